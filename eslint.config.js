@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { defineConfig } from 'eslint/config';
 import tseslint from 'typescript-eslint';
-import { npmName, packages } from './architecture.js';
+import { npmName, packages } from './.config/architecture.js';
+import { plainComments } from './.config/plain-comments.js';
 
 const inject = 'Take it from an injected port (Clock, Random) or leave it to packages/ports/src/platform and packages/node.';
 
@@ -58,7 +57,7 @@ const platformFolders = Object.entries(packages).flatMap(([folder, { platform }]
 /**
  * What one package may import, as a rule.
  * @param {string} folder
- * @param {import('./architecture.js').PackageRules} rules
+ * @param {import('./.config/architecture.js').PackageRules} rules
  * @returns {import('eslint').Linter.Config}
  */
 function importsOf(folder, { kind, imports, libraries = [] }) {
@@ -75,7 +74,7 @@ function importsOf(folder, { kind, imports, libraries = [] }) {
         'error',
         {
           patterns: [
-            { regex: `^(?!${allowed.join('|')})`, message: `architecture.js does not let ${npmName(folder)} import this.` },
+            { regex: `^(?!${allowed.join('|')})`, message: `.config/architecture.js does not let ${npmName(folder)} import this.` },
             { regex: String.raw`^\.\.?/(.*/)?(src|test|packages)/`, message: 'Import another package by its npm name.' },
             { regex: String.raw`^\.\.?/.*(?<!\.js)$`, message: 'A relative import ends in .js.' },
           ],
@@ -91,33 +90,6 @@ const plainlyCommented = [
   ...['ports/src', 'recipes/src', 'recipes/test', 'session/src'],
   ...['testkit/src/recipes', 'testkit/src/scenario'],
 ];
-
-/**
- * The rules for comments that a program can check: short lines, a beginning that says what a thing
- * is or does, and no reference to a file that a reader cannot open. A file is named by its path in
- * the repository, or by its path from the folder of the comment.
- * @type {import('eslint').Rule.RuleModule}
- */
-const plainComments = {
-  create: (context) => ({
-    Program() {
-      const { lines } = context.sourceCode;
-      for (const { loc, type, value } of context.sourceCode.getAllComments()) {
-        if (!loc) continue;
-        const report = (/** @type {string} */ message) => context.report({ loc, message });
-        // A comment behind code is left out: such a line may be longer.
-        const own = lines.slice(loc.start.line - 1, loc.end.line).filter((line) => /^\s*(\/\/|\/?\*)/.test(line));
-        const long = own.find((line) => line.length > 100);
-        if (long !== undefined) report(`A line of a comment has at most 100 columns, not ${long.length}.`);
-        const [, word] = /^\*\s*(What|Who|Whoever|Whether|Where)\b/.exec(value) ?? [];
-        if (word !== undefined) report(`Begin with a verb (Returns, Removes) or a noun (The number of …), not with "${word}".`);
-        for (const [name] of value.matchAll(/(?<![\w./:-])[\w./-]+\.(md|ts|js|mjs|txt)\b/g))
-          if (![import.meta.dirname, dirname(context.filename)].some((folder) => existsSync(join(folder, name))))
-            report(`There is no file ${name}: refer to what a reader can open.`);
-      }
-    },
-  }),
-};
 
 export default defineConfig(
   { ignores: ['**/dist/', '**/coverage/', '**/*.d.ts'] },

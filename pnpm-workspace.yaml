@@ -3,7 +3,7 @@ packages:
   - examples
   - bench
   - scripts
-  - test
+  - checks
 
 # The only packages whose install scripts may run; each only checks that its prebuilt binary came along.
 onlyBuiltDependencies:

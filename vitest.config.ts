@@ -20,7 +20,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'others',
-          include: ['packages/*/test/**/*.test.ts', 'test/**/*.test.ts'],
+          include: ['packages/*/test/**/*.test.ts', 'checks/**/*.test.ts'],
           exclude: [...configDefaults.exclude, ...CORES],
         },
       },

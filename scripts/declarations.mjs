@@ -18,7 +18,7 @@ export const sources = Object.fromEntries(
 export function writeDeclarations(outDir) {
   const config = 'tsconfig.declarations.json';
   const options = {
-    extends: './tsconfig.node.json',
+    extends: './.config/tsconfig.node.json',
     compilerOptions: {
       noEmit: false,
       declaration: true,
@@ -29,7 +29,7 @@ export function writeDeclarations(outDir) {
       paths: Object.fromEntries(Object.entries(sources).map(([name, source]) => [name, [source]])),
     },
     include: [],
-    files: [...Object.values(sources), './types/web.d.ts'],
+    files: [...Object.values(sources), './.config/web.d.ts'],
   };
   writeFileSync(config, JSON.stringify(options));
   try {

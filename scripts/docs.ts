@@ -25,7 +25,7 @@ const application = await Application.bootstrapWithPlugins({
   out: SITE,
   disableSources: true,
   githubPages: false,
-  // `test/links.test.ts` does it, and links may lead to folders.
+  // `checks/repository/links.test.ts` does it, and links may lead to folders.
   validation: { invalidPath: false },
 });
 

@@ -7,9 +7,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { packAll } from './packages/pack.ts';
-import { publishable } from './packages/publishable.ts';
-import { run } from './packages/run.ts';
+import { packAll } from './pack.ts';
+import { publishable } from './publishable.ts';
+import { run } from './run.ts';
 
 const root = join(import.meta.dirname, '..');
 const { values } = parseArgs({ options: { 'dry-run': { type: 'boolean', default: false }, repository: { type: 'string' } } });

@@ -9,7 +9,7 @@
  * Needs Debian's zookeeper and default-jre-headless.
  */
 import { parseArgs } from 'node:util';
-import { command, whole } from '../../scripts/command-line.ts';
+import { command, whole } from '../../checks/harness/command-line.ts';
 import {
   type Contestant,
   furnish,

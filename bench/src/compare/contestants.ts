@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@quorate/node';
-import { foundEnsemble } from '../../../scripts/crash/ensemble.ts';
-import { startApache as launchApache } from '../../../scripts/differential/apache.ts';
+import { startApache as launchApache } from '../../../checks/harness/apache.ts';
+import { foundEnsemble } from '../../../checks/harness/server-processes.ts';
 import { createFolder, DATA_BYTES, FOLDER, type LoadOrder, type LoadResult, ZNODES, znode } from './order.js';
 
 /** Where Linux keeps files in memory. */

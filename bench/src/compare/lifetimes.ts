@@ -2,8 +2,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { foundEnsemble } from '../../../scripts/crash/ensemble.ts';
-import { srvr, startApache } from '../../../scripts/differential/apache.ts';
+import { srvr, startApache } from '../../../checks/harness/apache.ts';
+import { foundEnsemble } from '../../../checks/harness/server-processes.ts';
 import { DURABLE_SERVERS, QUORATE, START_MS_MAX } from './contestants.js';
 import { firstWrite } from './first-write.js';
 

@@ -1,6 +1,6 @@
 /**
  * What carries messages, as a port: a log for each partition of a topic. Who reads which partition, and how far he has come, is not its affair: that is coordination, and stands
- * in znodes. So an engine that keeps messages in order is all it takes: `EmbeddedBroker` keeps them in znodes, `NatsBroker` in NATS JetStream. `test/messaging/broker-suite.ts` is the contract as tests.
+ * in znodes. So an engine that keeps messages in order is all it takes: `EmbeddedBroker` keeps them in znodes, `NatsBroker` in NATS JetStream. `checks/repository/messaging/broker-suite.ts` is the contract as tests.
  */
 
 /** A message as it is published. */

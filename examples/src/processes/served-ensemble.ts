@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { formatStore } from '@quorate/node';
-import { freePorts } from '../../../packages/node/test/support/free-ports.ts';
 import { Child } from './child.ts';
+import { freePorts } from './free-ports.ts';
 
 /** The `quorate` command, as this repository has it; elsewhere it is `npx quorate`. */
 const QUORATE = new URL('../../../packages/cli/src/bin.ts', import.meta.url);

@@ -19,14 +19,14 @@ import {
   zookeeperPayloads,
 } from '@quorate/server';
 import { nameOf } from '@quorate/zab';
-import { readBackup, restoredName } from './backup-file.js';
-import { FileDisk } from './file-disk.js';
-import { configText } from './peer-address.js';
-import { peerTransport } from './peer-transport.js';
-import type { ServerConfig } from './server-config.js';
-import type { Logger } from './server-log.js';
-import { INITIALIZE_FILE } from './store-files.js';
-import { checkImported } from './unimported-data.js';
+import { checkImported } from './apache/unimported-data.js';
+import type { ServerConfig } from './config/server-config.js';
+import type { Logger } from './monitoring/server-log.js';
+import { configText } from './peers/peer-address.js';
+import { peerTransport } from './peers/peer-transport.js';
+import { readBackup, restoredName } from './store/backup-file.js';
+import { FileDisk } from './store/file-disk.js';
+import { INITIALIZE_FILE } from './store/store-files.js';
 
 /**
  * Prepares an empty directory for a new ensemble: gives it a name, and what it begins with. The ensemble begins once all of its voters are reached and none of them has

@@ -11,25 +11,25 @@ import {
   VotersAbandonedError,
 } from '@quorate/server';
 import { Registry } from 'prom-client';
-import { answerAdmin } from './admin-port.js';
-import { type AuditEntry, auditSessionEnd, auditWrite } from './audit-log.js';
-import { answerWord } from './four-letter-words.js';
-import { type OpenHttpPort, openHttpPort } from './http-port.js';
-import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './limits.js';
-import { type Listener, listen } from './listen.js';
-import { listenWebSocket } from './listen-websocket.js';
-import { sumOf } from './listener-counts.js';
-import { Metrics } from './metrics.js';
-import { checkServerConfig, type ServerConfig } from './server-config.js';
-import { channels, type Logger, silent } from './server-log.js';
+import { checkImported } from './apache/unimported-data.js';
+import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './clients/limits.js';
+import { type Listener, listen } from './clients/listen.js';
+import { listenWebSocket } from './clients/listen-websocket.js';
+import { sumOf } from './clients/listener-counts.js';
+import { checkServerConfig, type ServerConfig } from './config/server-config.js';
+import { answerAdmin } from './monitoring/admin-port.js';
+import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
+import { answerWord } from './monitoring/four-letter-words.js';
+import { Metrics } from './monitoring/metrics.js';
+import { channels, type Logger, silent } from './monitoring/server-log.js';
+import { ServerTimings } from './monitoring/server-timings.js';
+import { FULL_VERSION } from './monitoring/server-version.js';
+import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
+import { WAITING_TOLD_MS, waitingText } from './monitoring/waiting-text.js';
 import { ensembleConfigOf, foundingOf, membersOf, transportOf } from './server-parts.js';
-import { ServerStore } from './server-store.js';
-import { ServerTimings } from './server-timings.js';
-import { FULL_VERSION } from './server-version.js';
-import { isReady, type Mode, modeOf, type ServerView } from './server-view.js';
-import { removeInitializeFile, sizesOf } from './store-files.js';
-import { checkImported } from './unimported-data.js';
-import { WAITING_TOLD_MS, waitingText } from './waiting-text.js';
+import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
+import { ServerStore } from './store/server-store.js';
+import { removeInitializeFile, sizesOf } from './store/store-files.js';
 
 /** The status of a server. */
 export interface RunningStatus {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CreateMode, Permission } from 'quorate';
 import { afterEach, describe, expect, test } from 'vitest';
+import { ask } from '../../../checks/harness/ask.ts';
 import { connect, formatStore, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
-import { ask } from './support/ask.ts';
 
 const closers: (() => unknown)[] = [];
 

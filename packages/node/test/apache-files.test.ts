@@ -1,4 +1,4 @@
-/** Data directories that Apache ZooKeeper 3.8.0 has written (test/clients/apache-content.ts says what), in order and damaged; and stores of ours made from them. */
+/** Data directories that Apache ZooKeeper 3.8.0 has written (checks/clients/apache-content.ts says what), in order and damaged; and stores of ours made from them. */
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,9 +30,9 @@ import {
 } from '@quorate/protocol';
 import { type DataTree, formatDigest, type NodeHandle } from '@quorate/tree';
 import { afterAll, describe, expect, test } from 'vitest';
-import { adler32 } from '../src/adler32.js';
-import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache-directory.js';
-import { databaseOf, inspectStore } from '../src/apache-export.js';
+import { adler32 } from '../src/apache/adler32.js';
+import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache/directory.js';
+import { databaseOf, inspectStore } from '../src/apache/export.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-apache-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

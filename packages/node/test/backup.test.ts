@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { crc32 } from '@quorate/protocol';
 import { CreateMode } from 'quorate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { readBackup, writeBackup } from '../src/backup-file.js';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { connect, formatStore, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
-import { freePorts } from './support/free-ports.js';
+import { readBackup, writeBackup } from '../src/store/backup-file.js';
 import { until } from './support/peer-world.js';
 
 const closers: (() => unknown)[] = [];

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { CreateMode, Ensemble, Permission } from 'quorate';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { ask } from '../../../checks/harness/ask.ts';
+import { subjectName } from '../src/clients/x500-name.js';
 import { type ClientTls, connect, type Listener, listen, openEnsemble, type TlsFiles, tlsFiles } from '../src/index.js';
-import { subjectName } from '../src/x500-name.js';
-import { ask } from './support/ask.ts';
 import { CertificateAuthority, type Signed } from './support/client-certificates.ts';
 
 let ca: CertificateAuthority;

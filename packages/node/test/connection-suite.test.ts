@@ -4,8 +4,8 @@ import { type ConnectionWorld, connectionSuite } from '@quorate/testkit';
 import { Ensemble } from 'quorate';
 import { beforeAll, describe, test } from 'vitest';
 import { WebSocket } from 'ws';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { type ClientTls, type Listener, listen, listenWebSocket, tcpConnector } from '../src/index.js';
-import { Authority } from './support/certificates.js';
 import { settle, until } from './support/peer-world.js';
 
 async function world(open: (ensemble: Ensemble) => Promise<Listener>, connector: (address: string) => Connector): Promise<ConnectionWorld> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FLUSH_MS_MAX, FlushScheduler } from '../src/flush-scheduler.js';
+import { FLUSH_MS_MAX, FlushScheduler } from '../src/clients/flush-scheduler.js';
 
 /** Takes time, as a system call does. */
 function work(ms: number): void {

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CreateMode, MemoryNetwork, realClock, WatcherType } from 'quorate';
 import { afterEach, describe, expect, test } from 'vitest';
+import { ask } from '../../../checks/harness/ask.ts';
 import { connect, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
-import { ask } from './support/ask.ts';
 
 const recorded = new Map(
   readFileSync(join(import.meta.dirname, 'apache-3.8.0', 'words.txt'), 'utf8')

@@ -7,9 +7,9 @@ import { SeededRandom, VirtualClock } from '@quorate/ports';
 import fc from 'fast-check';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { connect, type Listener, listen, type ServerConfig, startServer } from '../src/index.js';
-import { ownNameKnown } from '../src/own-name.js';
-import { freePorts } from './support/free-ports.js';
+import { ownNameKnown } from '../src/peers/own-name.js';
 
 /** What the name service of a test knows. */
 const names = new Map<string, readonly string[]>();

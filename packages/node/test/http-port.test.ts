@@ -1,7 +1,7 @@
 /** What the HTTP ports of a server do with requests that no well-meant client sends. */
 import { afterEach, expect, test } from 'vitest';
-import { type Answerer, type OpenHttpPort, openHttpPort } from '../src/http-port.js';
-import { ask } from './support/ask.ts';
+import { ask } from '../../../checks/harness/ask.ts';
+import { type Answerer, type OpenHttpPort, openHttpPort } from '../src/sockets/http-port.js';
 
 let port: OpenHttpPort | undefined;
 afterEach(() => port?.close());

@@ -1,7 +1,7 @@
 import { randomBelow, SeededRandom } from '@quorate/ports';
 import { expect, test } from 'vitest';
-import { OUTBOX_PAUSE_BYTES } from '../src/limits.js';
-import { LinkMemory } from '../src/link-memory.js';
+import { OUTBOX_PAUSE_BYTES } from '../src/clients/limits.js';
+import { LinkMemory } from '../src/clients/link-memory.js';
 
 function burdens(count: number) {
   return Array.from({ length: count }, () => ({

@@ -6,8 +6,8 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { listenAt } from '../src/listen-port.js';
-import { freePorts } from './support/free-ports.ts';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { listenAt } from '../src/sockets/listen-port.js';
 
 test('a port and a directory belong to one worker of node:cluster', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-cluster-'));

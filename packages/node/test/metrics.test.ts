@@ -7,12 +7,12 @@ import { MemoryNetwork, MemoryStorage, Server, type ServerOptions, type Storage 
 import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
 import { listen } from '../src/index.js';
-import { meteredDisk } from '../src/metered-disk.js';
-import { meteredStorage } from '../src/metered-storage.js';
-import { QuorumTimings, type ReplicaEffect, type ReplicaInput } from '../src/quorum-timings.js';
-import { ServerTimings } from '../src/server-timings.js';
-import { StatusTimings } from '../src/status-timings.js';
-import { CountedSummary } from '../src/summaries.js';
+import { meteredDisk } from '../src/monitoring/metered-disk.js';
+import { meteredStorage } from '../src/monitoring/metered-storage.js';
+import { QuorumTimings, type ReplicaEffect, type ReplicaInput } from '../src/monitoring/quorum-timings.js';
+import { ServerTimings } from '../src/monitoring/server-timings.js';
+import { StatusTimings } from '../src/monitoring/status-timings.js';
+import { CountedSummary } from '../src/monitoring/summaries.js';
 
 /** `name{labels}` and values, of what has one. */
 async function valuesOf(registry: Registry): Promise<Record<string, number>> {

@@ -2,10 +2,10 @@
 import { realClock, realRandom } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { afterEach, describe, test } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
+import { Relay } from '../../../checks/harness/relay.ts';
 import { type PeerAddress, type PeerTls, peerTransport } from '../src/index.js';
-import { Authority } from './support/certificates.js';
 import { addresses, CONFIG, until, VOTERS } from './support/peer-world.js';
-import { Relay } from './support/relay.js';
 import { live, ServerTrio } from './support/server-trio.js';
 
 const closers: (() => unknown)[] = [];

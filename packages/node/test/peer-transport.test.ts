@@ -9,8 +9,8 @@ import { realClock, realRandom } from '@quorate/ports';
 import { transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { type PeerTls, peerTransport, tlsFiles } from '../src/index.js';
-import { Authority } from './support/certificates.js';
 import { CONFIG, PeerWorld, until, VOTERS } from './support/peer-world.js';
 
 describe('over TCP', () => transportSuite({ test, world: () => PeerWorld.make() }));

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { realClock, realRandom } from '@quorate/ports';
 import { afterEach, expect, test, vi } from 'vitest';
-import { dial } from '../src/peer-dial.js';
-import { PeerSocket } from '../src/peer-socket.js';
+import { dial } from '../src/peers/peer-dial.js';
+import { PeerSocket } from '../src/peers/peer-socket.js';
 
 /** Listens, and accepts nothing before a line comes: the system then leaves connections unanswered, and they ask again after a second. */
 const BUSY_LISTENER = `

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MemoryNetwork, MemoryStorage, realClock } from 'quorate';
 import { afterEach, describe, expect, test } from 'vitest';
+import { ask } from '../../../checks/harness/ask.ts';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { connect, formatStore, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
-import { ask } from './support/ask.ts';
-import { freePorts } from './support/free-ports.js';
 
 const closers: (() => unknown)[] = [];
 

@@ -4,8 +4,8 @@ import { connect as connectSocket, createServer, type Socket } from 'node:net';
 import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, NO_ZXID, OpCode } from '@quorate/protocol';
 import { CreateMode, Ensemble, isZooKeeperError, Permission } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { ask } from '../../../checks/harness/ask.ts';
 import { connect, ListenError, type Listener, type ListenOptions, listen, tcpConnector } from '../src/index.js';
-import { ask } from './support/ask.js';
 
 let ensemble: Ensemble;
 let listener: Listener;

@@ -9,9 +9,9 @@ import { framed, type Sid, type WireViolation } from '@quorate/zab';
 import { Ensemble } from 'quorate';
 import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
+import { Authority } from '../../../checks/harness/certificates.ts';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
-import { Authority } from './support/certificates.js';
-import { freePorts } from './support/free-ports.js';
 import { PeerWorld, until, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';
 

@@ -3,8 +3,8 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { parseProperties } from '../src/config/java-properties.js';
 import { readZooCfg, type ZooCfg, ZooCfgError } from '../src/index.js';
-import { parseProperties } from '../src/java-properties.js';
 import { CertificateAuthority } from './support/client-certificates.ts';
 
 const authority = new CertificateAuthority();

@@ -2,8 +2,8 @@
 import cluster from 'node:cluster';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { FileDisk } from '../../src/file-disk.ts';
-import { listenAt } from '../../src/listen-port.ts';
+import { listenAt } from '../../src/sockets/listen-port.ts';
+import { FileDisk } from '../../src/store/file-disk.ts';
 
 const [port, directory] = process.argv.slice(2) as [string, string];
 

@@ -6,10 +6,10 @@
 import { VirtualClock } from '@quorate/ports';
 import { type Mark, MemoryStorage, type Storage } from '@quorate/server';
 import { type Application, type Completion, MemoryNetwork, Replica, type Run, type Sid } from '@quorate/zab';
-import { writeBackup } from '../../src/backup-file.js';
-import type { ServerConfig } from '../../src/server-config.js';
+import type { ServerConfig } from '../../src/config/server-config.js';
+import { isReady } from '../../src/monitoring/server-view.js';
 import { ensembleConfigOf, foundingOf, prepareStore } from '../../src/server-parts.js';
-import { isReady } from '../../src/server-view.js';
+import { writeBackup } from '../../src/store/backup-file.js';
 
 export const ACTIONS = ['stop', 'start', 'replace', 'format', 'restore', 'serveAlone', 'addServers'] as const;
 

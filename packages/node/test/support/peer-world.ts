@@ -4,8 +4,8 @@ import { realClock, realRandom } from '@quorate/ports';
 import type { Config, Transport } from '@quorate/server';
 import type { TransportWorld } from '@quorate/testkit';
 import type { Sid, WireViolation } from '@quorate/zab';
+import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { type PeerAddress, type PeerTls, peerTransport } from '../../src/index.js';
-import { freePorts } from './free-ports.js';
 
 export const VOTERS: readonly Sid[] = [1, 2, 3];
 export const CONFIG: Config = { version: 0, voters: VOTERS };

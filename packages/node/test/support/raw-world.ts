@@ -16,11 +16,11 @@ import {
 } from '@quorate/protocol';
 import { MemoryNetwork, MemoryStorage, Server } from '@quorate/server';
 import { VirtualClock } from 'quorate';
-import { EventFrames } from '../../src/event-frames.js';
-import { FlushScheduler } from '../../src/flush-scheduler.js';
-import { LinkMemory } from '../../src/link-memory.js';
-import { noCounts } from '../../src/listener-counts.js';
-import { StreamLink } from '../../src/stream-link.js';
+import { EventFrames } from '../../src/clients/event-frames.js';
+import { FlushScheduler } from '../../src/clients/flush-scheduler.js';
+import { LinkMemory } from '../../src/clients/link-memory.js';
+import { noCounts } from '../../src/clients/listener-counts.js';
+import { StreamLink } from '../../src/clients/stream-link.js';
 
 /** The header of a reply, or what a handshake was answered with. */
 export type Answer = { readonly xid: number; readonly err: number } | { readonly timeOut: number; readonly sessionId: bigint };

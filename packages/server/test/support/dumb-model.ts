@@ -1,7 +1,7 @@
 /**
  * ZooKeeper's tree as simply as it can be said: one map, changed at once, copied whole for a multi. What is right about it can be seen.
  *
- * It is the twin of `prepare` and of the tree, and the tree of the model that stands in Apache ZooKeeper's place (scripts/differential/model.ts).
+ * It is the twin of `prepare` and of the tree, and the tree of the model that stands in Apache ZooKeeper's place (checks/differential/model.ts).
  */
 import {
   type Acl,

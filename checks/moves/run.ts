@@ -1,0 +1,137 @@
+/** One tree, moved from Apache ZooKeeper to ours and back by every way that there is. */
+import { cp, mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Client, ClientOptions } from '@quorate/client';
+import { connect, exportApache, formatStore, importApache, startServer } from '@quorate/node';
+import { SeededRandom } from '@quorate/ports';
+import { magnitude } from '@quorate/testkit';
+import type { Sid } from '@quorate/zab';
+import { choosePlaces, Ours, Theirs } from '../harness/mixed-ensemble.ts';
+import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
+import { leaderOf, until } from '../mixed/scenes.ts';
+
+import { grow } from './grow.ts';
+import { differences, type View, viewOf } from './view.ts';
+
+/** Longer than a run. */
+const SESSION_TIMEOUT_MS = 600_000;
+const WAIT_MS = 60_000;
+const ZNODES_MAX = 2_000;
+const PROPERTIES = [`zookeeper.DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`];
+
+type Session = NonNullable<ClientOptions['session']>;
+
+export class Run {
+  readonly #random: SeededRandom;
+  readonly #folder: string;
+  /** What has to be the same after each move. */
+  #view: View = new Map();
+  /** Of the client that stays. */
+  #session: Session | undefined;
+  #folders = 0;
+
+  constructor(seed: number, folder: string) {
+    this.#random = new SeededRandom(seed);
+    this.#folder = folder;
+  }
+
+  get znodes(): number {
+    return this.#view.size;
+  }
+
+  /** @throws Error that says after which move which znode is another. */
+  async play(): Promise<void> {
+    const grown = await this.#grow();
+    const imported = await this.#newFolder();
+    await importApache({ directory: grown, dataDir: imported, ensembleId: 'moved' });
+    const backup = await this.#serve('import', imported);
+    const restored = await this.#newFolder();
+    await formatStore(restored, 'restored', backup);
+    await this.#serve('backup and restore', restored);
+    const exported = join(this.#folder, 'exported');
+    await exportApache({ dataDir: restored, directory: exported });
+    await this.#mix(exported);
+  }
+
+  async #newFolder(): Promise<string> {
+    const folder = join(this.#folder, `store-${this.#folders++}`);
+    await mkdir(folder);
+    return folder;
+  }
+
+  /** Grows a tree on a server of Apache's that is killed then. Returns its data directory. */
+  async #grow(): Promise<string> {
+    const random = this.#random;
+    const places = await choosePlaces([1], [], []);
+    const server = await Theirs.install(places, 1, join(this.#folder, 'first'), PROPERTIES);
+    server.start();
+    await until('Apache ZooKeeper serves', async () => (await server.mode()) !== undefined);
+    const address = `127.0.0.1:${server.clientPort}`;
+    const [gone, stays] = [await this.#connect(address), await this.#connect(address)];
+    await grow(random, [gone, stays], 10 + magnitude(random, ZNODES_MAX));
+    await gone.close();
+    this.#session = stays.session as Session;
+    this.#view = await viewOf(stays);
+    await server.stop();
+    abandon(stays);
+    return join(server.logFolder, '..');
+  }
+
+  /** Lets a server of ours serve a store. Returns the path of a backup. */
+  async #serve(move: string, dataDir: string): Promise<string> {
+    const server = await startServer({
+      ...{ dataDir, client: { port: 0 }, admin: { port: 0, unrestricted: true } },
+      ...{ superDigest: SUPER_DIGEST, maxSessionTimeoutMs: SESSION_TIMEOUT_MS, log: undefined },
+    });
+    await server.ready();
+    await this.#compare(move, server.clientAddress as string);
+    const backup = `${dataDir}.backup`;
+    const answer = await fetch(`http://${server.adminAddress}/commands/snapshot`);
+    await writeFile(backup, new Uint8Array(await answer.arrayBuffer()));
+    await server.close();
+    return backup;
+  }
+
+  /** Two servers of Apache's begin with a directory, and one of ours joins them. */
+  async #mix(directory: string): Promise<void> {
+    const [theirSids, sid]: [Sid[], Sid] = [[1, 2], 3];
+    const places = await choosePlaces(theirSids, [sid], []);
+    const theirs = await Promise.all(theirSids.map((their) => Theirs.install(places, their, join(this.#folder, 'mixed'), PROPERTIES)));
+    const ours = new Ours(places, sid);
+    try {
+      for (const server of theirs) {
+        await cp(join(directory, 'version-2'), server.logFolder, { recursive: true });
+        server.start();
+      }
+      const leader = await leaderOf(theirs);
+      await this.#compare('export', `127.0.0.1:${leader.clientPort}`);
+      await ours.start();
+      await until('the server of ours serves', () => ours.server.status.serving);
+      await this.#compare('a mixed ensemble', `127.0.0.1:${ours.clientPort}`);
+    } finally {
+      await ours.stop();
+      for (const server of theirs) await server.stop();
+    }
+  }
+
+  /** The session that has stayed goes on, and its client sees what it saw before. */
+  async #compare(move: string, address: string): Promise<void> {
+    const client = await this.#connect(address, this.#session);
+    const found = differences(this.#view, await viewOf(client));
+    abandon(client);
+    if (found.length > 0) throw new Error(`after ${move}:\n  ${found.join('\n  ')}`);
+  }
+
+  async #connect(address: string, session?: Session): Promise<Client> {
+    const signal = AbortSignal.timeout(WAIT_MS);
+    const client = await connect(address, { sessionTimeoutMs: SESSION_TIMEOUT_MS, signal, ...(session && { session }) });
+    if (session !== undefined && client.session?.id !== session.id) throw new Error('the session was not taken up again');
+    await client.addAuth('digest', SUPER_PROOF);
+    return client;
+  }
+}
+
+/** Ends a client and leaves its session to the servers, as a crash would. */
+function abandon(client: Client): void {
+  client['dispatch'].machine.abandon();
+}

@@ -1,0 +1,89 @@
+/**
+ * Looks at the packages as their users get them: packs each one, installs them in empty folders, and uses them there.
+ *
+ * `--all` tries every test runner, compiler and version of Node that the documentation names; that installs much, and takes minutes.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
+import { type Packed, packAll } from '../../scripts/pack.ts';
+import { run } from '../../scripts/run.ts';
+import { install, sizeOf } from './project.ts';
+import { tryReadme } from './readme.ts';
+import { type Runner, tryRunner } from './runners.ts';
+import { tryTypes } from './types.ts';
+
+const root = join(import.meta.dirname, '../..');
+const { values } = parseArgs({ options: { all: { type: 'boolean', default: false } } });
+const work = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
+process.on('exit', () => rmSync(work, { recursive: true, force: true }));
+
+/** What `@quorate/connect` may install: itself and three packages below it. */
+const CONNECT_PACKAGES = 4;
+
+const NODE_TEST: Runner = {
+  name: 'node:test',
+  command: [process.execPath, '--test'],
+  preamble: "const { afterEach, beforeEach, test } = require('node:test');\n",
+};
+
+const packed = await packAll(work);
+console.log(`${Object.keys(packed).length} packages packed; publint and attw find no fault.`);
+await tryAllTogether(packed);
+await tryConnectAlone(packed);
+await tryRepository();
+if (values.all) await tryTools(packed);
+
+async function tryAllTogether(packages: Packed): Promise<void> {
+  const types = values.all ? { typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' } : {};
+  const { folder, seconds } = await install(join(work, 'user'), { ...packages, '@types/node': '20', ...types }, packages);
+  const names = JSON.stringify(Object.keys(packages));
+  await run(folder, process.execPath, '--input-type=module', '--eval', `for (const name of ${names}) await import(name);`);
+  await run(folder, process.execPath, '--eval', `for (const name of ${names}) require(name);`);
+  await tryReadme(folder);
+  console.log(`Installed together in ${seconds} s, every package loads, and the README's example prints what it says.`);
+  await tryTypes(folder, join(root, 'node_modules/typescript'), 5);
+  if (values.all) for (const major of [6, 7]) await tryTypes(folder, join(folder, `node_modules/typescript${major}`), major);
+  console.log(`Types are right with TypeScript ${values.all ? '5.9, 6 and 7' : '5.9'}, also in a browser.`);
+  await tryRunner(folder, NODE_TEST);
+}
+
+/** A program that only connects gets no servers. */
+async function tryConnectAlone(packages: Packed): Promise<void> {
+  const name = '@quorate/connect';
+  const project = await install(join(work, 'connect'), { [name]: packages[name] as string }, packages);
+  const { packages: count, megabytes } = sizeOf(project);
+  if (count !== CONNECT_PACKAGES) throw new Error(`${name} installs ${count} packages, not ${CONNECT_PACKAGES}`);
+  await run(project.folder, process.execPath, '--eval', `require('${name}').connect`);
+  console.log(`${name} alone installs ${count} packages, ${megabytes} MB.`);
+}
+
+/** The repository itself is a package, for people who install it from where it is kept. */
+async function tryRepository(): Promise<void> {
+  const { folder, seconds } = await install(join(work, 'from-git'), { quorate: `git+${pathToFileURL(root).href}` });
+  await run(folder, 'npx', '--no-install', 'quorate', 'version');
+  await tryReadme(folder);
+  console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
+  if (!values.all) return;
+  const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
+  for (const name of ['node22', 'node24']) {
+    const node = join(engines.folder, 'node_modules', name, 'bin/node');
+    await tryReadme(folder, node);
+    console.log(`The same on Node ${(await run(folder, node, '--version')).trim()}.`);
+  }
+}
+
+/** The test runners that have to be installed. */
+async function tryTools(packages: Packed): Promise<void> {
+  const { quorate = '' } = packages;
+  for (const version of ['29', '30']) {
+    const { folder } = await install(join(work, `jest${version}`), { quorate, jest: version, 'jest-environment-jsdom': version }, packages);
+    for (const place of ['node', 'jsdom'])
+      await tryRunner(folder, { name: `Jest ${version}, ${place}`, command: ['npx', 'jest', '-i', '--env', place] });
+  }
+  const { folder } = await install(join(work, 'runners'), { quorate, vitest: '4', bun: '1' }, packages);
+  await tryRunner(folder, { name: 'Vitest', command: ['npx', 'vitest', 'run', '--globals'] });
+  await tryRunner(folder, { name: 'Bun', command: ['npx', 'bun', 'test'] });
+}

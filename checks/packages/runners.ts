@@ -1,0 +1,41 @@
+/** The test file of docs/in-your-tests.md in the test runners that people have. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runToEnd } from '../../scripts/run.ts';
+
+const page = join(import.meta.dirname, '../../docs/in-your-tests.md');
+
+/** A test that fails before it has closed its ensemble. */
+const FAILING = `
+test('fails', async () => {
+  const { Ensemble } = require('quorate');
+  const left = await Ensemble.start();
+  await (await left.connect()).create('/config', 'blue');
+  throw new Error('on purpose, at ' + Date.now());
+});
+`;
+
+/** Ends a runner that something keeps alive. Others take a few seconds, most of it to begin. */
+const HANGING_MS = 60_000;
+
+export interface Runner {
+  readonly name: string;
+  /** Runs a file, whose name follows. */
+  readonly command: readonly string[];
+  /** What the file needs in front. */
+  readonly preamble?: string;
+}
+
+/** Runs the tests, which pass, and then with one that fails: the runner still has to end. */
+export async function tryRunner(folder: string, { name, command, preamble = '' }: Runner): Promise<void> {
+  const code = preamble + (/^```javascript\n([^]*?)^```/m.exec(readFileSync(page, 'utf8'))?.[1] ?? '');
+  writeFileSync(join(folder, 'passing.test.js'), code);
+  writeFileSync(join(folder, 'failing.test.js'), code + FAILING);
+  const passing = await runToEnd(folder, [...command, './passing.test.js'], HANGING_MS);
+  if (passing.status !== 0) throw new Error(`${name}: tests fail that should pass\n${passing.text}`);
+  const failing = await runToEnd(folder, [...command, './failing.test.js'], HANGING_MS);
+  const lateMs = Date.now() - Number(/on purpose, at (\d{13})/.exec(failing.text)?.[1]);
+  if (failing.status === null) throw new Error(`${name}: does not end after a test that fails\n${failing.text}`);
+  if (failing.status === 0 || Number.isNaN(lateMs)) throw new Error(`${name}: finds no test that fails\n${failing.text}`);
+  console.log(`${name}: passes, and ends ${lateMs} ms after a test that fails`);
+}

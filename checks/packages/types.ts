@@ -1,0 +1,48 @@
+/** The types under the settings that people have, and with each compiler that they have. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { run } from '../../scripts/run.ts';
+
+const PROGRAM = `import { Ensemble, type Stat } from 'quorate';
+export const ready: Promise<Ensemble> = Ensemble.start({ servers: 3 });
+export const version = async (): Promise<Stat['version']> => (await (await (await ready).connect()).getData('/a')).stat.version;
+`;
+
+const IN_NODE = `${PROGRAM}import { connect } from '@quorate/node';
+export const client = connect('127.0.0.1:2181');
+`;
+
+const shared = { strict: true, skipLibCheck: false, noEmit: true, target: 'es2022' };
+const node = { ...shared, types: ['node'] };
+
+interface Settings {
+  readonly name: string;
+  readonly program: string;
+  readonly compilerOptions: Readonly<Record<string, unknown>>;
+  /** The first major version of TypeScript that refuses these settings. */
+  readonly until?: number;
+}
+
+const all: readonly Settings[] = [
+  { name: 'node16', program: IN_NODE, compilerOptions: { ...node, module: 'node16' } },
+  { name: 'commonjs', program: IN_NODE, compilerOptions: { ...node, module: 'commonjs', moduleResolution: 'node10' }, until: 7 },
+  { name: 'bundler', program: IN_NODE, compilerOptions: { ...node, module: 'esnext', moduleResolution: 'bundler' } },
+  {
+    name: 'browser',
+    program: PROGRAM,
+    compilerOptions: { ...shared, types: [], lib: ['es2022', 'dom'], module: 'esnext', moduleResolution: 'bundler' },
+  },
+];
+
+/** Checks small programs. @param compiler the folder of a version of TypeScript */
+export async function tryTypes(folder: string, compiler: string, major: number): Promise<void> {
+  for (const { name, program, compilerOptions, until = Infinity } of all) {
+    if (major >= until) continue;
+    const place = join(folder, `types-${name}-${major}`);
+    mkdirSync(place);
+    writeFileSync(join(place, 'program.ts'), program);
+    const deprecations = major === 6 ? { ignoreDeprecations: '6.0' } : {};
+    writeFileSync(join(place, 'tsconfig.json'), JSON.stringify({ compilerOptions: { ...compilerOptions, ...deprecations } }));
+    await run(place, process.execPath, join(compiler, 'bin/tsc'), '-p', '.');
+  }
+}

@@ -1,0 +1,32 @@
+/** `quorate doctor` with a store whose bytes are all right, and which no server can use. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { encodeTxn, makeZxid, OpCode } from '@quorate/protocol';
+import { expect, test } from 'vitest';
+import { completed, recovered, withStore } from '../../../packages/node/src/server-parts.ts';
+import { run } from './command.ts';
+
+test('it names a txn at which every start ends, and what to do', async () => {
+  const data = mkdtempSync(join(tmpdir(), 'quorate-doctor-'));
+  await run('format', '--data', data, '--name', 'test');
+  const header = { clientId: 1n, cxid: 1, zxid: makeZxid(1, 1), time: 1, type: OpCode.setData };
+  const payload = encodeTxn(header, { type: OpCode.setData, path: '/none', data: new Uint8Array(1), version: 1 });
+  await withStore(data, async (storage) => {
+    await recovered(storage);
+    await completed((done) => storage.saveAcceptedEpoch(1, done));
+    await completed((done) => storage.saveCurrentEpoch(1, done));
+    await completed((done) => storage.append({ zxid: header.zxid, payloads: [payload] }, done));
+  });
+  const served = await run('serve', '--data', data, '--port', '0');
+  expect(served.code).toBe(1);
+  expect(served.text).toContain(`the server has ended: a changed znode exists: quorate doctor ${data} says what to do\n`);
+  const { code, text } = await run('doctor', data);
+  expect(code).toBe(1);
+  expect(text).toContain('txn 0x100000001 cannot be applied: ');
+  expect(text).toContain(`A server ends at txn 0x100000001 at every start. Keep a copy of ${data}.
+If the other servers of its ensemble serve, start this one with an empty directory: they give it everything.
+`);
+  expect(JSON.parse((await run('doctor', '--json', data)).text)).toMatchObject({ verdict: 'DAMAGED', failingTxn: '0x100000001' });
+  rmSync(data, { recursive: true });
+});

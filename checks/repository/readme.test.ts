@@ -1,0 +1,59 @@
+// An example that shows its results (`// → …`) is run, and must print exactly those, in that order. An example that
+// shows none, because it needs a place that is not here, must be valid, and import what exists.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
+import { afterAll, expect, test } from 'vitest';
+
+const root = resolve(import.meta.dirname, '../..');
+const pages = ['README.md', ...pagesIn('docs'), ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`)];
+pages.push(...pagesIn('packages/recipes/docs'));
+
+function pagesIn(folder: string): string[] {
+  return readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));
+}
+
+const examples = pages.flatMap((page) => {
+  const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm);
+  return [...blocks].map(([, code = ''], index) => {
+    const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1] as string);
+    return { name: `${page.replaceAll('/', '-')}-${index}.mts`, code, shown };
+  });
+});
+
+// Every package can be imported from examples/, and nothing looks at what lies in node_modules.
+const place = join(root, 'examples/node_modules/.pages');
+afterAll(() => rmSync(place, { recursive: true, force: true }));
+
+/** Runs programs one after the other in a process of their own, and returns what each has printed. */
+function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
+  mkdirSync(join(place, folder), { recursive: true });
+  for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
+  const flags = ['--conditions=@quorate/source', '--import', 'tsx', join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
+  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 55_000 });
+  expect(stderr).toBe('');
+  const printed = stdout.split(/^=== /m).slice(1);
+  return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));
+}
+
+test('examples print what the pages show', () => {
+  const shown = examples.filter((example) => example.shown.length > 0);
+  expect(shown.length).toBeGreaterThan(20);
+  const printed = run('shown', shown);
+  for (const example of shown) expect(printed.get(example.name), example.name).toEqual(example.shown);
+});
+
+test('other examples are valid, and import what exists', () => {
+  const others = examples
+    .filter(({ shown }) => shown.length === 0)
+    .map(({ name, code }) => {
+      const compilerOptions = { module: ModuleKind.ESNext, target: ScriptTarget.ES2022, verbatimModuleSyntax: true };
+      const { diagnostics, outputText } = transpileModule(code, { compilerOptions, reportDiagnostics: true });
+      expect(diagnostics, name).toEqual([]);
+      const imports = outputText.match(/^import .*$/gm) ?? [];
+      expect(imports, name).not.toEqual([]);
+      return { name, code: imports.join('\n') };
+    });
+  expect([...run('others', others).keys()].sort()).toEqual(others.map(({ name }) => name).sort());
+});

@@ -1,0 +1,115 @@
+/** A data directory of an Apache ZooKeeper as the store of a server of ours. */
+import { readdir } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import type { Notice } from '@quorate/log';
+import { DiskError } from '@quorate/ports';
+import { OpCode, type Zxid } from '@quorate/protocol';
+import type { Database, Storage } from '@quorate/server';
+import { completed, founderMark, recovered, withStore } from '../server-parts.js';
+import { isLockName } from '../store/directory-lock.js';
+import type { OnProgress } from '../store/work-progress.js';
+import { type ApacheDirectory, type ApacheDirectoryOptions, readApacheDirectory } from './directory.js';
+import { hasUnimportedData } from './unimported-data.js';
+
+const CONFIG_PATH = '/zookeeper/config';
+
+export interface ImportOptions extends ApacheDirectoryOptions {
+  /** The folder of the new store. It exists and is empty, or is `directory` itself: the store is written beside Apache's files. */
+  readonly dataDir: string;
+  /** The name of the new ensemble, the same for all its servers. */
+  readonly ensembleId: string;
+}
+
+export interface Imported extends Omit<ApacheDirectory, 'database'> {
+  /** The last txn that the store has. */
+  readonly lastZxid: Zxid;
+  readonly znodes: number;
+  readonly sessions: number;
+}
+
+/**
+ * Makes of a data directory of an Apache ZooKeeper the store of a voter of a new ensemble: tree, sessions, last zxid and epochs. It changes nothing there.
+ *
+ * The store is marked last, so one that was left half way is that of nobody: its folder is to be emptied before another try.
+ *
+ * @throws ApacheFileError where the directory is not in order; RangeError where the folder is not empty; DiskError what the disk says.
+ */
+export async function importApache(options: ImportOptions): Promise<Imported> {
+  const { dataDir, ensembleId, onProgress = () => {} } = options;
+  if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
+  if (resolve(dataDir) === resolve(options.directory)) await checkNotImported(dataDir);
+  else await checkEmpty(dataDir);
+  const { database, ...read } = await readApacheDirectory(options);
+  const { tree, sessions, lastZxid } = database;
+  forgetMembers(database);
+  await writeStore(dataDir, { ...read, lastZxid, ensembleId, pieces: reported(database.snapshot(), onProgress) });
+  return { ...read, lastZxid, znodes: tree.nodeCount, sessions: sessions.size };
+}
+
+/** @throws RangeError if there is nothing of Apache's, or a store of ours beside it already. */
+async function checkNotImported(dataDir: string): Promise<void> {
+  if (!(await hasUnimportedData(dataDir)))
+    throw new RangeError(`${dataDir} has a store of quorate already, or no data of Apache ZooKeeper`);
+}
+
+/**
+ * Empties `/zookeeper/config`. It names the servers of the old ensemble, and clients that follow it
+ * (Curator's EnsembleTracker) would go back there.
+ */
+function forgetMembers(database: Database): void {
+  const { tree, lastZxid } = database;
+  const node = tree.find(CONFIG_PATH);
+  if (node === undefined || tree.dataLength(node) === 0) return;
+  // Part of the last txn, because no txn of its own may come from here.
+  tree.lastZxid = (lastZxid - 1) as Zxid;
+  const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
+  const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
+  database.apply(header, txn, () => {}, true);
+}
+
+/** Names that a new data directory may have: what makes a volume, and what an operator of ZooKeeper puts there. */
+const NAMES_OF_NO_DATA: ReadonlySet<string> = new Set(['lost+found', 'myid', 'initialize', 'zoo.cfg']);
+
+/**
+ * Checks that a folder holds no data. Hidden files count for nothing.
+ *
+ * @throws RangeError that names what is there; an error of the system if there is no folder.
+ */
+export async function checkEmpty(folder: string): Promise<void> {
+  const names = (await readdir(folder)).filter((name) => !(name.startsWith('.') || NAMES_OF_NO_DATA.has(name) || isLockName(name)));
+  if (names.length > 0)
+    throw new RangeError(`${folder} is not empty, it has ${names.slice(0, 3).join(', ')}: give a folder with nothing in it`);
+}
+
+interface Content {
+  readonly lastZxid: Zxid;
+  readonly pieces: Iterable<Uint8Array>;
+  readonly acceptedEpoch: number;
+  readonly currentEpoch: number;
+  readonly ensembleId: string;
+}
+
+async function writeStore(dataDir: string, { lastZxid, pieces, acceptedEpoch, currentEpoch, ensembleId }: Content): Promise<void> {
+  let skipped: Notice | undefined;
+  const onNotice = (notice: Notice): void => {
+    if (notice.type === 'snapshotSkipped') skipped = notice;
+  };
+  const fill = async (store: Storage): Promise<void> => {
+    await recovered(store);
+    await completed((done) => store.saveSnapshot(lastZxid, pieces, done));
+    if (skipped !== undefined) throw new DiskError('NO_SPACE', `there is no room for the snapshot in ${dataDir}`);
+    await completed((done) => store.saveAcceptedEpoch(acceptedEpoch, done));
+    await completed((done) => store.saveCurrentEpoch(currentEpoch, done));
+    await completed((done) => store.saveMark(founderMark(ensembleId, lastZxid), done));
+  };
+  await withStore(dataDir, fill, onNotice);
+}
+
+function* reported(pieces: Iterable<Uint8Array>, onProgress: OnProgress): Generator<Uint8Array> {
+  let done = 0;
+  for (const piece of pieces) {
+    yield piece;
+    done += piece.length;
+    onProgress({ step: 'write', done, total: undefined, unit: 'bytes' });
+  }
+}

@@ -1,0 +1,124 @@
+/** The state of a server, as the four-letter words, the admin port and the metrics show it. */
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Server, Status } from '@quorate/server';
+import type { ListenerCounts } from '../clients/listener-counts.js';
+import type { ServerConfig } from '../config/server-config.js';
+import type { LastSnapshot } from '../store/server-store.js';
+import { SERVER_COUNTERS } from './server-counters.js';
+import { FULL_VERSION } from './server-version.js';
+
+export interface ServerView {
+  readonly server: Server;
+  readonly config: ServerConfig;
+  /** By `performance.now`. */
+  readonly startedMs: number;
+  /** The ports that are bound; undefined if there is none. */
+  readonly ports: { readonly client: number | undefined; readonly secureClient: number | undefined };
+  /** Returns the sizes of the snapshots and of the log on the disk, in bytes. */
+  sizes(): { readonly snapshots: number; readonly log: number };
+  /** Returns undefined if there is no snapshot yet. */
+  lastSnapshot(): LastSnapshot | undefined;
+  /** Returns since when this server leads and serves, by `performance.now`; undefined if it does not lead. */
+  leadingSinceMs(): number | undefined;
+  /** Returns the sums of the counters of all client ports. */
+  links(): Readonly<ListenerCounts>;
+}
+
+/** The mode of a server, as `srvr` and `stat` name it. */
+export type Mode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';
+
+/** A number by the name that ZooKeeper has for it, in `mntr`, in the command `monitor` and in Prometheus. */
+export type MonitorValues = ReadonlyMap<string, string | number>;
+
+/** Returns whether a server answers clients. In read-only mode it answers only reads. */
+export function isRunning({ server }: ServerView): boolean {
+  return server.status.serving || server.isReadOnly;
+}
+
+/**
+ * Whether a server serves, and has its vote if it is a voter. A voter that has lost its store serves a moment before it has its vote back: if the next disk were replaced
+ * in that moment, two of three servers would have no vote.
+ */
+export function isReady({ serving, votes }: Status, { sid = 1, servers = [] }: ServerConfig): boolean {
+  return serving && (votes || servers.some((one) => one.sid === sid && one.observer === true));
+}
+
+/** Returns the mode of a server; undefined if it does not answer clients. */
+export function modeOf(view: ServerView): Mode | undefined {
+  if (!isRunning(view)) return undefined;
+  if (view.server.isReadOnly) return 'read-only';
+  if (!isEnsemble(view)) return 'standalone';
+  const { state } = view.server.status;
+  return state === 'LEADING' ? 'leader' : state === 'OBSERVING' ? 'observer' : 'follower';
+}
+
+export function isEnsemble({ config }: ServerView): boolean {
+  return config.servers !== undefined && config.servers.length > 1;
+}
+
+/** Returns the values of `mntr`, by ZooKeeper's names. A name of ZooKeeper's is missing if we do not count the same thing. */
+export function monitorValues(view: ServerView): MonitorValues {
+  const { server, startedMs } = view;
+  const { traffic, tree } = server;
+  const sessions = [...server.sessions].length;
+  return new Map<string, string | number>([
+    ['version', FULL_VERSION],
+    ['server_state', modeOf(view) ?? 'null'],
+    ['ephemerals_count', tree.ephemeralCount],
+    ['num_alive_connections', server.connectionCount],
+    ['avg_latency', rounded(traffic.latencyAverageMs)],
+    ['outstanding_requests', server.outstandingCount],
+    ['znode_count', tree.nodeCount],
+    ['global_sessions', sessions],
+    ['local_sessions', server.localSessionCount],
+    ['packets_sent', traffic.sent],
+    ['packets_received', traffic.received],
+    ['watch_count', server.watchCount],
+    ['min_latency', Math.round(traffic.latencyMinMs)],
+    ['max_latency', Math.round(traffic.latencyMaxMs)],
+    ['approximate_data_size', tree.approximateDataSize],
+    ['uptime', Math.round(performance.now() - startedMs)],
+    ['connection_drop_probability', rounded(server.connectionThrottling?.share ?? 0)],
+    ...SERVER_COUNTERS.map(({ name, read }) => [name, read(view)] as const),
+    ...fileDescriptors(),
+    ...(isEnsemble(view) ? ensembleValues(view) : []),
+  ]);
+}
+
+function ensembleValues({ server, config, leadingSinceMs }: ServerView): (readonly [string, string | number])[] {
+  const { state, serving } = server.status;
+  const voters = config.servers?.filter(({ observer }) => observer !== true).length ?? 1;
+  const learners = server.synchronizedLearners;
+  const { counts } = server;
+  return [
+    ['peer_state', state === 'LOOKING' ? 'looking' : `${state.toLowerCase()} - ${serving ? 'broadcast' : 'synchronization'}`],
+    ['quorum_size', voters],
+    ...(learners === undefined
+      ? []
+      : ([
+          ['learners', learners.followers + learners.observers],
+          ['synced_followers', learners.followers],
+          ['synced_observers', learners.observers],
+          ['leader_uptime', Math.round(performance.now() - (leadingSinceMs() ?? performance.now()))],
+          ['last_proposal_size', counts.proposalBytesLast],
+          ['min_proposal_size', counts.proposalBytesMin],
+          ['max_proposal_size', counts.proposalBytesMax],
+        ] as const)),
+  ];
+}
+
+/** Returns how many files are open, and how many may be. Only Linux tells it; elsewhere ZooKeeper shows nothing either. */
+function fileDescriptors(): (readonly [string, number])[] {
+  try {
+    const open = readdirSync('/proc/self/fd').length;
+    const max = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
+    return [['open_file_descriptor_count', open], ...(max === undefined ? [] : [['max_file_descriptor_count', Number(max)] as const])];
+  } catch {
+    return [];
+  }
+}
+
+/** Rounds to four decimal places, as ZooKeeper rounds averages. */
+export function rounded(value: number): number {
+  return Math.round(value * 10_000) / 10_000;
+}

@@ -1,0 +1,171 @@
+/** Bytes between servers over UDP: a `ByteTransport`, of which `framed` makes a `Transport`. A datagram is the id of a stream, who speaks, what, a number, a payload. */
+import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
+import { lookup } from 'node:dns';
+import { isIPv6 } from 'node:net';
+import type { Clock, Random } from '@quorate/ports';
+import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
+import { CONNECTIONS_PER_PEER_MAX } from '../clients/limits.js';
+import { listenError } from '../sockets/listen-error.js';
+import { isLoopback } from './peer-address.js';
+import { PeerSocket } from './peer-socket.js';
+import { PAYLOAD_BYTES_MAX, type Segment, UdpStream } from './udp-stream.js';
+
+export interface UdpPeersOptions {
+  readonly sid: Sid;
+  /** The address of every server, this one included. */
+  readonly servers: ReadonlyMap<Sid, { readonly host: string; readonly port: number }>;
+  /** Whether a port that other machines reach may be opened: whoever reaches it can say that it is a server, since there is no TLS here. False when absent. */
+  readonly insecurePeers?: boolean | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+const TYPES: readonly Segment['type'][] = ['DATA', 'FIN', 'ACK', 'RESET'];
+const HEADER_BYTES = 14;
+const FROM_OPENER = 0x80;
+
+/**
+ * The way to the peers over UDP. The port is bound when this resolves, and given back by `stop`.
+ *
+ * @throws ListenError where the port cannot be bound. TypeError where an option breaks its rule.
+ */
+export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport> {
+  const { sid, servers, insecurePeers = false } = options;
+  const own = servers.get(sid);
+  if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);
+  if (!insecurePeers && !isLoopback(own.host))
+    throw new TypeError(
+      `other machines reach ${own.host}, and any of them could say that it is a server: give { insecurePeers: true } where the network itself keeps strangers out`,
+    );
+  const socket = createSocket(isIPv6(own.host) ? 'udp6' : 'udp4');
+  await new Promise<void>((resolve, reject) => {
+    socket.once('error', (error) => reject(listenError(error, own.host, own.port)));
+    socket.bind({ port: own.port, address: own.host, exclusive: true }, () => resolve());
+  });
+  return new UdpPeers(socket, options);
+}
+
+class UdpPeers implements ByteTransport {
+  readonly #socket: Socket;
+  readonly #options: UdpPeersOptions;
+  /** The streams by who has opened them and their ids. */
+  readonly #streams = new Map<string, UdpStream>();
+  readonly #peers = new Set<PeerSocket>();
+  #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
+  #stopped = false;
+  #closed = false;
+
+  constructor(socket: Socket, options: UdpPeersOptions) {
+    this.#socket = socket;
+    this.#options = options;
+    // A datagram that could not be sent is one that was lost.
+    socket.on('error', () => {});
+    socket.on('message', (bytes, from) => this.#onDatagram(bytes, from));
+  }
+
+  start(accept: (channel: ByteChannel) => ByteChannelHandler): void {
+    this.#accept = accept;
+  }
+
+  open(to: Sid, handler: ByteChannelHandler): ByteChannel {
+    const address = this.#options.servers.get(to);
+    const peer = this.#newPeer();
+    peer.handle(handler);
+    if (address === undefined || this.#stopped) peer.destroy();
+    else this.#dial(peer, address.host, address.port);
+    return peer;
+  }
+
+  /** Looks the name up once for the whole stream; the socket would do so for each datagram. */
+  #dial(peer: PeerSocket, host: string, port: number): void {
+    const { family } = this.#socket.address();
+    lookup(host, { family: family === 'IPv6' ? 6 : 4 }, (error, address) => {
+      if (error !== null || this.#stopped) return peer.giveUp();
+      const id = Uint8Array.from({ length: 8 }, () => this.#options.random.uint32() >>> 24);
+      peer.carry(this.#newStream(id, FROM_OPENER, address, port));
+    });
+  }
+
+  stop(): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.#accept = undefined;
+    for (const peer of [...this.#peers]) {
+      peer.close();
+      peer.destroy();
+    }
+    // Not before the last datagrams are out.
+    setImmediate(() => {
+      this.#closed = true;
+      this.#socket.close();
+    });
+  }
+
+  #newPeer(): PeerSocket {
+    const peer = new PeerSocket((ended) => this.#peers.delete(ended));
+    this.#peers.add(peer);
+    return peer;
+  }
+
+  /**
+   * @param side what this end's datagrams bear.
+   * @param address of the peer, not its name.
+   */
+  #newStream(id: Uint8Array, side: number, address: string, port: number): UdpStream {
+    const key = keyOf(id, side ^ FROM_OPENER);
+    const stream = new UdpStream(
+      this.#options.clock,
+      (segment) => this.#send(datagram(id, side, segment), address, port),
+      () => this.#streams.delete(key),
+    );
+    this.#streams.set(key, stream);
+    return stream;
+  }
+
+  #onDatagram(bytes: Uint8Array, { address, port }: RemoteInfo): void {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    if (bytes.length < HEADER_BYTES || bytes.length > HEADER_BYTES + PAYLOAD_BYTES_MAX) return;
+    const id = bytes.slice(0, 8);
+    const side = view.getUint8(8) & FROM_OPENER;
+    const type = TYPES[view.getUint8(9)];
+    if (type === undefined) return;
+    const segment: Segment = { type, number: view.getUint32(10), payload: bytes.slice(HEADER_BYTES) };
+    const known = this.#streams.get(keyOf(id, side));
+    if (known !== undefined) known.receive(segment);
+    else if (side === FROM_OPENER && type === 'DATA' && segment.number === 0) this.#take(id, segment, address, port);
+    // Where somebody opens a stream, a later segment may only have overtaken the first.
+    else if (type !== 'RESET' && side !== FROM_OPENER)
+      this.#send(datagram(id, FROM_OPENER, { type: 'RESET', number: 0, payload: new Uint8Array(0) }), address, port);
+  }
+
+  /** What goes wrong is a datagram that was lost. */
+  #send(bytes: Uint8Array, address: string, port: number): void {
+    if (!this.#closed) this.#socket.send(bytes, port, address, () => {});
+  }
+
+  /** A peer has opened a stream. One that is played again fails in the handshake of `framed`. */
+  #take(id: Uint8Array, first: Segment, address: string, port: number): void {
+    if (this.#accept === undefined || this.#streams.size >= 2 * CONNECTIONS_PER_PEER_MAX * this.#options.servers.size) return;
+    const peer = this.#newPeer();
+    const stream = this.#newStream(id, 0, address, port);
+    peer.handle(this.#accept(peer));
+    peer.carry(stream);
+    stream.receive(first);
+  }
+}
+
+/** @param side what the other end's datagrams bear. */
+function keyOf(id: Uint8Array, side: number): string {
+  return `${side} ${id.join()}`;
+}
+
+function datagram(id: Uint8Array, side: number, { type, number, payload }: Segment): Uint8Array {
+  const bytes = new Uint8Array(HEADER_BYTES + payload.length);
+  const view = new DataView(bytes.buffer);
+  bytes.set(id);
+  view.setUint8(8, side);
+  view.setUint8(9, TYPES.indexOf(type));
+  view.setUint32(10, number);
+  bytes.set(payload, HEADER_BYTES);
+  return bytes;
+}

@@ -1,0 +1,87 @@
+/** The store of a server: a directory, memory, or a store of the user's own. It knows its last snapshot, and tells how long its work takes. */
+import { describeDamage, LogStorage, type Notice } from '@quorate/log';
+import { type Clock, type Disk, realClock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
+import type { ServerConfig } from '../config/server-config.js';
+import { meteredStorage } from '../monitoring/metered-storage.js';
+import type { Logger } from '../monitoring/server-log.js';
+import { FileDisk } from './file-disk.js';
+import { snapshotTimeOf } from './store-files.js';
+
+/** Is told how long the work of a store takes. */
+export interface StoreMeter {
+  /** Returns the disk with measurements added. */
+  disk(disk: Disk): Disk;
+  /** The store has been read at the start. */
+  onRecovered(image: StoredImage, tookMs: number): void;
+  /** A snapshot that this server has made is safe on the disk. */
+  onSaved(tookMs: number): void;
+}
+
+export interface LastSnapshot {
+  readonly zxid: Zxid;
+  /** When it was written, by the wall clock. */
+  readonly wallMs: number;
+}
+
+export class ServerStore {
+  readonly storage: Storage;
+  /** Resolves when the store is closed, and another process may open its files. */
+  readonly released: Promise<void>;
+  /** What the store held at the start, without the history; undefined until it has been read. */
+  found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
+  #lastSnapshot: LastSnapshot | undefined;
+  /** The last snapshot that was not written because the disk is nearly full. */
+  #skipped: Zxid | undefined;
+
+  /** @param meter undefined if nothing is measured. */
+  constructor(
+    config: ServerConfig,
+    { log, clock, meter }: { readonly log: Logger; readonly clock: Clock; readonly meter: StoreMeter | undefined },
+  ) {
+    const [storage, released] = this.#open(config, log, meter);
+    this.released = released;
+    this.storage = meteredStorage(storage, clock, {
+      onRecovered: (image, tookMs) => {
+        const { mark, damage, snapshot, runs } = image;
+        this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
+        meter?.onRecovered(image, tookMs);
+        if (image.snapshot !== undefined)
+          this.#lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
+      },
+      onSaved: (zxid, tookMs) => {
+        if (zxid === this.#skipped) return;
+        meter?.onSaved(tookMs);
+        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+      },
+      onInstalled: (zxid) => {
+        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+      },
+    });
+  }
+
+  /** The last snapshot; undefined if there is none yet. */
+  get lastSnapshot(): LastSnapshot | undefined {
+    return this.#lastSnapshot;
+  }
+
+  #open({ dataDir, storage, sid = 1 }: ServerConfig, log: Logger, meter: StoreMeter | undefined): readonly [Storage, Promise<void>] {
+    if (storage !== undefined) return [storage(), Promise.resolve()];
+    if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
+    const disk = FileDisk.open(dataDir);
+    const onNotice = (notice: Notice): void => {
+      if (notice.type === 'snapshotSkipped') this.#skipped = notice.zxid;
+      log.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
+    };
+    return [new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, onNotice }), disk.released];
+  }
+}
+
+function noticeFields(notice: Notice): object {
+  return notice.type === 'spared'
+    ? { damage: describeDamage(notice.damage) }
+    : notice.type === 'snapshotSkipped'
+      ? { zxid: notice.zxid }
+      : {};
+}

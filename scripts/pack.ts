@@ -1,0 +1,34 @@
+import { readdirSync } from 'node:fs';
+import { cpus } from 'node:os';
+import { join } from 'node:path';
+import { run } from './run.ts';
+
+const root = join(import.meta.dirname, '..');
+const NEEDED = ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.cjs', 'dist/index.d.ts', 'dist/index.d.cts'];
+
+/** The packed file of every package, by npm name, as `dependencies` and `overrides` take it. */
+export type Packed = Readonly<Record<string, string>>;
+
+/** Packs every package, and checks what its users get by publint and attw. */
+export async function packAll(folder: string): Promise<Packed> {
+  const packed: Record<string, string> = {};
+  const homes = readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name));
+  const packNext = async (): Promise<void> => {
+    for (let home = homes.pop(); home !== undefined; home = homes.pop()) {
+      const { name, filename } = await pack(home, folder);
+      packed[name] = `file:${filename}`;
+    }
+  };
+  await Promise.all(cpus().map(packNext));
+  return packed;
+}
+
+async function pack(home: string, folder: string): Promise<{ name: string; filename: string }> {
+  const packed = JSON.parse(await run(home, join(root, 'node_modules/.bin/pnpm'), 'pack', '--json', '--pack-destination', folder));
+  const files = (await run(folder, 'tar', 'tzf', packed.filename)).split('\n');
+  for (const needed of NEEDED)
+    if (!files.includes(`package/${needed}`)) throw new Error(`${packed.name} lacks ${needed}: run npm run build first`);
+  await run(home, join(root, 'scripts/node_modules/.bin/publint'), '--strict', packed.filename);
+  await run(home, join(root, 'scripts/node_modules/.bin/attw'), packed.filename);
+  return packed;
+}

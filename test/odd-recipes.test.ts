@@ -1,8 +1,0 @@
-/** Each recipe once with odd values, names and numbers of participants, and tasks that throw. `npm run test:recipes -- --odd 60` goes on for an hour. */
-import { expect, it } from 'vitest';
-import { GAMES, gameOf } from '../scripts/recipes/odd/odd-run.ts';
-import { playOdd } from '../scripts/recipes/odd/world.ts';
-
-it.each(Array.from({ length: GAMES }, (_, seed) => [gameOf(seed).name, seed] as const))('%s', async (_name, seed) => {
-  expect(await playOdd(gameOf(seed), seed)).toBeUndefined();
-});

@@ -464,7 +464,11 @@ export class Ensemble {
   #stop(place: Place): void {
     const { server } = place;
     place.server = undefined;
-    server?.stop();
+    try {
+      server?.stop();
+    } catch (error) {
+      return this.#onFailure(place, error as Error);
+    }
     this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
   }
 
@@ -472,16 +476,21 @@ export class Ensemble {
     // It has stopped by itself.
     place.server = undefined;
     this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
-    if (this.#options.onFailure !== undefined) {
-      this.#options.onFailure(place.sid, error);
-    } else if (this.#started) {
+    const { onFailure } = this.#options;
+    onFailure?.(place.sid, error);
+    if (!this.#started && (onFailure === undefined || !this.#isQuorumUp)) {
+      this.#failure ??= new EnsembleError('SERVER_FAILED', `server ${place.sid} has failed: ${error.message}`, { cause: error });
+      this.#look();
+    } else if (onFailure === undefined) {
       this.#clock.defer(() => {
         throw error;
       });
-    } else {
-      this.#failure ??= new EnsembleError('SERVER_FAILED', `server ${place.sid} has failed: ${error.message}`, { cause: error });
-      this.#look();
     }
+  }
+
+  get #isQuorumUp(): boolean {
+    const { voters } = this.#config;
+    return voters.filter((sid) => this.#place(sid).server !== undefined).length * 2 > voters.length;
   }
 
   #setStatus(place: Place, status: Status): void {

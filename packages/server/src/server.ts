@@ -327,8 +327,11 @@ export class Server {
     if (this.#stopped) return;
     this.#stopped = true;
     this.#timer?.cancel();
-    this.#replica.stop();
-    this.#member.stop();
+    try {
+      this.#replica.stop();
+    } finally {
+      this.#member.stop();
+    }
   }
 
   /** A client has connected. */
@@ -371,7 +374,11 @@ export class Server {
   /** A part that goes on alone would be a liar: everything ends. */
   #fail(error: Error): void {
     if (this.#stopped) return;
-    this.stop();
+    try {
+      this.stop();
+    } catch {
+      // A broken transport may also fail to stop. The first error is the one to report.
+    }
     if (this.#options.onFailure === undefined) throw error;
     this.#options.onFailure(error);
   }

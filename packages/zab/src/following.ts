@@ -10,7 +10,6 @@
  * A leader may begin another epoch on the same channel: from LEADERINFO on all is done once more, and meanwhile this server goes on serving.
  */
 import { assert, epochOf, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
-import { ownVote } from './candidates.js';
 import { mayLead, type Sid } from './config.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
 import { isForeign } from './founding-plan.js';
@@ -244,11 +243,10 @@ export class Following implements Role {
 
   /** The leader hands over: to this server, or to another one that leads by now. */
   #onHandOver(leader: Sid): void {
-    const { sid, config, state } = this.#peer;
+    const { sid, config } = this.#peer;
     if (this.state.stage !== 'BROADCAST' || !mayLead(config, leader)) return this.#reject();
-    if (leader !== sid) return this.#peer.becomeFollowing({ leader, zxid: state.log.lastZxid, peerEpoch: state.currentEpoch });
-    if (!this.#peer.votes) return this.#reject();
-    this.#peer.becomeLeading(ownVote(this.#peer), new Map());
+    if (leader === sid && !this.#peer.votes) return this.#reject();
+    this.#peer.acceptSuccessor(leader);
   }
 
   onDurable(count: number): void {
@@ -352,6 +350,8 @@ export class Following implements Role {
   }
 
   heartbeat(round: number, payload: Uint8Array): void {
+    // After a hand-over, this may answer a PING of the former leader. The new one would reject it.
+    if (!this.state.beats) return;
     this.#send({ type: 'PING', round, payload });
   }
 

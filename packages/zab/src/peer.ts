@@ -9,6 +9,7 @@ import { assert, unreachable, type Zxid } from '@quorate/protocol';
 import { Answering } from './answering.js';
 import type { Status } from './application.js';
 import type { Hindrance } from './attendance.js';
+import { ownVote } from './candidates.js';
 import { type Config, checkConfig, type Sid } from './config.js';
 import { empty } from './empty.js';
 import { Following } from './following.js';
@@ -231,6 +232,16 @@ export class Peer {
 
   becomeLeading(vote: Vote, early: ReadonlyMap<number, EarlyLearner>): void {
     this.#become(Leading.begin(this, vote, early));
+  }
+
+  /**
+   * Leads or follows after a hand-over. The servers wait syncLimit for each other, longer than
+   * after an election: if they give up, clients with pending writes lose their connections.
+   */
+  acceptSuccessor(leader: Sid): void {
+    if (leader === this.sid) this.becomeLeading(ownVote(this), new Map());
+    else this.becomeFollowing({ leader, zxid: this.state.log.lastZxid, peerEpoch: this.state.currentEpoch });
+    this.setTimer('init', this.timing.syncLimit * this.timing.tickTimeMs);
   }
 
   setStatus(standing: Omit<Status, 'votes'>): void {

@@ -20,6 +20,7 @@ import { DEFAULT_LIMITS, type Limits } from './limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Peer } from './peer.js';
 import { SnapshotReader } from './snapshot-reader.js';
+import { startTransport } from './start-transport.js';
 import type { Storage, StoredImage } from './storage.js';
 import type { Transport } from './transport.js';
 
@@ -84,6 +85,8 @@ export class Replica {
   #deliveredSinceSnapshot = 0;
   #savingSnapshot = false;
   readonly #timers = new Map<TimerName, Timer>();
+  /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
+  readonly #firedTimers = new Map<TimerName, Input>();
   readonly #channels: Channels;
 
   constructor(options: ReplicaOptions) {
@@ -154,8 +157,11 @@ export class Replica {
     this.#inbox.clear();
     for (const timer of this.#timers.values()) timer.cancel();
     this.#timers.clear();
-    if (this.#started) this.#options.transport.stop();
-    this.#options.storage.close();
+    try {
+      if (this.#started) this.#options.transport.stop();
+    } finally {
+      this.#options.storage.close();
+    }
   }
 
   /**
@@ -215,14 +221,14 @@ export class Replica {
         application.restore(image.snapshot.pieces, image.snapshot.zxid);
         this.#applied = image.snapshot.zxid;
       }
+      startTransport(transport, {
+        onNotification: (from, notification) => this.#take({ type: 'notification', from, notification }),
+        onChannel: (from, channel) => this.#channels.accept(from, channel),
+      });
     } catch (error) {
       this.#fail(error as Error);
       return;
     }
-    transport.start({
-      onNotification: (from, notification) => this.#take({ type: 'notification', from, notification }),
-      onChannel: (from, channel) => this.#channels.accept(from, channel),
-    });
     this.#take({ type: 'start' });
   }
 
@@ -258,6 +264,8 @@ export class Replica {
   #takeNext(): boolean {
     const input = this.#inbox.take();
     if (input === undefined) return false;
+    // An earlier input may have cancelled the timer while this one waited in the inbox.
+    if (input.type === 'timer' && this.#firedTimers.get(input.name) !== input) return true;
     this.#onInput?.(input);
     (this.#peer as Peer).step(input);
     return true;
@@ -334,8 +342,7 @@ export class Replica {
         this.#setTimer(effect.name, effect.ms);
         return;
       case 'cancelTimer':
-        this.#timers.get(effect.name)?.cancel();
-        this.#timers.delete(effect.name);
+        this.#cancelTimer(effect.name);
         return;
       case 'restore':
         this.#applied = effect.snapshot.zxid;
@@ -388,12 +395,20 @@ export class Replica {
   }
 
   #setTimer(name: TimerName, ms: number): void {
-    this.#timers.get(name)?.cancel();
-    const timer = this.#options.clock.setTimer(ms, () => {
+    this.#cancelTimer(name);
+    const timer = this.#clock.setTimer(ms, () => {
+      const input: Input = { type: 'timer', name };
       this.#timers.delete(name);
-      this.#take({ type: 'timer', name });
+      this.#firedTimers.set(name, input);
+      this.#take(input);
     });
     this.#timers.set(name, timer);
+  }
+
+  #cancelTimer(name: TimerName): void {
+    this.#timers.get(name)?.cancel();
+    this.#timers.delete(name);
+    this.#firedTimers.delete(name);
   }
 
   readonly #onCompleted = (error?: Error): void => {
@@ -422,7 +437,11 @@ export class Replica {
   /** Stops for good, and says why. */
   #fail(error: Error): void {
     if (this.#stopped) return;
-    this.stop();
+    try {
+      this.stop();
+    } catch {
+      // A broken transport may also fail to stop. The first error is the one to report.
+    }
     if (this.#options.onFailure === undefined) throw error;
     this.#options.onFailure(error);
   }

@@ -108,7 +108,7 @@ export class Succession {
     const leader = state.successor;
     if (state.stage !== 'HANDOVER' || sid !== leader) return false;
     for (const learner of learners.all) if (learner.serves) this.#term.send(learner, { type: 'HANDOVER', leader });
-    peer.becomeFollowing({ leader, zxid: peer.state.log.lastZxid, peerEpoch: peer.state.currentEpoch });
+    peer.acceptSuccessor(leader);
     return true;
   }
 }

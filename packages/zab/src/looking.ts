@@ -207,9 +207,11 @@ export class Looking implements Role {
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
     const supporters = new Set<Sid>();
     for (const [from, word] of this.state.decided) if (sameLeadership(word.vote, vote)) supporters.add(from);
-    // This server counts too, if it would vote for that leader in this round.
+    // This server counts too, if it would vote for that leader in this round. An Apache leader
+    // gets that support in any round: it waits its whole initLimit before it votes again.
+    const maySupport = this.#votes && (isInRound || state.apaches.has(leader));
     const own = this.state.vote;
-    if (this.#votes && isInRound && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
+    if (maySupport && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
     return elect(this.#peer, leader, supporters);
   }
 

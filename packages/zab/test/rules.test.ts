@@ -457,6 +457,17 @@ describe('Rule 9', () => {
     expect(ensemble.peer(1).status).toMatchObject({ state: 'FOLLOWING', leader: 3 });
   });
 
+  test.each([
+    ['joins', 'has', makeZxid(1, 1), 'FOLLOWING'],
+    ['does not join', 'lacks', makeZxid(1, 0), 'LOOKING'],
+  ])('Rule 9: our server %s an Apache leader of an earlier round that %s its txns', (_joins, _has, zxid, state) => {
+    const ensemble = amongApaches([2, 3]);
+    const electionEpoch = ensemble.peer(1).state.electionEpoch - 1;
+    const vote = { leader: 2, zxid, peerEpoch: 1 };
+    ensemble.step(1, { type: 'notification', from: 2, notification: { state: 'LEADING', electionEpoch, vote, isApache: true } });
+    expect(ensemble.peer(1).status.state).toBe(state);
+  });
+
   test('Rule 9: it elects none that lacks its txns, brings them to a quorum of Apache’s, and then steps down', () => {
     const ensemble = amongApaches([2, 3]);
     for (const from of [2, 3]) voteOfApaches(ensemble, from, { leader: 3, zxid: makeZxid(0, 0), peerEpoch: 0 });

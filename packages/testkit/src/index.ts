@@ -1,4 +1,13 @@
 export type { Violation } from './check/verdict.js';
+export {
+  type Fault,
+  type FaultSchedule,
+  formatSchedule,
+  type ProgramFault,
+  type ProgramTarget,
+  type ServerFault,
+  type ServerTarget,
+} from './faults/schedule.js';
 export { type Exploration, type ExploreOptions, explore, type Progress, type Violated } from './model/explore.js';
 export type { Scope } from './model/scope.js';
 export { type Held, Holders, type Holding, type KeepOptions } from './recipes/holders.js';

@@ -60,7 +60,7 @@ const SERVICE = 'wire';
 /** How many of a thousand connections of spoilt transports give their last bytes once more after their close. */
 const LATE_PERMILLE = 250;
 
-class SimByteTransport implements ByteTransport {
+export class SimByteTransport implements ByteTransport {
   readonly #options: SimByteTransportOptions;
   /** The channels that are open. */
   readonly #channels = new Set<SimByteChannel>();

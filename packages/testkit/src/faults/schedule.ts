@@ -1,0 +1,77 @@
+/** Faults as plain data, which can be generated, shrunk, printed as code and stored as JSON. */
+import type { Sid } from '@quorate/zab';
+
+/** A list of faults, in any order. Faults with the same time begin in the order of the list. */
+export type FaultSchedule = readonly Fault[];
+
+/** Something that goes wrong `atMs` virtual milliseconds after the start of a run. */
+export type Fault = { readonly atMs: number } & (ServerFault | ProgramFault);
+
+/** A sid, or the server that leads when the fault begins. */
+export type ServerTarget = Sid | 'leader';
+
+/**
+ * A fault of the ensemble. Without `forMs`, it lasts until `heal` or until the run winds down.
+ * A fault has no effect if its server is already in that state, or if it names an absent leader.
+ */
+export type ServerFault =
+  /** The server loses power, and possibly its unflushed writes. It restarts after `forMs`. */
+  | { readonly type: 'crash'; readonly server: ServerTarget; readonly forMs?: number }
+  /** The server starts. If it is running, it crashes first. */
+  | { readonly type: 'restart'; readonly server: ServerTarget }
+  /** The server runs no code, as during a long garbage collection. */
+  | { readonly type: 'pause'; readonly server: ServerTarget; readonly forMs?: number }
+  /** These servers are cut off from the other servers. Clients still reach all of them. */
+  | { readonly type: 'partition'; readonly servers: readonly ServerTarget[]; readonly forMs?: number }
+  /** The link between two servers is cut in one direction. */
+  | { readonly type: 'cut'; readonly from: ServerTarget; readonly to: ServerTarget; readonly forMs?: number }
+  /** Each flush takes `factor` times as long. */
+  | { readonly type: 'slowDisk'; readonly server: ServerTarget; readonly factor: number; readonly forMs?: number }
+  /** The server stops at its next write, and restarts when there is space again. */
+  | { readonly type: 'fullDisk'; readonly server: ServerTarget; readonly forMs?: number }
+  /** All faults of the ensemble end. */
+  | { readonly type: 'heal' };
+
+/**
+ * The name that a program was given in `cast`, or an index into the unfinished programs. An index
+ * wraps around, so that schedules can be generated without knowing the programs.
+ */
+export type ProgramTarget = string | number;
+
+/** A fault of one of the programs under test. */
+export type ProgramFault =
+  /** The process dies. The program soon starts over in a new process, with a new session. */
+  | { readonly type: 'crashProgram'; readonly program: ProgramTarget }
+  /** The process runs no code. */
+  | { readonly type: 'pauseProgram'; readonly program: ProgramTarget; readonly forMs: number }
+  /** The process keeps running, but its messages are held up in both directions. */
+  | { readonly type: 'isolateProgram'; readonly program: ProgramTarget; readonly forMs: number }
+  /** The connections of the process break. */
+  | { readonly type: 'disconnect'; readonly program: ProgramTarget }
+  /** The connection breaks at the next request, before the server receives it. */
+  | { readonly type: 'loseRequest'; readonly program: ProgramTarget }
+  /** The connection breaks at the next request, after the server has executed it. */
+  | { readonly type: 'loseReply'; readonly program: ProgramTarget }
+  /** The leader ends the sessions of the process at once, without waiting for their timeout. */
+  | { readonly type: 'expireSession'; readonly program: ProgramTarget };
+
+/** Returns a schedule as a JavaScript array literal, with one fault on each line. */
+export function formatSchedule(schedule: FaultSchedule): string {
+  const lines = schedule.map(({ atMs, type, ...rest }) => {
+    const fields = Object.entries({ atMs, type, ...rest }).map(([name, value]) => `${name}: ${literal(value)}`);
+    return `  { ${fields.join(', ')} },\n`;
+  });
+  return lines.length === 0 ? '[]' : `[\n${lines.join('')}]`;
+}
+
+/** Returns the statement that replays a schedule. `options` stands for the test's own options. */
+export function formatReplay(schedule: FaultSchedule): string {
+  return `await replay(${formatSchedule(schedule)}, options);`;
+}
+
+/** Returns a field of a fault as JavaScript. */
+export function literal(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
+  if (typeof value !== 'string') return String(value);
+  return `'${JSON.stringify(value).slice(1, -1).replaceAll("'", "\\'")}'`;
+}

@@ -10,7 +10,7 @@ import { Establishment } from './establishment.js';
 import { isForeign } from './founding-plan.js';
 import { HistorySender } from './history-sender.js';
 import type { ChannelId, Input, TimerName } from './io.js';
-import { isForwarded, isSynchronized, type Learner } from './learners.js';
+import { isForwarded, isJoining, isSynchronized, type Learner } from './learners.js';
 import type { Run } from './log.js';
 import type { Message, Notification, Vote } from './messages.js';
 import type { EarlyLearner, Peer } from './peer.js';
@@ -125,6 +125,8 @@ export class Leading implements Role {
         this.#dismissOlder(learner);
         this.#establishment.noteInfo(learner, message);
         this.#advance();
+        // Without a heartbeat, the learner would wait initLimit for a leader that falls silent.
+        if (this.state.established && isJoining(learner)) this.#barrier.repeatRound(learner);
         return;
       case 'ACKEPOCH':
         this.#onAckEpoch(learner, message.currentEpoch, message.lastZxid);

@@ -158,10 +158,21 @@ export class Looking implements Role {
       this.#unfinalize();
       this.state.vote = notification.vote;
       this.#tell();
+    } else if (this.#hasMissedOwnVote(from, notification.vote)) {
+      this.#peer.notify(from, 'LOOKING', this.state.vote);
     }
     this.#countOwn();
     this.state.received.set(from, notification);
     this.#decide();
+  }
+
+  /**
+   * Returns true if a server enters this round late, with another vote. It ignored our vote while
+   * it still followed, and would wait up to a tick for the next repetition.
+   */
+  #hasMissedOwnVote(sid: Sid, vote: Vote): boolean {
+    const { resends, received } = this.state;
+    return this.#votes && resends > 0 && !received.has(sid) && !sameVote(vote, this.state.vote);
   }
 
   #isBetter(vote: Vote, than: Vote): boolean {

@@ -8,7 +8,7 @@
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
 import type { ChannelId } from './io.js';
-import { isForwarded, isJoining, type Learners } from './learners.js';
+import { isForwarded, isJoining, type Learner, type Learners } from './learners.js';
 import type { Message } from './messages.js';
 import type { Peer } from './peer.js';
 import type { Term } from './term.js';
@@ -61,6 +61,12 @@ export class ReadBarrier {
       learner.told = members;
       this.#peer.effects.push({ type: 'sendToLearner', channel: learner.channel, message: knows ? message : news });
     }
+  }
+
+  /** Sends the current heartbeat to a learner that has just connected. */
+  repeatRound({ channel }: Learner): void {
+    const { round } = this.#state;
+    if (round > 0) this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'PING', round, payload: NOTHING } });
   }
 
   /** Takes a sync of a learner, or of the own application if `channel` is undefined. */

@@ -129,6 +129,8 @@ export class ElectionChecker {
       const isInRound = votes && said?.electionEpoch === electionEpoch;
       if (leader === sid && !isInRound) continue;
       const supports = (voter: Sid): boolean => {
+        // In the pause after a failed try, a server has not announced its round yet.
+        if (voter === sid && said === undefined) return votes;
         // A vote that this server would take for its own in this round counts as its own.
         if (voter === sid) return isInRound && (said.vote.leader === leader || compareVotes(vote, said.vote) > 0);
         const word = decided.get(voter);

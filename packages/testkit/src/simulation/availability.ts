@@ -2,7 +2,7 @@
  * Measures how long the ensemble has no leader although it could have one: from the moment at which
  * a quorum of servers is healthy and mutually connected until a leader serves. Nothing that the
  * other servers do makes a longer time right. If a leader crashes, the time begins anew, even if it
- * has served for less than the time between two looks.
+ * was only elected: each silent crash takes syncLimit to detect, whatever the protocol.
  */
 import type { VirtualClock } from '@quorate/ports';
 import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
@@ -27,6 +27,9 @@ export class Availability {
   /** Since when the disk and the clock of each server have been as they should be, as far as was seen. */
   readonly #soundSince = new Map<Sid, number>();
   #lastServedAt = 0;
+  /** The process of each server that considers itself the leader. */
+  readonly #elected = new Map<Sid, unknown>();
+  #leaderCrashedAt = 0;
   #isOut = false;
   /** Since when the ensemble could serve; undefined if it could not at the last look. */
   #couldServeSince: number | undefined;
@@ -59,8 +62,20 @@ export class Availability {
   }
 
   /** Notices a leader that begins to serve: the next look may come after its crash. */
-  onEffect(effect: Effect): void {
-    if (effect.type === 'status' && effect.status.state === 'LEADING' && effect.status.serving) this.#noteService();
+  onEffect(sid: Sid, effect: Effect): void {
+    if (effect.type !== 'status') return;
+    this.#noteCrashedLeaders();
+    if (effect.status.state !== 'LEADING') return void this.#elected.delete(sid);
+    this.#elected.set(sid, this.#ensemble.process(sid));
+    if (effect.status.serving) this.#noteService();
+  }
+
+  #noteCrashedLeaders(): void {
+    for (const [sid, running] of this.#elected) {
+      if (this.#ensemble.process(sid) === running) continue;
+      this.#elected.delete(sid);
+      this.#leaderCrashedAt = this.#clock.now();
+    }
   }
 
   #noteService(): void {
@@ -76,10 +91,12 @@ export class Availability {
       if (!this.#ensemble.isSound(sid)) this.#soundSince.delete(sid);
       else if (!this.#soundSince.has(sid)) this.#soundSince.set(sid, now);
     }
+    this.#noteCrashedLeaders();
     if (this.#serves()) return this.#noteService();
     this.#isOut = true;
     const healthySince = Math.min(...this.#quorums.map((quorum) => this.#healthySince(quorum)));
-    this.#couldServeSince = healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt);
+    this.#couldServeSince =
+      healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt, this.#leaderCrashedAt);
     if (this.#couldServeSince === undefined) return;
     const ticks = (now - this.#couldServeSince) / this.#tickTimeMs;
     if (ticks > OUTAGE_TICKS_MAX)

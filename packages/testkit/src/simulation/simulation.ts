@@ -234,7 +234,7 @@ class Simulation {
       sometimes: this.#sometimes,
       verdict: this.#verdict,
       onEffect: (sid, effect) => {
-        this.#availability.onEffect(effect);
+        this.#availability.onEffect(sid, effect);
         this.#weather.onEffect(sid, effect);
       },
       channelsAreLegal: this.#knobs.spoilPermille === 0,

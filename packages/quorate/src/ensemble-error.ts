@@ -1,27 +1,27 @@
 /** Why an ensemble could not do what it was asked. The names are stable. */
 export type EnsembleErrorCode =
-  /** There is no server of that sid. */
+  /** No server has that sid. */
   | 'UNKNOWN_SERVER'
-  /** The server is down already, or has to be up for this. */
+  /** The server is already down, or the call needs it to be up. */
   | 'SERVER_DOWN'
   /** The server is up already. */
   | 'SERVER_UP'
-  /** The servers speak over a transport of the caller's, which alone can cut it. */
+  /** The ensemble uses a custom transport, so it cannot partition the network. */
   | 'OWN_TRANSPORT'
-  /** The servers keep what must survive in stores of the caller's. */
+  /** The ensemble uses custom stores, so it cannot wipe them. */
   | 'OWN_STORAGE'
-  /** No leader serves at present, and only one can do it. */
+  /** The call needs a serving leader, and there is none. */
   | 'NO_LEADER'
   /** No other server can lead at present. */
   | 'NO_SUCCESSOR'
-  /** So many stores are not marked that there can never be a quorum: they are new, or were lost. */
+  /** Too few stores are formatted for a quorum. The others are new, or were lost. */
   | 'NOT_FOUNDED'
   /** A server has failed for good; `cause` says why. */
   | 'SERVER_FAILED'
   /** The ensemble was closed. */
   | 'CLOSED';
 
-/** An ensemble could not do what it was asked. `code` is stable, the message is free. */
+/** The error of a call on an ensemble. `code` is stable; the message may change. */
 export class EnsembleError extends Error {
   override readonly name = 'EnsembleError';
   readonly code: EnsembleErrorCode;

@@ -1,4 +1,4 @@
-/** What an ensemble can be made of, and its rules. */
+/** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
 import {
   type ChosenOptions,
@@ -13,23 +13,29 @@ import {
 /** The greatest number of servers: sids are one byte of a session id, and 255 is taken. */
 export const SERVERS_MAX = 254;
 
-/** How many servers vote unless the options say otherwise. */
+/** The default number of voters. */
 export const SERVERS = 3;
 
-/** The unit of all times unless the options say otherwise, in milliseconds. A network needs more (ZooKeeper: 2,000). */
+/** The default tick. A real network needs a longer one (ZooKeeper: 2,000). */
 export const TICK_TIME_MS = 50;
 
-/** Ticks that discovery and synchronization may take, and ticks of silence, unless the options say otherwise: with so short a tick a busy process needs more of them. */
+/** The default limits, in ticks. They are twice the usual ones, because the tick is so short. */
 export const INIT_LIMIT = 20;
 export const SYNC_LIMIT = 10;
 
-/** The longest session timeout unless the options say otherwise, in milliseconds: 20 ticks, as in ZooKeeper, would be too short for clients. */
+/** The default for the longest session timeout. ZooKeeper's 20 ticks would be too short here. */
 export const SESSION_TIMEOUT_MAX_MS = 60_000;
 
 export interface EnsembleOptions extends ChosenOptions {
-  /** How many servers that vote, 1 to 254; their sids count from 1. 3 when absent. An odd number bears as many crashes as the even one above it. */
+  /**
+   * The number of voters, 1 to 254; 3 when absent. Their sids count from 1. An even number survives
+   * no more crashes than the odd number below it.
+   */
   readonly servers?: number | undefined;
-  /** How many servers that follow without a vote, 0 to 253; their sids come after those that vote. None when absent. They serve reads and forward writes. */
+  /**
+   * The number of observers, 0 to 253; none when absent. Observers serve reads and forward writes,
+   * but do not vote. Their sids follow those of the voters.
+   */
   readonly observers?: number | undefined;
   /** The unit of all times, in milliseconds, 1 to 60,000; 50 when absent. */
   readonly tickTimeMs?: number | undefined;
@@ -37,23 +43,31 @@ export interface EnsembleOptions extends ChosenOptions {
   readonly initLimit?: number | undefined;
   /** Ticks of silence after which a server counts as gone, 1 to 10,000; 10 when absent. */
   readonly syncLimit?: number | undefined;
-  /** The longest session timeout that a client gets, in milliseconds; 60,000, or 20 ticks where that is more, when absent. */
+  /**
+   * The longest session timeout that a client gets, in milliseconds. The default is 60,000 or 20
+   * ticks, whichever is longer.
+   */
   readonly maxSessionTimeoutMs?: number | undefined;
-  /** How a server reaches its peers; asked for at every start of the server. A network within the process when absent. */
+  /**
+   * Returns the transport by which a server reaches its peers. Called at every start of the server.
+   * The default is a network in memory.
+   */
   readonly transport?: ((sid: Sid) => Transport) | undefined;
   /**
-   * Where a server keeps what must survive its crash; asked for at every start of the server, and to be recovered from then. The stores of the voters are
-   * formatted once, when the ensemble is founded (`MemoryStorage.format`). In memory when absent, formatted by `start`: it survives `crash` and
-   * `restart`, and not the process.
+   * Returns the store from which a server recovers. Called at every start of the server. Format the
+   * stores of the voters once, before the first start (`MemoryStorage.format`).
+   *
+   * The default stores are in memory and need no formatting. They survive `crash` and `restart`,
+   * but not the end of the process.
    */
   readonly storage?: ((sid: Sid) => Storage) | undefined;
-  /** The platform's when absent. */
+  /** The source of time; the real clock when absent. */
   readonly clock?: Clock | undefined;
-  /** The platform's when absent. Chooses servers and pauses, and no secret. */
+  /** The randomness for choosing servers and pauses, never secrets; the platform's when absent. */
   readonly random?: Random | undefined;
   /**
-   * A server has stopped for good because its storage failed or an invariant did; the others go on. When absent, the error is thrown from a
-   * task of its own, where the platform reports it.
+   * Called if a server has stopped because its storage, its transport or an invariant failed. The
+   * other servers continue. Without this callback, the error becomes an uncaught exception.
    */
   readonly onFailure?: ((sid: Sid, error: Error) => void) | undefined;
 }
@@ -66,7 +80,7 @@ const wholeNumbers: ReadonlyMap<string, readonly [min: number, max: number]> = n
 const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onFailure']);
 const objects: ReadonlySet<string> = new Set(['clock', 'random', 'signal']);
 
-/** @throws TypeError that names the option and its rule, also for an option that does not exist. */
+/** @throws TypeError for an invalid or unknown option, with its name and its rule. */
 export function checkEnsembleOptions(options: EnsembleOptions): void {
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || checkChosenOption(name, value)) continue;

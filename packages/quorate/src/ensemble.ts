@@ -1,4 +1,4 @@
-/** A whole ensemble in one process: its servers, what joins them, and the ways in. */
+/** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type ClientOptions, type Connector, EventStream, isFinal } from '@quorate/client';
 import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
 import {
@@ -32,7 +32,7 @@ import { BackgroundClock, ProcessHold } from './process-hold.js';
 /** The state of one server of an ensemble. */
 export interface ServerInfo {
   readonly sid: Sid;
-  /** As ZooKeeper names it; DOWN after a crash. */
+  /** The state under ZooKeeper's name, or DOWN after a crash. */
   readonly state: ServerState | 'DOWN';
   /** The leader that this server knows, elected or established; undefined if it knows none. */
   readonly leader: Sid | undefined;
@@ -41,8 +41,8 @@ export interface ServerInfo {
   /** True while the server takes requests. */
   readonly serving: boolean;
   /**
-   * Whether the vote of this server counts. False for an observer, and for a server that has lost
-   * its store, until a leader has given it the data and its vote back.
+   * True if the vote of this server counts. False for an observer. Also false for a server that has
+   * lost its store, until a leader has restored its data and its vote.
    */
   readonly votes: boolean;
   /** True while the server finds no leader and only answers reads. */
@@ -91,12 +91,13 @@ interface Place {
   /** Undefined while the server is down. */
   server: Server | undefined;
   status: Status;
-  /** Whether it has told where it stands since it was started. */
+  /** True once the server has read its store and reported a status. */
   hasRecovered: boolean;
 }
 
 /**
- * An ensemble of ZooKeeper servers within this process. It opens no port and no file and has no globals; any number live side by side.
+ * An ensemble of ZooKeeper servers within this process. It opens no port and no file, and has no
+ * global state, so any number of ensembles can run side by side.
  *
  * @example
  * const ensemble = await Ensemble.start({ servers: 3 });
@@ -109,12 +110,15 @@ interface Place {
 export class Ensemble {
   readonly #options: EnsembleOptions;
   readonly #clock: Clock;
-  /** The same time for the servers. */
+  /** The clock of the servers. With a `#hold`, its timers do not keep the process alive. */
   readonly #serverClock: Clock;
-  /** Undefined if the clock, the transport or the storage is the caller's: such an ensemble keeps the process alive until `close`. */
+  /**
+   * Undefined with a custom clock, transport or storage. Such an ensemble keeps the process alive
+   * until `close`.
+   */
   readonly #hold: ProcessHold | undefined;
   readonly #random: Random;
-  /** Undefined where the transport is the caller's. */
+  /** Undefined with a custom transport. */
   readonly #network: MemoryNetwork | undefined;
   readonly #storages = new Map<Sid, MemoryStorage>();
   readonly #config: Config;
@@ -126,7 +130,7 @@ export class Ensemble {
   readonly #watchers = new Set<() => void>();
   readonly #clients = new Set<Client>();
   #started = false;
-  /** Of a server before the first leader served: `start` reports it. */
+  /** The error with which `start` rejects. */
   #failure: EnsembleError | undefined;
   #closed = false;
   #turn = 0;
@@ -158,17 +162,17 @@ export class Ensemble {
   /**
    * Starts the servers. Resolves when a leader serves.
    *
-   * @throws TypeError for an option that breaks its rule; the reason of the signal. EnsembleError
-   * SERVER_FAILED if a server fails before that and there is no `onFailure`; NOT_FOUNDED if the
-   * stores of `storage` were not formatted.
+   * @throws TypeError for an invalid option; the reason of the signal.
+   * @throws EnsembleError SERVER_FAILED if a server fails first and there is no `onFailure`, or if
+   * too few servers are left for a quorum. NOT_FOUNDED if custom stores were not formatted.
    */
   static async start(options: EnsembleOptions & CallOptions = {}): Promise<Ensemble> {
     checkEnsembleOptions(options);
     options.signal?.throwIfAborted();
     const ensemble = new Ensemble(options);
     try {
-      for (const { sid } of ensemble.#places) ensemble.#found(sid);
-      for (const place of ensemble.#places) ensemble.#start(place);
+      for (const { sid } of ensemble.#places) ensemble.#createStore(sid);
+      for (const place of ensemble.#places) ensemble.#startServer(place);
       await ensemble.ready(options.signal === undefined ? {} : { signal: options.signal });
       ensemble.#started = true;
       return ensemble;
@@ -192,8 +196,8 @@ export class Ensemble {
   }
 
   /**
-   * A loop over every change of a server, from its beginning to `close`. A loop that is more than
-   * 1,024 changes behind loses the oldest.
+   * The changes of all servers, from the start of the iteration until `close`. A loop that is more
+   * than 1,024 changes behind loses the oldest.
    */
   get changes(): AsyncIterable<ServerInfo> {
     return this.#changes;
@@ -211,7 +215,7 @@ export class Ensemble {
     const isReady = (): boolean => this.leader !== undefined && (place === undefined || place.status.serving);
     for (;;) {
       await this.#until(isReady, signal);
-      // It may have gone while this call waited for its turn.
+      // The leader may have stopped before this function resumed.
       if (this.leader !== undefined) return this.leader;
     }
   }
@@ -220,26 +224,26 @@ export class Ensemble {
   #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
-      const look = (): void => {
+      const check = (): void => {
         if (this.#failure !== undefined) settle(() => reject(this.#failure));
         else if (this.#closed) settle(() => reject(closedError()));
         else if (condition()) settle(resolve);
       };
       const abort = (): void => settle(() => reject(signal?.reason));
       const settle = (end: () => void): void => {
-        this.#watchers.delete(look);
+        this.#watchers.delete(check);
         signal?.removeEventListener('abort', abort);
         end();
       };
-      this.#watchers.add(look);
+      this.#watchers.add(check);
       this.#hold?.noteUse();
       signal?.addEventListener('abort', abort);
-      look();
+      check();
     });
   }
 
   /**
-   * A client that is connected to a server of this ensemble, without a network. It ends with the ensemble.
+   * Connects a client to this ensemble, without a network. Closing the ensemble closes the client.
    *
    * @throws the signal's reason; TypeError; EnsembleError UNKNOWN_SERVER, CLOSED.
    */
@@ -249,7 +253,7 @@ export class Ensemble {
     if (this.#closed) throw closedError();
     const firstServer = server === undefined ? undefined : this.#places.indexOf(this.#place(server));
     const client = await Client.connect({
-      // The servers are of this process: if none serves, the caller has stopped them, and will start them again.
+      // If no server serves, the caller has stopped them, and will start them again.
       connectTimeoutMs: Number.POSITIVE_INFINITY,
       ...rest,
       connector: this.connector(),
@@ -269,8 +273,8 @@ export class Ensemble {
   }
 
   /**
-   * Returns the way to the servers, for a client that you make yourself: server `index` has the
-   * sid `index + 1`. Messages that are sent over it must not be changed afterwards.
+   * Returns a connector for a client that you create yourself: server `index` has the sid `index +
+   * 1`. Do not change a message after sending it.
    */
   connector(): Connector {
     return {
@@ -286,8 +290,9 @@ export class Ensemble {
   }
 
   /**
-   * Takes a connection from outside, for whoever binds a port. It goes to the server `sid`, or without that to the servers that serve in turn, or else to one
-   * that is up; the link is closed when that server crashes. Where no such server is up, the link is closed at once.
+   * Accepts a connection from a listener, and gives it to the server `sid`. Without `sid`, the
+   * serving servers take turns, or all running servers if none serves. The link is closed when its
+   * server crashes, or at once if no suitable server is up.
    *
    * @throws EnsembleError UNKNOWN_SERVER.
    */
@@ -303,16 +308,17 @@ export class Ensemble {
   }
 
   /**
-   * Ends a server as a crash would: its connections are cut, and it keeps only what its storage has made durable.
+   * Crashes a server. Its connections end, and it keeps only what its storage has made durable.
    *
    * @param sid the server; the leader when absent.
    * @returns the sid of the server, for `restart`.
-   * @throws EnsembleError UNKNOWN_SERVER, SERVER_DOWN, CLOSED; NO_LEADER if no leader serves and no server is named.
+   * @throws EnsembleError UNKNOWN_SERVER, SERVER_DOWN, CLOSED; NO_LEADER if no leader serves and no
+   * server is named.
    */
   crash(sid?: Sid): Sid {
     const place = sid === undefined ? this.#servingLeader : this.#openPlace(sid);
     if (place.server === undefined) throw new EnsembleError('SERVER_DOWN', `server ${place.sid} is down already: restart it first`);
-    this.#stop(place);
+    this.#stopServer(place);
     return place.sid;
   }
 
@@ -324,13 +330,13 @@ export class Ensemble {
   restart(sid: Sid): void {
     const place = this.#openPlace(sid);
     if (place.server !== undefined) throw new EnsembleError('SERVER_UP', `server ${sid} is up: crash it first`);
-    this.#start(place);
+    this.#startServer(place);
   }
 
   /**
-   * Loses what a server has stored, as a broken disk would; the server is down for it. When it starts again it takes everything from the leader, and has its vote back
-   * once a quorum of the others has promised the leader another epoch, half a tick later. More than a minority of the stores is data lost for good: such an
-   * ensemble stays down.
+   * Erases the store of a server that is down, as a broken disk would. After a restart, the server
+   * gets all data from the leader. It votes again half a tick later, once a quorum of the others
+   * has accepted a new epoch. If fewer stores than a quorum are left, the ensemble stays down.
    *
    * @throws EnsembleError UNKNOWN_SERVER, SERVER_UP, OWN_STORAGE, CLOSED.
    */
@@ -367,10 +373,11 @@ export class Ensemble {
   }
 
   /**
-   * Splits the network between the servers: each reaches those of its own group, and one that no group names reaches nobody. Clients still
-   * reach every server. Lasts until `heal` or the next partition.
+   * Splits the network until `heal` or the next partition. Each server reaches only its own group,
+   * and a server in no group is isolated. Clients still reach every server.
    *
-   * @throws EnsembleError UNKNOWN_SERVER, OWN_TRANSPORT, CLOSED. TypeError for a server in two groups.
+   * @throws EnsembleError UNKNOWN_SERVER, OWN_TRANSPORT, CLOSED. TypeError for a server in two
+   * groups.
    *
    * @example
    * ensemble.partition([1, 2], [3]);
@@ -393,10 +400,11 @@ export class Ensemble {
   }
 
   /**
-   * Ends a session as if its client had been silent for too long: a txn removes its ephemeral znodes, then the client hears of it.
+   * Expires a session as if its client had been silent for too long. A txn removes its ephemeral
+   * znodes, and then the client is notified.
    *
-   * @returns false where there is no such session.
-   * @throws EnsembleError CLOSED; NO_LEADER, unless the session is a local one of a server that is up.
+   * @returns false if there is no such session.
+   * @throws EnsembleError CLOSED; NO_LEADER, unless the session is local to a running server.
    */
   expireSession(session: Pick<Client, 'sessionId'> | bigint): boolean {
     if (this.#closed) throw closedError();
@@ -409,15 +417,18 @@ export class Ensemble {
     return leader.expireSession(id);
   }
 
-  /** Ends everything at once, the clients of `connect` included. Sessions end with the storage, or expire after a new start from it. */
+  /**
+   * Stops all servers, and all clients from `connect`. Sessions stay in custom stores, and expire
+   * after the next start.
+   */
   close(): Promise<void> {
     if (this.#closed) return Promise.resolve();
     this.#closed = true;
     for (const client of this.#clients) abandon(client);
     this.#clients.clear();
-    for (const place of this.#places) if (place.server !== undefined) this.#stop(place);
+    for (const place of this.#places) if (place.server !== undefined) this.#stopServer(place);
     this.#changes.end();
-    this.#look();
+    this.#notifyWatchers();
     this.#hold?.end();
     return Promise.resolve();
   }
@@ -430,7 +441,7 @@ export class Ensemble {
     return newestLeader(this.#places);
   }
 
-  #start(place: Place): void {
+  #startServer(place: Place): void {
     const { sid } = place;
     const { tickTimeMs = TICK_TIME_MS, transport, storage } = this.#options;
     const server: Server = new Server({
@@ -449,7 +460,7 @@ export class Ensemble {
         if (place.server !== server) return;
         place.hasRecovered = true;
         this.#setStatus(place, status);
-        this.#noteUnfounded();
+        this.#failIfUnfounded();
       },
       onReadOnly: () => {
         if (place.server === server) this.#setStatus(place, place.status);
@@ -461,7 +472,7 @@ export class Ensemble {
     server.start();
   }
 
-  #stop(place: Place): void {
+  #stopServer(place: Place): void {
     const { server } = place;
     place.server = undefined;
     try {
@@ -473,14 +484,14 @@ export class Ensemble {
   }
 
   #onFailure(place: Place, error: Error): void {
-    // It has stopped by itself.
+    // The server has already stopped.
     place.server = undefined;
     this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
     const { onFailure } = this.#options;
     onFailure?.(place.sid, error);
     if (!this.#started && (onFailure === undefined || !this.#isQuorumUp)) {
       this.#failure ??= new EnsembleError('SERVER_FAILED', `server ${place.sid} has failed: ${error.message}`, { cause: error });
-      this.#look();
+      this.#notifyWatchers();
     } else if (onFailure === undefined) {
       this.#clock.defer(() => {
         throw error;
@@ -497,23 +508,23 @@ export class Ensemble {
     place.status = status;
     if (!this.#closed) this.#hold?.noteUse();
     this.#changes.push(infoOf(place));
-    this.#look();
+    this.#notifyWatchers();
   }
 
-  #look(): void {
-    for (const look of [...this.#watchers]) look();
+  #notifyWatchers(): void {
+    for (const check of [...this.#watchers]) check();
   }
 
-  /** Makes the first store of a server, where stores are not the caller's affair. */
-  #found(sid: Sid): void {
+  /** Creates the first store of a server, unless the caller provides the stores. */
+  #createStore(sid: Sid): void {
     if (this.#options.storage !== undefined) return;
     const storage = new MemoryStorage({ clock: this.#clock });
     if (this.#config.voters.includes(sid)) storage.format(this.#mark);
     this.#storages.set(sid, storage);
   }
 
-  /** Before the first leader serves: whether a quorum can never come together, because all servers are there and too few of them have a vote. */
-  #noteUnfounded(): void {
+  /** Makes `start` fail if all voters have recovered, and too few have a vote for a quorum. */
+  #failIfUnfounded(): void {
     if (this.#started || this.#options.storage === undefined) return;
     const voters = this.#places.filter(({ sid }) => this.#config.voters.includes(sid));
     const blank = voters.filter(({ status }) => !status.votes);
@@ -523,7 +534,7 @@ export class Ensemble {
       'NOT_FOUNDED',
       `the stores of servers ${sids} are not marked, so no quorum can come together: format those of a new ensemble once`,
     );
-    this.#look();
+    this.#notifyWatchers();
   }
 
   get #servingLeader(): Place {
@@ -561,7 +572,7 @@ function closedError(): EnsembleError {
   return new EnsembleError('CLOSED', 'the ensemble was closed');
 }
 
-/** Ends a client without the goodbye that nobody would hear. */
+/** Closes a client without waiting for a server to confirm it. */
 function abandon(client: Client): void {
   const controller = new AbortController();
   controller.abort();

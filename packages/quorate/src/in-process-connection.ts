@@ -1,13 +1,15 @@
 /**
- * A connection that stays within the process: messages are passed as they are, in order, in a later turn than that in which they were sent.
+ * A connection within the process. Messages are passed by reference, in order, in a later turn.
  *
- * The later turn keeps apart what must not run inside one another: the caller of a client, a server that is at its work, and another client.
- * What is sent in one turn travels together, so that the turn costs little per message.
+ * The later turn keeps clients and servers from running inside each other's calls. All messages of
+ * one turn travel together, so the turn costs little per message.
  *
- * Data and names of children are copied here on their way to the client. On their way to the server the client has copied them already.
+ * Data and child names are copied here on their way to the client. The client copies its requests
+ * itself.
  *
- * As on a socket, no more is read from a client while much waits for it, and one for which too much waits is disconnected; its session goes on. What the
- * server has not read waits in the client, which limits how many calls it has.
+ * As on a socket, the server stops reading from a client that has many unread replies. If there are
+ * too many, the client is disconnected, but keeps its session. Unread requests count against the
+ * client's own limit of pending calls.
  */
 import type { Connection, ConnectionHandler } from '@quorate/client';
 import type { Clock } from '@quorate/ports';
@@ -22,10 +24,10 @@ import {
 import { type ClientLink, type ClientPort, serverMessageBytes } from '@quorate/server';
 import type { ProcessHold } from './process-hold.js';
 
-/** Answers and events that wait for a client before nothing more is read from it, in bytes. */
+/** The size of unread replies and events at which the server stops reading from a client. */
 const OUTBOX_PAUSE_BYTES = 1024 * 1024;
 
-/** Answers and events that may wait for a client, in bytes. */
+/** The size of unread replies and events above which a client is disconnected. */
 export const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 
 export class InProcessConnection implements Connection {
@@ -35,14 +37,14 @@ export class InProcessConnection implements Connection {
   /** Requests that the server has not answered. */
   #unanswered = 0;
   #port: ClientPort | undefined;
-  /** This end was closed, or was told that the other was. */
+  /** True once the client has closed the connection, or was told of its end. */
   #closed = false;
-  /** The server has closed its end, or was told that this one was. */
+  /** True once the server has closed the connection, or was told of its end. */
   #closedByServer = false;
   #paused = false;
   #opened = false;
   #refusal: Error | undefined;
-  /** Too much has waited for the client. */
+  /** True once the unread replies have exceeded `OUTBOX_BYTES_MAX`. */
   #overflown = false;
 
   #requests: ClientMessage[] = [];
@@ -53,14 +55,14 @@ export class InProcessConnection implements Connection {
   #requestTurn = false;
   #replyTurn = false;
 
-  /** @param hold keeps the process alive while a request is unanswered; undefined if something else does. */
+  /** @param hold keeps the process alive while a request is unanswered. */
   constructor(clock: Clock, handler: ConnectionHandler, hold?: ProcessHold) {
     this.#clock = clock;
     this.#handler = handler;
     this.#hold = hold;
   }
 
-  /** Connects to a server; what it gives its link to is `accept`. */
+  /** Connects to the server to which `accept` belongs. */
   open(accept: (link: ClientLink) => ClientPort): void {
     this.#port = accept({
       send: (message) => this.#sendToClient(message),
@@ -76,7 +78,7 @@ export class InProcessConnection implements Connection {
     this.#scheduleReplies();
   }
 
-  /** There is nobody to connect to. */
+  /** Fails the connection, because the server is down. */
   refuse(reason: Error): void {
     this.#refusal = reason;
     this.#closeByServer();
@@ -116,7 +118,10 @@ export class InProcessConnection implements Connection {
     this.#scheduleReplies();
   }
 
-  /** The client gets nothing of what waits: it may no more be told the last of it than the first. Its server hears of it in a later turn, as of any connection. */
+  /**
+   * Drops all unread replies, so that the client never sees a gap. The server learns of the close
+   * in a later turn, as with any connection.
+   */
   #overflow(): void {
     this.#overflown = true;
     this.#replies = [];
@@ -156,12 +161,12 @@ export class InProcessConnection implements Connection {
     this.#requestTurn = false;
     this.#dropTaken();
     if (!(this.#closed || this.#overflown) || this.#closedByServer) return;
-    // What a server that has paused has not taken by now is not taken any more.
+    // Requests that a paused server has not read yet are dropped.
     this.#closedByServer = true;
     port?.closed();
   };
 
-  /** Gives up the room of what was taken; half of the room at a time, so that a request is moved once on average. */
+  /** Frees the consumed requests once they fill half of the array, which takes linear time. */
   #dropTaken(): void {
     if (this.#taken * 2 < this.#requests.length) return;
     this.#requests = this.#taken === this.#requests.length ? [] : this.#requests.slice(this.#taken);
@@ -179,7 +184,7 @@ export class InProcessConnection implements Connection {
     for (let index = 0; index < replies.length && !this.#closed; index++)
       this.#handler.onMessage(withOwnData(replies[index] as ServerMessage));
     this.#replyTurn = false;
-    // What was not read because of what waited.
+    // Resume reading, if the unread replies had stopped it.
     if (this.#taken < this.#requests.length) this.#scheduleRequests();
     if (this.#closed) return;
     if (this.#replies.length > 0) return this.#scheduleReplies();
@@ -189,7 +194,7 @@ export class InProcessConnection implements Connection {
   };
 }
 
-/** The message with data and names that are not the tree's own: their receiver may write to them. */
+/** Copies the data and names that belong to the tree, because the receiver may change them. */
 function withOwnData(message: ServerMessage): ServerMessage {
   if (message.kind !== 'reply') return message;
   const { response } = message;

@@ -1,8 +1,8 @@
 import type { Status } from '@quorate/server';
 
 /**
- * The one that leads and serves, of those who believe that they do. A leader that has lost its quorum without knowing it yet has an older epoch
- * than the one that was elected after it.
+ * Returns the serving leader with the highest epoch. A leader that has lost its quorum may not know
+ * that yet, but its epoch is older than its successor's.
  */
 export function newestLeader<T extends { readonly status: Status }>(places: readonly T[]): T | undefined {
   let newest: T | undefined;

@@ -1,7 +1,7 @@
 /**
  * Lets a process end although an ensemble in its memory was never closed.
  *
- * Most often that is a test that has failed before `close`. The timers of the servers do not keep the
+ * The usual cause is a test that fails before `close`. The timers of the servers do not keep the
  * process alive. A timer of this class does, as long as a caller waits for an answer.
  */
 import type { Clock, Timer } from '@quorate/ports';

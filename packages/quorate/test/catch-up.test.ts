@@ -1,4 +1,4 @@
-/** A watch that catches up: whoever reads again what it tells of has what is there, whatever happens on the way. */
+/** A client that reads again after each event of a catch-up watch ends with the current state. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { isZooKeeperError, type WatchEvent } from '../src/index.js';
 import { closeAll, line, readAll, setUp, upset } from './weathered-client.js';

@@ -1,4 +1,4 @@
-/** What a client tells to logs, metrics and traces. */
+/** The events that a client publishes for logs, metrics and traces. */
 import { channel, tracingChannel } from 'node:diagnostics_channel';
 import { afterEach, expect, test } from 'vitest';
 import { Ensemble } from '../src/index.js';

@@ -1,4 +1,4 @@
-/** What a client has on top of its calls, against an ensemble: transactions, znodes to follow, typed values. */
+/** Transactions, followed znodes and typed values, against an ensemble. */
 import { afterEach, beforeEach, describe, expect, expectTypeOf, test } from 'vitest';
 import {
   type Client,
@@ -22,7 +22,7 @@ afterEach(() => ensemble.close());
 
 const text = (data: Uint8Array | undefined) => (data === undefined ? undefined : new TextDecoder().decode(data));
 
-/** A schema of a positive whole number, written by hand; a string of digits is taken for one. */
+/** A schema for a positive integer. It also accepts a string of digits. */
 const count: StandardSchema<number | string, number> = {
   '~standard': {
     version: 1,
@@ -50,7 +50,7 @@ describe('a transaction', () => {
       ]
     >();
     expect(results).toMatchObject([{ op: 'check' }, { op: 'create', path: '/b' }, { stat: { version: 1 } }, { op: 'delete' }]);
-    // The beginning is one still, and stands alone.
+    // The shorter transaction is unchanged, and can be extended on its own.
     await expect(begun.create('/c').commit()).rejects.toMatchObject({ code: 'BAD_VERSION', index: 0, path: '/a' });
     expect(await client.exists('/c')).toBeUndefined();
     expect(await client.transaction().commit()).toEqual([]);

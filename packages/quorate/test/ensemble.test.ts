@@ -29,7 +29,7 @@ async function start(options?: EnsembleOptions): Promise<Ensemble> {
   return ensemble;
 }
 
-/** Performs a write until its outcome is known, as an application does whose write may be performed twice. */
+/** Retries an idempotent write until its outcome is known. */
 async function insist<T>(client: Client, write: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -41,7 +41,7 @@ async function insist<T>(client: Client, write: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Waits until a server of the ensemble is as it should be. */
+/** Waits until a server meets the condition. */
 async function until(ensemble: Ensemble, condition: (info: ServerInfo) => boolean): Promise<ServerInfo> {
   for await (const info of ensemble.changes) if (condition(info)) return info;
   throw new Error('the ensemble has ended');
@@ -229,7 +229,7 @@ describe('an ensemble', () => {
       await ends[sid - 1];
     }
     expect(ended).toEqual([3, 1]);
-    // There is nobody at that server: it is not another one that takes it.
+    // That server is down, and no other server takes the connection.
     await new Promise<void>((resolve) => {
       ensemble.accept({ send() {}, close: resolve }, 3);
     });
@@ -321,7 +321,7 @@ describe('faults', () => {
     await client.sync();
     const { sessionId } = client;
     ensemble.crash(follower);
-    // The change is made while the client is nobody's.
+    // The change is made while the client is disconnected.
     await other.setData('/w', '1');
     expect(await fired).toMatchObject({ type: 'NODE_DATA_CHANGED', path: '/w' });
     expect([client.sessionId, (await client.exists('/e'))?.ephemeralOwner]).toEqual([sessionId, sessionId]);
@@ -344,7 +344,7 @@ describe('faults', () => {
     await insist(well, () => well.setData('/a', 'by the majority'));
     ensemble.heal();
     await ensemble.ready({ server: old });
-    // Nobody knows what became of the write of the minority, but it is not in the history.
+    // The client cannot know the outcome of its write to the minority. It is not in the history.
     expect(isZooKeeperError(await doomed, 'CONNECTION_LOSS')).toBe(true);
     const reader = await ensemble.connect({ server: old });
     await reader.sync();

@@ -1,4 +1,4 @@
-/** What most programs need: paths with their parents, data as text, results as JSON, errors that say what to do, and a next session. */
+/** Everyday needs: parents, data as text, results as JSON, helpful errors, and a new session. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Client, CreateMode, Ensemble, forEachSession } from '../src/index.js';
 
@@ -52,7 +52,7 @@ describe('a result', () => {
     expect(() => data.toString('latin1' as never)).toThrow(/encoding of data must be 'utf8' or 'hex'/);
     expect(Buffer.from(JSON.parse(JSON.stringify({ data })).data).toString()).toBe('für');
     expect(JSON.parse(JSON.stringify(stat))).toEqual({ ...stat, ephemeralOwner: '0' });
-    // Strict comparisons, which also look at the prototype, and copies see nothing of it.
+    // The text methods are invisible to copies and to strict comparisons, which check prototypes.
     expect(data).toStrictEqual(new TextEncoder().encode('für'));
     expect(Object.getPrototypeOf(data)).toBe(Uint8Array.prototype);
     expect(structuredClone({ data, stat })).toStrictEqual({ data, stat });
@@ -98,7 +98,7 @@ describe('a program with one session after the other', () => {
         lives.push(each.sessionId);
         await each.create('/member', '', { mode: CreateMode.EPHEMERAL });
         if (lives.length < 3) ensemble.expireSession(each);
-        // A loop ends with its session, a call fails by it: both lead to the next session.
+        // An expired session ends a loop, and fails a call. Both lead to the next session.
         if (lives.length === 1) await untilItEnds(each);
         else await each.sync();
         return 'done';

@@ -5,7 +5,7 @@ import type { ClientLink, ClientPort } from '@quorate/server';
 import { expect, test } from 'vitest';
 import { InProcessConnection, OUTBOX_BYTES_MAX } from '../src/in-process-connection.js';
 
-/** A connection to a server that does what it is told. */
+/** Returns a connection to a scripted server. */
 function connected(onReceive: (message: ClientMessage, link: ClientLink) => void = () => {}) {
   const clock = new VirtualClock();
   const log: string[] = [];

@@ -1,4 +1,4 @@
-/** The lease of a session against an ensemble: it is over before the ephemerals go, whatever happens to the servers. */
+/** A session's lease ends before its ephemerals are deleted, whatever happens to the servers. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { expect, test } from 'vitest';
 import { Client, type ConnectionHandler, CreateMode, Ensemble, type EnsembleOptions, type Sid } from '../src/index.js';

@@ -1,4 +1,4 @@
-/** Watches that stay, over a whole ensemble. */
+/** Persistent watches, against a whole ensemble. */
 import { afterEach, expect, test } from 'vitest';
 import { type Client, Ensemble, WatcherType } from '../src/index.js';
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 
-/** Runs a program with nothing else that keeps its process alive. Returns what it prints, if the process ends by itself. */
+/** Runs a program until its process ends by itself. Returns its output and its exit status. */
 async function run(program: string): Promise<string> {
   const source = `import { Ensemble } from 'quorate'; ${program}`;
   const args = ['--conditions=@quorate/source', '--import', 'tsx', '--input-type=module', '--eval', source];
@@ -15,7 +15,7 @@ async function run(program: string): Promise<string> {
   return `${printed}status ${status}`;
 }
 
-test('an ensemble that is not closed, as after a failed assertion, lets the process end', async () => {
+test.concurrent('an ensemble that is not closed, as after a failed assertion, lets the process end', async () => {
   const program = `
     const ensemble = await Ensemble.start();
     const client = await ensemble.connect();
@@ -26,7 +26,7 @@ test('an ensemble that is not closed, as after a failed assertion, lets the proc
   expect(await run(program)).toBe('written\nstatus 0');
 }, 60_000);
 
-test('a process does not end while a caller waits for an election or an answer', async () => {
+test.concurrent('a process does not end while a caller waits for an election or an answer', async () => {
   const program = `
     const ensemble = await Ensemble.start({ tickTimeMs: 100 });
     const client = await ensemble.connect({ server: 1 });

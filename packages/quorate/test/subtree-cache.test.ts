@@ -1,4 +1,4 @@
-/** A cache against a twin that reads everything anew, over random histories, lost connections and servers that go. */
+/** Compares a cache with fresh reads, under random writes, lost connections and crashes. */
 import { randomBelow } from '@quorate/ports';
 import { afterEach, describe, expect, test } from 'vitest';
 import { type CacheChange, SubtreeCache } from '../src/index.js';
@@ -8,7 +8,7 @@ afterEach(closeAll);
 
 const linesOf = (cache: SubtreeCache) => [...cache.entries()].map(([path, { data, stat }]) => line(path, data, stat)).sort();
 
-/** Collects every change as it comes, and applies it to a copy, which has to fit each time. */
+/** Applies every change to a copy, and checks that the change fits the copy. */
 function replay(cache: SubtreeCache): { copy: Map<string, string>; types: string[] } {
   const copy = new Map([...cache.entries()].map(([path, { data, stat }]) => [path, line(path, data, stat)]));
   const types: string[] = [];

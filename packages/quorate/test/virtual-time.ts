@@ -1,6 +1,6 @@
 import type { VirtualClock } from '../src/index.js';
 
-/** Moves virtual time until a promise has settled, at most for so long. Promises go on between two steps. */
+/** Advances virtual time until a promise has settled, for at most `withinMs`. */
 export async function settle<T>(clock: VirtualClock, promise: Promise<T>, withinMs = Number.POSITIVE_INFINITY): Promise<T> {
   const limit = clock.now() + withinMs;
   let settled = false;

@@ -1,4 +1,4 @@
-/** An ensemble in virtual time, a client of it that writes at random, and one whose connections can be cut. */
+/** An ensemble in virtual time, with a random writer and a client whose connections can be cut. */
 import { type Random, randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
 import { Client, type Connection, type ConnectionHandler, type Connector, Ensemble, isZooKeeperError, joinPath } from '../src/index.js';
 import { settle } from './virtual-time.js';
@@ -9,10 +9,10 @@ export async function closeAll(): Promise<void> {
   await Promise.all(ensembles.splice(0).map((ensemble) => ensemble.close()));
 }
 
-/** The connections of an ensemble, which all can be cut at once. */
+/** A connector that can cut all its connections at once. */
 class CutConnector implements Connector {
   readonly servers: number;
-  /** Nobody can be reached. */
+  /** True while no server can be reached. */
   isDown = false;
   readonly #clock: VirtualClock;
   readonly #inner: Connector;
@@ -78,7 +78,7 @@ export async function setUp(seed: number) {
   };
 }
 
-/** The subtree, read by hand: `path data czxid mzxid` of each znode, sorted. */
+/** Reads a subtree without a cache. Returns `path data czxid mzxid` of each znode, sorted. */
 export async function readAll(client: Client, path: string): Promise<string[]> {
   try {
     const { data, stat } = await client.getData(path);
@@ -117,9 +117,9 @@ export async function randomWrite(random: Random, client: Client): Promise<void>
 }
 
 /**
- * Rounds of writes, between which connections are cut, and a server crashes or comes back.
+ * Writes in rounds. Between rounds it cuts connections, and crashes or restarts a server.
  *
- * @param fates how likely each of the three is: one of so many.
+ * @param fates the odds of each of these three events, as one in N.
  */
 export async function upset(
   { until, random, ensemble, connector, writer, rest }: Awaited<ReturnType<typeof setUp>>,

@@ -10,6 +10,20 @@ export {
 } from './faults/schedule.js';
 export { type Exploration, type ExploreOptions, explore, type Progress, type Violated } from './model/explore.js';
 export type { Scope } from './model/scope.js';
+export { picture } from './picture/picture.js';
+export type {
+  FaultSpan,
+  Lane,
+  Recorded,
+  RecordedTxn,
+  RecordedViolation,
+  RunEvent,
+  RunRecord,
+  ServerState,
+  Topic,
+  ZnodeChange,
+} from './picture/run-record.js';
+export { type StoryOptions, story } from './picture/story.js';
 export { type Held, Holders, type Holding, type KeepOptions } from './recipes/holders.js';
 export { recipeScenarios } from './recipes/scenarios.js';
 // The second name of an export is the one that version 0.1 gave it.

@@ -47,7 +47,7 @@ describe('a simulation', () => {
     const simulation = simulate({ seed: 1, knobs: short, eventsKept: 20_000 });
     expect(simulation.lastEvents(1000)).toHaveLength(1000);
     const lines = simulation.lastEvents(20_000);
-    expect(lines.some((line) => /S\d -> learner \d+ PROPOSAL 0x/.test(line))).toBe(true);
+    expect(lines.some((line) => /S\d -> S\d PROPOSAL 0x/.test(line))).toBe(true);
     expect(lines.some((line) => /C\d -> S\d \w+ #\d+/.test(line))).toBe(true);
   });
 

@@ -34,14 +34,14 @@ export function simulateServers({ trace, verdict, onEffect, ...options }: Simula
       trace.onEffect(sid, effect);
       onEffect(sid, effect);
     },
-    onDown: nothing,
+    onDown: (sid) => trace.recorder?.onDown(sid),
     onFailure: (sid, error) => verdict.fail('UnexpectedException', `server ${sid} stopped by itself: ${error.stack ?? error.message}`),
     onSpoilt: nothing,
     onViolation: nothing,
-    onFlushed: nothing,
+    onFlushed: (sid, order) => trace.recorder?.onFlushed(sid, order),
     onSnapshotSaved: nothing,
     onStoreLost: nothing,
-    onRecovered: nothing,
+    onRecovered: (sid, image) => trace.recorder?.onRecovered(sid, image),
     onPowerLost: nothing,
   };
   return new SimEnsemble({ ...options, observer, createMachine: (context) => new SimulatedServer(context, options.network) });

@@ -78,6 +78,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     if (view.leads && view.ordered !== view.delivered) this.#sometimes.note('leader lost with proposals that were not delivered');
     this.#synchronizing.delete(sid);
     this.#trace.note(sid, sid, () => 'is down');
+    this.#trace.recorder?.onDown(sid);
     this.#checker.onDown(sid);
   }
 
@@ -111,6 +112,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     if (order.type === 'mend') this.#sometimes.note('store mended');
     if (order.type === 'truncate') this.#sometimes.note('history cut on disk');
     else if (order.type === 'installSnapshot') this.#sometimes.note('snapshot of the leader installed on disk');
+    this.#trace.recorder?.onFlushed(sid, order);
     this.#checker.onFlushed(sid, order);
   }
 
@@ -131,6 +133,7 @@ export class EnsembleRecorder implements EnsembleObserver {
       () =>
         `has read its disk: acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch}${mark === undefined ? ', not marked' : ''}${damage === undefined ? '' : `, ${damage}`}`,
     );
+    this.#trace.recorder?.onRecovered(sid, image);
     this.#checker.onRecovered(sid, image);
   }
 

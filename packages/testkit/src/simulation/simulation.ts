@@ -11,6 +11,9 @@ import { LedgerMachine } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
 import { ServerMachine } from '../load/server-machine.js';
+import type { RunRecord } from '../picture/run-record.js';
+import { RunRecorder } from '../picture/run-recorder.js';
+import { seedAsTest } from '../picture/seed-as-test.js';
 import { Trace } from '../trace/trace.js';
 import { Weather } from '../weather/weather.js';
 import { RandomStreams } from '../world/random-streams.js';
@@ -39,6 +42,8 @@ export interface SimulationOptions {
   readonly onlyFaults?: ReadonlySet<number> | undefined;
   /** How many of the last events `lastEvents` can tell; 4,096 when absent. */
   readonly eventsKept?: number | undefined;
+  /** True to record the run for `story` and `picture`; false if absent. */
+  readonly record?: boolean | undefined;
   /** Puts something between every server and its storage, or its transport: for tests of the checkers. */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
@@ -68,6 +73,8 @@ export interface SimulationResult {
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
   /** The last events as a readable message sequence; made when asked for, because it takes long to write. */
   readonly lastEvents: (count: number, options?: { readonly all?: boolean }) => string[];
+  /** The record of the run, if the option `record` was set. */
+  readonly record?: RunRecord | undefined;
 }
 
 /** Runs one seed. */
@@ -76,7 +83,7 @@ export function simulate(options: SimulationOptions): SimulationResult {
 }
 
 class Simulation {
-  readonly #seed: number;
+  readonly #options: SimulationOptions;
   readonly #knobs: Knobs;
   readonly #streams: RandomStreams;
   readonly #clock = new VirtualClock();
@@ -97,7 +104,7 @@ class Simulation {
     const { seed, servers } = options;
     const knobs: Knobs = { ...drawKnobs(seed, { servers }), ...options.knobs };
     const clockOf = (sid: Sid): number => this.#ensemble.clockOf(sid);
-    this.#seed = seed;
+    this.#options = options;
     this.#onLiveness = options.onLiveness;
     this.#knobs = knobs;
     this.#streams = new RandomStreams(seed);
@@ -118,6 +125,8 @@ class Simulation {
     const { ensemble, load } = options.level === 'zab' ? this.#zabLevel(options) : this.#serverLevel(options);
     this.#ensemble = ensemble;
     this.#load = load;
+    if (options.record)
+      this.#trace.recorder = new RunRecorder({ clock: this.#clock, ensemble, network: this.#network, verdict: this.#verdict });
     this.#availability = new Availability({
       tickTimeMs: knobs.tickTimeMs,
       clock: this.#clock,
@@ -253,7 +262,7 @@ class Simulation {
 
   #result(): SimulationResult {
     return {
-      seed: this.#seed,
+      seed: this.#options.seed,
       violation: this.#verdict.violation,
       traceHash: this.#trace.hash,
       virtualMs: this.#clock.now(),
@@ -266,6 +275,7 @@ class Simulation {
       outages: this.#availability.outages,
       sometimes: this.#sometimes.entries(),
       lastEvents: (count, how) => this.#trace.last(count, how),
+      record: this.#trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),
     };
   }
 }

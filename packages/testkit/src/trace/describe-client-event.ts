@@ -1,4 +1,4 @@
-/** What goes over the connection of a client, in words. */
+/** Describes the messages between a client and a server. */
 import { type ClientMessage, EventType, errorName, formatSessionId, formatZxid, opCodeName, type ServerMessage } from '@quorate/protocol';
 
 export function describeClientMessage(message: ClientMessage): string {

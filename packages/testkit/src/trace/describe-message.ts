@@ -1,8 +1,8 @@
-/** What peers say to one another, in words. */
+/** Describes the messages between servers. */
 import { formatZxid, type Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Message, type Run } from '@quorate/zab';
+import { lastZxidOf, type Message, type Notification, type Run } from '@quorate/zab';
 
-/** How a zxid is written: as ZooKeeper does unless something shorter is given. */
+/** Formats a zxid. The default is ZooKeeper's hexadecimal form. */
 export type WriteZxid = (zxid: Zxid) => string;
 
 export function describeMessage(message: Message, write: WriteZxid = formatZxid): string {
@@ -48,4 +48,8 @@ export function describeMessage(message: Message, write: WriteZxid = formatZxid)
 
 export function describeRun(run: Run, write: WriteZxid = formatZxid): string {
   return run.payloads.length === 1 ? write(run.zxid) : `${write(run.zxid)}..${write(lastZxidOf(run))}`;
+}
+
+export function describeNotification({ state, electionEpoch, vote }: Notification): string {
+  return `${state} round ${electionEpoch} votes S${vote.leader} (${formatZxid(vote.zxid)}, epoch ${vote.peerEpoch})`;
 }

@@ -1,23 +1,26 @@
-/** Inputs and effects in words, as they stand in the report of a failure. */
+/** Describes Zab's inputs and effects for the report of a failure. */
 import { formatZxid } from '@quorate/protocol';
-import type { Effect, Input, Message, Notification } from '@quorate/zab';
-import { describeMessage, describeRun } from './describe-message.js';
+import type { ChannelId, Effect, Input, Message } from '@quorate/zab';
+import { describeMessage, describeNotification, describeRun } from './describe-message.js';
 
-/** Undefined for what only fills the page, unless `all` is wanted. */
-export function describeInput(input: Input, all: boolean): string | undefined {
+/** Returns the name of the learner at the other end of a leader's channel. */
+type LearnerName = (channel: ChannelId) => string;
+
+/** Describes an input. Returns undefined for votes, heartbeats and timers unless `all` is true. */
+export function describeInput(input: Input, all: boolean, nameOf: LearnerName): string | undefined {
   switch (input.type) {
     case 'start':
       return 'starts';
     case 'notification':
-      return all ? `<- S${input.from} ${notification(input.notification)}` : undefined;
+      return all ? `<- S${input.from} ${describeNotification(input.notification)}` : undefined;
     case 'learnerOpened':
       return `<- S${input.from} opens learner channel ${input.channel}`;
     case 'learnerMessage':
-      return quiet(input.message, all) ? undefined : `<- learner ${input.channel} ${describeMessage(input.message)}`;
+      return isHidden(input.message, all) ? undefined : `<- ${nameOf(input.channel)} ${describeMessage(input.message)}`;
     case 'learnerClosed':
-      return `<- learner ${input.channel} closed`;
+      return `<- ${nameOf(input.channel)} closed`;
     case 'leaderMessage':
-      return quiet(input.message, all) ? undefined : `<- leader ${describeMessage(input.message)}`;
+      return isHidden(input.message, all) ? undefined : `<- leader ${describeMessage(input.message)}`;
     case 'leaderClosed':
       return '<- leader closed';
     case 'completed':
@@ -39,34 +42,35 @@ export function describeInput(input: Input, all: boolean): string | undefined {
     case 'renew':
       return "wants its leader's whole state";
     case 'room':
-      return `room for learner ${input.channel}`;
+      return `room for ${nameOf(input.channel)}`;
     case 'snapshotRead':
-      return `snapshot at ${formatZxid(input.zxid)} for learner ${input.channel}: ${input.bytes.length} bytes${input.last ? ', the last' : ''}`;
+      return `snapshot at ${formatZxid(input.zxid)} for ${nameOf(input.channel)}: ${input.bytes.length} bytes${input.last ? ', the last' : ''}`;
     case 'logRead':
-      return `log for learner ${input.channel}: ${input.runs?.map((run) => describeRun(run)).join(' ') ?? 'not there'}`;
+      return `log for ${nameOf(input.channel)}: ${input.runs?.map((run) => describeRun(run)).join(' ') ?? 'not there'}`;
     case 'paused':
       return 'has paused';
     case 'handOver':
-      return `shall hand over to ${input.to ?? 'anybody'}`;
+      return `is asked to hand over to ${input.to === undefined ? 'any follower' : `S${input.to}`}`;
     case 'snapshotSaved':
       return `disk: own snapshot ${formatZxid(input.zxid)} saved`;
   }
 }
 
-export function describeEffect(effect: Effect, all: boolean): string | undefined {
+/** Describes an effect. Returns undefined for votes, heartbeats and timers unless `all` is true. */
+export function describeEffect(effect: Effect, all: boolean, nameOf: LearnerName): string | undefined {
   switch (effect.type) {
     case 'notify':
-      return all ? `-> S${effect.to} ${notification(effect.notification)}` : undefined;
+      return all ? `-> S${effect.to} ${describeNotification(effect.notification)}` : undefined;
     case 'openToLeader':
       return `opens channel ${effect.channel} to leader S${effect.to}`;
     case 'sendToLeader':
-      return quiet(effect.message, all) ? undefined : `-> leader ${describeMessage(effect.message)}`;
+      return isHidden(effect.message, all) ? undefined : `-> leader ${describeMessage(effect.message)}`;
     case 'closeToLeader':
       return `closes channel ${effect.channel} to its leader`;
     case 'sendToLearner':
-      return quiet(effect.message, all) ? undefined : `-> learner ${effect.channel} ${describeMessage(effect.message)}`;
+      return isHidden(effect.message, all) ? undefined : `-> ${nameOf(effect.channel)} ${describeMessage(effect.message)}`;
     case 'closeToLearner':
-      return `closes learner ${effect.channel}`;
+      return `closes the channel of ${nameOf(effect.channel)}`;
     case 'append':
       return `disk! append ${describeRun(effect.run)}`;
     case 'truncate':
@@ -103,18 +107,14 @@ export function describeEffect(effect: Effect, all: boolean): string | undefined
     case 'saveMark':
       return effect.mark === undefined ? 'disk! no mark' : 'disk! mark';
     case 'awaitRoom':
-      return all ? `awaits room for learner ${effect.channel}` : undefined;
+      return all ? `awaits room for ${nameOf(effect.channel)}` : undefined;
     case 'readSnapshot':
-      return `reads a snapshot for learner ${effect.channel}`;
+      return `reads a snapshot for ${nameOf(effect.channel)}`;
     case 'readLog':
-      return `reads the log above ${formatZxid(effect.after)} for learner ${effect.channel}`;
+      return `reads the log above ${formatZxid(effect.after)} for ${nameOf(effect.channel)}`;
   }
 }
 
-function quiet(message: Message, all: boolean): boolean {
+function isHidden(message: Message, all: boolean): boolean {
   return !all && message.type === 'PING';
-}
-
-function notification({ state, electionEpoch, vote }: Notification): string {
-  return `${state} round ${electionEpoch} votes S${vote.leader} (${formatZxid(vote.zxid)}, epoch ${vote.peerEpoch})`;
 }

@@ -1,21 +1,24 @@
 import type { ClientMessage, ServerMessage } from '@quorate/protocol';
-import type { Effect, Input, Sid } from '@quorate/zab';
+import type { ChannelId, Effect, Input, Sid } from '@quorate/zab';
+import type { RunRecorder } from '../picture/run-recorder.js';
 import { describeClientMessage, describeServerMessage } from './describe-client-event.js';
 import { describeEffect, describeInput } from './describe-zab-event.js';
 import { foldClientMessage, foldServerMessage } from './fold-client-event.js';
 import { foldEffect, foldInput } from './fold-zab-event.js';
 import { TraceHash } from './trace-hash.js';
 
-/** How many of the last events are kept for a report, unless more are asked for. */
+/** The default number of recent events that are kept for a report. */
 const EVENTS_KEPT = 4096;
 
 type Kind = 'input' | 'effect' | 'sent' | 'received' | 'note';
 
-/** Clients have numbers of their own, above those of servers. */
+/** A client's event is stored under the number `CLIENTS_FROM * client + sid`. */
 const CLIENTS_FROM = 256;
 
-/** All that happens in one run, as a hash, and the last of it as text. Events are turned into words only when they are asked for. */
+/** Hashes all events of a run and keeps the most recent ones. It formats them only on request. */
 export class Trace {
+  /** The recorder that also receives every event; undefined unless the run is recorded. */
+  recorder: RunRecorder | undefined;
   readonly #now: () => number;
   readonly #hash = new TraceHash();
   readonly #eventsKept: number;
@@ -23,8 +26,9 @@ export class Trace {
   readonly #times: Float64Array;
   readonly #sids: Uint16Array;
   readonly #events: unknown[];
+  /** The openings of learner channels. `index` is the number of the event. */
+  readonly #openings: { readonly index: number; readonly sid: Sid; readonly channel: ChannelId; readonly from: Sid }[] = [];
   #count = 0;
-  /** Counts what the aim of the project is stated in: deliveries to a state machine. */
   #inputs = 0;
 
   constructor(now: () => number, eventsKept = EVENTS_KEPT) {
@@ -36,71 +40,85 @@ export class Trace {
     this.#events = new Array<unknown>(eventsKept).fill(undefined);
   }
 
-  /** All inputs and effects of this run, folded in their order. */
+  /** The hash of all events so far. */
   get hash(): string {
     return this.#hash.toString();
   }
 
+  /** The number of inputs that the state machines have received. */
   get inputs(): number {
     return this.#inputs;
   }
 
   onInput(sid: Sid, input: Input): void {
     this.#inputs++;
-    this.#keep('input', sid, input);
+    if (input.type === 'learnerOpened') this.#openings.push({ index: this.#count, sid, channel: input.channel, from: input.from });
+    this.#storeEvent('input', sid, input);
     foldInput(this.#hash, input);
+    this.recorder?.onInput(sid, input);
   }
 
   onEffect(sid: Sid, effect: Effect): void {
-    this.#keep('effect', sid, effect);
+    this.#storeEvent('effect', sid, effect);
     foldEffect(this.#hash, effect);
+    this.recorder?.onEffect(sid, effect);
   }
 
-  /** A client sends something to a server. */
+  /** Adds a message that a client sends to a server. */
   onSent(client: number, server: Sid, message: ClientMessage): void {
-    this.#keep('sent', CLIENTS_FROM * client + server, message);
+    this.#storeEvent('sent', CLIENTS_FROM * client + server, message);
     foldClientMessage(this.#hash, message);
+    this.recorder?.onSent(`C${client}`, server, message);
   }
 
-  /** A client is told something by a server. */
+  /** Adds a message that a client receives from a server. */
   onReceived(client: number, server: Sid, message: ServerMessage): void {
-    this.#keep('received', CLIENTS_FROM * client + server, message);
+    this.#storeEvent('received', CLIENTS_FROM * client + server, message);
     foldServerMessage(this.#hash, message);
+    this.recorder?.onReceived(`C${client}`, server, message);
   }
 
-  /** Something that is neither: a fault, or what a client does. The text is made only for a report. */
+  /** Adds a note about a server, or about the run if `sid` is 0. Hashes `folded`, not the text. */
   note(sid: Sid, folded: number, text: () => string): void {
-    this.#keep('note', sid, text);
+    this.#storeEvent('note', sid, text);
     this.#hash.fold(folded);
+    this.recorder?.note(text(), sid === 0 ? undefined : sid);
   }
 
-  /** Something that is told in words alone. */
+  /** Adds a note about the run and hashes its text. */
   noteText(text: string): void {
-    this.#keep('note', 0, () => text);
+    this.#storeEvent('note', 0, () => text);
     this.#hash.foldText(text);
+    this.recorder?.note(text);
   }
 
-  /** The last events as a message sequence, oldest first; heartbeats, timers and the like only where `all` is asked for. */
+  /** Returns the last events, oldest first. `all` includes votes, heartbeats and timers. */
   last(count: number, options: { readonly all?: boolean } = {}): string[] {
     const lines: string[] = [];
     const oldest = Math.max(0, this.#count - this.#eventsKept);
     for (let i = this.#count - 1; i >= oldest && lines.length < count; i--) {
       const slot = i % this.#eventsKept;
-      const words = this.#describe(slot, options.all === true);
+      const words = this.#describeEvent(i, options.all === true);
       if (words === undefined) continue;
       const seconds = ((this.#times[slot] as number) / 1000).toFixed(6).padStart(11);
-      lines.push(`${seconds}  ${who(this.#sids[slot] as number)} ${words}`);
+      lines.push(`${seconds}  ${participantName(this.#sids[slot] as number)} ${words}`);
     }
     return lines.reverse();
   }
 
-  #describe(slot: number, all: boolean): string | undefined {
+  #describeEvent(index: number, all: boolean): string | undefined {
+    const slot = index % this.#eventsKept;
+    // A restarted server reuses channel numbers, so the latest earlier opening counts.
+    const nameOf = (channel: ChannelId): string => {
+      const opening = this.#openings.findLast((each) => each.index <= index && each.sid === this.#sids[slot] && each.channel === channel);
+      return `S${opening?.from ?? '?'}`;
+    };
     const event = this.#events[slot];
     switch (this.#kinds[slot]) {
       case 'input':
-        return describeInput(event as Input, all);
+        return describeInput(event as Input, all, nameOf);
       case 'effect':
-        return describeEffect(event as Effect, all);
+        return describeEffect(event as Effect, all, nameOf);
       case 'sent':
         return `-> S${(this.#sids[slot] as number) % CLIENTS_FROM} ${describeClientMessage(event as ClientMessage)}`;
       case 'received':
@@ -110,7 +128,7 @@ export class Trace {
     }
   }
 
-  #keep(kind: Kind, sid: Sid, event: unknown): void {
+  #storeEvent(kind: Kind, sid: Sid, event: unknown): void {
     const slot = this.#count++ % this.#eventsKept;
     this.#kinds[slot] = kind;
     this.#times[slot] = this.#now();
@@ -121,7 +139,7 @@ export class Trace {
   }
 }
 
-function who(number: number): string {
+function participantName(number: number): string {
   if (number >= CLIENTS_FROM) return `C${Math.floor(number / CLIENTS_FROM)}`;
   return number === 0 ? '  ' : `S${number}`;
 }

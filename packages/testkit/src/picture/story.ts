@@ -1,0 +1,43 @@
+/** A run as text. */
+import { type Recorded, type RunEvent, recordOf, type Topic } from './run-record.js';
+
+export interface StoryOptions {
+  /**
+   * True to include the messages between servers, and their disk writes. By default they appear
+   * only if the run has neither programs nor txns, as in a transport's suite.
+   */
+  readonly messages?: boolean | undefined;
+  /** True to include heartbeats; false if absent. */
+  readonly heartbeats?: boolean | undefined;
+  /** The number of events to include, counted back from the end; all if absent. */
+  readonly last?: number | undefined;
+}
+
+const INTERNAL: readonly Topic[] = ['message', 'vote', 'disk'];
+
+/**
+ * Returns the events of a run up to its violation, one a line, with their times in seconds.
+ *
+ * @throws TypeError if the run was not recorded.
+ */
+export function story(run: Recorded, options: StoryOptions = {}): string {
+  const { title, lanes, events, txns, violation } = recordOf(run);
+  const hasOnlyMessages = txns === undefined && lanes.every(({ kind }) => kind !== 'program');
+  const { messages = hasOnlyMessages, heartbeats = false, last = events.length } = options;
+  const wanted = events
+    .slice(0, (violation?.after ?? events.length) + 1)
+    .filter(({ topic }) => (topic === 'heartbeat' ? heartbeats : messages || !INTERNAL.includes(topic)));
+  const omitted = Math.max(0, wanted.length - last);
+  const width = Math.max(2, ...lanes.map(({ name }) => name.length));
+  return [
+    title,
+    ...(omitted > 0 ? [`(${omitted} earlier events)`] : []),
+    ...wanted.slice(omitted).map((event) => formatEvent(event, width)),
+    ...(violation === undefined ? [] : [`Violated: ${violation.property}: ${violation.message}`]),
+  ].join('\n');
+}
+
+function formatEvent({ atMs, lane = '**', to, from, text }: RunEvent, laneWidth: number): string {
+  const arrow = to !== undefined ? `→ ${to} ` : from !== undefined ? `← ${from} ` : '';
+  return `${(atMs / 1000).toFixed(4).padStart(9)}  ${lane.padEnd(laneWidth)}  ${arrow}${text}`;
+}

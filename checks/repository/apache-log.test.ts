@@ -1,4 +1,7 @@
-/** A log that Apache ZooKeeper 3.8.0 has written, of creations of every kind, changes, multis, quotas and closed sessions. */
+/**
+ * Replays a log written by Apache ZooKeeper 3.8.0. It has every kind of create, updates, multis,
+ * quotas and closed sessions.
+ */
 import { join } from 'node:path';
 import { OpCode } from '@quorate/protocol';
 import type { NodeHandle } from '@quorate/tree';
@@ -8,14 +11,14 @@ import { replay } from '../harness/replay.ts';
 
 const log = await readLogs(join(import.meta.dirname, 'apache-3.8.0'));
 
-test('our tree comes to the digests that stand behind its txns', () => {
+test('our tree has the logged digest after each txn', () => {
   const { tree, compared } = replay(log);
   expect([log.length, compared]).toEqual([24, 23]);
   const stats = tree.data(tree.find('/zookeeper/quota/a/zookeeper_stats') as NodeHandle);
   expect(new TextDecoder().decode(stats as Uint8Array)).toBe('count=4,bytes=8');
 });
 
-test('a txn that does something else does not', () => {
+test('an altered txn fails the digest comparison', () => {
   const changes = [...log.keys()].filter((index) => log[index]?.txn.type === OpCode.create2);
   expect(changes.length).toBeGreaterThan(5);
   for (const index of changes) {

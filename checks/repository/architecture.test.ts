@@ -23,7 +23,7 @@ function rulesOf(folder: string): (typeof packages)[string] {
   return rules;
 }
 
-/** The rows of the package table: a folder, its npm name, its purpose, what it may import, its kind. */
+/** Returns the rows of the package table in ARCHITECTURE.md. */
 function tableOfArchitecture(): { folder: string; name: string; imports: string[]; kind: string }[] {
   const rows = readFileSync(join(root, 'ARCHITECTURE.md'), 'utf8').match(/^\| `[a-z]+` +\| `.*$/gm) ?? [];
   return rows.map((row) => {
@@ -33,7 +33,7 @@ function tableOfArchitecture(): { folder: string; name: string; imports: string[
   });
 }
 
-/** Every TypeScript file of a package: its source, its tests. */
+/** Lists the TypeScript sources and tests of a package. */
 function filesOf(folder: string): string[] {
   return ['src', 'test'].flatMap((part) => {
     const base = join(root, 'packages', folder, part);
@@ -50,7 +50,7 @@ function importsOf(file: string): string[] {
 }
 
 describe('ARCHITECTURE.md, .config/architecture.js and packages/ agree', () => {
-  test('on the packages there are', () => {
+  test('on the list of packages', () => {
     expect(
       readdirSync(join(root, 'packages'), { withFileTypes: true })
         .filter((entry) => entry.isDirectory())
@@ -78,7 +78,7 @@ describe('ARCHITECTURE.md, .config/architecture.js and packages/ agree', () => {
     expect(new Set(folders.map((folder) => manifestOf(folder).version)).size).toBe(1);
   });
 
-  test('on an order: a package imports only what stands above it in the table, so there is no cycle', () => {
+  test('on an order: a package imports only those above it in the table, so there is no cycle', () => {
     for (const [index, folder] of folders.entries()) {
       expect(folders.slice(0, index), folder).toEqual(expect.arrayContaining([...rulesOf(folder).imports]));
     }
@@ -115,7 +115,7 @@ describe.each(folders)('files of %s', (folder) => {
   });
 });
 
-test('the package that the repository itself is exports every package, and has the libraries of all', () => {
+test('the root package exports every package and depends on all their libraries', () => {
   const { dependencies, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const libraries = folders.flatMap((folder) =>
     Object.entries(manifestOf(folder).dependencies ?? {}).filter(([, version]) => !version.startsWith('workspace:')),

@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 
-// Every CVE of docs/threat-model.md has a test that bears its name.
+// Every CVE in docs/threat-model.md has a test with that CVE in its title.
 
 const root = resolve(import.meta.dirname, '../..');
 const CVE = /CVE-\d{4}-\d{4,}/g;
 
-/** Those that stand in the name of a test of one of the packages. */
+/** Returns the CVEs that appear in the test titles of the packages. */
 function titled(): Set<string> {
   const files = readdirSync(join(root, 'packages'))
     .map((folder) => join(root, 'packages', folder, 'test'))
@@ -24,7 +24,7 @@ const named = [...readFileSync(join(root, 'docs/threat-model.md'), 'utf8').match
   ([, name]) => name as string,
 );
 
-test('all that ZooKeeper has had are named', () => {
+test('the threat model lists all ten CVEs of ZooKeeper', () => {
   expect(named).toHaveLength(10);
 });
 

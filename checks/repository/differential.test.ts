@@ -1,4 +1,7 @@
-/** The differential test itself, without Java: two ensembles of ours, one of which is made to answer differently. */
+/**
+ * Tests the differential test without Java: it compares two Quorate ensembles, and the answers of
+ * one are tampered with.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
@@ -15,7 +18,7 @@ type Tamper = (message: ServerMessage) => ServerMessage;
 
 const untouched: Tamper = (message) => message;
 
-/** Everything that a server sends goes through `tamper`. */
+/** Passes everything that a server sends through `tamper`. */
 function tampered(tamper: Tamper): (accept: Accept) => Accept {
   return (accept) => (link) =>
     accept({
@@ -46,7 +49,10 @@ function onReply(message: ServerMessage, change: (reply: ReplyMessage) => ReplyM
   return message.kind === 'reply' ? change(message) : message;
 }
 
-/** Rows that are known by what was done, and not by a difference: of the watches the reference would have forgotten one, and its zxids may be ours by chance. */
+/**
+ * Known differences that are recognised by the step, so they also match between equal servers.
+ * Apache would silently drop one of the watches, and its zxids can equal ours by chance.
+ */
 const BY_STEP: ReadonlySet<string> = new Set([
   'watches of several modes of one client at one path',
   'a session that goes on at another server; the zxid',
@@ -54,7 +60,7 @@ const BY_STEP: ReadonlySet<string> = new Set([
 ]);
 
 describe('a run', () => {
-  test('finds nothing between two that are the same', async () => {
+  test('finds no difference between equal servers', async () => {
     const { found, tally } = await between(untouched, untouched, { runs: 15, stepsMax: 40 });
     expect(found === undefined ? [] : columns(found.again.laps)).toEqual([]);
     expect(tally.histories).toBe(15);
@@ -62,8 +68,8 @@ describe('a run', () => {
     expect(tally.outcomes.get('create')?.get('OK')).toBeGreaterThan(0);
   });
 
-  test('finds a planted difference and makes it small', async () => {
-    // A deletion is refused for another reason than it should.
+  test('finds a planted difference and shrinks it', async () => {
+    // A delete fails with the wrong error code.
     const planted: Tamper = (message) => onReply(message, (reply) => (reply.err === -111 ? { ...reply, err: -110 } : reply));
     const { found } = await between(untouched, planted, { runs: 50, stepsMax: 40 });
     expect(found?.again.differs).toBe(true);
@@ -83,7 +89,7 @@ describe('a run', () => {
     expect(columns(found?.again.laps ?? []).join('\n')).toContain('theirs "nodeDeleted", ours "nodeDataChanged"');
   });
 
-  test('ends at once where a server does not answer, and makes nothing smaller', async () => {
+  test('stops without shrinking if a server does not answer', async () => {
     let asked = 0;
     const mute: Tamper = (message) =>
       onReply(message, (reply) => {
@@ -103,7 +109,7 @@ describe('a run', () => {
     expect(tally.rows.get('the zxid in the header of an event')).toBeGreaterThan(0);
   });
 
-  test('does not explain the same the other way round', async () => {
+  test('reports a listed difference if the sides are swapped', async () => {
     const older: Tamper = (message) => (message.kind === 'event' ? { ...message, zxid: -1 as Zxid } : message);
     const { found } = await between(untouched, older, { runs: 50, stepsMax: 40 });
     expect(found?.again.differs).toBe(true);
@@ -111,7 +117,7 @@ describe('a run', () => {
 });
 
 describe('zxids', () => {
-  test('are the same where their order is', () => {
+  test('match if they are in the same order', () => {
     const pairs = new ZxidPairs();
     expect([pairs.add(10, 100), pairs.add(20, 101), pairs.add(15, 100.5), pairs.add(10, 100)]).toEqual([true, true, true, true]);
     expect(pairs.add(10, 101), 'one of theirs, two of ours').toBe(false);
@@ -121,7 +127,7 @@ describe('zxids', () => {
     expect([pairs.add(0, 0), pairs.add(-1, -1), pairs.add(0, 1), pairs.add(-1, 5)]).toEqual([true, true, false, false]);
   });
 
-  test('are compared wherever they stand', () => {
+  test('are compared in every field that holds one', () => {
     const seen = (zxid: number, pzxid: number) => ({
       'slot 0': { ended: false, messages: [{ kind: 'reply', zxid, response: { stat: { pzxid, version: 1 } } }] },
     });
@@ -133,7 +139,7 @@ describe('zxids', () => {
   });
 });
 
-test('every row of docs/compatibility.md is known, or says why no history meets it; and nothing else is', () => {
+test('the rows of docs/compatibility.md are exactly those of KNOWN and NOT_GENERATED', () => {
   const text = readFileSync(join(import.meta.dirname, '../../docs/compatibility.md'), 'utf8');
   const rows = [...text.matchAll(/^\| (.+?) \| /gm)].map(([, first]) => first ?? '').filter((first) => first !== 'What');
   expect([...KNOWN.map(({ row }) => row), ...NOT_GENERATED.keys()].sort()).toEqual(rows.sort());

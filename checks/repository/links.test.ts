@@ -29,7 +29,7 @@ function anchorsOf(page: string): Set<string> {
 
 test('there are pages', () => expect(pages.length).toBeGreaterThan(30));
 
-test.each(pages)('%s links to what there is', (page) => {
+test.each(pages)('%s has no broken link', (page) => {
   const text = readFileSync(join(root, page), 'utf8').replace(/```[^]*?```|`[^`\n]*`/g, '');
   const broken = [...text.matchAll(/\]\((?!https?:|mailto:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].filter(([, path = '', anchor]) => {
     const target = path === '' ? page : join(dirname(page), path);

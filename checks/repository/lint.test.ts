@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { ESLint } from 'eslint';
 import { describe, expect, test } from 'vitest';
 
-// A rule that has stopped firing looks exactly like a rule that nobody breaks; so each is broken here on purpose.
+// A rule that no longer fires looks like a rule that nobody breaks, so these tests break each rule.
 
 const root = resolve(import.meta.dirname, '../..');
 const eslint = new ESLint({ cwd: root });
@@ -16,7 +16,10 @@ const NODE = 'packages/node/src/index.ts';
 const PLATFORM = 'packages/ports/src/platform/real-clock.ts';
 const RECIPE = 'packages/recipes/src/lock.ts';
 
-/** The rules that a snippet breaks when it stands in a file; the file exists, so that rules which ask for types work too. */
+/**
+ * Lints a snippet as if it were the content of `file`, and returns the broken rules. The file must
+ * exist for the rules that need type information.
+ */
 async function broken(file: string, code: string): Promise<string[]> {
   const [result] = await eslint.lintText(code, { filePath: join(root, file) });
   const rules = (result?.messages ?? []).map((message) => message.ruleId ?? message.message);
@@ -101,7 +104,7 @@ describe('ESLint', () => {
     expect(await broken(RECIPE, code)).toEqual(['quorate/plain-comments']);
   });
 
-  test('comments: lets a comment name a file, and stand behind code', async () => {
+  test('comments: allows the name of an existing file, and a long line with a trailing comment', async () => {
     const code = `// ARCHITECTURE.md says why, as does deadline.ts.\nexport const x = '${'x'.repeat(100)}'; // Returns.`;
     expect(await broken('packages/recipes/src/parts/hold.ts', code)).toEqual([]);
   });
@@ -124,7 +127,7 @@ describe('ESLint', () => {
     ).toEqual([]);
   });
 
-  test('obeys no comment', async () => {
+  test('ignores eslint-disable comments', async () => {
     expect(await broken(CORE, '/* eslint-disable */\nexport const t = Date.now();')).toContain('no-restricted-globals');
   });
 });

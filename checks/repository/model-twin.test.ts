@@ -1,4 +1,7 @@
-/** The differential test with a model in Apache's place: a server of ours answers as ZooKeeper's rules say, field by field, without any row of docs/compatibility.md. */
+/**
+ * Runs the differential test against the model instead of Apache ZooKeeper. Every field must match;
+ * no row of docs/compatibility.md excuses a difference.
+ */
 import { VirtualClock } from 'quorate';
 import { expect, test } from 'vitest';
 import { columns } from '../differential/columns.ts';
@@ -6,7 +9,7 @@ import { differential } from '../differential/differential.ts';
 import { startModel } from '../differential/model.ts';
 import { startVirtual } from '../differential/ours.ts';
 
-// `npm run test:differential -- --model --runs N` goes on from here.
+// The long form is `npm run test:differential -- --model --runs N`.
 test.each([
   { servers: 1, seed: 1, runs: 25 },
   { servers: 3, seed: 2, runs: 15 },

@@ -1,4 +1,7 @@
-/** Each recipe once with odd values, names and numbers of participants, and tasks that throw. `npm run test:recipes -- --odd 60` goes on for an hour. */
+/**
+ * Runs each recipe once with unusual values, names and numbers of participants, and with tasks that
+ * throw. `npm run test:recipes -- --odd 60` runs for an hour.
+ */
 import { expect, it } from 'vitest';
 import { GAMES, gameOf } from '../recipes/odd/odd-run.ts';
 import { playOdd } from '../recipes/odd/world.ts';

@@ -1,4 +1,4 @@
-// The README leads to the answer of each question in two clicks: to docs/README.md, and from there to the answer.
+// The answer to each question is two clicks from the README, by way of docs/README.md.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const questions = [...textOf(index).matchAll(/^\| (.*[?]) \| \[(.*)\]\(([^)#]*)#
   ([, question = '', answer = '', page = '', anchor = '']) => ({ question, answer, page: join('docs', page), anchor }),
 );
 
-/** Returns a page, or what stands below the heading that the anchor names. */
+/** Returns the section that the anchor names, or the whole page if the anchor is empty. */
 function sectionOf(page: string, anchor: string): string {
   const sections = textOf(page).split(/^(?=#+ )/m);
   const anchorOf = (section: string): string =>
@@ -22,7 +22,7 @@ function sectionOf(page: string, anchor: string): string {
   return anchor === '' ? textOf(page) : (sections.find((section) => anchorOf(section) === anchor) ?? '');
 }
 
-test('the README leads to the questions, of which there are twenty', () => {
+test('the README links to at least twenty questions', () => {
   expect(textOf('README.md')).toContain(`](${index})`);
   expect(questions.length).toBeGreaterThanOrEqual(20);
 });

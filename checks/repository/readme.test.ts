@@ -1,5 +1,5 @@
-// An example that shows its results (`// → …`) is run, and must print exactly those, in that order. An example that
-// shows none, because it needs a place that is not here, must be valid, and import what exists.
+// An example that shows its output (`// → …`) is run and must print exactly that. The other
+// examples need outside resources, so only their syntax and imports are checked.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -22,11 +22,11 @@ const examples = pages.flatMap((page) => {
   });
 });
 
-// Every package can be imported from examples/, and nothing looks at what lies in node_modules.
+// Every package can be imported from examples/, and the other tools ignore node_modules.
 const place = join(root, 'examples/node_modules/.pages');
 afterAll(() => rmSync(place, { recursive: true, force: true }));
 
-/** Runs programs one after the other in a process of their own, and returns what each has printed. */
+/** Runs the programs in sequence in one child process, and returns the output of each. */
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
   for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);

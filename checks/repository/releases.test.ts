@@ -1,5 +1,5 @@
-// Whatever was written against a release goes on: its stores open whole, its programs print what they printed,
-// and its names and options are there. `checks/repository/releases/write-release.ts` adds a release.
+// Tests compatibility with every release: its stores open intact, its programs print the same, and
+// its names and options still exist. `checks/repository/releases/write-release.ts` adds a release.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -18,7 +18,7 @@ afterAll(() => rmSync(place, { recursive: true }));
 const fromSource = ['--conditions=@quorate/source', '--import', 'tsx'];
 const releases = readdirSync(join(root, 'checks/repository/releases'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
 
-describe.each(releases.map(({ name }) => name))('what was written for %s', (release) => {
+describe.each(releases.map(({ name }) => name))('compatibility with %s', (release) => {
   const folder = join(root, 'checks/repository/releases', release);
 
   test('stores open whole, with the sessions that were alive', async () => {

@@ -1,4 +1,4 @@
-/** Runs the programs of a folder one after the other, and prints each one's name before what it prints. */
+/** Runs the programs of a folder in sequence, and prints the name of each before its output. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

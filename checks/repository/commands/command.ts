@@ -1,4 +1,4 @@
-/** The `quorate` command within the process of a test, and three servers that it runs. */
+/** Runs the `quorate` command inside the test process, alone or as three servers. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,11 +6,11 @@ import { PassThrough, Readable } from 'node:stream';
 import { type ExitCode, main } from '@quorate/cli';
 import { freePorts } from '../../harness/free-ports.ts';
 
-/** A command that runs. */
+/** A running command. */
 export class Command {
-  /** What it has written to stdout and stderr. */
+  /** The output so far, stdout and stderr combined. */
   text = '';
-  /** What it ends with. */
+  /** The exit code. */
   readonly code: Promise<ExitCode>;
   readonly #stop = new AbortController();
   readonly #looks = new Set<() => void>();
@@ -25,7 +25,7 @@ export class Command {
     this.code = main(args, { stdin: Readable.from([]), stdout, stderr, stop: this.#stop.signal });
   }
 
-  /** Resolves with the match once the command has written it, and rejects if the command ends without it. */
+  /** Resolves when the output matches the pattern. Rejects if the command exits first. */
   says(pattern: RegExp): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {
       const look = (): void => {
@@ -40,7 +40,7 @@ export class Command {
     });
   }
 
-  /** Ends it as SIGTERM does. */
+  /** Stops the command, as SIGTERM does. */
   stop(): Promise<ExitCode> {
     this.#stop.abort();
     return this.code;
@@ -54,7 +54,7 @@ export async function run(...args: readonly string[]): Promise<{ readonly code: 
   return { code, text: command.text };
 }
 
-/** Three servers with files, each with a `zoo.cfg`. They are stopped, and their files removed, at the end of the scope. */
+/** Three durable servers, each with a `zoo.cfg`. Disposal stops them and removes their files. */
 export class Trio implements AsyncDisposable {
   readonly root = mkdtempSync(join(tmpdir(), 'quorate-trio-'));
   readonly #running = new Map<number, Command>();
@@ -101,7 +101,7 @@ export class Trio implements AsyncDisposable {
     return file;
   }
 
-  /** Runs `quorate serve`. @param args what stands before its `zoo.cfg`. */
+  /** Runs `quorate serve`. @param args the arguments before the path of `zoo.cfg`. */
   start(sid: number, args: readonly string[] = [], voters?: readonly number[]): Command {
     const command = new Command('serve', ...args, this.zooCfg(sid, voters));
     this.#running.set(sid, command);

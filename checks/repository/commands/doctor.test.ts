@@ -1,4 +1,4 @@
-/** `quorate doctor` with a store whose bytes are all right, and which no server can use. */
+/** Runs `quorate doctor` on a store whose bytes are intact but whose log cannot be applied. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { completed, recovered, withStore } from '../../../packages/node/src/server-parts.ts';
 import { run } from './command.ts';
 
-test('it names a txn at which every start ends, and what to do', async () => {
+test('doctor names the txn that stops the server at every start, and says what to do', async () => {
   const data = mkdtempSync(join(tmpdir(), 'quorate-doctor-'));
   await run('format', '--data', data, '--name', 'test');
   const header = { clientId: 1n, cxid: 1, zxid: makeZxid(1, 1), time: 1, type: OpCode.setData };

@@ -1,4 +1,7 @@
-/** How servers begin, by `quorate serve` with a `zoo.cfg`: what they refuse, what they take over, and what they never overwrite. */
+/**
+ * Tests the first start of `quorate serve` with a `zoo.cfg`: which data it refuses, imports, and
+ * never overwrites.
+ */
 import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -52,7 +55,7 @@ test('--import takes the log from dataLogDir', async () => {
   rmSync(logs, { recursive: true });
 });
 
-test('--abandon-voters alone lets a member go on without the others, which come back with empty directories', async () => {
+test('a member continues alone only with --abandon-voters, and the others rejoin with empty directories', async () => {
   await using trio = await Trio.make();
   await trio.serve();
   await create(trio.clientAddress(1), '/orders');
@@ -76,7 +79,7 @@ test('--abandon-voters alone lets a member go on without the others, which come 
   expect(await read(trio.clientAddress(3), '/orders')).toBe('kept');
 });
 
-test('with db.autocreate=false an empty directory begins an ensemble only with the file initialize', async () => {
+test('with db.autocreate=false an empty directory founds an ensemble only if it has the file initialize', async () => {
   await using trio = await Trio.make('db.autocreate=false');
   const alone = trio.start(1, [], []);
   expect(await alone.code).toBe(1);
@@ -91,14 +94,14 @@ test('with db.autocreate=false an empty directory begins an ensemble only with t
   expect(initialize.filter((file) => existsSync(file))).toEqual([]);
   await create(trio.clientAddress(1), '/orders');
 
-  // A disk that is lost needs no such file: the others know the ensemble.
+  // A server that lost its disk needs no such file, because the others know the ensemble.
   await trio.stop(3);
   trio.empty(3);
   await trio.start(3).says(/serving as/);
   expect(await read(trio.clientAddress(3), '/orders')).toBe('kept');
 });
 
-test('two of three servers in memory that restart begin nothing anew over the third, which has everything', async () => {
+test('two restarted in-memory servers found no new ensemble while the third still has the data', async () => {
   await using trio = await Trio.make('readonlymode.enabled=true');
   await trio.serve(['--memory']);
   await create(trio.clientAddress(1), '/orders');

@@ -1,10 +1,10 @@
-/** `quorate may-stop` asks three servers with files, over HTTP. */
+/** Runs `quorate may-stop` against the admin ports of three durable servers. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
 import { Command, run, Trio } from './command.ts';
 
-test('a server may be stopped if a quorum stays, and the command waits until it does', async () => {
+test('a server may stop if a quorum remains, and --wait waits for that', async () => {
   await using trio = await Trio.make();
   await trio.serve();
   for (const sid of [1, 2, 3]) {
@@ -25,7 +25,7 @@ test('a server may be stopped if a quorum stays, and the command waits until it 
   expect(await alone.stop()).toBe(1);
 });
 
-test('it does not wait if waiting is of no use', async () => {
+test('may-stop does not wait if waiting cannot help', async () => {
   const server = new Command('serve', '--memory', '--port', '0', '--admin-port', '0');
   const address = (await server.says(/^admin http:\/\/(.*)\/commands$/m))[1] as string;
   await server.says(/serving as/);
@@ -48,6 +48,6 @@ test.each([
   [['zk1'], 'may-stop takes a whole number, not "zk1"'],
   [['zk1:70000'], 'zk1:70000 is no address: give HOST:PORT, like 127.0.0.1:8080'],
   [['--wait', 'long'], '--wait takes a whole number, not "long"'],
-])('%j makes no sense', async (args, message) => {
+])('rejects %j', async (args, message) => {
   expect(await run('may-stop', ...args)).toEqual({ code: 2, text: `quorate: ${message}\n` });
 });

@@ -1,19 +1,21 @@
-/** The contract of `Broker` as tests: what every engine that carries messages has to do. */
+/** The contract tests that every implementation of `Broker` must pass. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { type Broker, BrokerError, type Partition, type Stored } from '../../../examples/src/messaging/broker.ts';
 
-/** What is tried. */
 export interface BrokerUnderTest {
   readonly broker: Broker;
-  /** A broker of another process to the same messages. */
+  /** Opens a second broker on the same messages, as another process would. */
   another(): Promise<Broker>;
-  /** A broker of its own messages, which keeps only a few hundred of 100 bytes in a topic, and takes none of 20,000 bytes. */
+  /**
+   * Opens a separate broker with low limits. A topic holds only a few hundred messages of 100
+   * bytes, and a message of 20,000 bytes is too large.
+   */
   small(): Promise<Broker>;
 }
 
 const BODY = 'x'.repeat(100);
-/** As nothing can be waited for that must not come. */
+/** How long to wait before concluding that no further message arrives. */
 const QUIET_MS = 50;
 
 export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>): void {
@@ -44,7 +46,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
         expect(await take(broker, partition, positions[from] as number, messages.length - from - 1)).toEqual(stored.slice(from + 1));
     });
 
-    test('a reader waits for what comes, and its signal ends it', async () => {
+    test('a reader waits for new messages until its signal aborts', async () => {
       const { broker, another } = await open();
       const [partition] = (await topic(broker)) as [Partition];
       const stop = new AbortController();
@@ -69,7 +71,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
       for await (const stored of broker.read(partition, 0, { signal: AbortSignal.abort() })) throw new Error(`got ${stored.message.id}`);
     });
 
-    test('partitions and topics are apart', async () => {
+    test('partitions and topics are independent', async () => {
       const { broker } = await open();
       const partitions = [...(await topic(broker, 3)), ...(await topic(broker, 3))];
       await Promise.all(
@@ -85,7 +87,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
       }
     });
 
-    test('of many who publish at once each keeps its order, and nothing is lost', async () => {
+    test('concurrent publishers each keep their order, and nothing is lost', async () => {
       const { broker, another } = await open();
       const [partition] = (await topic(broker)) as [Partition];
       const publishers = [broker, await another(), broker, await another()];
@@ -110,7 +112,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
       for (const other of others) expect(other).toEqual(first);
     });
 
-    test('what is published twice is known by its id', async () => {
+    test('a message that is published twice keeps its id', async () => {
       const { broker } = await open();
       const [partition] = (await topic(broker)) as [Partition];
       const twice = { id: 'a', key: 'k', body: BODY };
@@ -123,7 +125,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
       expect([...new Set(ids)]).toEqual(['a', 'end']);
     });
 
-    test('what was discarded is gone, what comes after it is not, and positions go on', async () => {
+    test('discard removes only the messages up to a position, and positions keep ascending', async () => {
       const { broker } = await open();
       const [partition, other] = (await topic(broker, 2)) as [Partition, Partition];
       for (let i = 0; i < 10; i++) await broker.publish(partition, { id: String(i), key: 'k', body: BODY });
@@ -165,7 +167,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
       await broker.publish(partition, { id: 'more', key: 'k', body: BODY });
     });
 
-    test('refuses what is TOO_LARGE, and goes on', async () => {
+    test('rejects a message that is TOO_LARGE, and keeps working', async () => {
       const { small } = await open();
       const broker = await small();
       const [partition] = (await topic(broker)) as [Partition];
@@ -177,7 +179,7 @@ export function brokerSuite(name: string, open: () => Promise<BrokerUnderTest>):
   });
 }
 
-/** So many messages after a position. */
+/** Reads `count` messages after a position. */
 async function take(broker: Broker, partition: Partition, after: number, count: number): Promise<Stored[]> {
   const stored: Stored[] = [];
   if (count === 0) return stored;
@@ -185,7 +187,7 @@ async function take(broker: Broker, partition: Partition, after: number, count: 
   return stored;
 }
 
-/** Whether nothing comes after so many messages. */
+/** Returns true if at most `count` messages follow a position. */
 async function isQuiet(broker: Broker, partition: Partition, after: number, count: number): Promise<boolean> {
   const seen: Stored[] = [];
   for await (const stored of broker.read(partition, after, { signal: AbortSignal.timeout(QUIET_MS) })) seen.push(stored);

@@ -18,7 +18,7 @@ let ensemble: Ensemble;
 let overseer: Client;
 let producer: Producer;
 let published: number;
-/** `consumer key/number`, as handled. */
+/** One entry `consumer key number` for each handled message, in order. */
 let handled: string[];
 
 beforeEach(async () => {
@@ -71,7 +71,7 @@ async function run(ms: number): Promise<void> {
   await settled(clock, new Promise<void>((resolve) => void clock.setTimer(ms, resolve)));
 }
 
-/** Numbers of the messages that were handled, each once. */
+/** Returns the sorted numbers of the handled messages, without duplicates. */
 function numbers(): number[] {
   return [...new Set(handled.map((line) => Number(line.split(' ')[2])))].sort((a, b) => a - b);
 }
@@ -92,7 +92,7 @@ describe('consumers of a topic', () => {
     expect(new Set(handled.map((line) => line.split(' ')[0])).size).toBe(3);
   });
 
-  test('are asked before somebody comes in, and keep him out by more than half', async () => {
+  test('vote on a candidate, and a majority keeps it out', async () => {
     await open();
     const decide = (candidate: string): Vote => (candidate === 'stranger' ? 'no' : 'yes');
     await join('ada', { decide });
@@ -108,11 +108,11 @@ describe('consumers of a topic', () => {
     expect(ben.consumer.partitions).toHaveLength(2);
   });
 
-  test('come in where nobody is left to vote, and leave no voting behind', async () => {
+  test('are admitted if members fail to vote, and leave no voting behind', async () => {
     await open();
     const consumers = consumersOf(overseer, `${pathOf(TOPIC)}/groups/billing`);
     await join('ada');
-    // Somebody who never votes, and a voting whose candidate has died.
+    // A member that never votes, and a voting whose candidate has died.
     await settled(clock, consumers.join('ghost'));
     await settled(clock, new Voting(overseer, `${pathOf(TOPIC)}/groups/billing/votings/ben-1-1`).open(['nobody']));
     const ben = await join('ben', { voteMs: 300 });
@@ -126,7 +126,7 @@ describe('consumers of a topic', () => {
     expect((await join('cleo', { group: 'shipping', voteMs: 300 })).votes).toEqual([]);
   });
 
-  test('end well where they are told to leave, whatever they were about to do', async () => {
+  test('leave cleanly right after they have joined', async () => {
     await open();
     const ada = await join('ada');
     const leaving = ada.consumer[Symbol.asyncDispose]();
@@ -134,7 +134,7 @@ describe('consumers of a topic', () => {
     await expect(ada.consumer.ended).resolves.toBeUndefined();
   });
 
-  test('of each group put away what it cannot handle', async () => {
+  test('send a failing message to the dead letters, once for each group', async () => {
     await open({ triesMax: 1 });
     const handler = (): void => {
       throw new Error('no such account');
@@ -155,7 +155,7 @@ describe('consumers of a topic', () => {
     expect(letters.toSorted()).toEqual([letter('billing'), letter('shipping')]);
   });
 
-  test('take over from one whose session has ended, and nothing is missing or out of order', async () => {
+  test('take over from an expired consumer without losing or reordering messages', async () => {
     await open();
     const [, ben] = [await join('ada'), await join('ben')];
     await run(2_000);
@@ -177,7 +177,7 @@ describe('consumers of a topic', () => {
     }
   });
 
-  test('leave with everything noted, so that nothing is handled again', async () => {
+  test('save their progress when they leave, so that nothing is handled twice', async () => {
     await open();
     const [ada, ben] = [await join('ada'), await join('ben')];
     await publish(30);
@@ -190,7 +190,7 @@ describe('consumers of a topic', () => {
     expect(handled).toHaveLength(60);
   });
 
-  test('wait while the topic is paused, and go on when it is not any more', async () => {
+  test('wait while the topic is paused, and then resume', async () => {
     const topics = await open();
     await join('ada');
     await settled(clock, topics.alter(TOPIC, { paused: true }));
@@ -202,7 +202,7 @@ describe('consumers of a topic', () => {
     expect(numbers()).toEqual(all());
   });
 
-  test('of two groups get every message each, and it is discarded when both are past it', async () => {
+  test('deliver every message to each of two groups, and discard it when both have handled it', async () => {
     await open({ partitions: 1 });
     const count = async () => (await settled(clock, overseer.getChildren('/messages/orders/0'))).children.length;
     await join('ada');
@@ -217,16 +217,16 @@ describe('consumers of a topic', () => {
     const left = await count();
     await publish(20);
     await run(3_000);
-    // The group is still one of those that want them, though nobody is there.
+    // The messages are kept for the group, even though it has no consumer now.
     expect(await count()).toBe(left + 20);
   });
 
-  test('a message that is handled while another group comes is kept for that', async () => {
+  test('a message that is handled while another group is created is kept for the new group', async () => {
     const topics = await open({ partitions: 1 });
     const settings = (await settled(clock, topics.follow(TOPIC))).settings;
     const broker = brokerOf(overseer);
     const billing = await settled(clock, openGroup(overseer, TOPIC, settings, 'billing'));
-    // Between the look who is there and the look how far they are.
+    // The new group appears between listing the groups and reading their progress.
     const slow = {
       clock,
       getChildren: (path: string) => overseer.getChildren(path),
@@ -241,7 +241,7 @@ describe('consumers of a topic', () => {
     expect((await settled(clock, overseer.getChildren('/messages/orders/0'))).children).toHaveLength(1);
   });
 
-  test('a queue has one group alone', async () => {
+  test('a queue has only one group', async () => {
     await open({ kind: 'queue' });
     await expect(join('ada')).rejects.toThrow('a queue has the one group "queue"');
     await join('ada', { group: 'queue' });
@@ -252,7 +252,7 @@ describe('consumers of a topic', () => {
 });
 
 describe('a topic', () => {
-  test('refuses settings that are none, and changes of those that stay', async () => {
+  test('rejects invalid settings, and changes to fixed settings', async () => {
     const topics = await open();
     for (const wrong of [{ partitions: 0 }, { triesMax: 1.5 }, { kind: 'stack' }, { colour: 'red' }])
       await expect(settled(clock, topics.open('other', wrong as Partial<TopicSettings>))).rejects.toThrow(TypeError);
@@ -262,7 +262,7 @@ describe('a topic', () => {
     await expect(settled(clock, topics.follow('nothing'))).rejects.toThrow('there is no topic nothing');
   });
 
-  test('is not said to be missing where the session has ended', async () => {
+  test('is not reported as missing if the session has expired', async () => {
     await open();
     const client = await connect();
     ensemble.expireSession(client);
@@ -270,7 +270,7 @@ describe('a topic', () => {
     await expect(settled(clock, new Topics(client, brokerOf(client)).follow(TOPIC))).rejects.toMatchObject({ code: 'SESSION_EXPIRED' });
   });
 
-  test('shows who publishes, and who has failed', async () => {
+  test('lists its producers, and drops one that fails', async () => {
     await open();
     const view = await settled(clock, producersOf(overseer, TOPIC).view());
     const seen: string[] = [];

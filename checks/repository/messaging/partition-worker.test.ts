@@ -13,7 +13,7 @@ const TRIES_MAX = 3;
 let clock: VirtualClock;
 let ensemble: Ensemble;
 let publisher: Client;
-/** What was put away, with the reason. */
+/** The dead letters, each with its reason. */
 let buried: string[];
 let tokens: number;
 
@@ -36,17 +36,17 @@ interface Owner {
   readonly working: Promise<void>;
   /** Takes the partition away, as a rebalance does. */
   readonly stop: () => Promise<void>;
-  /** The process is gone: nothing more is done, and nothing is noted. */
+  /** Simulates a crash: the owner stops without saving its progress. */
   readonly die: () => Promise<void>;
 }
 
 interface Settings extends Tries {
   readonly gate: WorkOptions['gate'];
-  /** Called when somebody asks whether the partition is safe. */
+  /** Called whenever the worker reads the partition's signal. */
   readonly onAsked: (controller: AbortController) => void;
 }
 
-/** A consumer, of a client of its own, that is given the partition. */
+/** Starts a consumer that has its own client and owns the partition. */
 async function own(handler: Handler, settings: Partial<Settings> = {}): Promise<Owner> {
   const client = await settled(clock, ensemble.connect());
   const controller = new AbortController();
@@ -87,7 +87,7 @@ async function run(ms: number): Promise<void> {
 const forever = (): Promise<void> => new Promise(() => {});
 
 describe('a partition worker', () => {
-  test('hands on messages one after another, and the next owner goes on where it was noted', async () => {
+  test('delivers messages in order, and the next owner resumes from the saved progress', async () => {
     const seen: string[] = [];
     const handler = async ({ id }: Message, { attempt, fencingToken }: Delivery): Promise<void> => {
       await run0();
@@ -105,12 +105,12 @@ describe('a partition worker', () => {
     expect(seen).toEqual(['1.1 a', '1.1 b', '1.1 c', '2.1 d']);
   });
 
-  test('what was handled and not noted when its owner died is handled again', async () => {
+  test('redelivers messages whose owner died before it saved its progress', async () => {
     const seen: string[] = [];
     await publish('a', 'b');
     const first = await own(({ id }) => {
       seen.push(id);
-      // In the turn in which the last one was handled, before that is noted.
+      // Die after the last message is handled and before the progress is saved.
       if (id === 'b') ensemble.expireSession(first.client);
     });
     await run(1_000);
@@ -119,7 +119,7 @@ describe('a partition worker', () => {
     expect(seen).toEqual(['a', 'b', 'a', 'b']);
   });
 
-  test('tries a message that fails again before any other, and puts it away after so many tries', async () => {
+  test('retries a failing message before any other, and makes it a dead letter after triesMax', async () => {
     const seen: string[] = [];
     await publish('a', 'bad', 'c');
     const owner = await own(({ id }, { attempt }) => {
@@ -149,7 +149,7 @@ describe('a partition worker', () => {
     expect(buried).toEqual(['bad: tried 3 times: no such account']);
   });
 
-  test('puts away the message that kills its consumers, and no other', async () => {
+  test('makes a dead letter only of the message that kills its consumers', async () => {
     const ids = Array.from({ length: 20 }, (_, i) => (i === 13 ? 'deadly' : `m${i}`));
     await publish(...ids);
     const handled = new Set<string>();
@@ -167,7 +167,7 @@ describe('a partition worker', () => {
     expect([...handled].sort()).toEqual(ids.toSorted());
   });
 
-  test('owners that end with nothing in hand do not count as tries of what comes next', async () => {
+  test('owners that die while idle do not count as tries of the next message', async () => {
     for (let i = 0; i < 2 * TRIES_MAX; i++) {
       const owner = await own(() => {});
       await run(100);
@@ -181,7 +181,7 @@ describe('a partition worker', () => {
     expect([attempts, buried]).toEqual([[1], []]);
   });
 
-  test('a failure stays noted when progress before it is noted later', async () => {
+  test('a recorded failure survives a later save of earlier progress', async () => {
     await publish('a', 'bad');
     const attempts: number[] = [];
     const fail = ({ id }: Message, { attempt }: Delivery): void => {
@@ -198,7 +198,7 @@ describe('a partition worker', () => {
     expect(attempts).toEqual([1, 2]);
   });
 
-  test('an owner that ends between two tries has not begun the second', async () => {
+  test('an owner that dies between two tries does not use up the second', async () => {
     await publish('bad');
     const attempts: number[] = [];
     for (let i = 0; i < TRIES_MAX; i++) {
@@ -218,7 +218,7 @@ describe('a partition worker', () => {
     expect([attempts, buried]).toEqual([[1, 2, 3], ['bad: tried 3 times: its consumer has ended while it was handled']]);
   });
 
-  test('says how often a message was tried, also where that is more than by now it may be', async () => {
+  test('reports the real number of tries, even if triesMax was lowered meanwhile', async () => {
     await publish('bad');
     const settings = { triesMax: 5 };
     const owner = await own((_, { attempt }) => {
@@ -230,7 +230,7 @@ describe('a partition worker', () => {
     expect(buried).toEqual(['bad: tried 4 times: no such account']);
   });
 
-  test('waits between two tries as well, where it is told to', async () => {
+  test('also waits at the gate between two tries', async () => {
     await publish('bad');
     let open = (): void => {};
     const closed = new Promise<void>((resolve) => (open = resolve));
@@ -263,7 +263,7 @@ describe('a partition worker', () => {
     expect(buried).toEqual([]);
   });
 
-  test('whoever asks for the signal of a message has the hold look at the clock', async () => {
+  test('reading the signal of a delivery makes the hold check the clock', async () => {
     await publish('a', 'b');
     let isOver = false;
     const seen: unknown[] = [];
@@ -280,7 +280,7 @@ describe('a partition worker', () => {
     expect(seen).toEqual(['a', false, true]);
   });
 
-  test('an owner that was taken for dead notes nothing over its successor', async () => {
+  test('an owner that was presumed dead cannot overwrite the progress of its successor', async () => {
     await publish('a', 'b');
     let finish = (): void => {};
     const late = await own(() => new Promise<void>((resolve) => (finish = resolve)));

@@ -1,8 +1,8 @@
-/** What a client sees of a tree, for a comparison between two releases. */
+/** A client's view of a tree, used to compare two releases. */
 import { createHash } from 'node:crypto';
 import type { Client } from 'quorate';
 
-/** Returns each znode with its data, ACL and Stat as text; without those that end with their session. */
+/** Returns the data, ACL and Stat of each znode as text. Leaves out the ephemerals. */
 export async function contentOf(client: Client): Promise<Record<string, string>> {
   const content: Record<string, string> = {};
   const paths = ['/'];
@@ -11,7 +11,7 @@ export async function contentOf(client: Client): Promise<Record<string, string>>
     const { data, stat } = await client.getData(path);
     const { acl } = await client.getACL(path);
     const { children } = await client.getChildren(path);
-    // The root counts the changes of what is left out.
+    // The root's Stat also counts changes to the znodes that are left out.
     const numbers = path === '/' ? [] : Object.values(stat).map(String);
     const digest = createHash('sha256').update(data).digest('hex').slice(0, 16);
     content[path] = [data.length, digest, ...numbers, ...acl.map(({ perms, id }) => `${perms}:${id.scheme}:${id.id}`)].join(' ');

@@ -1,4 +1,4 @@
-/** The help of a command of `quorate`, run within this process. */
+/** Captures the help text of a `quorate` command, run in this process. */
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { main } from '@quorate/cli';

@@ -1,4 +1,7 @@
-/** Stores without the zeros that their files end with: a log reserves 64 MiB, and most of it is never written. */
+/**
+ * Copies stores without the trailing zeros of their files. A log reserves 64 MiB, and most of that
+ * is never written.
+ */
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -18,7 +21,7 @@ export function shrinkStore(from: string, to: string): void {
   writeFileSync(join(to, LENGTHS), `${JSON.stringify(lengths, undefined, 2)}\n`);
 }
 
-/** Writes the store as it was; the zeros are holes, so that it takes no room. */
+/** Restores the original store. The files are sparse, so the zeros take no disk space. */
 export function restoreStore(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
   for (const [name, length] of Object.entries(JSON.parse(readFileSync(join(from, LENGTHS), 'utf8')) as Record<string, number>)) {

@@ -1,10 +1,11 @@
 /**
- * Writes what a release leaves behind for the tests of all later ones: the stores of an ensemble, the programs of
- * its documentation, and every name that it exports.
+ * Records a release for the compatibility tests: the stores of an ensemble, the programs in its
+ * documentation, and every exported name.
  *
- *     node --conditions=@quorate/source --import tsx checks/repository/releases/write-release.ts 0.2.0
+ *     node --conditions=@quorate/source --import tsx \
+ *       checks/repository/releases/write-release.ts 0.2.0
  *
- * A program that a page shows without types is to be called `.mjs` afterwards, so that the compiler passes it over.
+ * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it.
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -27,7 +28,7 @@ await writeStores();
 writePrograms();
 await writeNames();
 
-/** Runs three durable servers, which save snapshots, change their leader and close; then keeps their stores. */
+/** Runs three durable servers through snapshots and a second election, then saves their stores. */
 async function writeStores(): Promise<void> {
   const place = mkdtempSync(join(tmpdir(), 'release-'));
   const servers = [];
@@ -59,7 +60,7 @@ async function writeStores(): Promise<void> {
   await client.create('/zookeeper/quota/values/zookeeper_stats', 'count=6,bytes=6101');
   await client.transaction().create('/multi', 'one').setData('/multi', 'two').check('/multi', 1).commit();
 
-  // The next leader has a history of two epochs.
+  // Restart, so that the history spans two epochs.
   await client.close();
   await Promise.all(running.map((server) => server.close()));
   running = await Promise.all(servers.map(({ sid }) => start(sid)));
@@ -81,7 +82,7 @@ async function writeStores(): Promise<void> {
   rmSync(place, { recursive: true });
 }
 
-/** Keeps the examples of all pages that show what they print. */
+/** Saves every example in the documentation that shows its output. */
 function writePrograms(): void {
   const packages = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`);
   const recipes = readdirSync(join(root, 'packages/recipes/docs')).map((name) => `packages/recipes/docs/${name}`);
@@ -101,7 +102,7 @@ function writePrograms(): void {
   }
 }
 
-/** Keeps the names that each package exports, values and types apart, and the options of the command line. */
+/** Saves the values and types that each package exports, and the command-line options. */
 async function writeNames(): Promise<void> {
   mkdirSync(join(folder, 'names'), { recursive: true });
   for (const name of readdirSync(join(root, 'packages'))) {

@@ -1,7 +1,9 @@
 /**
- * Answers a server that asks for the txns that its store lacks. Every server answers, in any role: from
- * memory, from its storage and, if its own store is damaged, from what can be read behind the damage. An
- * answer promises nothing. The server that asked checks it.
+ * Answers MEND, the request of a server for the txns that its store lacks.
+ *
+ * Every server answers, in any role. It reads from memory and from its storage. If its own store is
+ * damaged, it also sends the readable txns after the damage. An answer promises nothing: the
+ * receiver verifies it.
  */
 import type { Zxid } from '@quorate/protocol';
 import { isForeign } from './founding-plan.js';
@@ -11,10 +13,10 @@ import { endOf } from './mending-state.js';
 import type { Message } from './messages.js';
 import type { Peer } from './peer.js';
 
-/** The most bytes of payload in an answer, unless a single txn is larger. */
+/** The maximum payload size of an answer. A single larger txn is still sent. */
 const ANSWER_BYTES_MAX = 64 * 1024;
 
-/** Asks for the txns above `after` and below `before`. */
+/** A request for the txns above `after` and below `before`. */
 export interface Question {
   readonly after: Zxid;
   readonly before: Zxid;
@@ -42,7 +44,7 @@ export class Answering {
     }
   }
 
-  /** Returns false if no question waits for it on that channel. */
+  /** Answers the question that waited for this read. Returns false if the channel has none. */
   onLogRead(channel: ChannelId, runs: readonly Run[] | undefined): boolean {
     const question = this.#peer.state.questions.get(channel);
     if (question === undefined) return false;
@@ -55,13 +57,13 @@ export class Answering {
     this.#peer.state.questions.delete(channel);
   }
 
-  /** @param stored what was read from the storage. The last of it may be in memory too. */
+  /** @param stored the runs read from storage. They may overlap the log in memory. */
   #answer(channel: ChannelId, { after, before }: Question, stored: readonly Run[]): void {
     const { log, mending } = this.#peer.state;
     const answer = new Answer(after, before);
     for (const run of stored) answer.add(run);
     const last = stored[stored.length - 1];
-    // The storage gives a part at a time, and may have more.
+    // The storage returns one part at a time, so it may have more.
     const isPart = last !== undefined && lastZxidOf(last) < log.base;
     if (!isPart) {
       for (const run of log.runs(log.contains(after) ? after : log.base, log.lastZxid)) answer.add(run);
@@ -71,7 +73,10 @@ export class Answering {
     this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'FOUND', runs, more: isPart || isFull, end: this.#end } });
   }
 
-  /** The end of this store's history, unreadable txns included; −1 if it is not known, or if txns were lost. */
+  /**
+   * The last zxid that this store has or once had, readable or not. It is −1 if that is unknown, or
+   * if the store may have lost txns.
+   */
   get #end(): Zxid {
     const { log, mending, damaged, durable } = this.#peer.state;
     if (!durable.marked || (damaged && mending === undefined)) return -1 as Zxid;
@@ -79,7 +84,7 @@ export class Answering {
   }
 }
 
-/** Gathers the txns that were asked for, in order, as far as there is room. */
+/** Collects the requested txns in order, up to the size limit. */
 class Answer {
   #after: Zxid;
   readonly #before: Zxid;

@@ -2,54 +2,68 @@ import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
 import type { Run } from './log.js';
 
-/** The replicated state machine above Zab. Its calls come from the driver, one at a time, never from inside a call to the driver. */
+/**
+ * The replicated state machine on top of Zab. The driver calls its methods one at a time, and never
+ * from inside a call to the driver.
+ */
 export interface Application {
-  /** Committed and durable txns in zxid order, each exactly once since the start or the last `restore`. Must not fail. */
+  /**
+   * Applies txns that are committed and durable. They arrive in zxid order, each exactly once since
+   * the start or the last `restore`. This method must not fail.
+   */
   deliver(run: Run): void;
   /**
-   * The whole state after the last delivered txn, in pieces of 64 KiB or less. They are taken later, one at a time, while more is delivered; all of them
-   * show the state of this moment. Where one is not taken to its end, `return` of its iterator is called.
+   * Returns the whole state as of the last delivered txn, in pieces of at most 64 KiB.
+   *
+   * The driver reads the pieces later, while it delivers more txns. Every piece must still show the
+   * state at the time of this call. If the driver stops early, it calls `return` on the iterator.
    */
   snapshot(): Iterable<Uint8Array>;
   /**
-   * Replaces the whole state by one that `snapshot` made, here or on another server: the same bytes, perhaps cut at other places. A leader of Apache's sends its own,
-   * which begin with the header of its snapshot files.
+   * Replaces the whole state with a snapshot taken on this or another server. The bytes are those
+   * that `snapshot` returned, but they may be split differently. An Apache leader sends its own
+   * format, which begins with the header of its snapshot files.
    *
-   * @param zxid of the last txn in it.
+   * @param zxid the last txn that the snapshot includes.
    */
   restore(pieces: readonly Uint8Array[], zxid: Zxid): void;
   /**
-   * Where this server stands; called once its storage has been read, and on every change. A leader that LEADS and no longer serves makes a pause: it goes on in its next epoch, or hands over
-   * (FOLLOWING its successor), or is lost (LOOKING). Requests that come meanwhile wait with the application.
+   * Reports this server's status, once the storage has been read and then on every change.
+   *
+   * If a LEADING server stops serving, it has paused. Next it serves in a new epoch, hands over
+   * (FOLLOWING) or steps down (LOOKING). The application holds back requests during the pause.
    */
   onStatus(status: Status): void;
-  /** Leader: a learner has forwarded a request by `Replica.request`. */
+  /** Receives, on the leader, a request that a learner sent with `Replica.request`. */
   onRequest?(from: Sid, payload: Uint8Array): void;
-  /** Leader: a learner asks by `Replica.revalidate`; learner: the leader's answer. */
+  /** Receives a learner's `Replica.revalidate` on the leader, and the reply on the learner. */
   onRevalidate?(from: Sid, payload: Uint8Array): void;
-  /** Learner: what the answer to the leader's heartbeat shall carry. Nothing when absent. */
+  /** Returns the payload of a learner's reply to a heartbeat. By default the reply is empty. */
   heartbeat?(): Uint8Array;
-  /** Leader: what a learner's heartbeat carried. */
+  /** Receives, on the leader, the payload of a learner's reply to a heartbeat. */
   onHeartbeat?(from: Sid, payload: Uint8Array): void;
-  /** A `Replica.sync(tag)` is done: every txn committed anywhere before it was called has been delivered here. */
+  /**
+   * Completes `Replica.sync(tag)`: this server has delivered every txn that was committed anywhere
+   * before that call.
+   */
   onSynced?(tag: number): void;
 }
 
 /** The state of a server as ZooKeeper names it. */
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'OBSERVING' | 'LEADING';
 
-/** Where a server stands in the ensemble. */
+/** A server's current role in the ensemble. */
 export interface Status {
   readonly state: ServerState;
   /** The elected leader, whether or not it has a quorum yet; undefined while LOOKING. */
   readonly leader: Sid | undefined;
-  /** The established epoch while serving, else the last one that this server was part of. */
+  /** The established epoch while serving; otherwise the last epoch that this server joined. */
   readonly epoch: number;
-  /** True while the leader is established and this server is synchronized with it: requests may be taken. */
+  /** True if the server may accept requests: it is synchronized with an established leader. */
   readonly serving: boolean;
   /**
-   * Whether this server counts in elections and quorums. False for an observer, and for a voter whose store is new, was wiped or is damaged: that one
-   * waits for a leader, which gives it its vote back.
+   * True if this server counts in elections and quorums. It is false for an observer. It is also
+   * false for a voter whose store is new, wiped or damaged, until a leader restores its vote.
    */
   readonly votes: boolean;
 }

@@ -1,26 +1,26 @@
-/** Notes which voters a server hears while it looks for a leader, so that it can say why none is found. */
+/** Tracks which voters a LOOKING server hears from, to explain why it finds no leader. */
 import { type Config, mayLead, type Sid } from './config.js';
 import { isForeign, type Standing } from './founding-plan.js';
 import type { Notification } from './messages.js';
 
-/** Why a server finds no leader. Each voter is named in one list at most. */
+/** The reasons why a server finds no leader. Each voter appears in at most one list. */
 export interface Hindrance {
-  /** Voters that were not heard for some ticks. */
+  /** Voters that have been silent for several ticks. */
   readonly unreached: readonly Sid[];
-  /** Voters that have no vote: their stores are new, were lost or are damaged. */
+  /** Voters that cannot vote because their stores are new, lost or damaged. */
   readonly voteless: readonly Sid[];
   /** Voters whose stores belong to another ensemble. */
   readonly foreign: readonly Sid[];
 }
 
 export interface AttendanceState {
-  /** How often this server has sent its vote again: once in a tick, after the first few times. */
+  /** The number of times this server has resent its vote. It backs off to once per tick. */
   calls: number;
-  /** By voter: at which call it was heard last, and whether it has a vote. */
+  /** For each voter: the value of `calls` when it was last heard, and whether it can vote. */
   readonly heard: Map<Sid, { readonly call: number; readonly votes: boolean }>;
 }
 
-/** A voter that was not heard for so many calls counts as unreached. */
+/** The number of resends after which a silent voter counts as unreached. */
 const SILENT_CALLS_MAX = 6;
 
 export function beginAttendance(): AttendanceState {
@@ -28,12 +28,12 @@ export function beginAttendance(): AttendanceState {
 }
 
 export function noteHeard({ heard, calls }: AttendanceState, config: Config, from: Sid, { state, vote }: Notification): void {
-  // A voter that may not lead votes for nobody until it has heard of somebody better.
+  // A voter that may not lead sends an empty vote until it hears of a candidate.
   const votes = state !== 'LOOKING' || vote.peerEpoch >= 0 || !mayLead(config, from);
   heard.set(from, { call: calls, votes });
 }
 
-/** @returns undefined as long as this server has not looked for long, or nothing stands in the way. */
+/** Returns why no leader is found; undefined if it is too early to say or nothing is wrong. */
 export function hindranceOf(
   { calls, heard }: AttendanceState,
   { config, sid, votes }: { readonly config: Config; readonly sid: Sid; readonly votes: boolean },

@@ -18,13 +18,13 @@ export class Broadcast {
     return epochOf(last) === epoch ? ((last + 1) as Zxid) : makeZxid(epoch, 1);
   }
 
-  /** How many txns this epoch has had. */
+  /** The number of txns proposed in this epoch. */
   get txns(): number {
     const last = this.#term.peer.state.log.lastZxid;
     return epochOf(last) === this.#term.state.epoch ? counterOf(last) : 0;
   }
 
-  /** Whether the counter suffices for so many txns more. */
+  /** Returns true if the epoch's counter has room for `count` more txns. */
   hasRoomFor(count: number): boolean {
     return this.txns + count <= COUNTER_MAX;
   }
@@ -36,17 +36,17 @@ export class Broadcast {
     for (const learner of this.#term.learners.all) if (isForwarded(learner) && !learner.observes) this.#term.send(learner, message);
   }
 
-  /** Notes what a synchronized learner has acknowledged. Returns false if that was never proposed. */
+  /** Records an ACK from a synchronized learner. Returns false if `zxid` was never proposed. */
   onAck(learner: Learner, zxid: Zxid): boolean {
     const { log, lastCommitted } = this.#term.peer.state;
     if (zxid > log.lastZxid) return false;
     learner.acked = zxid;
-    // An ACK of what is committed already cannot complete a quorum.
+    // An ACK of a committed txn cannot commit anything new.
     if (zxid > lastCommitted) this.commitAcked();
     return true;
   }
 
-  /** Commits what a quorum has acknowledged in this epoch, and with it everything below. */
+  /** Commits up to the highest zxid of this epoch that a quorum has acknowledged. */
   commitAcked(): void {
     const { state, learners, peer } = this.#term;
     if (state.stage !== 'BROADCAST' && state.stage !== 'DRAINING') return;

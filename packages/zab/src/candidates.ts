@@ -1,14 +1,14 @@
 /**
- * Says which servers can be elected, and by which votes.
+ * Decides which servers can be elected, and whose votes count for them.
  *
- * Servers of Apache's may be among the voters. They follow one of ours only until they have its
- * history, so a server of ours is a candidate in two cases:
+ * Some voters may be Apache servers. They follow a Quorate leader only until they have its history.
+ * In such an ensemble, a Quorate server is a candidate in two cases:
  *
- * - Servers of ours are a quorum by themselves. Then only their votes elect it, and it leads them.
- * - It offers its history (`PeerState.offersHistory`): the others lack txns that it has, and nobody
- *   better has come. Then every vote elects it, and it steps down once a quorum has the history.
+ * - The Quorate servers form a quorum by themselves. Only their votes count, and it leads them.
+ * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
+ *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
  *
- * Which servers are Apache's is known from their notifications.
+ * Apache servers are recognized by their notifications.
  */
 import type { Zxid } from '@quorate/protocol';
 import { hasQuorum, mayLead, type Sid } from './config.js';
@@ -16,23 +16,23 @@ import { isBelowFounders } from './founding.js';
 import type { Vote } from './messages.js';
 import type { Peer } from './peer.js';
 
-/** Returns whether a server could lead, or offer its history, with those that can follow it. */
+/** Returns true if server `sid` can be elected, to lead or to offer its history. */
 export function isCandidate(peer: Peer, sid: Sid): boolean {
   const { config, state } = peer;
   const { apaches } = state;
   if (!mayLead(config, sid)) return false;
-  // Another server of ours votes for itself only if it is a candidate, and knows that best itself.
+  // Trust other Quorate servers: each votes for itself only if it is a candidate.
   return apaches.size === 0 || apaches.has(sid) || sid !== peer.sid || state.offersHistory || isQuorumWithoutApaches(peer);
 }
 
-/** Returns whether these servers elect `leader`. */
+/** Returns true if the votes of `supporters` are enough to elect `leader`. */
 export function elect({ config, sid, state }: Peer, leader: Sid, supporters: ReadonlySet<Sid>): boolean {
   const { apaches, offersHistory } = state;
   const allCount = apaches.has(leader) || leader !== sid || offersHistory;
   return hasQuorum(config, (voter) => supporters.has(voter) && (allCount || !apaches.has(voter)));
 }
 
-/** Returns true if a vote is for a server of Apache's that lacks txns of this server. */
+/** Returns true if the vote is for an Apache server whose history is behind this server's. */
 export function isAheadOf({ config, sid, state, votes }: Peer, vote: Vote): boolean {
   if (!votes || !mayLead(config, sid) || !state.apaches.has(vote.leader)) return false;
   const { currentEpoch, log } = state;
@@ -43,20 +43,23 @@ function isQuorumWithoutApaches({ config, state }: Peer): boolean {
   return hasQuorum(config, (voter) => !state.apaches.has(voter));
 }
 
-/** Whether a vote can elect its leader. That of a server which may not lead, and has heard of no better one, cannot. */
+/** Returns true if the vote names a server that can be elected. An empty vote does not. */
 export function canElect(peer: Peer, { leader, zxid, peerEpoch }: Vote): boolean {
   const history = { currentEpoch: peerEpoch, lastZxid: zxid };
   return peerEpoch >= 0 && isCandidate(peer, leader) && !isBelowFounders(peer.state.founding, history);
 }
 
-/** Returns the first vote of a server: for itself or, if it may not lead, a vote that every other one exceeds. */
+/**
+ * Returns a server's initial vote, which is for itself. If the server may not lead, it returns the
+ * empty vote, which loses to every other vote.
+ */
 export function ownVote(peer: Peer): Vote {
   const { sid, state, votes } = peer;
   const vote = { leader: sid, zxid: state.log.lastZxid, peerEpoch: state.currentEpoch };
   return votes && canElect(peer, vote) ? vote : { leader: sid, zxid: -1 as Zxid, peerEpoch: -1 };
 }
 
-/** Whether a server is a voter that cannot be elected: its vote weighs nothing, or too few could follow it. */
+/** Returns true for a voter that cannot be elected: it has no weight, or too few can follow it. */
 export function isPowerless(peer: Peer, sid: Sid): boolean {
   return peer.config.voters.includes(sid) && !isCandidate(peer, sid);
 }

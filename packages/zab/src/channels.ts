@@ -1,4 +1,4 @@
-/** The learner channels of one server over its transport, under the numbers by which the core knows them. */
+/** Maps the core's channel ids to the open channels of a transport. */
 import type { Sid } from './config.js';
 import type { ChannelId, Input } from './io.js';
 import type { Message } from './messages.js';
@@ -8,7 +8,7 @@ import type { Channel, ChannelHandler, Transport } from './transport.js';
 /** A channel that a learner has opened. */
 interface LearnerChannel {
   readonly channel: Channel;
-  /** The snapshot that is being sent on it. */
+  /** The snapshot being sent on this channel. */
   snapshot: SnapshotReader | undefined;
 }
 
@@ -19,7 +19,7 @@ export class Channels {
   #nextLearner = 1;
   #leader: { readonly id: ChannelId; readonly channel: Channel } | undefined;
 
-  /** @param take is told of everything that comes. */
+  /** @param enqueue receives every event of a channel as an input for the core. */
   constructor(transport: Transport, take: (input: Input) => void) {
     this.#transport = transport;
     this.#take = take;
@@ -71,7 +71,7 @@ export class Channels {
     this.#learners.get(id)?.channel.awaitRoom(() => this.#take({ type: 'room', channel: id }));
   }
 
-  /** Gives the next piece of the snapshot that goes to this learner; `begin` makes one where none has been begun. */
+  /** Reads the next snapshot piece for a learner. Calls `begin` if no snapshot is in progress. */
   readSnapshot(id: ChannelId, begin: () => SnapshotReader): void {
     const learner = this.#learners.get(id);
     if (learner === undefined) return;

@@ -2,31 +2,34 @@
 export type Sid = number;
 
 /**
- * Who belongs to an ensemble and who decides in it, as a versioned value: every question about a quorum is asked of a Config, so that a
- * reconfiguration is one more value and not a change of rules.
+ * The members of an ensemble and its quorum rule. Every quorum check takes this versioned value, so
+ * that counting stays in one place.
  */
 export interface Config {
   readonly version: number;
   readonly voters: readonly Sid[];
-  /** Servers that follow without a vote. None when absent. */
+  /** Servers that follow without a vote. Default: none. */
   readonly observers?: readonly Sid[];
   /**
-   * Voters in groups and with weights, as ZooKeeper's `group.N` and `weight.N` (class `QuorumHierarchical`): a quorum is more than half of the weight
-   * in more than half of the groups that have any. Each voter stands in one group. When absent, every voter weighs the same: a majority.
+   * Weighted groups of voters, like ZooKeeper's `group.N` and `weight.N` (class
+   * `QuorumHierarchical`). Each voter belongs to exactly one group. A quorum needs more than half
+   * of the weight in more than half of the groups; groups of weight 0 are ignored. Default: a
+   * simple majority.
    */
   readonly groups?: readonly Group[];
   /**
-   * Voters that are never elected, though their votes count: servers of ours in an ensemble with servers of Apache's, which they cannot lead. None when absent.
+   * Voters whose votes count but which are never elected, such as Quorate servers in an ensemble
+   * with Apache servers. Default: none.
    */
   readonly neverLead?: readonly Sid[];
 }
 
-/** Voters and their weights, whole numbers from 0. */
+/** A group of voters. Weights are non-negative integers. */
 export interface Group {
   readonly weights: ReadonlyMap<Sid, number>;
 }
 
-/** Whether those of the voters that `isMember` names are a quorum. Servers that do not vote are not asked. */
+/** Returns true if the voters that satisfy `isMember` form a quorum. */
 export function hasQuorum(config: Config, isMember: (sid: Sid) => boolean): boolean {
   if (config.groups !== undefined) return hasHierarchicalQuorum(config.groups, isMember);
   let count = 0;
@@ -56,13 +59,13 @@ function hasHierarchicalQuorum(groups: readonly Group[], isMember: (sid: Sid) =>
 }
 
 /**
- * The highest value that a quorum has reached.
+ * Returns the highest value that a quorum has reached.
  *
- * @param values what each voter has reached, in the order of `voters`; −Infinity where it has reached nothing.
+ * @param values one per voter, in the order of `voters`; −Infinity if a voter has no value.
  */
 export function quorumValue(config: Config, values: Float64Array): number {
   let best = Number.NEGATIVE_INFINITY;
-  // An ensemble has few voters: asking for each candidate who has reached it is faster than sorting.
+  // An ensemble has few voters, so testing each value is faster than sorting.
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as number;
     if (value > best && isReached(config, values, value)) best = value;
@@ -70,7 +73,7 @@ export function quorumValue(config: Config, values: Float64Array): number {
   return best;
 }
 
-/** A leader asks with every acknowledgement, so that a majority is counted without closures. */
+/** Counts a simple majority without closures, because the leader calls this on every ACK. */
 function isReached({ voters, groups }: Config, values: Float64Array, value: number): boolean {
   if (groups !== undefined) return hasHierarchicalQuorum(groups, (sid) => (values[voters.indexOf(sid)] as number) >= value);
   let count = 0;
@@ -78,20 +81,18 @@ function isReached({ voters, groups }: Config, values: Float64Array, value: numb
   return isMajority(count, values.length);
 }
 
-/** Whether a server may be elected: a voter, not one whose vote weighs nothing, and not one that is to follow for ever. */
+/** Returns true if `sid` is a voter that has weight and is not listed in `neverLead`. */
 export function mayLead(config: Config, sid: Sid): boolean {
   if (!config.voters.includes(sid) || config.neverLead?.includes(sid) === true) return false;
   return config.groups === undefined || config.groups.some(({ weights }) => (weights.get(sid) ?? 0) > 0);
 }
 
-/** Whether a server follows without a vote. */
+/** Returns true if the config lists `sid` as an observer. */
 export function isObserver(config: Config, sid: Sid): boolean {
   return config.observers?.includes(sid) === true;
 }
 
-/**
- * @throws RangeError where the parts of a config contradict one another: its message names the server and the rule.
- */
+/** @throws RangeError if the config is inconsistent. The message names the server and the rule. */
 export function checkConfig({ voters, observers = [], groups, neverLead = [] }: Config): void {
   if (voters.length === 0) throw new RangeError('an ensemble has at least one voter');
   const seen = new Set<Sid>();

@@ -1,4 +1,7 @@
-/** Takes everything out. Popped and not cut: an array whose length is set to 0 loses its store, and takes a new one with the next item. */
+/**
+ * Empties an array by popping. Setting its length to 0 would free the backing store, and the next
+ * push would allocate a new one.
+ */
 export function empty(items: unknown[]): void {
   while (items.length > 0) items.pop();
 }

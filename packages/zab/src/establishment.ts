@@ -1,9 +1,9 @@
 /**
- * DISCOVERY and SYNCHRONIZATION, the leader's side: how an epoch begins. A leader that goes on to its next
- * epoch does all of it once more, over the same channels.
+ * DISCOVERY and SYNCHRONIZATION, the leader's side: establishes an epoch. A leader that moves on to
+ * its next epoch repeats both phases over the same channels.
  *
- * Nothing is proposed before a quorum, this server included, has the leader's history and its epoch on
- * storage. So every txn that earlier epochs may have committed is in the history of this one.
+ * The leader proposes nothing until a quorum, itself included, has stored its history and epoch. So
+ * the new epoch's history contains every txn that an earlier epoch may have committed.
  */
 import { EPOCH_MAX, type Zxid } from '@quorate/protocol';
 import type { HistorySender } from './history-sender.js';
@@ -24,7 +24,8 @@ export class Establishment {
 
   noteInfo(learner: Learner, { type, acceptedEpoch }: LearnerInfo): void {
     const { state } = this.#term.peer;
-    // No epoch is above this promise. Only a broken server gives it, and it must not stop the others.
+    // No epoch can exceed this promise. Only a broken server sends it, and that server must not
+    // block the ensemble.
     if (acceptedEpoch >= EPOCH_MAX) return this.#term.dismiss(learner);
     learner.observes = type === 'OBSERVERINFO';
     learner.counts = !learner.observes;
@@ -33,13 +34,14 @@ export class Establishment {
     state.highestEpochSeen = Math.max(state.highestEpochSeen, acceptedEpoch);
   }
 
-  /** Notes the promise of a learner. Returns false if this server must not go on leading. */
+  /** Records a learner's ACKEPOCH. Returns false if this leader must step down. */
   notePromise(learner: Learner, currentEpoch: number, lastZxid: Zxid): boolean {
     const { peer, state } = this.#term;
     const { historyEpoch } = state;
     const moreRecent = currentEpoch > historyEpoch || (currentEpoch === historyEpoch && lastZxid > peer.state.log.lastZxid);
-    // Until a quorum has this leader's history, a voter that is ahead of it may hold committed txns, and has to
-    // lead. A quorum of promises does not rule that out: a server may have promised and then lost its store.
+    // Until a quorum has this leader's history, a voter with a newer history may hold committed
+    // txns and must lead instead. A quorum of promises does not rule this out, because a server may
+    // have promised and then lost its store.
     if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;
     learner.stage = 'PROMISED';
     learner.promised = currentEpoch !== -1;
@@ -47,7 +49,7 @@ export class Establishment {
     return true;
   }
 
-  /** Takes every step that has become possible. */
+  /** Advances through as many stages as possible. */
   advance(): void {
     const { state, learners, peer } = this.#term;
     if (state.stage === 'DISCOVERY' && learners.quorumOf(({ stage }) => stage === 'INFORMED')) this.beginEpoch();
@@ -57,11 +59,11 @@ export class Establishment {
     if (state.stage === 'SYNCHRONIZATION') this.#establish();
   }
 
-  /** The new epoch is above every promise of a quorum. Observers do not count for the quorum (ZOOKEEPER-2959). */
+  /** Chooses an epoch above all promises of a quorum. Observers do not count (ZOOKEEPER-2959). */
   beginEpoch(): void {
     const { state, peer } = this.#term;
     const epoch = Math.max(peer.state.acceptedEpoch, peer.state.highestEpochSeen) + 1;
-    // No epoch is left. This server waits until its timer ends, and then looks for another leader.
+    // All epochs are used up. This server returns to LOOKING when its timer fires.
     if (epoch > EPOCH_MAX) return;
     state.epoch = epoch;
     state.historyEpoch = peer.state.currentEpoch;
@@ -81,18 +83,18 @@ export class Establishment {
   #invite(learner: Learner): void {
     const { state, peer } = this.#term;
     if (learner.stage !== 'INFORMED' || this.mustWait(learner)) return;
-    // A learner that comes while the others go over to the next epoch is invited once that has begun.
+    // A learner that connects during an epoch change is invited once the change is complete.
     if (state.established && state.stage !== 'BROADCAST' && !learner.serves) return;
     learner.stage = 'INVITED';
     this.#term.send(learner, { type: 'LEADERINFO', epoch: state.epoch, ensembleId: peer.state.ensembleId });
   }
 
-  /** Whether a learner is a voter that has promised a later epoch: it cannot follow this one. */
+  /** Returns true for a voter that cannot follow this epoch because it has promised a later one. */
   mustWait({ stage, counts, acceptedEpoch }: Learner): boolean {
     return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch;
   }
 
-  /** Invites and synchronizes each learner that is ready for it: those of the first quorum, and all later ones. */
+  /** Invites and synchronizes every learner that is ready, in the first quorum or later. */
   #welcome(): void {
     for (const learner of this.#term.learners.all) {
       this.#invite(learner);
@@ -100,7 +102,10 @@ export class Establishment {
     }
   }
 
-  /** Waits for its own history, then for its own currentEpoch, then for a quorum of ACKs of NEWLEADER. */
+  /**
+   * Establishes the epoch in three steps: the leader's history becomes durable, then its
+   * currentEpoch, and then it needs a quorum of ACK(NEWLEADER).
+   */
   #establish(): void {
     const { state, learners, peer } = this.#term;
     if (state.historyOrders > 0) return;
@@ -112,7 +117,8 @@ export class Establishment {
     if (peer.state.durable.currentEpoch !== state.epoch || !learners.quorumOf(isSynchronized)) return;
     const { apaches, offersHistory } = peer.state;
     if (!learners.quorumOf((learner) => isSynchronized(learner) && !apaches.has(learner.sid))) {
-      // Servers of Apache's follow no further. They have the history now, so one of them can lead.
+      // Apache servers do not follow past this point. They now have the history, so one of them can
+      // lead.
       if (offersHistory) peer.becomeLooking();
       return;
     }
@@ -122,7 +128,7 @@ export class Establishment {
     this.#welcome();
   }
 
-  /** Lets a learner serve that has the history. If it is a voter, it counts from now on. */
+  /** Tells a synchronized learner to serve. Unless it observes, quorums count it from now on. */
   admit(learner: Learner): void {
     learner.serves = true;
     learner.counts ||= !learner.observes;

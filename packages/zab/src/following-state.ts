@@ -1,4 +1,4 @@
-/** The plain record under FOLLOWING and OBSERVING. */
+/** The state of the FOLLOWING and OBSERVING roles, as a plain record. */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
 import type { ChannelId } from './io.js';
@@ -6,49 +6,58 @@ import type { Vote } from './messages.js';
 import type { Replacement } from './replacement.js';
 
 /**
- * DISCOVERY: FOLLOWERINFO is sent. PROMISING: acceptedEpoch is on its way to the storage. SYNCHRONIZATION: ACKEPOCH is sent,
- * the history comes. HISTORY: NEWLEADER has come, the history is on its way to the storage. EPOCH: currentEpoch is. ACKED: ACK(NEWLEADER)
- * is sent. BROADCAST: UPTODATE has come.
+ * A learner's progress in the current epoch.
+ *
+ * - DISCOVERY: it has sent FOLLOWERINFO.
+ * - PROMISING: it is saving acceptedEpoch.
+ * - SYNCHRONIZATION: it has sent ACKEPOCH and is receiving the history.
+ * - HISTORY: it has received NEWLEADER and is saving the history.
+ * - EPOCH: it is saving currentEpoch.
+ * - ACKED: it has sent ACK(NEWLEADER).
+ * - BROADCAST: it has received UPTODATE.
  */
 export type Stage = 'DISCOVERY' | 'PROMISING' | 'SYNCHRONIZATION' | 'HISTORY' | 'EPOCH' | 'ACKED' | 'BROADCAST';
 
 export interface FollowingState {
-  /** The vote that was elected here. */
+  /** The vote with which this server's election ended. */
   readonly elected: Vote;
   readonly channel: ChannelId;
   stage: Stage;
-  /** The leader's epoch, from LEADERINFO on. */
+  /** The leader's epoch; 0 until LEADERINFO arrives. */
   epoch: number;
-  /** False where this epoch had been promised before: it must not be counted twice. */
+  /** False if this server had already promised this epoch. A promise must not count twice. */
   counted: boolean;
-  /** Whether DIFF, TRUNC or SNAP has come. */
+  /** True once DIFF, TRUNC or SNAP has arrived. */
   planned: boolean;
-  /** Whether the leader is a server of Apache's: one of ours names the ensemble. */
+  /** True if the leader is an Apache server, whose LEADERINFO has no ensemble name. */
   isApaches: boolean;
-  /** The voters that count and have everything, as the leader has told them last, with a heartbeat. One of Apache's tells none. */
+  /** The synchronized voters, as last reported in a heartbeat. Empty under an Apache leader. */
   members: readonly Sid[];
-  /** From the first UPTODATE on. */
+  /** True once the first UPTODATE has arrived. */
   serving: boolean;
   replacement: Replacement | undefined;
-  /** In HISTORY: orders of the lane that stand before currentEpoch. */
+  /** In HISTORY: the number of writes that must complete before currentEpoch is saved. */
   historyOrders: number;
   /** The last zxid that was acknowledged. */
   lastAcked: Zxid;
-  /** Whether a heartbeat of the leader has come. */
+  /** True once a heartbeat from this leader has arrived. */
   beats: boolean;
-  /** Half ticks since the leader was last heard. */
+  /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
-  /** Answers to `sync` that wait for the delivery of what was committed when they came. */
+  /** SYNC replies that wait until the txns committed before them are delivered. */
   syncs: PendingSync[];
 }
 
-/** An answer to `sync`, and what must be delivered before it is passed on; undefined while the history of the epoch is on its way. */
+/**
+ * A SYNC reply that is passed on once `zxid` is delivered. `zxid` is undefined while this server is
+ * still receiving the history of a new epoch.
+ */
 export interface PendingSync {
   readonly tag: number;
   readonly zxid: Zxid | undefined;
 }
 
-/** A learner that has just opened its channel. */
+/** Returns the state of a learner that has just opened its channel. */
 export function beginFollowing(elected: Vote, channel: ChannelId): FollowingState {
   return {
     elected,

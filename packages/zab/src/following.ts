@@ -1,13 +1,19 @@
 /**
- * FOLLOWING, and OBSERVING: the learner's side of discovery, synchronization and broadcast (classes `Learner`, `Follower`, `Observer`).
+ * FOLLOWING and OBSERVING: the learner's side of discovery, synchronization and broadcast (classes
+ * `Learner`, `Follower`, `Observer`).
  *
- * An observer has no vote: it is told of txns by INFORM once they are committed, and acknowledges its history and nothing else. It too applies nothing that
- * it has not flushed. A voter whose store is not marked is one until its leader has begun an epoch with it.
+ * Each step below waits until the write before it is durable:
  *
- * The order that matters, each step waiting for the input that says the one before it is durable:
- * acceptedEpoch → ACKEPOCH; history → currentEpoch → ACK(NEWLEADER); a proposal → its ACK; committed and durable → delivered.
+ * - acceptedEpoch → ACKEPOCH
+ * - history → currentEpoch → ACK(NEWLEADER)
+ * - a proposal → its ACK, and its delivery once it is committed
  *
- * A leader may begin another epoch on the same channel: from LEADERINFO on all is done once more, and meanwhile this server goes on serving.
+ * An observer has no vote. It receives committed txns by INFORM and acknowledges only NEWLEADER.
+ * Like a follower, it flushes a txn before it applies it. A voter with an unmarked store observes
+ * until its leader begins the next epoch.
+ *
+ * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
+ * while this server keeps serving.
  */
 import { assert, epochOf, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
 import { mayLead, type Sid } from './config.js';
@@ -100,7 +106,7 @@ export class Following implements Role {
         this.#onUpToDate();
         return;
       case 'PING':
-        // A heartbeat names the members when they have changed.
+        // A heartbeat lists the members only if they have changed.
         if (message.payload.length > 0) this.state.members = [...message.payload];
         this.#peer.effects.push({ type: 'heartbeat', round: message.round });
         return;
@@ -132,8 +138,8 @@ export class Following implements Role {
     const { stage } = this.state;
     if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#reject();
     if (isForeign(state.ensembleId, ensembleId)) return this.#reject();
-    // A leader of an epoch below the promise is one that others have already left behind. The promise of a server without a vote binds nobody: it
-    // follows any leader that is not older than its history.
+    // A leader whose epoch is below this server's promise has been superseded. A non-voter's
+    // promise is not binding, so it follows any leader that is not older than its history.
     if (epoch < (votes ? state.acceptedEpoch : state.currentEpoch) || epoch <= this.state.epoch) return this.#reject();
     if (ensembleId !== '') state.ensembleId = ensembleId;
     this.state.isApaches = ensembleId === '';
@@ -145,7 +151,8 @@ export class Following implements Role {
     this.state.stage = 'PROMISING';
     this.state.planned = false;
     this.state.counted = epoch > state.acceptedEpoch;
-    // A store that is repaired looks whole again. It must not count then, for what it has forgotten.
+    // A repaired store looks intact although it has lost data. Remove the mark first, so that the
+    // server cannot vote with it.
     if (state.damaged && state.durable.marked) this.#peer.saveMark(undefined);
     this.#advance();
   }
@@ -157,7 +164,8 @@ export class Following implements Role {
     if (message.type === 'SNAP') {
       this.state.replacement = beginReplacement(message.zxid);
     } else if (message.type === 'TRUNC') {
-      // A cut at a place that is not here, or below what the application has, would be a leader without the committed history.
+      // A leader that has the committed history never truncates to an unknown zxid, or below a
+      // delivered txn.
       if (!log.contains(message.zxid) || message.zxid < lastDelivered) return this.#reject();
       this.#peer.truncate(message.zxid);
     }
@@ -179,7 +187,7 @@ export class Following implements Role {
     else log.append(run);
   }
 
-  /** A run that is committed already: an observer hears of it then. */
+  /** Appends and commits a run. An observer receives txns only once they are committed. */
   #onInform(run: Run): void {
     const { log } = this.#peer.state;
     const { stage } = this.state;
@@ -206,7 +214,7 @@ export class Following implements Role {
   #onCommit(zxid: Zxid): void {
     const { planned, replacement } = this.state;
     const log = replacement?.log ?? this.#peer.state.log;
-    // What is below the log is committed already. Anything else has to be a txn of it.
+    // Everything below the log's base is already committed. Any other zxid must be in the log.
     if (!planned || (zxid >= log.base && !log.contains(zxid))) return this.#reject();
     if (replacement !== undefined) {
       if (zxid > replacement.lastCommitted) replacement.lastCommitted = zxid;
@@ -216,7 +224,10 @@ export class Following implements Role {
     this.#deliver();
   }
 
-  /** The leader's answer comes behind all that it had committed; but for the history that it sends with another epoch. */
+  /**
+   * Queues a SYNC reply, which arrives after every COMMIT sent before it. While a new epoch's
+   * history is on its way, the reply waits for UPTODATE.
+   */
   #onSync(tag: number): void {
     this.state.syncs.push({ tag, zxid: this.state.stage === 'BROADCAST' ? this.#peer.state.lastCommitted : undefined });
     this.#answerSyncs();
@@ -229,11 +240,13 @@ export class Following implements Role {
     this.state.stage = 'BROADCAST';
     this.state.syncs = this.state.syncs.map(({ tag, zxid }) => ({ tag, zxid: zxid ?? state.lastCommitted }));
     if (this.state.serving) {
-      // The leader has begun this epoch, by a quorum of others, after this server had come: nothing that it has forgotten can be in its way any more.
+      // A quorum of other servers established this epoch after this server joined. Any promise that
+      // this server has forgotten is now obsolete, so it may vote again.
       if (!state.durable.marked && config.voters.includes(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
     } else {
       this.state.serving = true;
-      // A leader of Apache's begins no epoch for it: there a server has its vote back with its synchronization.
+      // An Apache leader never begins an epoch for this purpose. In its ensemble, a server regains
+      // its vote as soon as it is synchronized.
       if (!state.durable.marked && this.state.isApaches && this.#peer.founding !== undefined && config.voters.includes(sid))
         this.#peer.saveMark({ ensembleId: state.ensembleId });
     }
@@ -241,7 +254,7 @@ export class Following implements Role {
     this.#tellStatus();
   }
 
-  /** The leader hands over: to this server, or to another one that leads by now. */
+  /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
     const { sid, config } = this.#peer;
     if (this.state.stage !== 'BROADCAST' || !mayLead(config, leader)) return this.#reject();
@@ -255,13 +268,13 @@ export class Following implements Role {
     this.#deliver();
   }
 
-  /** Takes the next step of those that wait for the storage. */
+  /** Moves to the next stage if the write that it depends on is durable. */
   #advance(): void {
     const { durable, damaged, acceptedEpoch } = this.#peer.state;
     const current = this.state;
     switch (current.stage) {
       case 'PROMISING':
-        // Nothing may repair a damaged store as long as it is marked, a promise included.
+        // Write nothing to a damaged store, not even a promise, until its mark is durably removed.
         if (damaged && durable.marked) return;
         if (current.counted && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);
         if (durable.acceptedEpoch < current.epoch) return;
@@ -274,7 +287,8 @@ export class Following implements Role {
         return;
       case 'HISTORY':
         if (current.historyOrders > 0) return;
-        // currentEpoch is saved after the history is durable and before ACK(NEWLEADER): Zab 1.0 phase 2, ZOOKEEPER-4643, 4646.
+        // Save currentEpoch after the history is durable and before ACK(NEWLEADER): Zab 1.0 phase
+        // 2, ZOOKEEPER-4643, 4646.
         current.stage = 'EPOCH';
         this.#peer.saveCurrentEpoch(current.epoch);
         return;
@@ -290,7 +304,8 @@ export class Following implements Role {
         return;
       case 'BROADCAST':
         this.#acknowledge();
-        // The mark may have become durable just now. A leader of Apache's counts this server once it comes again, as one that votes.
+        // The mark may have just become durable. An Apache leader counts this server only after it
+        // reconnects as a voter.
         if (this.#peer.votes === this.#peer.status.votes) return;
         if (this.state.isApaches) this.#peer.becomeLooking();
         else this.#tellStatus();
@@ -304,9 +319,9 @@ export class Following implements Role {
   }
 
   /**
-   * Returns the end of the history for ACKEPOCH. A server that wants a whole snapshot names a place that
-   * no history has, so that the leader sends one. It does so only in an epoch in which it has served: the
-   * leader is established, and does not need this history to find out what is committed.
+   * Returns the last zxid to report in ACKEPOCH. To force a snapshot, a server reports a zxid that
+   * no history contains. It does so only in an epoch in which it has already served. That leader is
+   * established, so it does not need this server's history to learn what is committed.
    */
   #takeLastZxid(): Zxid {
     const { state } = this.#peer;
@@ -315,14 +330,16 @@ export class Following implements Role {
     return renews ? makeZxid(this.state.epoch + 1, 0) : state.log.lastZxid;
   }
 
-  /** Joins the same leader again, for a whole snapshot. */
+  /** Reconnects to the same leader to get a full snapshot. */
   renew(): void {
     if (this.state.stage !== 'BROADCAST') return;
     this.#peer.state.renewsIn = this.state.epoch;
     this.#peer.becomeFollowing(this.vote);
   }
 
-  /** Proposals are acknowledged after NEWLEADER and never before they are durable (ZOOKEEPER-4685, 3911). */
+  /**
+   * Acknowledges the durable proposals. Called only after ACK(NEWLEADER) (ZOOKEEPER-4685, 3911).
+   */
   #acknowledge(): void {
     const { lastZxid } = this.#peer.state.durable;
     if (!this.#peer.votes) return;
@@ -350,7 +367,8 @@ export class Following implements Role {
   }
 
   heartbeat(round: number, payload: Uint8Array): void {
-    // After a hand-over, this may answer a PING of the former leader. The new one would reject it.
+    // After a hand-over, this may be the reply to the former leader's PING. The new leader would
+    // reject it.
     if (!this.state.beats) return;
     this.#send({ type: 'PING', round, payload });
   }
@@ -377,16 +395,19 @@ export class Following implements Role {
     }
   }
 
-  /** Looks for another leader. The silent one may be the best candidate for ever, if it does not hear or is not heard. */
+  /**
+   * Starts an election and suspects the silent leader. A server whose link works in only one
+   * direction could otherwise win every election.
+   */
   #leaveSilentLeader(): void {
     this.#peer.suspect(this.#leader);
     this.#peer.becomeLooking();
   }
 
   /**
-   * Returns how many ticks the leader may be silent. Apache's leaders, and ours of release 0.1.0,
-   * send no heartbeats before this server serves. With the history they have initLimit for their
-   * next message, and no limit while this server writes the history to its disk.
+   * The number of ticks for which the leader may be silent. Apache leaders and Quorate 0.1.0
+   * leaders send no heartbeats until this server serves. While they send the history, they get
+   * initLimit per message. There is no limit while this server writes the history to disk.
    */
   get #silentTicksMax(): number {
     const { syncLimit, initLimit } = this.#peer.timing;
@@ -403,12 +424,12 @@ export class Following implements Role {
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
   }
 
-  /** Another server believes that this one leads; closing tells it at once. */
+  /** Closes the channel at once, so that the sender learns that this server does not lead. */
   onLearnerMessage(channel: ChannelId): void {
     this.#peer.effects.push({ type: 'closeToLearner', channel });
   }
 
-  /** The leader broke the protocol, or is one that must not be followed: look again. */
+  /** Leaves a leader that broke the protocol or must not be followed, and starts an election. */
   #reject(): void {
     this.#peer.becomeLooking();
   }

@@ -1,37 +1,38 @@
 /**
- * Who may vote from the beginning (docs/decisions/0030): the decisions about founding, as functions of what the stores say.
+ * Pure functions that decide which servers may vote in a new ensemble (docs/decisions/0030).
  *
- * A store is *new* if nothing was ever written above the history with which its ensemble begins. A server with a new store may have lost another one, so it has no vote
- * by itself: all voters have to be reached, and all of them have to be new.
+ * A store is *new* if it holds nothing beyond its ensemble's initial history. A new store may be
+ * the replacement of a lost one, so it does not give its server a vote. The server votes only after
+ * it has reached all voters and found all of their stores new.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Config, Sid } from './config.js';
 import type { Mark, StoredImage } from './storage.js';
 
-/** How a server may found an ensemble with the others. */
+/** Options for founding an ensemble together with the other voters. */
 export interface FoundingOptions {
-  /** Tells this founding from any other of the same name: 12 hexadecimal digits, drawn anew at each start. */
+  /** Twelve hex digits, drawn at each start. They tell apart ensembles of the same name. */
   readonly id: string;
-  /** Whether an empty store may begin a new ensemble; true when absent (`db.autocreate`). */
+  /** True if an empty store may found a new ensemble (`db.autocreate`). Default: true. */
   readonly fromNothing?: boolean;
   /**
-   * Goes on without voters that the store knows, and founds another ensemble with what this store has. What only the others have is lost, and they can never come
-   * back with their stores. False when absent.
+   * True to drop voters that the store knows, and found a new ensemble from this store's data. Txns
+   * that only the dropped voters hold are lost, and their stores can never rejoin. Default: false.
    */
   readonly abandonsVoters?: boolean;
 }
 
-/** What a server says of its store to one that wants to found an ensemble. */
+/** A server's description of its store, sent to a server that wants to found an ensemble. */
 export interface Standing {
-  /** Whether it could be a founder: its store is new, and it follows nobody. */
+  /** True if the server can be a founder: its store is new, and it has no leader. */
   readonly isNew: boolean;
   readonly ensembleId: string;
-  /** The history that it brings. */
+  /** With `lastZxid`, the end of the history that the server contributes. */
   readonly currentEpoch: number;
   readonly lastZxid: Zxid;
 }
 
-/** The store knows voters that are to be left out, and together they may have written something that it lacks. */
+/** Thrown if the config drops voters that may have committed txns which this store lacks. */
 export class VotersAbandonedError extends Error {
   override readonly name = 'VotersAbandonedError';
   /** The voters that the store knows. */
@@ -46,15 +47,17 @@ export class VotersAbandonedError extends Error {
   }
 }
 
-/** Whether a store with this mark counts by itself. */
+/** Returns true if this mark gives its server a vote without the consent of other founders. */
 export function countsBy(mark: Mark | undefined): boolean {
   return mark !== undefined && mark.isPending !== true;
 }
 
 /**
- * The mark that a store is to have when its server starts under a configuration; the one that it has if nothing is to change.
+ * Returns the mark that a store must have when its server starts with this config. If nothing
+ * changes, it returns the store's own mark.
  *
- * @throws VotersAbandonedError if the configuration leaves out so many of the known voters that the others may have gone on without this server.
+ * @throws VotersAbandonedError if the config drops so many known voters that they may have
+ * committed txns without this server.
  */
 export function markAtStart(image: StoredImage, { voters }: Config, options: FoundingOptions): Mark | undefined {
   const { mark, damage } = image;
@@ -64,14 +67,15 @@ export function markAtStart(image: StoredImage, { voters }: Config, options: Fou
     if (options.abandonsVoters !== true) throw new VotersAbandonedError(mark.voters, voters);
     if (damage === undefined) return { ...newMark(nameOf(mark.ensembleId), options, isAlone), voters, begins };
   }
-  // A damaged store is mended by the others or replaced, and founds nothing.
+  // A damaged store never founds an ensemble. It is mended or replaced.
   if (damage !== undefined) return mark;
   if (mark === undefined) {
     if (begins > 0 || options.fromNothing === false) return undefined;
     return { ...newMark('', options, isAlone), voters, begins };
   }
   if (isAlone) return mark.isPending === true ? { ...newMark(nameOf(mark.ensembleId), options, true), voters, begins } : mark;
-  // Until now this server was a quorum by itself. From now on it is none, so the new voters found an ensemble with what it has.
+  // This server used to be a quorum by itself and no longer is. The new voters found an ensemble
+  // from its history.
   if (mark.voters?.length === 1) return { ensembleId: mark.ensembleId, isPending: true, voters, begins };
   return mark;
 }
@@ -81,8 +85,8 @@ function newMark(name: string, { id }: FoundingOptions, isAlone: boolean): Mark 
 }
 
 /**
- * Whether the known voters may have had a quorum of which no quorum of the new ones knows. Voters that are added have no vote before they have everything,
- * so only those count that are left.
+ * Returns true if a quorum of the known voters may be disjoint from a quorum of the new voters.
+ * Adding voters is safe, because they cannot vote until they have the whole history.
  */
 function leavesQuorum(known: readonly Sid[], voters: readonly Sid[]): boolean {
   if (known.every((sid) => voters.includes(sid))) return false;
@@ -99,9 +103,10 @@ function endOf({ snapshot, runs }: StoredImage): Zxid {
 }
 
 /**
- * The greatest history that the founders bring, if all voters are founders of one ensemble; undefined if they are not.
+ * Returns the newest history among the founders, or undefined unless all voters are founders of the
+ * same ensemble.
  *
- * @param standings what every voter says of itself, this server included.
+ * @param standings the standing of each voter, including this server.
  */
 export function unanimity({ voters }: Config, standings: ReadonlyMap<Sid, Standing>): Standing | undefined {
   let greatest: Standing | undefined;
@@ -114,7 +119,10 @@ export function unanimity({ voters }: Config, standings: ReadonlyMap<Sid, Standi
   return greatest;
 }
 
-/** Two founders with other names, or with histories of two ensembles, of which one would be lost. */
+/**
+ * Returns true if two founders have different names, or histories from different ensembles. In the
+ * second case, one history would be lost.
+ */
 function excludes(a: Standing, b: Standing): boolean {
   const haveHistories = a.lastZxid > 0 && b.lastZxid > 0;
   return haveHistories ? isForeign(a.ensembleId, b.ensembleId) : isForeign(nameOf(a.ensembleId), nameOf(b.ensembleId));
@@ -122,16 +130,17 @@ function excludes(a: Standing, b: Standing): boolean {
 
 type History = Pick<Standing, 'currentEpoch' | 'lastZxid'>;
 
-/** Negative if `a` is the lesser history: as votes are compared. */
+/** Compares histories in the order of votes. The result is negative if `a` is older. */
 export function compareHistories(a: History, b: History): number {
   return a.currentEpoch - b.currentEpoch || a.lastZxid - b.lastZxid;
 }
 
-// Names. The first leader adds to the name of an ensemble what tells this founding from any other: shop#5f0a61c2d3e4. Both parts may be missing.
+// An ensemble id is a name plus a founding id, which the first leader appends: shop#5f0a61c2d3e4.
+// Either part may be missing.
 
 const FOUNDING = /#[0-9a-f]{12}$/;
 
-/** The name without its founding. */
+/** Returns the ensemble's name without the founding id. */
 export function nameOf(ensembleId: string): string {
   return ensembleId.replace(FOUNDING, '');
 }
@@ -144,7 +153,7 @@ export function foundedName(name: string, id: string): string {
   return `${name}#${id}`;
 }
 
-/** Whether two names cannot be of one ensemble: both have a name, or both know their founding, and it is another one. */
+/** Returns true if two ids differ in their name or founding id. A missing part matches anything. */
 export function isForeign(a: string, b: string): boolean {
   return differ(nameOf(a), nameOf(b)) || differ(foundingOf(a), foundingOf(b));
 }

@@ -1,8 +1,9 @@
 /**
- * A server with a new store asks all other voters whether theirs are new too, one after the other, while it looks for a leader (docs/decisions/0030). If they all are, it
- * has a vote from then on.
+ * Founds an ensemble (docs/decisions/0030). While it is LOOKING, a server with a new store asks
+ * each other voter in turn whether its store is new too. If all are, the server gains its vote.
  *
- * The answers come over a channel that this server has opened since it started, so none of them can be older than the loss of a store that it may have had.
+ * The answers arrive on channels that this server opened after it started. So if it has lost an
+ * earlier store, no answer can predate that loss.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
@@ -13,15 +14,15 @@ import type { Peer } from './peer.js';
 import { backOffMs } from './timing.js';
 
 export interface FoundingState {
-  /** What the voters have said in this round; those that could not be reached are missing. */
+  /** The answers in this round. Unreachable voters have no entry. */
   readonly standings: Map<Sid, Standing>;
-  /** How many rounds have led to nothing; paces the next one. */
+  /** The number of failed rounds. It sets the back-off before the next round. */
   rounds: number;
-  /** The other voters, in the order in which they are asked: which one is being asked. */
+  /** The index, among the other voters, of the server being asked. */
   asked: number;
-  /** The channel to that one; undefined between two of them. */
+  /** The channel to the server being asked, if any. */
   channel: ChannelId | undefined;
-  /** The greatest history of the founders, once all are agreed. Only a server that has it may lead first. */
+  /** The newest history among the founders, once all agree. The first leader must have it. */
   greatest: Standing | undefined;
 }
 
@@ -36,7 +37,7 @@ export class Founding {
     this.#peer = peer;
   }
 
-  /** Undefined if this server is no founder, or all are agreed. */
+  /** The founding in progress; undefined if this server is no founder or all have agreed. */
   get #state(): FoundingState | undefined {
     const { founding } = this.#peer.state;
     return founding?.greatest === undefined ? founding : undefined;
@@ -61,7 +62,7 @@ export class Founding {
   onTimer(name: TimerName): void {
     const state = this.#state;
     if (name !== 'mend' || state === undefined) return;
-    // The pause is over, or the server that was asked does not answer.
+    // Either the back-off is over or the request has timed out.
     if (state.channel === undefined) this.#beginRound(state);
     else this.#askNext(state);
   }
@@ -110,7 +111,7 @@ export class Founding {
       return;
     }
     state.greatest = greatest;
-    // What it has tried until now was without a vote.
+    // Reset the back-off: this server had no vote in its earlier elections.
     peer.state.failedTries = 0;
     peer.becomeLooking();
   }
@@ -122,7 +123,7 @@ export class Founding {
   }
 }
 
-/** Whether a history lacks something that the founders have: the first leader has to have all of it. */
+/** Returns true if a history is behind a founder's, so its server cannot be the first leader. */
 export function isBelowFounders(state: FoundingState | undefined, history: Pick<Standing, 'currentEpoch' | 'lastZxid'>): boolean {
   const greatest = state?.greatest;
   return greatest !== undefined && greatest.lastZxid > 0 && compareHistories(history, greatest) < 0;

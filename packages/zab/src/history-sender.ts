@@ -1,7 +1,9 @@
 /**
- * SYNCHRONIZATION, the leader's side: one learner is sent the leader's history (class `LearnerHandler`). It goes in pieces, each when the channel has
- * room for it, so that no heartbeat stands behind a whole snapshot or a long log. The last piece and what makes the learner one that is told of
- * everything are one step: nothing can be proposed or committed in between.
+ * SYNCHRONIZATION, the leader's side: sends the history to a learner (class `LearnerHandler`).
+ *
+ * The history goes out in pieces, each when the channel has room. So a heartbeat never queues
+ * behind a whole snapshot or a long log. The leader sends the last piece and starts forwarding in
+ * the same step, so the learner misses no proposal or commit.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Input } from './io.js';
@@ -12,7 +14,7 @@ import type { Peer } from './peer.js';
 import { planSync } from './sync-plan.js';
 import type { Term } from './term.js';
 
-/** How much of the log in memory goes at a time, in bytes of payload; one txn may be larger. */
+/** The maximum payload size of one piece of the in-memory log. A single txn may be larger. */
 const PIECE_BYTES_MAX = 64 * 1024;
 
 export class HistorySender {
@@ -24,7 +26,7 @@ export class HistorySender {
     this.#peer = term.peer;
   }
 
-  /** The learner has told what it has. */
+  /** Starts to synchronize a learner that has reported its last zxid. */
   begin(learner: Learner): void {
     learner.planned = false;
     learner.restores = false;
@@ -36,7 +38,7 @@ export class HistorySender {
     this.#sendNext(learner);
   }
 
-  /** The channel has room for the next piece. */
+  /** Sends the next piece, now that the channel has room. */
   onRoom(learner: Learner): void {
     if (learner.stage === 'SNAPSHOT') this.#peer.effects.push({ type: 'readSnapshot', channel: learner.channel });
     else if (learner.stage === 'LOG') this.#sendNext(learner);
@@ -61,19 +63,21 @@ export class HistorySender {
     this.#awaitRoom(learner);
   }
 
-  // The log: on the storage up to where it begins in memory, then from there
+  // The log: first the part that is only on storage, then the part in memory
 
   onLogRead(learner: Learner, runs: readonly Run[] | undefined): void {
     if (learner.stage !== 'LOG') return;
     if (runs === undefined || runs.length === 0) {
-      // Nothing of it has been sent yet, or the storage has dropped the rest meanwhile.
+      // The storage does not have these txns. Fall back to a snapshot if nothing has been sent yet.
+      // Otherwise the learner has to reconnect.
       if (learner.planned) this.#term.dismiss(learner);
       else this.#beginSnapshot(learner);
       return;
     }
     if (!learner.planned) this.#plan(learner, { type: 'DIFF' });
     for (const run of runs) {
-      // From its base on the log in memory is asked: there it is known what is committed.
+      // Stop at the base of the in-memory log. Txns above it may be uncommitted, and `#sendNext`
+      // decides which of them to send.
       const part = upTo(run, this.#peer.state.log.base);
       if (part === undefined) break;
       this.#term.send(learner, { type: 'PROPOSAL', run: part });
@@ -88,7 +92,8 @@ export class HistorySender {
       this.#peer.effects.push({ type: 'readLog', channel: learner.channel, after: learner.sent });
       return;
     }
-    // An observer of an established leader gets what is committed, everybody else all that there is.
+    // An established leader sends an observer only committed txns. In all other cases it sends the
+    // whole log.
     const toCommitted = learner.observes && this.#term.state.established;
     const through = toCommitted ? (Math.max(lastCommitted, learner.sent) as Zxid) : log.lastZxid;
     const next = log.reach(learner.sent, through, PIECE_BYTES_MAX);
@@ -98,7 +103,10 @@ export class HistorySender {
     else this.#awaitRoom(learner);
   }
 
-  /** From now on the learner is told of everything that is proposed, an observer of everything that is committed (ZooKeeper: startForwarding). */
+  /**
+   * Ends the history and starts forwarding: proposals to a follower, committed txns to an observer
+   * (`Leader.startForwarding`).
+   */
   #finish(learner: Learner): void {
     this.#term.send(learner, { type: 'COMMIT', zxid: this.#peer.state.lastCommitted });
     this.#term.send(learner, { type: 'NEWLEADER', epoch: this.#term.state.epoch });
@@ -115,7 +123,7 @@ export class HistorySender {
   }
 }
 
-/** The part of a run that is not above `zxid`; undefined where there is none. */
+/** Returns the part of a run up to and including `zxid`, or undefined if that part is empty. */
 function upTo(run: Run, zxid: Zxid): Run | undefined {
   if (lastZxidOf(run) <= zxid) return run;
   return run.zxid > zxid ? undefined : { zxid: run.zxid, payloads: run.payloads.slice(0, zxid - run.zxid + 1) };

@@ -1,4 +1,4 @@
-/** What waits for the core of one server, in the order in which it gets it: what has come, then what its own turn has gathered. */
+/** Queues the inputs of a core: first external events, then batched completions and proposals. */
 
 import { empty } from './empty.js';
 import type { Input } from './io.js';
@@ -6,22 +6,22 @@ import { RUN_TXNS_MAX } from './log.js';
 
 export class Inbox {
   #arrived: Input[] = [];
-  /** What is being taken: the two arrays take turns, so that neither is made anew. */
+  /** The batch being consumed. It is swapped with `#arrived` to avoid allocations. */
   #taken: Input[] = [];
-  /** How many of them were. */
+  /** The number of inputs consumed from `#taken`. */
   #takenCount = 0;
-  /** Orders of the log lane that have completed and were not told yet. */
+  /** The number of completed writes that the core has not been told about. */
   #completed = 0;
   /** Payloads that take the next zxids. */
   #proposals: Uint8Array[] = [];
-  /** The application has been told to stop proposing; the core waits for what it has proposed until then. */
+  /** True if the core is owed a `paused` input after the remaining proposals. */
   #pausing = false;
 
   put(input: Input): void {
     this.#arrived.push(input);
   }
 
-  /** An order of the log lane has completed. */
+  /** Records that a write on the log lane has completed. */
   complete(): void {
     this.#completed++;
   }
@@ -30,17 +30,17 @@ export class Inbox {
     this.#proposals.push(payload);
   }
 
-  /** Payloads that have no zxid yet. */
+  /** The number of proposals that the core has not received yet. */
   get proposalCount(): number {
     return this.#proposals.length;
   }
 
-  /** Tells the core when all that was proposed is with it. */
+  /** Queues the input `paused` behind all pending proposals. */
   pause(): void {
     this.#pausing = true;
   }
 
-  /** What was gathered for a term that has ended has no place in the next. */
+  /** Drops the pending proposals, so that they cannot leak into the next term. */
   dropProposals(): void {
     this.#proposals = [];
     this.#pausing = false;
@@ -52,7 +52,7 @@ export class Inbox {
     this.#takenCount = 0;
   }
 
-  /** The next input; undefined where there is none. */
+  /** Returns the next input, or undefined if there is none. */
   take(): Input | undefined {
     if (this.#takenCount === this.#taken.length) {
       empty(this.#taken);

@@ -1,7 +1,10 @@
 /**
- * LEADING: the leader's side of discovery, synchronization and broadcast (classes `Leader`, `LearnerHandler`). What a leader does stands in its parts:
- * how an epoch begins (`establishment.ts`, `history-sender.ts`), what it is for (`broadcast.ts`, `read-barrier.ts`), and how it ends without an
- * election (`succession.ts`). Here inputs find the part that they are for.
+ * LEADING: the leader's side of discovery, synchronization and broadcast (classes `Leader`,
+ * `LearnerHandler`). This file routes each input to the part that handles it:
+ *
+ * - `establishment.ts` and `history-sender.ts` begin an epoch.
+ * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
+ * - `succession.ts` ends an epoch without an election.
  */
 import { counterOf, epochOf, unreachable, type Zxid } from '@quorate/protocol';
 import { Broadcast } from './broadcast.js';
@@ -88,9 +91,9 @@ export class Leading implements Role {
   }
 
   /**
-   * Closes the channel on which a server has followed before. It follows on one channel, the one on
-   * which it has sent FOLLOWERINFO or OBSERVERINFO last. A channel that was merely opened may belong to
-   * a question (MEND) that the server has given up by now.
+   * Closes a server's previous channel. A server follows on at most one channel: the last on which
+   * it sent FOLLOWERINFO or OBSERVERINFO. A channel that was merely opened may belong to an
+   * abandoned MEND request.
    */
   #dismissOlder({ sid }: Learner): void {
     const older = this.#term.learners.of(sid);
@@ -104,8 +107,8 @@ export class Leading implements Role {
   }
 
   /**
-   * Steps down at once if the quorum is lost. While it waited, this server could serve what another
-   * leader has replaced. Before it is established, every server that has come to follow it counts.
+   * Steps down at once if the quorum is lost. If this leader waited, it could serve data that a new
+   * leader has overwritten. Until it is established, every voter that has introduced itself counts.
    */
   #checkQuorum(): void {
     const { established, stage } = this.state;
@@ -174,20 +177,21 @@ export class Leading implements Role {
     this.#advance();
   }
 
-  /** Takes every step that has become possible. */
+  /** Advances the establishment of the epoch as far as possible. */
   #advance(): void {
-    // A voter that has promised a later epoch cannot follow this one. As long as this server is not
-    // established, an election leads to an epoch above that promise.
+    // A voter that has promised a later epoch cannot follow this one. If this leader is not yet
+    // established, it steps down. The next election yields an epoch above that promise.
     const { epoch, established, stage } = this.state;
     if (epoch > 0 && !established && this.#term.learners.some((learner) => this.#establishment.mustWait(learner)))
       return this.#peer.becomeLooking();
     this.#establishment.advance();
     if (stage === 'DISCOVERY') this.#noteProgress();
-    // The first heartbeat follows the first LEADERINFO at once: a learner that knows of heartbeats notices sooner that they have stopped.
+    // Send the first heartbeat right after the first LEADERINFO. A learner that has seen a
+    // heartbeat detects a silent leader sooner.
     if (!invites(stage) && invites(this.state.stage) && !established) this.#peer.setTimer('tick', 0);
   }
 
-  /** Begins initLimit anew, because a history may take as long as it needs if it makes progress. */
+  /** Restarts the initLimit timer. Synchronization may take any time while it makes progress. */
   #noteProgress(): void {
     const { timing } = this.#peer;
     if (!this.state.established && this.state.stage !== 'DISCOVERY') this.#peer.setTimer('init', timing.initLimit * timing.tickTimeMs);
@@ -222,8 +226,8 @@ export class Leading implements Role {
 
   propose(payloads: readonly Uint8Array[]): void {
     if (this.state.stage !== 'BROADCAST' || payloads.length === 0) return;
-    // The application was told to stop long ago, and has gone on. Step down before the counter overflows
-    // into the epoch.
+    // The application has ignored the pause and kept proposing. Step down before the counter
+    // overflows into the epoch.
     if (!this.#broadcast.hasRoomFor(payloads.length)) return this.#peer.becomeLooking();
     this.#broadcast.propose(payloads);
     if (this.#broadcast.txns >= this.#peer.limits.epochTxnsMax) this.#succession.pause();
@@ -270,7 +274,7 @@ export class Leading implements Role {
     this.#succession.drain();
   }
 
-  // The end of an epoch, or of this leader's time
+  // Epoch change and hand-over
 
   onPaused(): void {
     this.#succession.onPaused();
@@ -280,17 +284,17 @@ export class Leading implements Role {
     this.#succession.handOver(to);
   }
 
-  /** Whether server `to`, or any server if that is undefined, can take over the leadership. */
+  /** Returns true if server `to` can take over, or any server if `to` is undefined. */
   canHandOver(to: Sid | undefined): boolean {
     return this.#succession.canHandOver(to);
   }
 
-  /** The voters that have the history of this epoch and count, this server included. */
+  /** The synchronized voters that count in quorums, including this server. */
   get members(): readonly Sid[] {
     return this.state.established ? this.#term.learners.members : [];
   }
 
-  /** The learners that have the history of this epoch. */
+  /** The number of learners that have the history of this epoch. */
   get synchronized(): { readonly followers: number; readonly observers: number } {
     const all = this.#term.learners.all.filter(isSynchronized);
     const observers = all.filter(({ observes }) => observes).length;
@@ -308,8 +312,8 @@ export class Leading implements Role {
     const { timing, state } = this.#peer;
     for (const learner of this.#term.learners.all) {
       learner.silentHalfTicks++;
-      // A learner may stand still while its application takes over a snapshot. One of Apache's answers
-      // no heartbeat before it serves.
+      // A learner may stall while its application restores a snapshot. An Apache learner answers no
+      // heartbeats until it serves.
       const isBusy = !learner.serves && (learner.restores || state.apaches.has(learner.sid));
       const limit = isBusy ? timing.initLimit : timing.syncLimit;
       if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);
@@ -350,7 +354,7 @@ export class Leading implements Role {
   heartbeat(): void {}
 }
 
-/** Whether learners are invited to the epoch. */
+/** Returns true if the leader has reached the stage in which it sends LEADERINFO. */
 function invites(stage: LeaderStage): boolean {
   return stage !== 'DISCOVERY' && stage !== 'PROMISING';
 }

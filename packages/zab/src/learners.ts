@@ -1,12 +1,19 @@
-/** The learners of a leader, and what it knows about each of them (class `LearnerHandler`, as a record). */
+/** The leader's records of its learners (the fields of class `LearnerHandler`). */
 import type { Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, quorumValue, type Sid } from './config.js';
 import type { ChannelId } from './io.js';
 
 /**
- * How far a learner has come in the present epoch. OPENED: nothing has come. INFORMED: FOLLOWERINFO has. INVITED: LEADERINFO is sent. PROMISED: ACKEPOCH
- * has come. SNAPSHOT: it is being sent one. LOG: it is being sent what the storage has. SYNCHRONIZING: it has been sent the history and gets everything
- * that is proposed. SYNCHRONIZED: it has acknowledged NEWLEADER. Who follows into the next epoch is INFORMED again.
+ * A learner's progress in the current epoch, as the leader sees it.
+ *
+ * - OPENED: no message has arrived yet.
+ * - INFORMED: FOLLOWERINFO has arrived. An epoch change resets a learner to this stage.
+ * - INVITED: the leader has sent LEADERINFO.
+ * - PROMISED: ACKEPOCH has arrived.
+ * - SNAPSHOT: the leader is sending a snapshot.
+ * - LOG: the leader is sending txns from its log.
+ * - SYNCHRONIZING: the leader has sent the whole history and forwards new txns.
+ * - SYNCHRONIZED: ACK(NEWLEADER) has arrived.
  */
 export type LearnerStage = 'OPENED' | 'INFORMED' | 'INVITED' | 'PROMISED' | 'SNAPSHOT' | 'LOG' | 'SYNCHRONIZING' | 'SYNCHRONIZED';
 
@@ -15,7 +22,7 @@ export interface Learner {
   readonly channel: ChannelId;
   stage: LearnerStage;
   acceptedEpoch: number;
-  /** Whether its ACKEPOCH counts for the quorum. */
+  /** True if its ACKEPOCH counts toward the quorum. */
   promised: boolean;
   /** The end of its history, from ACKEPOCH. */
   lastZxid: Zxid;
@@ -23,25 +30,25 @@ export interface Learner {
   acked: Zxid;
   /** The last round of heartbeats that it has answered. */
   round: number;
-  /** The members that it was told last; empty if it was told none, because the leader is always one. */
+  /** The member list last sent to it. Empty if none was sent: a real list includes the leader. */
   told: readonly Sid[];
-  /** Whether UPTODATE was sent to it, in this epoch or in an earlier one of this leader's: its requests are taken. */
+  /** True once this leader has sent it UPTODATE, in any epoch. Its requests are then accepted. */
   serves: boolean;
-  /** Whether it came without a vote. It is told only what is committed. */
+  /** True if it joined without a vote. It then receives only committed txns. */
   observes: boolean;
-  /** Whether quorums count it. A voter that came without a vote is counted from the first epoch on that was begun after it came. */
+  /** True if quorums count it. A voter that joined without a vote counts from the next epoch. */
   counts: boolean;
-  /** Whether DIFF, TRUNC or SNAP was sent to it in this epoch. */
+  /** True once it has been sent DIFF, TRUNC or SNAP in this epoch. */
   planned: boolean;
-  /** Whether its history begins with a snapshot in this epoch. It may stand still while its application takes that over. */
+  /** True if it is sent a snapshot in this epoch. It may stall while it restores the snapshot. */
   restores: boolean;
-  /** In LOG: the last txn that it was sent. An observer: the last one that it has or was told of. */
+  /** The last txn that it has or was sent. Maintained during LOG, and always for an observer. */
   sent: Zxid;
-  /** Half ticks since it was last heard. */
+  /** Half ticks since its last message. */
   silentHalfTicks: number;
 }
 
-/** Whether a learner gets new txns: from the moment at which its history has been sent. */
+/** Returns true if the learner has been sent the whole history and now receives new txns. */
 export function isForwarded({ stage }: Learner): boolean {
   return stage === 'SYNCHRONIZING' || stage === 'SYNCHRONIZED';
 }
@@ -50,7 +57,7 @@ export function isSynchronized({ stage }: Learner): boolean {
   return stage === 'SYNCHRONIZED';
 }
 
-/** Whether a learner has been invited to this epoch and is not through with its history. */
+/** Returns true if the learner is invited to this epoch but has not acknowledged NEWLEADER. */
 export function isJoining({ stage }: Learner): boolean {
   return stage === 'INVITED' || stage === 'PROMISED' || stage === 'SNAPSHOT' || stage === 'LOG' || stage === 'SYNCHRONIZING';
 }
@@ -60,9 +67,9 @@ export class Learners {
   readonly #self: Sid;
   readonly #config: Config;
   readonly #byChannel: Map<ChannelId, Learner>;
-  /** The same as an array, because every message goes through all of them. Made anew when one comes or goes. */
+  /** The values of `#byChannel`, cached because every broadcast iterates over them. */
   #all: readonly Learner[];
-  /** For `reachedByQuorum`: what each voter has reached. */
+  /** Scratch space for `reachedByQuorum`: one value per voter. */
   readonly #values: Float64Array;
 
   constructor(self: Sid, config: Config, byChannel: Map<ChannelId, Learner>) {
@@ -73,7 +80,7 @@ export class Learners {
     this.#values = new Float64Array(config.voters.length);
   }
 
-  /** All of them, as they are now. */
+  /** The current learners. The array is never modified, so a loop over it may remove learners. */
   get all(): readonly Learner[] {
     return this.#all;
   }
@@ -82,7 +89,7 @@ export class Learners {
     return this.#byChannel.get(channel);
   }
 
-  /** The learner of that number, by the only channel on which it has said that it follows. */
+  /** Returns the learner of server `sid`, ignoring channels that have sent nothing yet. */
   of(sid: Sid): Learner | undefined {
     for (const learner of this.#all) if (learner.sid === sid && learner.stage !== 'OPENED') return learner;
     return undefined;
@@ -118,7 +125,7 @@ export class Learners {
     return was;
   }
 
-  /** The voters that have the history of this epoch and count, the leader included. */
+  /** The synchronized voters that count in quorums, including the leader. */
   get members(): readonly Sid[] {
     return [
       this.#self,
@@ -131,14 +138,17 @@ export class Learners {
     return false;
   }
 
-  /** Whether the leader and the learners of which this is true are a quorum. */
+  /** Returns true if the leader and the learners that satisfy `isCounted` form a quorum. */
   quorumOf(isCounted: (learner: Learner) => boolean): boolean {
     const counted = new Set([this.#self]);
     for (const learner of this.#all) if (learner.counts && isCounted(learner)) counted.add(learner.sid);
     return hasQuorum(this.#config, (sid) => counted.has(sid));
   }
 
-  /** The highest value that a quorum has reached: the leader by `own`, each learner by `valueOf`, a voter without a channel by nothing. */
+  /**
+   * Returns the highest value that a quorum has reached. The leader's value is `own`, and a
+   * learner's is `valueOf(learner)`. A disconnected voter has no value.
+   */
   reachedByQuorum(own: number, valueOf: (learner: Learner) => number): number {
     const { voters } = this.#config;
     for (let i = 0; i < voters.length; i++) {

@@ -1,10 +1,14 @@
-/** Limits that only tests change, so that they meet what happens beyond them. */
+/** Limits that only tests change, so that they can reach them quickly. */
 export interface Limits {
-  /** Committed txns kept in memory below a saved snapshot, so that a learner that was away for a moment is helped without the storage (ZooKeeper: commitLogCount). */
+  /**
+   * The number of committed txns kept in memory although a snapshot covers them (ZooKeeper's
+   * `commitLogCount`). They let a learner catch up after a short absence without a disk read.
+   */
   readonly committedLogTxns: number;
   /**
-   * Txns of one epoch after which its leader begins the next. It stays below 2^32 − 1 by more than an application proposes while it is told to stop,
-   * so the counter never runs into the epoch (ZOOKEEPER-1277).
+   * The number of txns after which a leader begins a new epoch. The margin below 2^32 − 1 covers
+   * the txns proposed before the application pauses, so the counter never overflows into the epoch
+   * (ZOOKEEPER-1277).
    */
   readonly epochTxnsMax: number;
 }

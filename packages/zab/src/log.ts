@@ -1,8 +1,9 @@
 /**
- * The history of a server: the txns that it holds, in zxid order, above a base that a snapshot covers.
+ * A server's history in memory: its txns in zxid order, above a base that a snapshot covers.
  *
- * Within an epoch zxids are consecutive and start at counter 1, so only the first entry of each epoch is kept beside the
- * payloads, a zxid finds its place without a search, and a hole cannot even be written down.
+ * Within an epoch, zxids are consecutive and start at counter 1. So the log stores only the
+ * payloads and the first zxid of each epoch. A txn's index follows from its zxid, and a hole cannot
+ * be represented.
  */
 import { assert, COUNTER_MAX, counterOf, epochOf, type Zxid } from '@quorate/protocol';
 
@@ -12,41 +13,41 @@ export interface Run {
   readonly payloads: readonly Uint8Array[];
 }
 
-/** The zxid of the last txn of a run. */
+/** Returns the zxid of a run's last txn. */
 export function lastZxidOf(run: Run): Zxid {
   return (run.zxid + run.payloads.length - 1) as Zxid;
 }
 
-/** So many txns a run has at most where it is proposed and delivered: what one run brings is done without a pause. */
+/** The maximum length of a proposed or delivered run. A run is processed without yielding. */
 export const RUN_TXNS_MAX = 512;
 
-/** The part of a run that begins at an index, of at most so many txns. */
+/** Returns at most `RUN_TXNS_MAX` txns of a run, starting at index `from`. */
 export function partOf(run: Run, from: number): Run {
   const { zxid, payloads } = run;
   if (from === 0 && payloads.length <= RUN_TXNS_MAX) return run;
   return { zxid: (zxid + from) as Zxid, payloads: payloads.slice(from, from + RUN_TXNS_MAX) };
 }
 
-/** Whether a txn may come next: the next counter of the same epoch, or the first of a later one. */
+/** Returns true if `zxid` is the next txn in the epoch of `last`, or the first of a later epoch. */
 export function follows(last: Zxid, zxid: Zxid): boolean {
-  // The next number has the same epoch unless the counter is at its end.
+  // `last + 1` is in the same epoch unless the counter overflows.
   return zxid === last + 1 ? counterOf(last) !== COUNTER_MAX : epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1;
 }
 
-/** Where the entries of one epoch begin. */
+/** The first entry that the log holds of an epoch, and its index among the payloads. */
 interface Segment {
   readonly zxid: Zxid;
   readonly index: number;
 }
 
 export class Log {
-  /** All at and below it are covered by a snapshot. Invariant: base <= lastZxid. */
+  /** The last zxid that only a snapshot covers. Invariant: base <= lastZxid. */
   #base: Zxid;
   readonly #payloads: Uint8Array[] = [];
   #segments: Segment[] = [];
-  /** Kept beside the segments, from which it follows, because every message asks for it. */
+  /** The last zxid, cached because every message reads it. */
   #lastZxid: Zxid;
-  /** The run that was appended last, as long as it is the end: what is committed at once is delivered as it came. */
+  /** The last run appended, while it still ends the log. `runs` returns it without a copy. */
   #lastRun: Run | undefined;
 
   constructor(base: Zxid) {
@@ -67,7 +68,7 @@ export class Log {
     return this.#lastZxid;
   }
 
-  /** Whether a run of this zxid may come next: the next counter of the same epoch, or the first of a later one. */
+  /** Returns true if a run that starts at `zxid` can be appended without leaving a hole. */
   continues(zxid: Zxid): boolean {
     return follows(this.lastZxid, zxid);
   }
@@ -75,7 +76,7 @@ export class Log {
   append(run: Run): void {
     assert(run.payloads.length > 0, 'a run is never empty');
     assert(this.continues(run.zxid), 'the log has no holes');
-    // The first of an epoch begins a segment; so does the first above a base within one.
+    // The first entry above the base may be in the middle of its epoch.
     if (this.#segments.length === 0 || counterOf(run.zxid) === 1) this.#segments.push({ zxid: run.zxid, index: this.#payloads.length });
     for (const payload of run.payloads) this.#payloads.push(payload);
     this.#lastZxid = lastZxidOf(run);
@@ -83,12 +84,12 @@ export class Log {
     assert(this.#endAt(this.#lastZxid) === this.#payloads.length, 'the last entry is the last of the run');
   }
 
-  /** Whether `zxid` is an entry, or the base itself. */
+  /** Returns true if `zxid` is an entry or the base. */
   contains(zxid: Zxid): boolean {
     return this.#endAt(zxid) !== -1;
   }
 
-  /** The last zxid of an epoch that is still known here, base included; undefined where there is none. */
+  /** Returns the log's last zxid in `epoch`, which may be the base; undefined if there is none. */
   lastOfEpoch(epoch: number): Zxid | undefined {
     for (let i = this.#segments.length - 1; i >= 0; i--) {
       const segment = this.#segments[i] as Segment;
@@ -97,7 +98,7 @@ export class Log {
     return epochOf(this.#base) === epoch ? this.#base : undefined;
   }
 
-  /** The entries above `after` and up to `through`, both contained here, as one run per epoch. */
+  /** Returns the entries in (`after`, `through`], one run per epoch. The log must contain both. */
   runs(after: Zxid, through: Zxid): Run[] {
     const run = this.#lastRun;
     if (run !== undefined && through === this.#lastZxid && after === run.zxid - 1 && counterOf(run.zxid) !== 1 && after >= this.#base)
@@ -107,7 +108,7 @@ export class Log {
     assert(from !== -1, 'entries are asked for from a known place');
     assert(to !== -1, 'entries are asked for up to a known place');
     const last = this.#segments[this.#segments.length - 1];
-    // Nearly always the last few of the present epoch.
+    // Fast path: callers nearly always want the last few entries of the current epoch.
     if (last !== undefined && from >= last.index && from < to)
       return [{ zxid: (last.zxid + (from - last.index)) as Zxid, payloads: this.#payloads.slice(from, to) }];
     const runs: Run[] = [];
@@ -120,7 +121,10 @@ export class Log {
     return runs;
   }
 
-  /** The last of the entries above `after` that are together not larger than `bytesMax`, or the first of them alone; at most `through`. */
+  /**
+   * Returns the last zxid of the longest prefix of (`after`, `through`] that fits in `bytesMax`.
+   * The first entry is included even if it is larger.
+   */
   reach(after: Zxid, through: Zxid, bytesMax: number): Zxid {
     const from = this.#endAt(after);
     const to = this.#endAt(through);
@@ -135,7 +139,7 @@ export class Log {
     return end >= to ? through : this.#zxidAt(end - 1);
   }
 
-  /** Drops every entry above `zxid`, which is contained here. */
+  /** Drops every entry above `zxid`, which the log must contain. */
   truncate(zxid: Zxid): void {
     const end = this.#endAt(zxid);
     assert(end !== -1, 'a log is cut at a known place');
@@ -146,7 +150,7 @@ export class Log {
     assert(this.#endAt(zxid) === end, 'the cut is where it was asked for');
   }
 
-  /** Forgets the oldest entries, those up to `zxid` included, but keeps the newest `keep`. */
+  /** Drops the entries up to and including `zxid`, but always keeps the newest `keep` entries. */
   compact(zxid: Zxid, keep: number): void {
     const covered = this.#indexOf(zxid) + 1;
     const count = Math.min(covered, this.#payloads.length - keep);
@@ -169,14 +173,14 @@ export class Log {
     this.#lastRun = undefined;
   }
 
-  /** A copy; the payloads, which nobody changes, are shared. */
+  /** Returns a copy that shares the immutable payloads. */
   clone(): Log {
     const log = new Log(this.#base);
     for (const run of this.runs(this.#base, this.lastZxid)) log.append(run);
     return log;
   }
 
-  /** Forgets everything: a snapshot has taken its place. */
+  /** Drops all entries, because a snapshot at `base` replaces them. */
   reset(base: Zxid): void {
     this.#payloads.length = 0;
     this.#segments = [];
@@ -186,12 +190,12 @@ export class Log {
   }
 
   #endOf(segmentIndex: number): number {
-    // No look beyond the end of the array, which is slow.
+    // Avoid reading past the end of the array, which is slow.
     if (segmentIndex === this.#segments.length - 1) return this.#payloads.length;
     return (this.#segments[segmentIndex + 1] as Segment).index;
   }
 
-  /** How many payloads there are up to an entry, itself included, or to the base; −1 where `zxid` is neither. */
+  /** Returns the number of entries up to and including `zxid`: 0 for the base, −1 if unknown. */
   #endAt(zxid: Zxid): number {
     if (zxid === this.#base) return 0;
     const index = this.#indexOf(zxid);
@@ -205,7 +209,7 @@ export class Log {
     return (segment.zxid + (index - segment.index)) as Zxid;
   }
 
-  /** The place of an entry among the payloads, −1 where it is none. There are as many segments as epochs: few. */
+  /** Returns the index of an entry, or −1. A linear search is enough, because epochs are few. */
   #indexOf(zxid: Zxid): number {
     for (let i = this.#segments.length - 1; i >= 0; i--) {
       const segment = this.#segments[i] as Segment;

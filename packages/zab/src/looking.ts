@@ -1,9 +1,9 @@
 /**
  * LOOKING: fast leader election (class `FastLeaderElection`).
  *
- * A round ends when a quorum of its votes is for one server, and either every voter has voted or no better
- * vote has come for finalizeWait. A server that finds an established leader joins it by the votes of the
- * servers that follow that leader.
+ * A round ends when a quorum votes for the same server, and either every voter has voted or no
+ * better vote arrives within finalizeWait. If a leader is already established, a server learns of
+ * it from the votes of its followers and joins it.
  */
 import { assert } from '@quorate/protocol';
 import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
@@ -19,7 +19,7 @@ import type { Role } from './role.js';
 import { backOffMs, finalizeWaitMs } from './timing.js';
 import { compareVotes, sameLeadership, sameVote } from './vote.js';
 
-/** How often a server repeats its vote, for somewhat more than a tick, before it offers its history. */
+/** The number of resends, a little over a tick in all, before a server offers its history. */
 const RESENDS_BEFORE_OFFER = 3;
 
 interface LookingState {
@@ -28,13 +28,13 @@ interface LookingState {
   readonly received: Map<Sid, Notification>;
   /** The latest vote of each server that follows or leads, in any round. */
   readonly decided: Map<Sid, Notification>;
-  /** Learners that have elected this server before it has heard of that. */
+  /** Learners that connected before this server learned that it was elected. */
   readonly early: Map<ChannelId, EarlyLearner>;
-  /** Whether a quorum agrees, and this server still waits for a better vote. */
+  /** True while a quorum agrees and this server waits for a better vote. */
   finalizing: boolean;
-  /** How often the vote was sent again; paces the next time. */
+  /** The number of times the vote was resent. It sets the back-off before the next resend. */
   resends: number;
-  /** False during the pause that follows a try that led nowhere. */
+  /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
   readonly attendance: AttendanceState;
 }
@@ -80,7 +80,8 @@ export class Looking implements Role {
     state.electionEpoch++;
     this.#peer.setStatus({ state: 'LOOKING', leader: undefined, epoch: state.currentEpoch, serving: false });
     this.#countOwn();
-    // The first try is made at once; further ones are paced, so that servers which cannot agree do not spin.
+    // The first election starts at once. Retries back off, so that servers which cannot agree do
+    // not spin.
     if (state.failedTries > 0) this.#peer.setTimer('election', backOffMs(timing, state.failedTries - 1));
     else this.#announce();
     state.failedTries++;
@@ -101,8 +102,8 @@ export class Looking implements Role {
     const { config, sid } = this.#peer;
     const { state, vote } = notification;
     noteHeard(this.state.attendance, config, from, notification);
-    // This may be the first message of a server of Apache's. It cannot follow every server for which
-    // this one may have voted before.
+    // This message may have revealed that its sender is an Apache server. That can disqualify the
+    // candidate for which this server is voting.
     const own = this.state.vote;
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
     // Others may still vote for this server although it has lost its store.
@@ -112,7 +113,7 @@ export class Looking implements Role {
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
   }
 
-  /** Why no leader is found; undefined as long as that is too early to say. */
+  /** The reasons why no leader is found; undefined while it is too early to say. */
   get hindrance(): Hindrance | undefined {
     const { standing, state } = this.#peer;
     return hindranceOf(this.state.attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
@@ -123,8 +124,8 @@ export class Looking implements Role {
   }
 
   /**
-   * Whether this server has a round of its own. An observer has none: it is in the round of the server
-   * that it heard last. So is a founder that must not lead first.
+   * True if this server keeps its own election round. An observer adopts the round of the last
+   * server that it heard. So does a founder that cannot be the first leader.
    */
   get #hasRound(): boolean {
     const { founding, currentEpoch, log } = this.#peer.state;
@@ -132,9 +133,9 @@ export class Looking implements Role {
   }
 
   /**
-   * Answers a server that looks for a leader without a vote that counts: an observer, or a voter that
-   * may not lead and has heard of no better one. Only a server that has such a vote answers, so that
-   * no two servers answer each other for ever (class `FastLeaderElection.WorkerReceiver`).
+   * Answers a LOOKING server whose vote does not count: an observer, or a voter with an empty vote.
+   * This server answers only if its own vote counts. Otherwise two servers could answer each other
+   * forever (class `FastLeaderElection.WorkerReceiver`).
    */
   #answerVoteless(from: Sid, { state, electionEpoch }: Notification): void {
     const { vote } = this.state;
@@ -144,7 +145,7 @@ export class Looking implements Role {
     else this.#peer.notify(from, 'LOOKING', vote);
   }
 
-  /** Takes the vote of another server that looks for a leader. */
+  /** Handles the vote of another LOOKING server. */
   #onLooking(from: Sid, notification: Notification): void {
     const { state } = this.#peer;
     this.state.decided.delete(from);
@@ -176,12 +177,12 @@ export class Looking implements Role {
   }
 
   #isBetter(vote: Vote, than: Vote): boolean {
-    // Once elected, a server of Apache's that is behind a follower would wait for its whole initLimit.
+    // If elected, an Apache server that is behind a follower would stall for its whole initLimit.
     if (isAheadOf(this.#peer, vote)) return false;
     return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
   }
 
-  /** Counts anew, with the better of two votes. */
+  /** Starts a new round with the better of `vote` and this server's initial vote. */
   #beginRound(electionEpoch: number, vote?: Vote): void {
     this.#peer.state.electionEpoch = electionEpoch;
     this.state.received.clear();
@@ -192,12 +193,12 @@ export class Looking implements Role {
     this.#tell();
   }
 
-  /** Tells the others of a new vote. An observer tells nothing: its vote does not count. */
+  /** Announces a changed vote, unless this server's vote does not count. */
   #tell(): void {
     if (this.#votes) this.#announce();
   }
 
-  /** Takes the vote of a server that follows or leads, and joins its leader if a quorum is with that one. */
+  /** Handles the vote of a FOLLOWING or LEADING server. Joins its leader if that has a quorum. */
   #onDecided(from: Sid, notification: Notification): void {
     const { state } = this.#peer;
     this.state.decided.set(from, notification);
@@ -208,12 +209,13 @@ export class Looking implements Role {
     this.#conclude();
   }
 
-  /** Returns whether a quorum is with the leader of this vote, and the leader itself says that it leads. */
+  /** Returns true if a quorum supports this vote's leader, and that leader reports LEADING. */
   #isLedByAll({ electionEpoch, vote }: Notification): boolean {
     const { sid, state } = this.#peer;
     const { leader } = vote;
     const isInRound = electionEpoch === state.electionEpoch;
-    // Servers may have elected this one before it lost what it knew. It leads only in its own round.
+    // Votes from another round may predate this server's restart. It leads only if it is elected in
+    // its current round.
     if (leader === sid && !isInRound) return false;
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
     const supporters = new Set<Sid>();
@@ -232,7 +234,7 @@ export class Looking implements Role {
     if (this.#isFollowed()) return this.#lead();
     const supporters = new Set<Sid>();
     for (const [from, word] of this.state.received) if (sameVote(word.vote, this.state.vote)) supporters.add(from);
-    // A server of the quorum may have elected another leader, or an older vote of it may have come late.
+    // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
     if (config.voters.every((voter) => this.state.received.has(voter))) {
       this.#conclude();
@@ -244,8 +246,8 @@ export class Looking implements Role {
   }
 
   /**
-   * Whether a quorum has elected this server, in any round, and waits for its first message. Votes may come late or
-   * be lost. The channel of a learner that waits says the same, and stays until the learner leaves.
+   * Returns true if a quorum has elected this server, in any round, and waits for LEADERINFO. Votes
+   * can be delayed or lost. A waiting follower's open channel proves its vote just as well.
    */
   #isFollowed(): boolean {
     const { sid } = this.#peer;
@@ -257,7 +259,7 @@ export class Looking implements Role {
 
   #conclude(): void {
     const vote = this.state.vote;
-    // A store that is being mended has its vote back in a moment, and then it looks again.
+    // The mended txns are being written. This server is about to regain its vote and start over.
     if (this.#peer.state.mending?.ordered === true) return;
     if (vote.leader === this.#peer.sid) this.#lead();
     else this.#peer.becomeFollowing(vote);
@@ -286,13 +288,13 @@ export class Looking implements Role {
     if (name !== 'election') return;
     this.#relent();
     this.state.attendance.calls++;
-    // Votes may have been lost, and those who have decided answer only when asked.
+    // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
     this.#announce();
   }
 
-  /** Stands for election among servers of Apache's, once a better leader has had time to come. */
+  /** Stands for election among Apache servers, once a better candidate has had time to appear. */
   #offerHistory(): void {
     const { sid, state } = this.#peer;
     const hasLeader = this.state.vote.peerEpoch >= 0 && this.state.vote.leader !== sid;
@@ -302,7 +304,7 @@ export class Looking implements Role {
     this.#countOwn();
   }
 
-  /** Shortens all suspicions, because a suspected server may be the only one that can lead. */
+  /** Counts down all suspicions, because a suspect may be the only server that can lead. */
   #relent(): void {
     const { suspects } = this.#peer.state;
     for (const [sid, left] of suspects) {
@@ -311,27 +313,27 @@ export class Looking implements Role {
     }
   }
 
-  /** Begins again if this server has got its vote meanwhile. */
+  /** Restarts the election if a completed write has given this server its vote. */
   onDurable(): void {
     if (this.#peer.votes !== this.#peer.status.votes) this.#peer.becomeLooking();
   }
 
   #announce(): void {
     this.state.announced = true;
-    // A server without a vote only asks. It sends a vote that cannot elect anybody.
+    // A non-voter only asks who leads, so it announces a vote that cannot win.
     const vote = this.#votes ? this.state.vote : ownVote(this.#peer);
     for (const voter of this.#peer.config.voters) if (voter !== this.#peer.sid) this.#peer.notify(voter, 'LOOKING', vote);
     this.#peer.setTimer('election', backOffMs(this.#peer.timing, this.state.resends));
   }
 
-  /** Counts the own vote like any other, if this server has one. */
+  /** Counts this server's vote, if it has one. */
   #countOwn(): void {
     if (!this.#votes) return;
     const { sid, state } = this.#peer;
     this.state.received.set(sid, { state: 'LOOKING', electionEpoch: state.electionEpoch, vote: this.state.vote });
   }
 
-  // Learners may decide for this server before it does.
+  // Learners may connect before this server knows that it was elected.
 
   onLearnerOpened(from: Sid, channel: ChannelId): void {
     if (this.#votes) this.state.early.set(channel, { from, info: undefined });
@@ -348,7 +350,7 @@ export class Looking implements Role {
     this.#dismiss(channel);
   }
 
-  /** Closes the channel on which a server has followed before, as a leader does. */
+  /** Closes a server's previous channel, as a leader would. */
   #dismissOlder(sid: Sid): void {
     for (const [channel, { from, info }] of this.state.early) if (from === sid && info !== undefined) this.#dismiss(channel);
   }
@@ -362,7 +364,7 @@ export class Looking implements Role {
     this.state.early.delete(channel);
   }
 
-  // A server that is asked for missing txns is no leader, but its answers come like those of one.
+  // Answers to MEND arrive on an outgoing channel, so they look like messages from a leader.
 
   onLeaderMessage(channel: ChannelId, message: Message): void {
     this.#mending.onMessage(channel, message);

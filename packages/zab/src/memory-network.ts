@@ -5,22 +5,23 @@ import type { Message, Notification } from './messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from './transport.js';
 
 /**
- * A network within one process: messages are passed by reference, in order, in the turn after the one in which they were sent.
+ * A network inside one process. It delivers messages by reference and in order, one turn after they
+ * are sent.
  *
- * A partition is silent, as in life: what is sent across it waits and arrives when the partition heals, on the channels whose
- * ends have not given up by then.
+ * Like a real partition, a partition here reports no error. Messages across it are held until it
+ * heals, and then arrive on the channels that are still open.
  */
 export class MemoryNetwork {
   readonly #clock: Clock;
   readonly #members = new Map<Sid, MemoryTransport>();
   /** The group of each server while the network is partitioned. */
   #groups: ReadonlyMap<Sid, number> | undefined;
-  /** What waits for its turn, in the order of sending. */
+  /** The deliveries for the next turn, oldest first. */
   #queue: Delivery[] = [];
-  /** What has its turn now, from `#head` on: the two arrays take turns, so that neither is made anew. */
+  /** This turn's deliveries, from `#head` on. Swapped with `#queue` to avoid allocations. */
   #due: Delivery[] = [];
   #head = 0;
-  /** What a partition holds up, in the order of sending; all of it older than what the queue has for the same two servers. */
+  /** Deliveries held by a partition, oldest first. They precede queued ones on the same link. */
   #held: Delivery[] = [];
   #scheduled = false;
 
@@ -28,12 +29,12 @@ export class MemoryNetwork {
     this.#clock = options.clock;
   }
 
-  /** The transport of one server. Asking again gives a new one, for a server that starts anew. */
+  /** Returns a new transport for server `sid`. Call it again when the server restarts. */
   transport(sid: Sid): Transport {
     return new MemoryTransport(sid, this.#links);
   }
 
-  /** Splits the network: servers reach those of their own group. A server that no group names is alone. */
+  /** Splits the network. A server reaches only its own group; an unlisted server is isolated. */
   partition(groups: readonly (readonly Sid[])[]): void {
     const byServer = new Map<Sid, number>();
     groups.forEach((group, index) => {
@@ -52,7 +53,7 @@ export class MemoryNetwork {
     this.#releaseHeld();
   }
 
-  /** What was held up is judged anew, before anything that was sent later. */
+  /** Requeues the held deliveries ahead of everything that was sent later. */
   #releaseHeld(): void {
     if (this.#held.length === 0) return;
     this.#queue = [...this.#held, ...this.#due.slice(this.#head), ...this.#queue];
@@ -80,10 +81,10 @@ export class MemoryNetwork {
     this.#clock.defer(this.#deliver);
   }
 
-  /** Delivers what is there now; what comes of it waits for the next turn. */
+  /** Delivers the queued messages. Any replies wait for the next turn. */
   readonly #deliver = (): void => {
     this.#scheduled = false;
-    // Something is left where a receiver has thrown: it goes first.
+    // If a receiver threw in the last turn, the rest of that turn goes first.
     if (this.#due.length === 0) [this.#due, this.#queue] = [this.#queue, this.#due];
     while (this.#head < this.#due.length) {
       const delivery = this.#due[this.#head++] as Delivery;
@@ -110,7 +111,7 @@ interface Delivery {
   run(): void;
 }
 
-/** A message on a channel: by far the most of what is on its way, so it is no closure. */
+/** The delivery of a channel message. This is the hot path, so it allocates no closure. */
 class Arrival implements Delivery {
   readonly from: Sid;
   readonly to: Sid;
@@ -129,7 +130,7 @@ class Arrival implements Delivery {
   }
 }
 
-/** What a transport needs of its network. */
+/** The operations that a transport needs from its network. */
 interface Links {
   join(sid: Sid, transport: MemoryTransport): void;
   leave(sid: Sid, transport: MemoryTransport): void;
@@ -166,7 +167,7 @@ class MemoryTransport implements Transport {
     return near;
   }
 
-  /** The opening has arrived at the far side. */
+  /** Connects a newly opened channel, or closes it if the other server is down. */
   #connect(near: ChannelEnd): void {
     if (this.#links.find(near.to)?.accept(near) === true) return;
     this.#links.post({ from: near.to, to: near.from, run: () => near.closed() });
@@ -176,7 +177,7 @@ class MemoryTransport implements Transport {
     this.#handler?.onNotification(from, notification);
   }
 
-  /** Gives an opened channel its far end here; false where this transport has stopped. */
+  /** Creates the far end of a new channel. Returns false if this transport has stopped. */
   accept(near: ChannelEnd): boolean {
     if (this.#handler === undefined) return false;
     const far = new ChannelEnd(near.to, near.from, this.#links, this.#ends);
@@ -193,7 +194,7 @@ class MemoryTransport implements Transport {
   }
 }
 
-/** One end of a channel within the process. What is sent before the far end exists waits for it. */
+/** One end of an in-process channel. Messages sent before the far end exists wait for it. */
 class ChannelEnd implements Channel {
   readonly from: Sid;
   readonly to: Sid;
@@ -219,12 +220,12 @@ class ChannelEnd implements Channel {
     if (this.#open) this.#links.post(new Arrival(this, message));
   }
 
-  /** A message of this end has come to the far one. */
+  /** Hands a message from this end to the far end. */
   arrive(message: Message): void {
     this.#far?.receive(message);
   }
 
-  /** There is room when everything has arrived that was sent before. */
+  /** Calls `ready` once everything sent so far has arrived. */
   awaitRoom(ready: () => void): void {
     const tell = (): void => {
       if (this.#open) ready();
@@ -238,7 +239,7 @@ class ChannelEnd implements Channel {
     this.#links.post({ from: this.from, to: this.to, run: () => this.#far?.closed() });
   }
 
-  /** The other end has closed, or was never reached. */
+  /** Reports that the other end has closed or was unreachable. */
   closed(): void {
     if (!this.#open) return;
     this.#end();

@@ -4,7 +4,7 @@ import { empty } from './empty.js';
 import { Log, type Run } from './log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from './storage.js';
 
-/** How many pieces of a snapshot are taken in a turn; 64 KiB each, as servers make them. */
+/** The number of snapshot pieces read per turn. A server's pieces have 64 KiB each. */
 const PIECES_PER_TURN = 4;
 
 /** A snapshot that is being saved. */
@@ -12,23 +12,23 @@ interface Saving {
   readonly snapshot: { readonly zxid: Zxid; readonly pieces: Uint8Array[] };
   readonly more: Iterator<Uint8Array>;
   readonly done: Completion;
-  /** When it began. */
+  /** The value of `#lives` when the save began. */
   readonly lives: number;
 }
 
-/** Storage in memory: it survives a crash of the server, as long as the object is kept, and not the end of the process. */
+/** In-memory storage. It survives a server's crash if you keep the object, but not the process. */
 export class MemoryStorage implements Storage {
   readonly #clock: Clock;
   #acceptedEpoch = 0;
   #currentEpoch = 0;
   #mark: Mark | undefined;
   #snapshot: Snapshot | undefined;
-  /** It reaches back to the snapshot before the last, so that learners which are not far behind need no snapshot. */
+  /** The log since the second-newest snapshot, so that a slightly stale learner gets a DIFF. */
   readonly #log = new Log(0 as Zxid);
-  /** Completions in their order, from `#told` on; a crash of the server blots out those that are on their way. */
+  /** The pending callbacks in order, from `#nextWaiting` on. `close` cancels them. */
   readonly #waiting: ((() => void) | undefined)[] = [];
   #told = 0;
-  /** How many servers have had this store. A snapshot that one of them was at goes with it. */
+  /** The number of times this store was closed. Closing abandons a snapshot in progress. */
   #lives = 0;
 
   constructor(options: { readonly clock: Clock }) {
@@ -36,10 +36,11 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Founds an ensemble: marks this empty store as that of one of its first voters. Every voter's store is marked once, before its first start.
+   * Marks this empty store as belonging to a founding voter of an ensemble. Call it once for each
+   * voter, before its first start.
    *
    * @returns the store itself.
-   * @throws RangeError where the store is not empty, or the ensemble has no name.
+   * @throws RangeError if the store is not empty or the ensemble has no name.
    */
   format(mark: Mark): this {
     if (mark.ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
@@ -93,7 +94,7 @@ export class MemoryStorage implements Storage {
     this.#later(done);
   }
 
-  /** Memory has no damage. */
+  /** Always fails, because a store in memory is never damaged. */
   mend(_runs: readonly Run[], done: Completion): void {
     this.#later(() => done(new RangeError('only a damaged store can be mended, and this one is in memory')));
   }
@@ -102,7 +103,7 @@ export class MemoryStorage implements Storage {
     this.#takePieces({ snapshot: { zxid, pieces: [] }, more: pieces[Symbol.iterator](), done, lives: this.#lives });
   }
 
-  /** Making a piece takes time, and there may be thousands: some of them in a turn. */
+  /** Reads a few pieces per turn, because each takes time and there may be thousands. */
   #takePieces(saving: Saving): void {
     const { snapshot, more, done, lives } = saving;
     if (lives !== this.#lives) return;
@@ -120,7 +121,7 @@ export class MemoryStorage implements Storage {
 
   #keep(snapshot: Snapshot): void {
     const older = this.#snapshot?.zxid;
-    // One that was received meanwhile holds more.
+    // A newer snapshot was installed in the meantime.
     if (older !== undefined && older > snapshot.zxid) return;
     this.#snapshot = snapshot;
     if (older !== undefined) this.#log.compact(older, 0);

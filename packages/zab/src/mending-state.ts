@@ -1,4 +1,4 @@
-/** The record of a store that is being mended, and the functions that judge what the others have sent. */
+/** The state of a store being mended, and the functions that verify the txns sent by peers. */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
 import { extendChain } from './content-chain.js';
@@ -10,18 +10,18 @@ export interface MendingState {
   readonly salvage: Salvage;
   /** For each gap: the txns that others have sent. */
   readonly found: Map<Zxid, Uint8Array>[];
-  /** For each gap: whether all of its txns are there and proven. */
+  /** For each gap: true once all of its txns have arrived and are verified. */
   readonly closed: boolean[];
-  /** The ends of the histories of other servers, as far as they know them. */
+  /** The last zxid of each other server that has reported one. */
   readonly ends: Map<Sid, Zxid>;
-  /** How many questions have been asked. The servers take turns. */
+  /** The number of servers asked so far. They are asked round-robin. */
   asked: number;
-  /** The channel to the one that is being asked; undefined between two of them. */
+  /** The channel to the server being asked, if any. */
   channel: ChannelId | undefined;
-  /** The question: the txns of this gap above `after`. */
+  /** The index of the gap whose txns above `after` are being requested. */
   gap: number;
   after: Zxid;
-  /** Whether everything is there and on its way to the storage. */
+  /** True once all txns have been found and are being written. */
   ordered: boolean;
 }
 
@@ -47,7 +47,7 @@ export function endOf({ gaps, runs }: Salvage, below: Zxid): Zxid {
   return end as Zxid;
 }
 
-/** Whether these txns are all that stood in the gap: they follow one another, and have the checksum that the store has kept. */
+/** Returns true if these txns fill the gap: they are consecutive and match the stored checksum. */
 export function isProven({ after, chain, proof }: Gap, found: ReadonlyMap<Zxid, Uint8Array>): boolean {
   let last = after;
   let reached = chain;
@@ -59,7 +59,7 @@ export function isProven({ after, chain, proof }: Gap, found: ReadonlyMap<Zxid, 
   return found.size > 0 && reached === proof;
 }
 
-/** Returns the history above `after`, with the txns that were found; undefined if it has holes. */
+/** Returns the history above `after` with the gaps filled, or undefined if holes remain. */
 export function mended({ salvage, found }: MendingState, after: Zxid): Run[] | undefined {
   const parts: Run[] = [...salvage.runs];
   for (const txns of found) for (const zxid of inOrder(txns)) parts.push({ zxid, payloads: [txns.get(zxid) as Uint8Array] });

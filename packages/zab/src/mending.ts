@@ -1,11 +1,11 @@
 /**
- * Mends a damaged store while its server looks for a leader (docs/decisions/0025). The server asks the
- * others for the txns that it lacks, one server after the other. It has its vote back once all of them are
- * durable. If a leader is found first, that one repairs the store.
+ * Mends a damaged store while its server is LOOKING (docs/decisions/0025). The server asks each
+ * peer in turn for the missing txns. It regains its vote once all of them are durable. If it finds
+ * a leader first, the leader repairs the store instead.
  *
- * No answer is trusted. Txns count only if the checksums that the store has kept prove that they stood in
- * the gap. If the end of the log is lost too, so many servers must have nothing behind it that this server
- * cannot have been in a quorum for a later txn.
+ * No answer is trusted: the txns must match the checksums that the store has kept. If the end of
+ * the log is lost too, the server must also rule out that it helped to commit a later txn. It can
+ * do so once every quorum includes a peer that reports no later txn.
  */
 import type { Zxid } from '@quorate/protocol';
 import { hasQuorum, type Sid } from './config.js';
@@ -50,7 +50,7 @@ export class Mending {
   onTimer(name: TimerName): void {
     const state = this.#state;
     if (name !== 'mend' || state === undefined) return;
-    // The pause is over, or the server that was asked does not answer.
+    // Either the back-off is over or the request has timed out.
     if (state.channel === undefined) this.#ask(state);
     else this.#goOn(state);
   }
@@ -70,7 +70,7 @@ export class Mending {
     else this.#goOn(state);
   }
 
-  /** Takes an answer. Returns false if it is one to another question. */
+  /** Records an answer. Returns false if it contains txns that were not requested. */
   #take(state: MendingState, { runs, more, end }: Message & { readonly type: 'FOUND' }): boolean {
     const { gaps } = state.salvage;
     const gap = gaps[state.gap];
@@ -98,7 +98,7 @@ export class Mending {
     this.#peer.mend(runs);
   }
 
-  /** Whether no quorum with this server can have acknowledged a txn behind the end of this store's history. */
+  /** Returns true if this server cannot have helped to commit a txn beyond its known history. */
   #endIsKnown({ salvage, ends }: MendingState): boolean {
     const { config, sid, state } = this.#peer;
     const own = endOf(salvage, state.log.lastZxid);
@@ -113,7 +113,7 @@ export class Mending {
     return others[asked % others.length] as Sid;
   }
 
-  /** Opens a channel to the next one. */
+  /** Opens a channel to the server whose turn it is, and sends the first request. */
   #ask(state: MendingState): void {
     if (this.#others.length === 0) return;
     state.channel = ++this.#peer.state.channelsOpened;
@@ -128,7 +128,7 @@ export class Mending {
     state.after = state.salvage.gaps[state.gap]?.after ?? endOf(state.salvage, this.#peer.state.log.lastZxid);
   }
 
-  /** Asks for the rest of a gap or, if all are closed, only for the end of the other server's history. */
+  /** Requests the rest of a gap. If all gaps are closed, it requests only the peer's last zxid. */
   #send({ salvage, after, gap, channel }: MendingState): void {
     const { ensembleId } = this.#peer.state;
     if (channel === undefined) return;
@@ -137,14 +137,14 @@ export class Mending {
     this.#peer.setTimer('mend', this.#peer.timing.tickTimeMs);
   }
 
-  /** Turns to the next server, with a pause after each round. */
+  /** Moves on to the next server. Backs off after each full round. */
   #goOn(state: MendingState): void {
     const { length } = this.#others;
     this.#close(state);
     state.asked++;
     const round = Math.floor(state.asked / length);
-    // One server may still have txns that the others have cut off. So every second round judges the answers of
-    // each server alone.
+    // One server may still hold txns that the others have truncated, and they would spoil the
+    // checksum. So every second round verifies each server's answer by itself.
     if (round % 2 === 1 || state.asked % length === 0) for (const [i, found] of state.found.entries()) if (!state.closed[i]) found.clear();
     if (state.asked % length === 0) this.#peer.setTimer('mend', backOffMs(this.#peer.timing, round));
     else this.#ask(state);

@@ -1,6 +1,6 @@
 /**
- * What peers say to one another, by ZooKeeper's names (class `Leader`, class `FastLeaderElection.Notification`).
- * Messages are immutable and may be shared by all who receive them.
+ * The messages between peers, with ZooKeeper's names (classes `Leader` and
+ * `FastLeaderElection.Notification`). Messages are immutable, so receivers may share them.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { ServerState } from './application.js';
@@ -8,7 +8,7 @@ import type { Sid } from './config.js';
 import type { Standing } from './founding-plan.js';
 import type { Run } from './log.js';
 
-/** Whom a server would have as the leader, and the history that this leader has: ordered by peerEpoch, zxid, leader. */
+/** A proposed leader and the end of its history. Votes are ordered by peerEpoch, zxid, leader. */
 export interface Vote {
   readonly leader: Sid;
   readonly zxid: Zxid;
@@ -20,40 +20,51 @@ export interface Notification {
   readonly state: ServerState;
   readonly electionEpoch: number;
   readonly vote: Vote;
-  /** Whether the sender is a server of Apache's, which cannot follow one of ours. */
+  /** True if the sender is an Apache server, which cannot serve under a Quorate leader. */
   readonly isApache?: true;
 }
 
 export type Message =
   /**
-   * A server with a damaged store → any other, the first on a channel: which txns has it above `after` and below `before`?
-   * With `standing`, a server that wants to found an ensemble → every other voter: where does it stand? Then no txns are asked for.
+   * damaged server → any server: requests the txns above `after` and below `before`. It is the
+   * first message on its channel. With `standing`, it comes from a founder and requests the
+   * receiver's standing instead of txns.
    */
   | { readonly type: 'MEND'; readonly ensembleId: string; readonly after: Zxid; readonly before: Zxid; readonly standing?: Standing }
   /**
-   * The answer: the first of these txns that it can read, as they stand in its history; none where it has none. `more`: whether it has others behind them.
-   * `end`: nothing that it has stored is above this; −1 where it cannot tell. `standing`: what it says of its store to a founder.
+   * The reply to MEND.
+   *
+   * - `runs`: the first of the requested txns that the sender can read; possibly none.
+   * - `more`: true if the sender may have more of them.
+   * - `end`: an upper bound on the zxids that the sender has stored; −1 if unknown.
+   * - `standing`: the sender's standing, if a founder asked.
    */
   | { readonly type: 'FOUND'; readonly runs: readonly Run[]; readonly more: boolean; readonly end: Zxid; readonly standing?: Standing }
-  /** learner → leader, DISCOVERY: the highest epoch that the learner has promised to. `ensembleId` is empty where it knows none. */
+  /**
+   * learner → leader, DISCOVERY: the highest epoch that the learner has promised. `ensembleId` is
+   * empty if the learner knows none.
+   */
   | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string }
-  /** learner → leader, DISCOVERY: as FOLLOWERINFO, of one that has no vote: an observer, or a voter whose store is not marked. */
+  /** learner → leader, DISCOVERY: like FOLLOWERINFO, from an observer or an unmarked voter. */
   | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string }
-  /** leader → learner, DISCOVERY: the new epoch; on a channel in BROADCAST, one more of the same leader. */
+  /** leader → learner, DISCOVERY: the new epoch. In BROADCAST: the same leader's next epoch. */
   | { readonly type: 'LEADERINFO'; readonly epoch: number; readonly ensembleId: string }
-  /** learner → leader, DISCOVERY: the promise is durable. `currentEpoch` is −1 where it had been given before: not to be counted again. */
+  /**
+   * learner → leader, DISCOVERY: the promise is durable. `currentEpoch` is −1 if the learner had
+   * already promised this epoch, so that the leader does not count it twice.
+   */
   | { readonly type: 'ACKEPOCH'; readonly currentEpoch: number; readonly lastZxid: Zxid }
-  /** leader → learner, SYNCHRONIZATION: the learner's history is a prefix of the leader's; what is missing follows. */
+  /** leader → learner, SYNCHRONIZATION: keep the whole history. The missing txns follow. */
   | { readonly type: 'DIFF' }
-  /** leader → learner, SYNCHRONIZATION: the learner shall drop all above `zxid`; what is missing follows. */
+  /** leader → learner, SYNCHRONIZATION: drop all txns above `zxid`. The missing txns follow. */
   | { readonly type: 'TRUNC'; readonly zxid: Zxid }
-  /** leader → learner, SYNCHRONIZATION: the learner shall replace its history by a snapshot, whose pieces follow, and what is above it. */
+  /** leader → learner, SYNCHRONIZATION: replace the history. A snapshot and later txns follow. */
   | { readonly type: 'SNAP'; readonly zxid: Zxid }
   /** leader → learner, SYNCHRONIZATION: the next piece of the snapshot. */
   | { readonly type: 'PIECE'; readonly bytes: Uint8Array; readonly last: boolean }
   /** leader → learner, SYNCHRONIZATION and BROADCAST: a run of consecutive txns to append. */
   | { readonly type: 'PROPOSAL'; readonly run: Run }
-  /** learner → leader: NEWLEADER is durable (counter 0), or every txn of the epoch up to `zxid` is. Cumulative. */
+  /** learner → leader: all txns up to `zxid` are durable. Counter 0 acknowledges NEWLEADER. */
   | { readonly type: 'ACK'; readonly zxid: Zxid }
   /** leader → learner: every txn up to `zxid` is committed. Cumulative. */
   | { readonly type: 'COMMIT'; readonly zxid: Zxid }
@@ -64,15 +75,16 @@ export type Message =
   /** leader → learner, start of BROADCAST: a quorum has the leader's history; serve. */
   | { readonly type: 'UPTODATE' }
   /**
-   * leader → learner and back. `round` is echoed. The leader's names the voters that count and have everything, a byte for each; it names none where
-   * nothing has changed since the last time on this channel. The answer carries what the learner's application wants the leader's to know.
+   * leader → learner and back: a heartbeat. The leader's payload lists the synchronized voters, one
+   * byte each. It is empty if the list has not changed on this channel. The reply echoes `round`,
+   * and carries data from the learner's application to the leader's.
    */
   | { readonly type: 'PING'; readonly round: number; readonly payload: Uint8Array }
   /** learner → leader: a request of the application. */
   | { readonly type: 'REQUEST'; readonly payload: Uint8Array }
   /** learner → leader and back: a question of the application. */
   | { readonly type: 'REVALIDATE'; readonly payload: Uint8Array }
-  /** learner → leader and back, in order with COMMIT: the learner has caught up to the moment at which the leader was asked. */
+  /** learner → leader and back: the reply follows the COMMIT of every txn before the request. */
   | { readonly type: 'SYNC'; readonly tag: number }
-  /** leader → learner, end of BROADCAST: this leader proposes nothing more; lead in its place, or follow the one that does. */
+  /** leader → learner, end of BROADCAST: `leader` takes over, and the other learners follow it. */
   | { readonly type: 'HANDOVER'; readonly leader: Sid };

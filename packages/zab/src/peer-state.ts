@@ -10,57 +10,60 @@ import { beginMending, type MendingState } from './mending-state.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
 
 export interface PeerState {
-  /** The highest epoch that this server has promised to. Invariant: currentEpoch <= acceptedEpoch. */
+  /** The highest epoch that this server has promised. Invariant: currentEpoch <= acceptedEpoch. */
   acceptedEpoch: number;
-  /** The epoch of the leader whose history this server has taken over. */
+  /** The epoch of the last leader whose history this server adopted. */
   currentEpoch: number;
   /** The round of the election (`logicalclock`). */
   electionEpoch: number;
-  /** The history, the part that is still on its way to the storage included. */
+  /** The history, including txns that are not durable yet. */
   readonly log: Log;
   /** The highest zxid known to be committed. Invariant: lastDelivered <= lastCommitted. */
   lastCommitted: Zxid;
-  /** The last txn that the application has. Invariant: lastDelivered <= durable.lastZxid while serving. */
+  /** The last txn delivered. Invariant while serving: lastDelivered <= durable.lastZxid. */
   lastDelivered: Zxid;
-  /** The ensemble that this server belongs to: from its mark, or from the leader that it follows; empty where neither has told. */
+  /** The id of this server's ensemble, from its mark or its leader; empty if unknown. */
   ensembleId: string;
-  /** Whether the storage has something that cannot be read. It is left as it is until a leader's history takes its place. */
+  /** True if part of the store is unreadable. It stays untouched until it is mended or replaced. */
   damaged: boolean;
-  /** How a damaged store is mended; undefined if it cannot be, or once a leader's history replaces it. */
+  /** The progress of mending; undefined if mending is impossible or a leader repairs the store. */
   mending: MendingState | undefined;
-  /** The mark of the store, with what is on its way there. */
+  /** The store's mark, which may not be durable yet. */
   mark: Mark | undefined;
-  /** How the server founds an ensemble with the others; undefined once its store counts by itself. */
+  /** The progress of founding an ensemble; undefined once the mark gives this server its vote. */
   founding: FoundingState | undefined;
-  /** Questions for which the storage is being read, by the channel that they came on. */
+  /** The MEND requests that wait for a read from storage, by channel. */
   readonly questions: Map<ChannelId, Question>;
-  /** What would survive the loss of power now; it trails the fields above. `marked`: whether the store counts by its mark. */
+  /**
+   * The state that would survive a power loss now. It trails the fields above. `marked` is true if
+   * the stored mark gives this server a vote.
+   */
   readonly durable: { acceptedEpoch: number; currentEpoch: number; lastZxid: Zxid; marked: boolean };
-  /** Orders of the log lane that have not completed, oldest first. */
+  /** The pending writes on the log lane, oldest first. */
   readonly lane: LaneOrder[];
-  /** The highest acceptedEpoch that a learner has told this server, in any of its terms; a new epoch goes above it. */
+  /** The highest acceptedEpoch that any learner has reported. A new epoch must exceed it. */
   highestEpochSeen: number;
   /**
-   * Leaders that this server has followed and not heard. It does not vote for them until it serves, or has
-   * sent its vote this many more times (docs/decisions/0010).
+   * Leaders that were silent while this server followed them. It does not vote for them until it
+   * serves, or has resent its vote this many more times (docs/decisions/0010).
    */
   readonly suspects: Map<Sid, number>;
-  /** The servers of Apache's, as far as they were heard. */
+  /** The peers known to be Apache servers. */
   readonly apaches: Set<Sid>;
   /**
-   * Whether this server stands for election although only servers of Apache's could follow it. It
-   * brings them the txns that they lack, and then steps down.
+   * True if this server stands for election although it needs Apache servers for a quorum. It sends
+   * them the txns that they lack, and then steps down.
    */
   offersHistory: boolean;
-  /** The epoch in which this server wants a whole snapshot of its leader, because its application could not apply a txn; else 0. */
+  /** The epoch in which this server needs a full snapshot, after a txn failed to apply; else 0. */
   renewsIn: number;
-  /** How often this server has left LOOKING and come back without having served; it paces the next try. */
+  /** The number of elections since this server last served. It sets the back-off. */
   failedTries: number;
-  /** Numbers the learner channels that this server opens. */
+  /** The number of channels that this server has opened, which is also the id of the latest. */
   channelsOpened: number;
 }
 
-/** An order of the log lane, with what is durable once it has completed. */
+/** A pending write on the log lane, with the state that it makes durable. */
 export type LaneOrder =
   | { readonly type: 'append' | 'truncate' | 'mend'; readonly lastZxid: Zxid }
   | { readonly type: 'saveAcceptedEpoch' | 'saveCurrentEpoch'; readonly epoch: number }
@@ -68,10 +71,10 @@ export type LaneOrder =
   | { readonly type: 'saveMark'; readonly mark: Mark | undefined };
 
 /**
- * The state of a server that starts from what its storage holds.
+ * Builds a server's initial state from the contents of its storage.
  *
- * @param mark the mark that the store is to have, if it changes.
- * @throws RangeError if the image contradicts itself, so that this protocol has not written it.
+ * @param mark the store's new mark, if it changes at this start.
+ * @throws RangeError if the image is inconsistent, so that Zab cannot have written it.
  */
 export function recoverState(image: StoredImage, mark = image.mark): PeerState {
   const base = image.snapshot?.zxid ?? (0 as Zxid);
@@ -82,10 +85,11 @@ export function recoverState(image: StoredImage, mark = image.mark): PeerState {
     log.append(run);
   }
   const damaged = image.damage !== undefined;
-  // A damaged store may have lost its promise. Its server promises nothing before a leader has asked for it anew.
+  // A damaged store may have lost acceptedEpoch, so use a lower bound. The server makes no new
+  // promise until a leader asks for one.
   const acceptedEpoch = damaged ? Math.max(image.acceptedEpoch, image.currentEpoch, epochOf(log.lastZxid)) : image.acceptedEpoch;
   if (image.currentEpoch > acceptedEpoch) throw new RangeError('stored currentEpoch is above acceptedEpoch');
-  // A history may run ahead of currentEpoch (a crash between the two is legal) but never ahead of the promise under which it came.
+  // After a crash, the log may be ahead of currentEpoch. It is never ahead of acceptedEpoch.
   if (epochOf(log.lastZxid) > acceptedEpoch) throw new RangeError('stored log is above acceptedEpoch');
   return {
     acceptedEpoch,

@@ -1,8 +1,10 @@
 /**
- * One server of the ensemble as a deterministic state machine: `step(input)` changes the state and pushes effects.
+ * One server of the ensemble, as a deterministic state machine. `step(input)` updates the state and
+ * pushes effects.
  *
- * Sources: Junqueira, Reed, Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011), the Zab 1.0 page of
- * ZooKeeper, and ZooKeeper's classes QuorumPeer, FastLeaderElection, Leader, LearnerHandler, Learner.
+ * Sources: Junqueira, Reed, Serafini, "Zab: High-performance broadcast for primary-backup systems"
+ * (DSN 2011); ZooKeeper's Zab 1.0 page; and its classes QuorumPeer, FastLeaderElection, Leader,
+ * LearnerHandler and Learner.
  */
 
 import { assert, unreachable, type Zxid } from '@quorate/protocol';
@@ -32,7 +34,10 @@ export interface PeerOptions {
   readonly timing: Timing;
   readonly limits: Limits;
   readonly image: StoredImage;
-  /** How it founds an ensemble with the others. When absent it never does, and no configuration is compared with what the store knows. */
+  /**
+   * Options for founding an ensemble. Without them, the server never founds one, and does not check
+   * the config against the voters recorded in its store.
+   */
   readonly founding?: FoundingOptions | undefined;
 }
 
@@ -43,7 +48,7 @@ export class Peer {
   readonly limits: Limits;
   readonly founding: FoundingOptions | undefined;
   readonly state: PeerState;
-  /** Orders since the last drain; the driver performs them in this order and empties the array. */
+  /** The pending effects. The driver performs them in order and empties the array. */
   readonly effects: Effect[] = [];
   readonly #answering: Answering;
   #role: Role | undefined;
@@ -61,9 +66,10 @@ export class Peer {
   }
 
   /**
-   * A server that starts from what its storage holds.
+   * Creates a server from the contents of its storage.
    *
-   * @throws RangeError where that, or the config, contradicts itself. VotersAbandonedError where the store knows voters that the config must not leave out.
+   * @throws RangeError if the image or the config is inconsistent.
+   * @throws VotersAbandonedError if the config drops too many of the voters recorded in the store.
    */
   static recover(options: PeerOptions): Peer {
     const { config, image, founding } = options;
@@ -83,7 +89,7 @@ export class Peer {
     return peer;
   }
 
-  /** Adds everything that decides what this server will do to a fingerprint. */
+  /** Adds all state that affects this server's behaviour to a fingerprint. */
   fingerprint(fingerprint: Fingerprint): void {
     fingerprint.add(this.state).add(this.#status).add(this.#role?.name).add(this.#role?.state);
   }
@@ -92,31 +98,34 @@ export class Peer {
     return this.#status;
   }
 
-  /** Whether this server has a vote: the config lists it, and its store is whole and either marked or that of an agreed founder. */
+  /**
+   * True if this server has a vote. It must be a voter in the config and have an undamaged store.
+   * Either the store is marked, or all founders have agreed.
+   */
   get votes(): boolean {
     const { durable, damaged, founding } = this.state;
     return (durable.marked || founding?.greatest !== undefined) && !damaged && this.config.voters.includes(this.sid);
   }
 
-  /** Whether nothing was ever written in the ensemble of this store, as far as the store can tell. */
+  /** True if the store holds no txn beyond its ensemble's initial history. */
   get #isNew(): boolean {
     const { mark, log, damaged } = this.state;
     return !damaged && mark?.begins !== undefined && log.lastZxid <= mark.begins;
   }
 
-  /** Describes the store to a server that wants to found an ensemble. It is new only while this server looks for a leader. */
+  /** This server's answer to a founder. The store is reported as new only while LOOKING. */
   get standing(): Standing {
     const { mark, currentEpoch, log } = this.state;
     const isNew = this.#isNew && this.role.name === 'LOOKING';
     return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch, lastZxid: log.lastZxid };
   }
 
-  /** Why this server finds no leader; undefined if it has one, or it is too early to say. */
+  /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
   get hindrance(): Hindrance | undefined {
     return this.#role instanceof Looking ? this.#role.hindrance : undefined;
   }
 
-  /** The voters that have the history of this epoch, as the leader told it last; none without a leader. */
+  /** The synchronized voters, as last reported by the leader. Empty without a leader. */
   get members(): readonly Sid[] {
     const role = this.#role;
     return role instanceof Leading ? role.members : role instanceof Following ? role.state.members : [];
@@ -210,7 +219,7 @@ export class Peer {
     }
   }
 
-  /** Adds the number of this founding to the ensemble's name, so that two ensembles of one name are told apart. */
+  /** Appends the founding id to a new ensemble's name, to tell apart ensembles of the same name. */
   nameEnsemble(): void {
     const { state, founding } = this;
     if (founding === undefined || !this.#isNew || nameOf(state.ensembleId) !== state.ensembleId) return;
@@ -221,7 +230,8 @@ export class Peer {
   // Roles
 
   becomeLooking(): void {
-    // The first leader says which founding it is. One that has named it and did not get through has named nothing.
+    // The first leader chooses the founding id. Discard the id of a leader that failed before
+    // anything was written.
     if (this.#isNew && (this.votes || this.state.log.lastZxid === 0)) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
     this.#become(Looking.begin(this));
   }
@@ -261,7 +271,7 @@ export class Peer {
     this.effects.push({ type: 'status', status });
   }
 
-  // The log lane: what is ordered, and what is durable
+  // The log lane
 
   append(run: Run): void {
     this.#cutDamage();
@@ -276,7 +286,10 @@ export class Peer {
     this.#order({ type: 'truncate', lastZxid: zxid }, { type: 'truncate', zxid });
   }
 
-  /** The history becomes a snapshot and the runs above it: one order, because what it replaces may hold committed txns that are in the runs alone. */
+  /**
+   * Replaces the history with a snapshot and the runs above it. This is one atomic write, because
+   * the old history may hold committed txns that are in `runs` but not in the snapshot.
+   */
   replaceHistory(snapshot: Snapshot, runs: readonly Run[]): void {
     const { log } = this.state;
     this.#repair();
@@ -294,13 +307,14 @@ export class Peer {
   saveCurrentEpoch(epoch: number): void {
     assert(epoch >= this.state.currentEpoch, 'currentEpoch does not descend');
     assert(epoch <= this.state.durable.acceptedEpoch, 'currentEpoch follows a durable promise');
-    // A store says whose it is before it says that it has taken part: those who found an ensemble are voters of it from here on.
+    // Save the mark before currentEpoch, so that a store which has joined an epoch always names its
+    // ensemble. This write turns a founder into a regular voter.
     if (this.votes && (this.founding !== undefined || !countsBy(this.state.mark))) this.#renewMark();
     this.state.currentEpoch = epoch;
     this.#order({ type: 'saveCurrentEpoch', epoch }, { type: 'saveCurrentEpoch', epoch });
   }
 
-  /** Puts back the txns that a damaged store had lost. The server has its vote again once they are durable. */
+  /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
   mend(runs: readonly Run[]): void {
     const { log } = this.state;
     assert(this.state.damaged && this.state.durable.marked, 'what is mended is damaged, and nothing has been put in its place');
@@ -308,7 +322,7 @@ export class Peer {
     this.#order({ type: 'mend', lastZxid: log.lastZxid }, { type: 'mend', runs });
   }
 
-  /** Marks the store, or takes its mark away: from then on this server has a vote, or none. */
+  /** Saves or removes the store's mark, which grants or revokes this server's vote. */
   saveMark(given: Mark | undefined): void {
     const mark = given?.ensembleId === this.state.ensembleId && given.voters === undefined ? this.ownMark : given;
     if (mark === undefined) this.state.mending = undefined;
@@ -317,11 +331,12 @@ export class Peer {
     this.#order({ type: 'saveMark', mark }, { type: 'saveMark', mark });
   }
 
-  /** The mark with which this server counts, now that it has the history of a leader. */
+  /** The mark that this server saves once it has a leader's history. */
   get ownMark(): Mark {
     const { ensembleId, mark, founding } = this.state;
     if (this.founding === undefined) return { ensembleId };
-    // A server that joins brings nothing into the ensemble: a backup in its store is no part of the history with which the ensemble began.
+    // A joining server contributes no history. A backup in its store is not part of the ensemble's
+    // initial history.
     const joins = !countsBy(mark) && founding?.greatest === undefined;
     const begins = joins && mark?.begins !== undefined ? (0 as Zxid) : mark?.begins;
     return { ensembleId, voters: this.config.voters, ...(begins !== undefined && { begins }) };
@@ -339,7 +354,7 @@ export class Peer {
     this.state.damaged = false;
   }
 
-  /** Drops what cannot be read. It is kept until something else is to take its place. */
+  /** Drops the unreadable part of the store. Called only when new data is about to replace it. */
   #cutDamage(): void {
     if (this.state.damaged) this.truncate(this.state.log.lastZxid);
   }
@@ -352,7 +367,7 @@ export class Peer {
     if (zxid > this.state.lastCommitted) this.state.lastCommitted = zxid;
   }
 
-  /** Delivers what is committed and durable here; called by a serving role. */
+  /** Delivers the txns that are committed and locally durable. Only a serving role calls this. */
   deliver(): void {
     const state = this.state;
     const through = state.lastCommitted < state.durable.lastZxid ? state.lastCommitted : state.durable.lastZxid;
@@ -362,12 +377,12 @@ export class Peer {
     state.lastDelivered = through;
   }
 
-  /** Notes a leader that has sent nothing for too long. */
+  /** Records that a leader has been silent for too long. */
   suspect(sid: Sid): void {
     this.state.suspects.set(sid, suspicionLength(this.state.failedTries));
   }
 
-  // Small orders
+  // Other effects
 
   notify(to: Sid, state: Notification['state'], vote: Vote): void {
     this.effects.push({ type: 'notify', to, notification: { state, electionEpoch: this.state.electionEpoch, vote } });
@@ -381,7 +396,7 @@ export class Peer {
     this.effects.push({ type: 'cancelTimer', name });
   }
 
-  /** Asserts what must hold after every step. The tests call it after each. */
+  /** Asserts the invariants. Tests call this after every step. */
   invariants(): void {
     const { state } = this;
     assert(state.currentEpoch <= state.acceptedEpoch, 'currentEpoch <= acceptedEpoch');
@@ -416,7 +431,7 @@ export class Peer {
           durable.lastZxid = order.lastZxid;
           this.state.damaged = false;
           this.state.mending = undefined;
-          // What it has tried until now was without a vote.
+          // Reset the back-off: this server had no vote in its earlier elections.
           this.state.failedTries = 0;
           break;
         case 'saveAcceptedEpoch':
@@ -442,7 +457,10 @@ export class Peer {
     this.role.onDurable(count);
   }
 
-  /** A snapshot reaches the application once it is durable, whatever role this server has by then: its store starts there now. */
+  /**
+   * Hands a durable snapshot to the application. This happens even if the role has changed since,
+   * because the stored history now starts at the snapshot.
+   */
   #restore(snapshot: Snapshot): void {
     this.state.lastDelivered = snapshot.zxid;
     if (snapshot.zxid > this.state.lastCommitted) this.state.lastCommitted = snapshot.zxid;
@@ -450,12 +468,12 @@ export class Peer {
   }
 }
 
-/** A learner that has come before this server knew that it leads. */
+/** A learner that connected before this server learned that it was elected. */
 export interface EarlyLearner {
   readonly from: Sid;
-  /** Its FOLLOWERINFO or OBSERVERINFO, once that has come. */
+  /** Its first message, once that has arrived. */
   info: LearnerInfo | undefined;
 }
 
-/** How a learner introduces itself. */
+/** The message with which a learner introduces itself. */
 export type LearnerInfo = Message & { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' };

@@ -1,12 +1,14 @@
 /**
- * Copies and fingerprints of plain state, for those who explore what a server may become: every branch needs a copy, and every state a number.
+ * Copies and fingerprints plain state. The model checker needs a copy for every branch and a
+ * fingerprint for every state.
  *
- * Plain are numbers, strings, booleans, undefined, byte arrays, arrays, Maps, Sets and records of these, and the log. Nothing names fields, so none can be forgotten.
- * Byte arrays are immutable here and shared between copies.
+ * Plain values are numbers, strings, booleans, undefined, byte arrays and logs, and arrays, Maps,
+ * Sets and records of plain values. This code names no fields, so it cannot miss a new one. Byte
+ * arrays are treated as immutable.
  */
 import { Log } from './log.js';
 
-/** A copy that shares nothing but bytes. */
+/** Returns a deep copy that shares only byte arrays. */
 export function clonePlain<T>(value: T): T {
   return copy(value) as T;
 }
@@ -22,7 +24,7 @@ function copy(value: unknown): unknown {
   return record;
 }
 
-/** A fingerprint of 64 bits in two lanes: equal states have equal ones, and different states different ones but for an accident in 2^64. */
+/** A 64-bit hash in two halves. Two different states collide with a chance of about 2^−64. */
 export class Fingerprint {
   #low = 0x9e3779b9;
   #high = 0x7f4a7c15;
@@ -35,7 +37,7 @@ export class Fingerprint {
     return this.#high >>> 0;
   }
 
-  /** Adds a value; the order of Map entries counts for nothing, that of everything else does. */
+  /** Adds a value. Order matters, except among the entries of a Map or Set. */
   add(value: unknown): this {
     switch (typeof value) {
       case 'number':
@@ -54,7 +56,7 @@ export class Fingerprint {
   }
 
   #object(value: object): this {
-    // Each kind has a mark of its own, so that what is empty differs too.
+    // Each type has its own tag, so that empty values of different types differ.
     if (value instanceof Log) return this.#word(11).add(value.base).add(value.runs(value.base, value.lastZxid));
     if (value instanceof Uint8Array || Array.isArray(value)) {
       this.#word(Array.isArray(value) ? 13 : 17).#word(value.length);

@@ -1,9 +1,11 @@
 /**
- * Rounds of heartbeats, and the syncs that wait for them.
+ * Heartbeat rounds, and the syncs that wait for them.
  *
- * A sync is answered once two things are true: everything that was proposed when it came is committed, and
- * a quorum has answered a round of heartbeats that began after it came. Only then is it certain that no
- * other leader had taken over before the sync was asked for (safer than ZOOKEEPER-1675).
+ * The leader answers a sync once two conditions hold:
+ *
+ * - Every txn proposed before the sync arrived is committed.
+ * - A quorum has answered a heartbeat round that began after the sync arrived. This proves that no
+ *   other leader had taken over by then (compare ZOOKEEPER-1675).
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
@@ -15,20 +17,20 @@ import type { Term } from './term.js';
 
 /** A sync that the leader has not answered. */
 export interface PendingSync {
-  /** The learner's channel; undefined where the leader's own application asks. */
+  /** The learner's channel, or undefined if the leader's own application asked. */
   readonly channel: ChannelId | undefined;
   readonly tag: number;
-  /** What was proposed when it came. */
+  /** The last zxid proposed before the sync arrived. */
   readonly zxid: Zxid;
-  /** The first round that was begun after it came. */
+  /** The first round that begins after the sync arrived. */
   readonly round: number;
 }
 
 /** The part of the leader's state that belongs to the barrier. */
 export interface ReadBarrierState {
-  /** The round that was begun last. */
+  /** The number of the latest round. */
   round: number;
-  /** Oldest first. Their zxids and rounds ascend, so the first one that has to wait holds back the rest. */
+  /** The pending syncs, oldest first. Their zxids and rounds ascend, so they complete in order. */
   readonly syncs: PendingSync[];
 }
 
@@ -46,8 +48,9 @@ export class ReadBarrier {
   }
 
   /**
-   * Asks every learner that follows; the answers confirm that it still does. Those that are being synchronized hear that their leader is there.
-   * A learner is told of the members only when they have changed.
+   * Sends a heartbeat to every learner. The replies confirm that they still follow, and a
+   * synchronizing learner sees that its leader is alive. The member list is included only if it has
+   * changed.
    */
   beginRound(): void {
     this.#state.round++;
@@ -69,19 +72,20 @@ export class ReadBarrier {
     if (round > 0) this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'PING', round, payload: NOTHING } });
   }
 
-  /** Takes a sync of a learner, or of the own application if `channel` is undefined. */
+  /** Queues a sync from a learner, or from the local application if `channel` is undefined. */
   begin(channel: ChannelId | undefined, tag: number): void {
     this.#state.syncs.push({ channel, tag, zxid: this.#peer.state.log.lastZxid, round: this.#state.round + 1 });
     if (this.#confirmedRound() >= this.#state.round) this.beginRound();
     this.answer();
   }
 
-  /** Answers the syncs that are done. Called whenever more is delivered or a heartbeat is answered. */
+  /** Answers the completed syncs. Called after every delivery and every heartbeat reply. */
   answer(): void {
     if (this.#state.syncs.length === 0) return;
     const confirmed = this.#confirmedRound();
     while (this.#isDone(this.#state.syncs[0], confirmed)) this.#answerOne(this.#state.syncs.shift() as PendingSync);
-    // Syncs that came while a round was under way need the next one. It starts once that round is confirmed.
+    // Syncs that arrived during a round need the next round. Start it once the current round is
+    // confirmed.
     const newest = this.#state.syncs[this.#state.syncs.length - 1];
     if (newest === undefined || newest.round <= this.#state.round || confirmed < this.#state.round) return;
     this.beginRound();

@@ -1,14 +1,14 @@
-/** The history that replaces a learner's own at NEWLEADER, all at once. It is gathered here from SNAP on. */
+/** The history buffered since SNAP. It atomically replaces the learner's history at NEWLEADER. */
 import type { Zxid } from '@quorate/protocol';
 import { Log } from './log.js';
 
 export interface Replacement {
   readonly zxid: Zxid;
-  /** The part of the snapshot that has come. */
+  /** The snapshot pieces received so far. */
   readonly pieces: Uint8Array[];
-  /** Whether the snapshot is complete. */
+  /** True once the last piece has arrived. */
   complete: boolean;
-  /** The txns above the snapshot that have come. */
+  /** The txns above the snapshot received so far. */
   readonly log: Log;
   /** The last of these txns that is committed. */
   lastCommitted: Zxid;

@@ -1,8 +1,10 @@
 /**
- * The driver of one server: it feeds the state machine, performs its effects over the ports in their order, and speaks with the
- * application. Batching is its affair: proposals of one turn become one run, completions of one turn one input.
+ * The driver of one server. It feeds inputs to the state machine, performs the effects in order on
+ * the ports, and calls the application. It also batches: the proposals of one turn become one run,
+ * and the completions of one turn become one input.
  *
- * A fault of the storage, or an exception in the core or the application, ends the server: a part that goes on alone would be a liar.
+ * A storage error, or an exception in the core or the application, stops the whole server. A
+ * half-working server would still look healthy to its peers.
  */
 
 import type { Clock, Timer } from '@quorate/ports';
@@ -31,32 +33,32 @@ export interface ReplicaOptions {
   readonly storage: Storage;
   readonly clock: Clock;
   readonly application: Application;
-  /** The unit of all times, in milliseconds; 2,000 when absent. */
+  /** The base unit of all timeouts, in milliseconds. Default: 2,000. */
   readonly tickTimeMs?: number;
-  /** Ticks that discovery and synchronization may take; 10 when absent. */
+  /** Ticks that discovery and synchronization may go without progress. Default: 10. */
   readonly initLimit?: number;
-  /** Ticks of silence after which a peer counts as gone; 5 when absent. */
+  /** Ticks of silence after which a peer counts as gone. Default: 5. */
   readonly syncLimit?: number;
-  /** A snapshot is saved after this many delivered txns; 100,000 when absent. */
+  /** The number of delivered txns between snapshots. Default: 100,000. */
   readonly snapshotEvery?: number;
-  /** How this server founds an ensemble with the others if all of their stores are new; when absent only stores that were marked before count. */
+  /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
   readonly founding?: FoundingOptions | undefined;
-  /** Others than the usual ones. For tests. */
+  /** Overrides of the default limits, for tests. */
   readonly limits?: Partial<Limits>;
-  /** Sees every input before it is taken. For checkers and traces. */
+  /** Called before the core handles each input. For checkers and traces. */
   readonly onInput?: (input: Input) => void;
-  /** Sees every effect before it is performed. For checkers and traces. */
+  /** Called before each effect is performed. For logs, checkers and traces. */
   readonly onEffect?: (effect: Effect) => void;
-  /** The server has stopped for good: its storage failed, or an invariant did. Thrown where absent. */
+  /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
 }
 
 const NOTHING = new Uint8Array(0);
 
-/** How much of the log on the storage is read at a time for a learner. */
+/** The size of one read from the stored log for a learner. */
 const LOG_PIECE_BYTES = 64 * 1024;
 
-/** So many txns are delivered in a turn before others have theirs. */
+/** The number of txns delivered in a turn before the driver yields to other tasks. */
 const TURN_TXNS_MAX = RUN_TXNS_MAX;
 
 export class Replica {
@@ -69,14 +71,14 @@ export class Replica {
   readonly #snapshotEvery: number;
   #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
-  /** The role of a serving leader, from the moment at which the application knows of it until it knows of its end. */
+  /** The leader role, for as long as the application has been told that it leads and serves. */
   #leading: Leading | undefined;
   #started = false;
   #stopped = false;
   #scheduled = false;
   #inTurn = false;
   readonly #inbox = new Inbox();
-  /** How many of the effects of the last input were performed: a turn may end in between. */
+  /** The number of the last input's effects performed so far. A turn may end between two. */
   #effectsPerformed = 0;
   /** How many txns may still be delivered in this turn. */
   #txnsLeft = 0;
@@ -104,7 +106,7 @@ export class Replica {
     return this.#options.sid;
   }
 
-  /** Where this server stands, as its application was told last. */
+  /** The status last reported to the application. */
   get status(): Status {
     return this.#status;
   }
@@ -113,17 +115,17 @@ export class Replica {
     return this.#leading !== undefined;
   }
 
-  /** The voters that have the history of this epoch; none without a leader. It is as old as half a tick. */
+  /** The synchronized voters; empty without a leader. The list may be half a tick old. */
   get members(): readonly Sid[] {
     return this.#peer?.members ?? [];
   }
 
-  /** Why this server finds no leader; undefined if it has one, or it is too early to say. */
+  /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
   get hindrance(): Hindrance | undefined {
     return this.#peer?.hindrance;
   }
 
-  /** Serving leader: how many learners have the history of this epoch; undefined for any other server. */
+  /** The number of synchronized learners; undefined unless this server is the serving leader. */
   get synchronizedLearners(): { readonly followers: number; readonly observers: number } | undefined {
     return this.#leading?.synchronized;
   }
@@ -150,7 +152,7 @@ export class Replica {
     });
   }
 
-  /** Ends at once, without a goodbye: what a crash leaves is what the storage has. */
+  /** Stops at once, like a crash. Only the contents of the storage survive. */
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;
@@ -165,8 +167,9 @@ export class Replica {
   }
 
   /**
-   * Serving leader: gives the payload the next zxid and proposes it at the end of this turn. It is delivered on every server once
-   * it is committed, or lost with this leader: `onStatus` then says that it leads no more.
+   * Serving leader: assigns the next zxid to the payload and proposes it at the end of this turn.
+   * Every server delivers it once it is committed. It may be lost if this server loses the
+   * leadership, which `onStatus` reports.
    */
   propose(payload: Uint8Array): Zxid {
     const zxid = this.nextZxid;
@@ -175,12 +178,12 @@ export class Replica {
     return zxid;
   }
 
-  /** Serving learner: sends a request to the leader's application (`onRequest`). May be lost with the leader. */
+  /** Serving learner: sends a request to the leader's `onRequest`. Lost if the leader fails. */
   request(payload: Uint8Array): void {
     this.#take({ type: 'request', payload });
   }
 
-  /** Serving learner: asks the leader's application (`onRevalidate`). May be lost with the leader. */
+  /** Serving learner: sends a question to the leader's `onRevalidate`. Lost if the leader fails. */
   revalidate(payload: Uint8Array): void {
     this.#take({ type: 'revalidate', payload });
   }
@@ -190,21 +193,22 @@ export class Replica {
     this.#take({ type: 'answerRevalidate', to, payload });
   }
 
-  /** Serving server: `onSynced(tag)` comes once everything that is committed anywhere by now has been delivered here. */
+  /** Serving server: calls `onSynced(tag)` once it has delivered every txn committed so far. */
   sync(tag: number): void {
     this.#take({ type: 'sync', tag });
   }
 
-  /** Serving learner: replaces the whole state by that of the leader, because the application could not apply a txn. */
+  /** Serving learner: fetches the leader's whole state. Call it if a txn could not be applied. */
   renew(): void {
     this.#take({ type: 'renew' });
   }
 
   /**
-   * Serving leader: hands the leadership over, to `to` or to any voter that has everything. Proposals end with a status that is not serving; the successor's
-   * ensemble serves moments later. What stands in the way of it ends in an election.
+   * Serving leader: hands the leadership to `to`, or to any synchronized voter. The application
+   * receives a non-serving status and must stop proposing. The successor serves moments later. If
+   * the hand-over fails, an election follows.
    *
-   * @returns false where there is nobody to hand over to.
+   * @returns false if no server can take over.
    */
   handOver(to?: Sid): boolean {
     if (this.#leading?.canHandOver(to) !== true) return false;
@@ -244,7 +248,10 @@ export class Replica {
     this.#clock.defer(this.#turn);
   }
 
-  /** Takes all that has come, and all that comes of it here, then proposes what the application has gathered meanwhile; in several turns where that is much. */
+  /**
+   * Processes the queued inputs, including those that they cause, and then the application's
+   * proposals. Yields after `TURN_TXNS_MAX` delivered txns and continues in another turn.
+   */
   readonly #turn = (): void => {
     this.#scheduled = false;
     if (this.#stopped || this.#peer === undefined) return;
@@ -260,7 +267,7 @@ export class Replica {
     if (this.#txnsLeft <= 0) this.#schedule();
   };
 
-  /** Gives the core one input; false where there is none. */
+  /** Feeds the next input to the core. Returns false if there is none. */
   #takeNext(): boolean {
     const input = this.#inbox.take();
     if (input === undefined) return false;
@@ -271,15 +278,15 @@ export class Replica {
     return true;
   }
 
-  /** Performs the effects of the last step, in their order; false where the turn has to end before the next input, be they done or not. */
+  /** Performs the last step's effects in order. Returns false if the turn must end now. */
   #performEffects(): boolean {
     const { effects } = this.#peer as Peer;
-    // Performing an effect only ever gathers inputs, so the array does not grow meanwhile.
+    // Performing an effect only queues inputs, so the array does not grow during this loop.
     while (this.#effectsPerformed < effects.length) {
       if (this.#stopped || this.#txnsLeft <= 0) return false;
       const effect = effects[this.#effectsPerformed++] as Effect;
       this.#onEffect?.(effect);
-      // Whoever looks on may have stopped the server between two effects.
+      // The `onEffect` callback may have stopped the server.
       if (!this.#stopped) this.#perform(effect);
     }
     empty(effects);
@@ -289,7 +296,7 @@ export class Replica {
 
   #perform(effect: Effect): void {
     switch (effect.type) {
-      // First what every txn needs.
+      // The effects that every txn needs come first.
       case 'append':
         this.#storage.append(effect.run, this.#onCompleted);
         return;
@@ -434,7 +441,7 @@ export class Replica {
     });
   }
 
-  /** Stops for good, and says why. */
+  /** Stops the server and reports the error. */
   #fail(error: Error): void {
     if (this.#stopped) return;
     try {

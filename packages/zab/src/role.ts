@@ -6,12 +6,13 @@ import type { Message, Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
 
 /**
- * What a server does in one of ZooKeeper's states. A role is made for its state and dropped with it, so there is nothing to
- * reset. Which handlers a role leaves empty is part of the protocol's description.
+ * A server's behaviour in one of ZooKeeper's states. Each change of state creates a new role
+ * object, so there is nothing to reset. An empty handler means that the protocol ignores that input
+ * in that state.
  */
 export interface Role {
   readonly name: ServerState;
-  /** What this server answers to one that is looking. */
+  /** The vote with which this server answers a LOOKING peer. */
   readonly vote: Vote;
   enter(): void;
   onNotification(from: Sid, notification: Notification): void;
@@ -20,7 +21,7 @@ export interface Role {
   onLearnerClosed(channel: ChannelId): void;
   onLeaderMessage(channel: ChannelId, message: Message): void;
   onLeaderClosed(channel: ChannelId): void;
-  /** More of what was ordered is durable; `count` orders of the lane have completed. */
+  /** Handles the completion of `count` writes on the log lane. */
   onDurable(count: number): void;
   onTimer(name: TimerName): void;
   propose(payloads: readonly Uint8Array[]): void;
@@ -34,10 +35,10 @@ export interface Role {
   onLogRead(channel: ChannelId, runs: readonly Run[] | undefined): void;
   onPaused(): void;
   handOver(to: Sid | undefined): void;
-  /** Closes what the role has opened. */
+  /** Closes the role's channels and cancels its timers. */
   leave(): void;
   /** Everything that the role knows, as one plain record. */
   readonly state: object;
-  /** The same role of a copied peer. */
+  /** Returns a copy of this role for a cloned peer. */
   clone(peer: Peer): Role;
 }

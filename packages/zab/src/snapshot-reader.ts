@@ -2,11 +2,11 @@ import type { Zxid } from '@quorate/protocol';
 
 const NOTHING = new Uint8Array(0);
 
-/** Takes the pieces of a snapshot one at a time, and knows which is the last. */
+/** Reads a snapshot piece by piece. It reads one piece ahead to recognize the last. */
 export class SnapshotReader {
   readonly zxid: Zxid;
   readonly #pieces: Iterator<Uint8Array>;
-  /** The piece that is read and not given yet. */
+  /** The piece that the next `read` returns. */
   #ahead: Uint8Array | undefined;
 
   constructor(zxid: Zxid, pieces: Iterable<Uint8Array>) {
@@ -15,14 +15,14 @@ export class SnapshotReader {
     this.#ahead = this.#next();
   }
 
-  /** Returns the next piece, or an empty one if the snapshot has none. Not called again after the last. */
+  /** Returns the next piece; an empty snapshot has one empty piece. Do not read past the last. */
   read(): { readonly bytes: Uint8Array; readonly last: boolean } {
     const bytes = this.#ahead ?? NOTHING;
     this.#ahead = this.#next();
     return { bytes, last: this.#ahead === undefined };
   }
 
-  /** Ends before the last piece. */
+  /** Abandons the remaining pieces. */
   close(): void {
     this.#pieces.return?.();
   }

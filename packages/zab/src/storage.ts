@@ -2,75 +2,87 @@ import type { Zxid } from '@quorate/protocol';
 import type { Run } from './log.js';
 
 /**
- * Where a server keeps what it must not forget. Implement this to keep an ensemble's state in a store of your own.
+ * A server's durable state. Implement this interface to keep that state in your own store.
  *
- * `append`, `truncate`, `saveAcceptedEpoch`, `saveCurrentEpoch`, `installSnapshot`, `mend` and `saveMark` form the *log lane*: each completes once it would
- * survive the loss of power, in the order of the calls, and a completion covers every call before it. What has not completed when power is lost
- * may survive or not; of the calls that concern the history a prefix does, the last of them perhaps in part, each epoch and the mark by themselves.
- * `saveSnapshot` is the *background lane*: it is not ordered against the log lane and must never delay it.
+ * `append`, `truncate`, `saveAcceptedEpoch`, `saveCurrentEpoch`, `installSnapshot`, `mend` and
+ * `saveMark` form the *log lane*:
  *
- * A callback is never called before the method has returned. One that is given an error means that the store can no longer
- * promise anything: the server stops, and nothing is tried again.
+ * - A call completes once it and all earlier calls would survive a power loss.
+ * - Calls complete in the order in which they were made.
+ * - If power fails, some prefix of the pending changes to the history survives, the last of them
+ *   possibly in part. Each pending epoch or mark survives or is lost independently.
+ *
+ * `saveSnapshot` is the *background lane*. It is not ordered with the log lane and must never delay
+ * it.
+ *
+ * Never call a callback before its method has returned. Passing an error to a callback means that
+ * the store can no longer be trusted: the server stops and retries nothing.
  */
 export interface Storage {
-  /** Reads what has survived; called once, before anything else. */
+  /** Reads the stored state. Called once, before any other method. */
   recover(done: (result: StoredImage | Error) => void): void;
   append(run: Run, done: Completion): void;
-  /** Removes every entry above `zxid`, which is in the log or is the zxid of the snapshot below it, and whatever is damaged above it, a snapshot included. */
+  /**
+   * Removes every entry above `zxid`, and any damaged data above it, including a damaged snapshot.
+   * `zxid` is an entry of the log or the zxid of the snapshot below the log.
+   */
   truncate(zxid: Zxid, done: Completion): void;
   saveAcceptedEpoch(epoch: number, done: Completion): void;
   saveCurrentEpoch(epoch: number, done: Completion): void;
   /**
-   * Replaces snapshot and log, all of both, by a snapshot that came from the leader and the runs above it. After a crash either all of the old
-   * is there or all of the new: the old log may hold committed txns that are above the snapshot and only in the runs.
+   * Replaces the snapshot and the whole log with the leader's snapshot and the runs above it. This
+   * must be atomic across a crash, because the old log may hold committed txns that are in `runs`
+   * but not in the new snapshot.
    */
   installSnapshot(snapshot: Snapshot, runs: readonly Run[], done: Completion): void;
   /**
-   * Puts everything in the place of what is damaged, all of it at once: `runs` are what stood there, those of `Salvage.runs` included, and follow what `recover` gave.
-   * Only for a store that has given a `salvage`.
+   * Atomically replaces the damaged part of the history. `runs` continue the history that `recover`
+   * returned, and include `Salvage.runs`. Called only if `recover` returned a `salvage`.
    */
   mend(runs: readonly Run[], done: Completion): void;
-  /** Marks the store as one whose server counts, from now on; or, by undefined, takes the mark of a damaged store away before anything is repaired. */
+  /** Saves the mark. `undefined` removes it, which happens before a damaged store is repaired. */
   saveMark(mark: Mark | undefined, done: Completion): void;
   /**
-   * Saves a snapshot of this server's own; entries that it covers may be dropped once it is safe. The pieces are taken when the store gets to them, so
-   * that a large state is not written in one turn. An `installSnapshot` that is ordered before it has completed supersedes it.
+   * Saves a local snapshot. Once it is durable, the store may drop the entries that it covers. The
+   * store reads the pieces at its own pace, so a large state need not be written in one turn. An
+   * `installSnapshot` call supersedes a save that is still in progress.
    */
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
   /**
-   * Reads the entries above `after` as all calls before this one leave them: oldest first, one at least where there are any, about `bytesMax` bytes of
-   * them. Gives undefined where `after` is no entry of the log any more and not the place where it begins, or where sending a snapshot is less work.
+   * Reads about `bytesMax` bytes of entries above `after`, oldest first, and at least one entry if
+   * any exists. The result reflects all earlier calls. It is undefined if `after` is neither an
+   * entry nor the base of the log, or if sending a snapshot would be cheaper.
    */
   readLog(after: Zxid, bytesMax: number, done: (result: readonly Run[] | undefined | Error) => void): void;
-  /** Ends: nothing is called back after this. What was not completed may or may not survive. */
+  /** Closes the store. No callback runs afterwards. Pending writes may or may not survive. */
   close(): void;
 }
 
 export type Completion = (error?: Error) => void;
 
-/** The state of an application, exact after the txn `zxid` and before the next. */
+/** An application's exact state after the txn `zxid`. */
 export interface Snapshot {
   readonly zxid: Zxid;
-  /** Its bytes, in order; where they are cut means nothing. */
+  /** The snapshot's bytes, in order. The boundaries between pieces have no meaning. */
   readonly pieces: readonly Uint8Array[];
 }
 
 /**
- * What makes a store that of a server which counts. A store without a mark is new, wiped or damaged: its server follows without a vote until a leader has given
- * it the history and its vote back.
+ * The record that entitles a store's server to vote. A store without a mark is new, wiped or
+ * damaged. Its server follows without a vote until a leader has restored its history and vote.
  */
 export interface Mark {
-  /** The name of the ensemble: servers of different ensembles do not follow one another. Empty if nobody has given it one. */
+  /** The ensemble's name, or empty. Servers of different ensembles never follow each other. */
   readonly ensembleId: string;
-  /** The servers that voted in it when this was written; absent if that is not known. */
+  /** The ensemble's voters when the mark was written, if known. */
   readonly voters?: readonly number[];
-  /** The end of the history with which the ensemble begins: as long as nothing is above it, nothing was ever written. Absent if that is not known. */
+  /** The last zxid of the ensemble's initial history, if known. A store that ends here is new. */
   readonly begins?: Zxid;
-  /** True for a store that is to found an ensemble: its server has no vote before all voters are founders too (docs/decisions/0030). */
+  /** True if the server has no vote until all voters are founders too (docs/decisions/0030). */
   readonly isPending?: boolean;
 }
 
-/** What a store holds. */
+/** The contents of a store. */
 export interface StoredImage {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -80,32 +92,33 @@ export interface StoredImage {
   /** Undefined for a store that was never marked. */
   readonly mark: Mark | undefined;
   /**
-   * What could not be read, in words, where the store had more than is given here: an entry, a snapshot, an epoch. `snapshot` and `runs` are then
-   * the part of the history below the damage. Nothing is repaired before a leader has the history at hand.
+   * A description of what could not be read: an entry, a snapshot or an epoch. If it is set,
+   * `snapshot` and `runs` hold only the history below the damage. The store must repair nothing by
+   * itself; it waits for the history from another server.
    */
   readonly damage?: string;
-  /** Where there is damage and it is known what is missing: so that it can be brought from elsewhere. */
+  /** The missing parts of a damaged store, if known, so that peers can supply them. */
   readonly salvage?: Salvage;
 }
 
-/** What is known of a damaged history above what can be read as a whole. */
+/** The remains of a damaged history above its intact prefix. */
 export interface Salvage {
-  /** In order; none where nothing is needed of what cannot be read. */
+  /** The gaps, in order. Empty if none of the unreadable data is needed. */
   readonly gaps: readonly Gap[];
-  /** The entries above the damage that can be read, in order. */
+  /** The readable entries above the damage, in order. */
   readonly runs: readonly Run[];
-  /** Whether nothing can have been safe behind all of these, by what the store itself tells. */
+  /** True if the store can prove that no txn after these gaps and runs was ever durable. */
   readonly endIsKnown: boolean;
 }
 
-/** A part of a history that cannot be read: some txns at least. */
+/** An unreadable range of one or more txns. */
 export interface Gap {
-  /** The last txn before it, or where the log begins. */
+  /** The last txn before the gap, or the base of the log. */
   readonly after: Zxid;
-  /** Every txn in it is below this. */
+  /** An exclusive upper bound on the zxids in the gap. */
   readonly before: Zxid;
-  /** The chain (`extendChain`) of what stood before it. */
+  /** The checksum (`extendChain`) of the history before the gap. */
   readonly chain: number;
-  /** The chain with all that stood in it. */
+  /** The checksum of the history up to the end of the gap. */
   readonly proof: number;
 }

@@ -1,14 +1,14 @@
 /**
- * Ends an epoch without an election: the leader begins its next epoch, or hands over to a voter that has
- * the whole history. Both start alike. The application is told to stop, and what it has proposed until
- * then is committed.
+ * Ends an epoch without an election. The leader either begins its next epoch or hands over to a
+ * voter that has the whole history. In both cases it first pauses the application and commits all
+ * pending proposals.
  *
- * The leader begins another epoch in three cases:
+ * The leader begins a new epoch in three cases:
  *
- * - The counter of txns nears its end.
- * - A voter has promised a later epoch, and cannot follow this one.
- * - A voter has come back without its store. It has forgotten its promises, so it counts again only in an
- *   epoch that a quorum of the others has promised after it came.
+ * - The txn counter is about to run out.
+ * - A voter has promised a later epoch and cannot follow this one.
+ * - A voter has returned without its store. It has forgotten its promises, so it counts again only
+ *   in an epoch that a quorum of other servers promised after its return.
  */
 import type { Zxid } from '@quorate/protocol';
 import { mayLead, type Sid } from './config.js';
@@ -33,17 +33,17 @@ export class Succession {
     peer.setStatus({ state: 'LEADING', leader: peer.sid, epoch: state.epoch, serving: false });
   }
 
-  /** Commits what is left, now that the application has stopped. */
+  /** Starts to drain the pending proposals, now that the application has paused. */
   onPaused(): void {
     const { state, peer } = this.#term;
     if (!state.pausing || state.stage !== 'BROADCAST') return;
     state.stage = 'DRAINING';
-    // An election would take less time than a longer wait.
+    // Give up after syncLimit. An election is faster than waiting longer.
     peer.setTimer('init', peer.timing.syncLimit * peer.timing.tickTimeMs);
     this.drain();
   }
 
-  /** Takes the next step once everything that was proposed is committed and applied here. */
+  /** Hands over or begins the next epoch, once every proposal has been delivered locally. */
   drain(): void {
     const { state, learners, peer } = this.#term;
     if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;
@@ -55,7 +55,7 @@ export class Succession {
     this.#establishment.beginEpoch();
   }
 
-  /** Takes a learner along to the next epoch. A voter that came without a vote gets proposals from then on. */
+  /** Resets a learner for the next epoch. A voter that was observing now receives proposals. */
   #goOver(learner: Learner): void {
     learner.stage = 'INFORMED';
     learner.promised = false;
@@ -63,21 +63,21 @@ export class Succession {
     if (this.#term.isVoter(learner)) learner.observes = false;
   }
 
-  /** Whether another epoch would help a voter that cannot follow, or is not counted, in this one. */
+  /** Returns true if a voter needs a new epoch in order to follow or to regain its vote. */
   isDue(): boolean {
     return this.#term.learners.some(
       (learner) => this.#establishment.mustWait(learner) || (learner.serves && !learner.counts && this.#term.isVoter(learner)),
     );
   }
 
-  /** Pauses, if a server can take over. */
+  /** Starts a hand-over if a server can take over. */
   handOver(to: Sid | undefined): void {
     if (!this.canHandOver(to)) return;
     this.#term.state.handOver = { to };
     this.pause();
   }
 
-  /** Whether server `to`, or any server if that is undefined, can take over the leadership. */
+  /** Returns true if server `to` can take over, or any server if `to` is undefined. */
   canHandOver(to: Sid | undefined): boolean {
     const { state, learners } = this.#term;
     return state.stage === 'BROADCAST' && learners.some((learner) => this.#maySucceed(learner, to));
@@ -87,7 +87,7 @@ export class Succession {
     return serves && counts && mayLead(this.#term.peer.config, sid) && (to === undefined || to === sid);
   }
 
-  /** Hands over to a server that has acknowledged everything. If there is none yet, the next ACK tries again. */
+  /** Hands over to a server that has acknowledged everything. If none has, the next ACK retries. */
   #chooseSuccessor(to: Sid | undefined): void {
     const { state, learners, peer } = this.#term;
     for (const learner of learners.all) {
@@ -100,8 +100,9 @@ export class Succession {
   }
 
   /**
-   * Follows the successor once it has closed its channel, and sends all others there. It leads by now, or
-   * is gone. Returns false if the channel was another learner's.
+   * Follows the successor and redirects the other learners to it. The successor has closed its
+   * channel, so it either leads or has failed. Returns false if the closed channel was not the
+   * successor's.
    */
   follow({ sid }: Learner): boolean {
     const { state, learners, peer } = this.#term;

@@ -1,4 +1,4 @@
-/** Decides how a learner is brought to the leader's history (class `LearnerHandler.syncFollower`). */
+/** Decides how to bring a learner up to the leader's history (`LearnerHandler.syncFollower`). */
 import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
 import type { Log } from './log.js';
 
@@ -11,20 +11,20 @@ import type { Log } from './log.js';
 export type SyncPlan = { readonly mode: 'DIFF' | 'TRUNC' | 'LOG'; readonly from: Zxid } | { readonly mode: 'SNAP' };
 
 /**
- * Decides by the learner's last zxid alone.
+ * Chooses a plan from the learner's last zxid alone.
  *
- * - Two histories that share a zxid share everything below it. So if the leader has that zxid: DIFF.
- * - If the leader's part of that epoch ends earlier, the learner has all of it and more: TRUNC.
- * - If the leader has nothing of that epoch, it is unknown where the two histories part. ZooKeeper's
- *   TRUNC(max) may then name a zxid that the learner lacks. A snapshot is always right: SNAP.
- * - What is below the log in memory may still be on the storage: LOG.
+ * - DIFF if the leader has that zxid. Two histories that share a zxid share everything below it.
+ * - LOG if the zxid is below the in-memory log. The storage may still have it.
+ * - TRUNC if the leader's txns of that epoch end earlier. The learner has all of them and more.
+ * - SNAP if the leader has no txn of that epoch, so it cannot tell where the histories diverge.
+ *   ZooKeeper's TRUNC(max) may then name a zxid that the learner lacks. A snapshot is always safe.
  */
 export function planSync(log: Log, learnerLastZxid: Zxid): SyncPlan {
   if (log.contains(learnerLastZxid)) return { mode: 'DIFF', from: learnerLastZxid };
   if (learnerLastZxid < log.base) return { mode: 'LOG', from: learnerLastZxid };
   const last = log.lastOfEpoch(epochOf(learnerLastZxid));
-  // A snapshot of Apache's may end at counter 0 of an epoch. A learner that has only the txns of that epoch
-  // does not know this zxid, and would refuse the cut.
+  // An Apache snapshot may end at counter 0 of an epoch. A learner that received that epoch as txns
+  // does not have this zxid, and would reject the TRUNC.
   if (last !== undefined && last < learnerLastZxid && counterOf(last) > 0) return { mode: 'TRUNC', from: last };
   return { mode: 'SNAP' };
 }

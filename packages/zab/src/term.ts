@@ -1,4 +1,4 @@
-/** Holds what the parts of a leader share: its record and its learners. */
+/** The state and the learners that all parts of a leader share. */
 import type { Sid } from './config.js';
 import type { ChannelId } from './io.js';
 import { type Learner, Learners } from './learners.js';
@@ -7,29 +7,38 @@ import type { Peer } from './peer.js';
 import type { ReadBarrierState } from './read-barrier.js';
 
 /**
- * DISCOVERY: a quorum's FOLLOWERINFO is awaited. PROMISING: the own acceptedEpoch is on its way to the storage. EPOCH: a quorum's ACKEPOCH is
- * awaited. SYNCHRONIZATION: a quorum's ACK(NEWLEADER) is. BROADCAST: txns are proposed. DRAINING: no more are, the last are being committed; then
- * PROMISING of another epoch follows, or HANDOVER: the successor has been told, and has not left yet.
+ * A leader's progress in the current epoch.
+ *
+ * - DISCOVERY: it waits for FOLLOWERINFO from a quorum.
+ * - PROMISING: it is saving its own acceptedEpoch.
+ * - EPOCH: it waits for ACKEPOCH from a quorum.
+ * - SYNCHRONIZATION: it waits for ACK(NEWLEADER) from a quorum.
+ * - BROADCAST: it proposes txns.
+ * - DRAINING: it commits its last proposals. HANDOVER follows, or PROMISING for the next epoch.
+ * - HANDOVER: it has told its successor, and waits for the successor to close its channel.
  */
 export type LeaderStage = 'DISCOVERY' | 'PROMISING' | 'EPOCH' | 'SYNCHRONIZATION' | 'BROADCAST' | 'DRAINING' | 'HANDOVER';
 
 export interface TermState extends ReadBarrierState {
-  /** The vote that was elected here. */
+  /** The vote with which this server's election ended. */
   readonly elected: Vote;
   stage: LeaderStage;
   /** The new epoch, from PROMISING on. */
   epoch: number;
-  /** The epoch of the history with which it is begun. */
+  /** The leader's currentEpoch when it chose the new epoch. */
   historyEpoch: number;
-  /** From the first BROADCAST on. */
+  /** True once this leader has reached BROADCAST, in any of its epochs. */
   established: boolean;
-  /** The application has been told to stop proposing; `paused` follows. */
+  /** True if the application has been told to stop proposing. The input `paused` follows. */
   pausing: boolean;
-  /** A hand-over that was asked for: to server `to`, or to any if that is undefined. */
+  /** The requested hand-over, if any. If `to` is undefined, any voter may take over. */
   handOver: { readonly to: Sid | undefined } | undefined;
   /** In HANDOVER: the next leader. */
   successor: Sid;
-  /** In SYNCHRONIZATION: orders of the lane that stand before the own currentEpoch; −1 once that is ordered. */
+  /**
+   * In SYNCHRONIZATION: the number of writes that must complete before the leader saves
+   * currentEpoch. It is −1 once that save has been issued.
+   */
   historyOrders: number;
   readonly learners: Map<ChannelId, Learner>;
 }
@@ -72,7 +81,7 @@ export class Term {
     this.peer.effects.push({ type: 'closeToLearner', channel });
   }
 
-  /** Whether a learner is a voter of the config, even if it came without a vote. */
+  /** Returns true if the config lists the learner as a voter, even if it joined without a vote. */
   isVoter({ sid }: Learner): boolean {
     return this.peer.config.voters.includes(sid);
   }

@@ -3,10 +3,10 @@ import type { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';
 import { ProtocolError } from './protocol-error.js';
 
-/** What an ACL entry permits, to be combined by `|` (`ZooDefs.Perms`). */
+/** The permission bits of an ACL entry. Combine them with `|` (`ZooDefs.Perms`). */
 export const Permission = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16, ALL: 31 } as const;
 
-/** Who: a scheme (`world`, `auth`, `digest`, `ip` …) and, within it, an id. */
+/** An identity: a scheme (`world`, `auth`, `digest`, `ip` …) and, within it, an id. */
 export interface Id {
   readonly scheme: string;
   readonly id: string;
@@ -22,19 +22,20 @@ export interface Acl {
 /** Everybody may do everything. */
 export const OPEN_ACL_UNSAFE: readonly Acl[] = list(Permission.ALL, 'world', 'anyone');
 
-/** Whoever is authenticated on the creating connection may do everything. */
+/** The ids authenticated on the creating connection may do everything. */
 export const CREATOR_ALL_ACL: readonly Acl[] = list(Permission.ALL, 'auth', '');
 
 /** Everybody may read. */
 export const READ_ACL_UNSAFE: readonly Acl[] = list(Permission.READ, 'world', 'anyone');
 
-/** The schemes whose providers fail at an id that is null, where ZooKeeper answers MARSHALLINGERROR instead of INVALIDACL. */
+/** The schemes for which ZooKeeper rejects a null id with MARSHALLINGERROR, not INVALIDACL. */
 const NEEDS_ID: ReadonlySet<string> = new Set(['world', 'digest', 'ip', 'x509']);
 
 /** Record `Id`. */
 export const idCodec: Codec<Id> = {
   read(reader) {
-    // No scheme is one that no server knows. kazoo writes an empty string as null, and the id of `auth` is empty.
+    // kazoo writes an empty string, such as the id of `auth`, as null. A null scheme is read as the
+    // empty scheme, which no server knows.
     const scheme = reader.nullableString() ?? '';
     const id = reader.nullableString();
     if (id === null && NEEDS_ID.has(scheme)) throw new ProtocolError('BAD_VALUE', `an id of the scheme ${scheme} is null`);
@@ -60,13 +61,13 @@ export const aclCodec: Codec<Acl> = {
 /** Perms and two empty strings. */
 const ACL_BYTES_MIN = 12;
 
-/** Reads a whole list. A null list reads as an empty one: ZooKeeper answers both with INVALIDACL. */
+/** Reads an ACL. A null list reads as an empty one: ZooKeeper answers both with INVALIDACL. */
 export function readAclList(reader: JuteReader): readonly Acl[] {
-  // Of a hundred znodes ninety-nine are open: recognized as bytes, the list costs no objects.
+  // Almost all znodes have the open ACL. Matching its bytes avoids any allocation.
   return reader.skip(OPEN_ACL_BYTES) ? OPEN_ACL_UNSAFE : reader.vector(aclCodec.read, ACL_BYTES_MIN);
 }
 
-/** Writes a whole list. */
+/** Writes an ACL. */
 export function writeAclList(writer: JuteWriter, acl: readonly Acl[]): void {
   if (acl === OPEN_ACL_UNSAFE) writer.raw(OPEN_ACL_BYTES);
   else writer.vector(acl, aclCodec.write);

@@ -1,13 +1,14 @@
 /**
- * Txns of a leader of Apache's, in a log of ours. They have the same bytes as ours, and not the same
- * rules: Apache's servers pass over what a txn cannot do, so what follows from it has to be read
- * and applied as they do it, also after a restart and by servers that got the txn from one of ours.
- * So such a txn is marked: one bit of its type is another.
+ * Marks txns from an Apache leader by flipping one bit of their type.
+ *
+ * They have the same format as ours but different rules: Apache servers skip whatever a txn cannot
+ * do. The mark makes every server decode and apply them by those rules, even after a restart or if
+ * another Quorate server passed them on.
  */
 
-/** Where a txn has its type: behind the session, the xid, the zxid and the time. */
+/** The offset of a txn's type, after the session, the xid, the zxid and the time. */
 const TYPE_OFFSET = 28;
-/** No type of ZooKeeper's is as far from 0. */
+/** A bound on the absolute value of ZooKeeper's txn types. */
 const TYPE_LIMIT = 0x1_0000;
 const MARK_BIT = 0x4000_0000;
 

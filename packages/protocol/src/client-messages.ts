@@ -1,4 +1,4 @@
-/** The frames that a client sends: the handshake, then records `RequestHeader` each with a request. */
+/** Client frames: the handshake, then requests that each begin with a `RequestHeader`. */
 import { assert } from './assert.js';
 import { encodeConnectRequest } from './connect.js';
 import { JuteReader } from './jute-reader.js';
@@ -8,9 +8,9 @@ import { isProtocolError } from './protocol-error.js';
 import { readRequest, writeRequest } from './request-codec.js';
 
 /**
- * The frame of a message, with its length. A `MalformedMessage` is only ever received.
+ * Encodes a message as a length-prefixed frame. A `MalformedMessage` cannot be encoded.
  *
- * @param writer is used and left empty; whoever encodes much passes the same one each time.
+ * @param writer a scratch buffer, left empty. Reuse one to save allocations.
  */
 export function encodeClientMessage(message: ClientMessage, writer = new JuteWriter()): Uint8Array {
   assert(message.kind !== 'malformed', 'a malformed message is never sent');
@@ -20,7 +20,7 @@ export function encodeClientMessage(message: ClientMessage, writer = new JuteWri
   return writer.finish();
 }
 
-/** Writes the frame of a request behind what has been written, so that many are sent at once. */
+/** Appends the frame of a request, so that several can be sent at once. */
 export function writeClientMessage(writer: JuteWriter, { xid, request }: RequestMessage): void {
   const length = writer.beginLength();
   writer.int(xid);
@@ -30,19 +30,18 @@ export function writeClientMessage(writer: JuteWriter, { xid, request }: Request
 }
 
 /**
- * The message of a frame, without its length, that is not the client's first: that one is for `decodeConnectRequest`.
+ * Decodes the body of a client frame. Use `decodeConnectRequest` for the first frame.
  *
- * Its data are views of the frame, which belongs to the message from then on.
+ * Buffers in the message are views of `body`, so the caller must not reuse it. An error after the
+ * header yields a `MalformedMessage`, which can be answered under its xid.
  *
- * What is wrong behind the header is told by a `MalformedMessage`, so that it can be answered under its xid.
- *
- * @throws ProtocolError TRUNCATED where not even a header is there.
+ * @throws ProtocolError TRUNCATED if the header is incomplete.
  */
 export function decodeClientMessage(body: Uint8Array): RequestMessage | MalformedMessage {
   return readClientMessage(JuteReader.sharing(body));
 }
 
-/** The message that a reader of `FrameSplitter` stands before, as `decodeClientMessage`. */
+/** Decodes like `decodeClientMessage`, from a reader that `FrameSplitter` returned. */
 export function readClientMessage(reader: JuteReader): RequestMessage | MalformedMessage {
   const xid = reader.int();
   const type = reader.int();

@@ -2,9 +2,9 @@ import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
 
 /**
- * How one record is read from and written to jute, ZooKeeper's encoding.
+ * Reads and writes one record in jute, ZooKeeper's encoding.
  *
- * `read` takes exactly the bytes of the record and leaves what follows; it throws nothing but `ProtocolError`.
+ * `read` consumes exactly the bytes of the record, and throws only `ProtocolError`.
  */
 export interface Codec<T> {
   read(reader: JuteReader): T;

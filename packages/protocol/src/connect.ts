@@ -1,25 +1,25 @@
 /**
- * The bytes of the handshake, the only messages without a header (records `ConnectRequest` and `ConnectResponse`).
+ * Codecs for the handshake (`ConnectRequest`, `ConnectResponse`), which has no header.
  *
- * Clients and servers before ZooKeeper 3.4 leave out the last byte, readOnly; a server must not send it to a client that did not.
- * Bytes behind the record are ignored.
+ * Versions before ZooKeeper 3.4 omit the last byte, readOnly. A server must not send that byte to a
+ * client that omitted it. Trailing bytes are ignored.
  */
 import { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';
 import type { ConnectRequest, ConnectResponse } from './messages.js';
 
-/** Which form of the handshake is spoken. */
+/** The form of the handshake. */
 export interface ConnectOptions {
-  /** Whether the byte readOnly is sent; true when absent. */
+  /** True if the byte readOnly is sent; true when absent. */
   readonly withReadOnly?: boolean | undefined;
 }
 
-/** A `ConnectRequest` that was decoded, and which form the client speaks. */
+/** A decoded `ConnectRequest`, which also says if the client sent the byte readOnly. */
 export interface DecodedConnectRequest extends ConnectRequest {
   readonly hasReadOnly: boolean;
 }
 
-/** The first frame of a client, with its length. */
+/** Returns the first frame of a client, with its length. */
 export function encodeConnectRequest(request: ConnectRequest, options: ConnectOptions = {}, writer = new JuteWriter()): Uint8Array {
   writer.clear();
   const length = writer.beginLength();
@@ -33,7 +33,7 @@ export function encodeConnectRequest(request: ConnectRequest, options: ConnectOp
   return writer.finish();
 }
 
-/** The request of a client's first frame, without its length. @throws ProtocolError */
+/** Decodes the body of a client's first frame. @throws ProtocolError */
 export function decodeConnectRequest(body: Uint8Array): DecodedConnectRequest {
   const reader = new JuteReader(body);
   const protocolVersion = reader.int();
@@ -46,7 +46,7 @@ export function decodeConnectRequest(body: Uint8Array): DecodedConnectRequest {
   return { kind: 'connect', protocolVersion, lastZxidSeen, timeOut, sessionId, passwd, readOnly, hasReadOnly };
 }
 
-/** The first frame of a server, with its length. */
+/** Returns the first frame of a server, with its length. */
 export function encodeConnectResponse(response: ConnectResponse, options: ConnectOptions = {}, writer = new JuteWriter()): Uint8Array {
   writer.clear();
   const length = writer.beginLength();
@@ -59,7 +59,7 @@ export function encodeConnectResponse(response: ConnectResponse, options: Connec
   return writer.finish();
 }
 
-/** The answer of a server's first frame, without its length. @throws ProtocolError */
+/** Decodes the body of a server's first frame. @throws ProtocolError */
 export function decodeConnectResponse(body: Uint8Array): ConnectResponse {
   const reader = new JuteReader(body);
   const protocolVersion = reader.int();
@@ -70,7 +70,7 @@ export function decodeConnectResponse(body: Uint8Array): ConnectResponse {
   return { kind: 'connected', protocolVersion, timeOut, sessionId, passwd, readOnly };
 }
 
-/** Null is no password: empty. */
+/** Reads a password, treating null as empty. */
 function readPassword(reader: JuteReader): Uint8Array {
   return reader.buffer() ?? new Uint8Array(0);
 }

@@ -1,32 +1,34 @@
 /**
- * CRC-32 as in Ethernet, zlib and Java's `java.util.zip.CRC32`: the reflected polynomial 0xedb88320, begun and ended with all bits inverted.
+ * CRC-32 as in Ethernet, zlib and `java.util.zip.CRC32`: the reflected polynomial 0xedb88320, with
+ * all bits inverted at the start and the end.
  *
- * It finds every burst of up to 32 wrong bits and all but one in 2^32 of other faults. It is no defence against somebody who means harm.
+ * It detects every burst error of up to 32 bits, and all but one in 2^32 of other errors. It does
+ * not protect against an attacker.
  *
- * A checksum of things that do not lie in one array is made in steps: from `CRC32_START` by `crc32OfBytes`, `crc32OfText`, `crc32OfInt` and `crc32OfInts` from one
- * remainder to the next, and `crc32Of` at the end.
+ * To compute it incrementally, start with `CRC32_START`, pass the remainder through `crc32OfBytes`,
+ * `crc32OfText`, `crc32OfInt` or `crc32OfInts`, and finish with `crc32Of`.
  */
 import { encodeUtf8 } from './utf8.js';
 
 const POLYNOMIAL = 0xedb8_8320;
 
-/** At `256 * n + byte`: what a byte does to the remainder when n more bytes have followed it, so that eight bytes are one step. */
+/** Slicing-by-8 tables. Entry `256 * n + byte` is the effect of a byte followed by n more. */
 const TABLES = makeTables(8);
 
 /** The remainder before the first byte. */
 export const CRC32_START = -1;
 
-/** The checksum of `bytes` from `start` up to `end`, 0 to 2^32 − 1. */
+/** Returns the checksum of `bytes` from `start` up to `end`, 0 to 2^32 − 1. */
 export function crc32(bytes: Uint8Array, start = 0, end = bytes.length): number {
   return crc32Of(crc32OfBytes(CRC32_START, bytes, start, end));
 }
 
-/** The checksum of everything that has led to this remainder, 0 to 2^32 − 1. */
+/** Turns a final remainder into the checksum, 0 to 2^32 − 1. */
 export function crc32Of(remainder: number): number {
   return ~remainder >>> 0;
 }
 
-/** The remainder, an int32, behind further bytes. */
+/** Returns the remainder, an int32, after further bytes. */
 export function crc32OfBytes(remainder: number, bytes: Uint8Array, start = 0, end = bytes.length): number {
   let rest = remainder;
   let at = start;
@@ -40,7 +42,7 @@ export function crc32OfBytes(remainder: number, bytes: Uint8Array, start = 0, en
   return rest;
 }
 
-/** The remainder behind the UTF-8 of a text. */
+/** Returns the remainder after the UTF-8 of a text. */
 export function crc32OfText(remainder: number, text: string): number {
   let rest = remainder;
   for (let index = 0; index < text.length; index++) {
@@ -51,7 +53,7 @@ export function crc32OfText(remainder: number, text: string): number {
   return rest;
 }
 
-/** The remainder behind the four bytes of a big-endian int32. */
+/** Returns the remainder after the four bytes of a big-endian int32. */
 export function crc32OfInt(remainder: number, value: number): number {
   return (
     table(3, remainder ^ (value >>> 24)) ^
@@ -61,7 +63,10 @@ export function crc32OfInt(remainder: number, value: number): number {
   );
 }
 
-/** The remainder behind the eight bytes of two big-endian int32s, or of an int64 in two halves. */
+/**
+ * Returns the remainder after the eight bytes of two big-endian int32s, or of an int64 in two
+ * halves.
+ */
 export function crc32OfInts(remainder: number, first: number, second: number): number {
   const rest = table(7, remainder ^ (first >>> 24)) ^ table(6, (remainder >>> 8) ^ (first >>> 16));
   const more = table(5, (remainder >>> 16) ^ (first >>> 8)) ^ table(4, (remainder >>> 24) ^ first);

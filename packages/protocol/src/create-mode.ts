@@ -1,4 +1,4 @@
-/** How a znode lives and gets its name: the flags of a create request (`CreateMode`). */
+/** The lifetime and naming of a znode: the flags of a create request (`CreateMode`). */
 export const CreateMode = {
   PERSISTENT: 0,
   EPHEMERAL: 1,
@@ -12,12 +12,12 @@ export const CreateMode = {
 /** One of the create modes, as its flag. */
 export type CreateMode = (typeof CreateMode)[keyof typeof CreateMode];
 
-/** True where the znode goes with the session that created it. */
+/** Returns true if the znode is deleted when the session that created it ends. */
 export function isEphemeral(mode: CreateMode): boolean {
   return mode === CreateMode.EPHEMERAL || mode === CreateMode.EPHEMERAL_SEQUENTIAL;
 }
 
-/** True where ten digits of the parent's counter are appended to the name. */
+/** Returns true if ten digits of the parent's counter are appended to the name. */
 export function isSequential(mode: CreateMode): boolean {
   return (
     mode === CreateMode.PERSISTENT_SEQUENTIAL ||
@@ -26,12 +26,12 @@ export function isSequential(mode: CreateMode): boolean {
   );
 }
 
-/** True where the znode goes when it has not been changed for a time and has no children. */
+/** Returns true if the znode is deleted once it is childless and unchanged for its TTL. */
 export function hasTtl(mode: CreateMode): boolean {
   return mode === CreateMode.PERSISTENT_WITH_TTL || mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL;
 }
 
-/** The mode of a flag from the wire; undefined where it is none (ZooKeeper answers BADARGUMENTS). */
+/** Returns the mode for a wire flag, or undefined if it is invalid (BADARGUMENTS in ZooKeeper). */
 export function createModeFromFlag(flag: number): CreateMode | undefined {
   return Number.isInteger(flag) && flag >= 0 && flag <= 6 ? (flag as CreateMode) : undefined;
 }

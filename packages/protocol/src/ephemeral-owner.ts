@@ -1,6 +1,7 @@
 /**
- * What an `ephemeralOwner` holds inside a server, in snapshots and digests (`EphemeralType`): 0 for an ordinary znode, the session of an ephemeral, and for
- * containers and znodes with a TTL a value that no session has. On the wire to a client a Stat tells of sessions alone.
+ * The encoding of `ephemeralOwner` in servers, snapshots and digests (`EphemeralType`). It is 0 for
+ * a persistent znode and the session id for an ephemeral. Containers and TTL znodes use values that
+ * no session has. A Stat sent to a client shows only session ids.
  */
 
 /** The owner of every container. */
@@ -9,21 +10,24 @@ export const CONTAINER_OWNER = -(2n ** 63n);
 /** The longest TTL, in milliseconds: 40 bits, 34.8 years. */
 export const TTL_MS_MAX = 2 ** 40 - 1;
 
-/** The bits above a TTL: 0xff, which no sid of a server is while there are TTLs, and 16 bits that say what kind of extended type it is: 0, a TTL. */
+/**
+ * The top 24 bits of a TTL owner: 0xff, which no server may use as its sid if TTLs are enabled,
+ * then 16 bits for the extended type, which is 0 for a TTL.
+ */
 const TTL_TAG = 0xff_0000n;
 const TTL_BITS = 40n;
 
-/** Whether a TTL is one, in milliseconds. */
+/** Returns true if the number is a valid TTL. */
 export function isTtl(ttlMs: number): boolean {
   return Number.isInteger(ttlMs) && ttlMs > 0 && ttlMs <= TTL_MS_MAX;
 }
 
-/** The owner of a znode with this TTL. */
+/** Returns the owner of a znode with this TTL. */
 export function ttlOwner(ttlMs: number): bigint {
   return BigInt.asIntN(64, (TTL_TAG << TTL_BITS) | BigInt(ttlMs));
 }
 
-/** The TTL of a znode with this owner, in milliseconds; undefined where it has none. */
+/** Returns the TTL of a znode with this owner, in milliseconds; undefined if it has none. */
 export function ttlOf(owner: bigint): number | undefined {
   const bits = BigInt.asUintN(64, owner);
   if (bits >> TTL_BITS !== TTL_TAG) return undefined;
@@ -31,8 +35,8 @@ export function ttlOf(owner: bigint): number | undefined {
   return ttlMs > 0 ? ttlMs : undefined;
 }
 
-/** The session that an owner is; 0n for any other owner. */
+/** Returns the owner if it is a session id, and 0n otherwise. */
 export function sessionOf(owner: bigint): bigint {
-  // Nearly every owner is 0n or the positive id of a session, and both are told without taking bits apart.
+  // Nearly every owner is 0n or a positive session id, and neither needs bit operations.
   return owner >= 0n || (owner !== CONTAINER_OWNER && ttlOf(owner) === undefined) ? owner : 0n;
 }

@@ -1,6 +1,6 @@
 const brand: unique symbol = Symbol.for('@quorate/protocol/ZooKeeperError') as never;
 
-/** Every error code of ZooKeeper (`KeeperException.Code`): our stable name and the number on the wire. */
+/** ZooKeeper's error codes (`KeeperException.Code`): our stable names and their wire numbers. */
 export const ErrorCode = {
   OK: 0,
   SYSTEM_ERROR: -1,
@@ -36,27 +36,27 @@ export const ErrorCode = {
   THROTTLED_OP: -127,
 } as const;
 
-/** The stable name of an error: what a program compares. */
+/** The stable name of an error, for programs to compare. */
 export type ErrorName = keyof typeof ErrorCode;
 
 const namesByNumber: ReadonlyMap<number, ErrorName> = new Map(
   (Object.keys(ErrorCode) as ErrorName[]).map((name) => [ErrorCode[name], name] as const),
 );
 
-/** The name of an error number from the wire; undefined for a number that ZooKeeper has not given out. */
+/** Returns the name of an error number, or undefined if ZooKeeper does not define it. */
 export function errorName(number: number): ErrorName | undefined {
   return namesByNumber.get(number);
 }
 
-/** What a `ZooKeeperError` is about. */
+/** The context of a `ZooKeeperError`. */
 export interface ZooKeeperErrorOptions {
   readonly path?: string | undefined;
-  /** The operation in ZooKeeper's word: `create`, `setData` … */
+  /** ZooKeeper's name for the operation: `create`, `setData` … */
   readonly operation?: string | undefined;
   readonly cause?: unknown;
 }
 
-/** An operation was answered by an error of ZooKeeper's. `code` is stable, the message is free. */
+/** An operation failed with a ZooKeeper error. `code` is stable, but the message may change. */
 export class ZooKeeperError extends Error {
   override readonly name = 'ZooKeeperError';
   readonly code: ErrorName;
@@ -78,7 +78,7 @@ export class ZooKeeperError extends Error {
   }
 }
 
-/** True for a `ZooKeeperError`, also of another copy of this package; with `code`, only for that one. */
+/** Returns true for a `ZooKeeperError` from any copy of this package, with `code` if given. */
 export function isZooKeeperError<C extends ErrorName>(error: unknown, code?: C): error is ZooKeeperError & { readonly code: C } {
   if (typeof error !== 'object' || error === null || (error as { [brand]?: unknown })[brand] !== true) return false;
   return code === undefined || (error as ZooKeeperError).code === code;

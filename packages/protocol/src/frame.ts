@@ -1,4 +1,4 @@
-/** Frames: an int32 length and as many bytes, which is how messages follow one another on a stream. */
+/** Framing of messages on a stream: an int32 length, followed by that many bytes. */
 import { JuteReader } from './jute-reader.js';
 import { ProtocolError, type ProtocolErrorCode } from './protocol-error.js';
 
@@ -17,15 +17,16 @@ export interface SkippedFrame {
 }
 
 /**
- * Cuts a stream into frames, however it arrives.
+ * Splits a stream into frames, regardless of chunk boundaries.
  *
- * Time is linear in the bytes that come in, memory in the bytes that stand in it: nothing is set aside for a length that is only claimed.
- * Take out all frames after every `push`. A bad length is the end of the stream: nothing more is taken in, and `next` fails again.
+ * Time is linear in the input, and memory in the buffered bytes. A declared length alone allocates
+ * nothing. Read all frames after every `push`. An invalid length ends the stream: `push` then
+ * ignores its input, and `next` keeps throwing.
  */
 export class FrameSplitter {
   /** The longest body that is accepted from now on, in bytes. */
   bytesMax: number;
-  /** Arrived and not taken out is what lies from `#head` up to `#tail`. What lies before may be somebody's view and is not written to again. */
+  /** Unread bytes lie from `#head` to `#tail`. Earlier ones may be in views and never change. */
   #bytes = NOTHING;
   #head = 0;
   #tail = 0;
@@ -37,12 +38,12 @@ export class FrameSplitter {
     this.bytesMax = bytesMax;
   }
 
-  /** What has arrived and was not taken out, in bytes. */
+  /** The number of buffered bytes. */
   get length(): number {
     return this.#tail - this.#head;
   }
 
-  /** Adds what has arrived. The bytes are copied. */
+  /** Appends a copy of the chunk. */
   push(chunk: Uint8Array): void {
     if (this.#failure !== undefined) return;
     if (this.#skipping > 0) return this.#pushBehindSkipped(chunk);
@@ -52,9 +53,9 @@ export class FrameSplitter {
   }
 
   /**
-   * The body of the next frame, in an array of its own; undefined where it is not complete.
+   * Returns a copy of the next frame's body, or undefined if the frame is incomplete.
    *
-   * @throws ProtocolError NEGATIVE_LENGTH, FRAME_TOO_LONG as soon as the length is there.
+   * @throws ProtocolError NEGATIVE_LENGTH or FRAME_TOO_LONG, as soon as the length has arrived.
    */
   next(): Uint8Array | undefined {
     const length = this.#nextLength();
@@ -62,9 +63,10 @@ export class FrameSplitter {
   }
 
   /**
-   * A reader of the body of the next frame, whose buffers are views; undefined where it is not complete. Cheaper than `next` by an array per frame.
+   * Returns a reader over the next frame's body, or undefined if the frame is incomplete. Its
+   * buffers are views, which saves the copy that `next` makes.
    *
-   * @throws ProtocolError as `next`.
+   * @throws ProtocolError as `next` does.
    */
   nextReader(): JuteReader | undefined {
     const length = this.#nextLength();
@@ -78,10 +80,12 @@ export class FrameSplitter {
   }
 
   /**
-   * Skips the next frame if it is longer than `bytesMax`: its bytes are dropped as they arrive, and what follows can be read. Otherwise `next` throws.
+   * Skips the next frame if it is longer than `bytesMax`: its bytes are dropped as they arrive, and
+   * what follows can be read. Otherwise `next` throws.
    *
    * @param headBytes how many bytes of the frame are returned.
-   * @returns the frame; 'incomplete' until its head has arrived; undefined if the next frame is not too long.
+   * @returns the frame; 'incomplete' until its head has arrived; undefined if the next frame is not
+   * too long.
    */
   skipTooLong(headBytes: number): SkippedFrame | 'incomplete' | undefined {
     if (this.#failure !== undefined || this.length < LENGTH_BYTES) return undefined;
@@ -96,7 +100,7 @@ export class FrameSplitter {
     return { length, head };
   }
 
-  /** Goes behind the next frame and gives the length of its body; undefined where it is not complete. */
+  /** Advances past the next frame and returns its body length, or undefined if it is incomplete. */
   #nextLength(): number | undefined {
     if (this.#failure !== undefined) throw this.#failure;
     const present = this.length;
@@ -123,14 +127,17 @@ export class FrameSplitter {
     return this.#failure;
   }
 
-  /** Everything has been taken out: an idle connection keeps nothing. */
+  /** Releases the buffer, so that an idle connection holds no memory. */
   #clear(): void {
     this.#head = 0;
     this.#tail = 0;
     this.#bytes = NOTHING;
   }
 
-  /** Copies what is there to the front of a new array. Half of that is free then, so a byte is moved once on average; where nothing is there, it is exact. */
+  /**
+   * Moves the unread bytes to a new array of twice the needed size, so that a byte is copied once
+   * on average. If there are no unread bytes, the array has exactly the needed size.
+   */
   #makeRoom(count: number): void {
     const present = this.length;
     const bytes = new Uint8Array(present === 0 ? count : (present + count) * 2);
@@ -141,7 +148,7 @@ export class FrameSplitter {
   }
 }
 
-/** A frame with this body. */
+/** Returns a frame with this body. */
 export function frame(body: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(LENGTH_BYTES + body.length);
   bytes[0] = body.length >> 24;

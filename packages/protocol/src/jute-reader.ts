@@ -3,11 +3,11 @@ import { decodeUtf8 } from './utf8.js';
 import { type Zxid, zxidFromHalves } from './zxid.js';
 
 /**
- * Reads jute, ZooKeeper's encoding (`BinaryInputArchive`): big-endian integers; buffers and strings behind an int32 length,
- * lists behind an int32 count, −1 for null.
+ * Reads jute, ZooKeeper's encoding (`BinaryInputArchive`). Integers are big-endian. Buffers,
+ * strings and lists have an int32 length prefix, which is −1 for null.
  *
- * Total: any bytes give a value or a `ProtocolError`, in time and memory linear in what is there. No length is believed before the
- * bytes are seen to be there. What it returns shares nothing with the bytes that it reads, unless it is made by `sharing`.
+ * Any input yields a value or a `ProtocolError`, in linear time and memory. Lengths are checked
+ * against the remaining bytes first. Results are copies, unless the reader came from `sharing`.
  */
 export class JuteReader {
   readonly #bytes: Uint8Array;
@@ -17,20 +17,20 @@ export class JuteReader {
   #position: number;
 
   constructor(bytes: Uint8Array, start = 0, end = bytes.length) {
-    // Of a subclass (Node's Buffer), `slice` would share memory instead of copying.
+    // On a subclass (Node's Buffer), `slice` would share memory instead of copying.
     this.#bytes = bytes.constructor === Uint8Array ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#position = start;
     this.#end = Math.min(end, bytes.length);
   }
 
-  /** A reader whose buffers are views: for bytes that nobody writes to any more, because a copy of each would cost more than all the rest. */
+  /** Creates a reader that returns views, which saves costly copies. `bytes` must not change. */
   static sharing(bytes: Uint8Array, start = 0, end = bytes.length): JuteReader {
     const reader = new JuteReader(bytes, start, end);
     reader.#shares = true;
     return reader;
   }
 
-  /** From here on, strings may have surrogates in three bytes each, as Apache's servers write them. */
+  /** Accepts surrogates encoded in three bytes each from now on, as Apache servers write them. */
   acceptSurrogates(): this {
     this.#acceptsSurrogates = true;
     return this;
@@ -41,26 +41,26 @@ export class JuteReader {
     return this.#end - this.#position;
   }
 
-  /** A signed int32. */
+  /** Reads a signed int32. */
   int(): number {
     const bytes = this.#bytes;
     const at = this.#take(4);
     return ((bytes[at] as number) << 24) | ((bytes[at + 1] as number) << 16) | ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
   }
 
-  /** A signed int64. */
+  /** Reads a signed int64. */
   long(): bigint {
     const high = this.int();
     const low = this.int() >>> 0;
-    // What fits is converted once: three times as fast as BigInt arithmetic, and most owners are 0.
+    // A safe integer needs one conversion, three times as fast as BigInt arithmetic. Most are 0.
     if (high >= -0x20_0000 && high <= 0x1f_ffff) return BigInt(high * 0x1_0000_0000 + low);
     return BigInt(high) * 0x1_0000_0000n + BigInt(low);
   }
 
   /**
-   * A signed int64 as a number: a time.
+   * Reads a signed int64 as a number: a time.
    *
-   * @throws ProtocolError BAD_VALUE where a number cannot hold it exactly.
+   * @throws ProtocolError BAD_VALUE if a number cannot hold it exactly.
    */
   longNumber(): number {
     const value = this.int() * 0x1_0000_0000 + (this.int() >>> 0);
@@ -68,12 +68,12 @@ export class JuteReader {
     return value;
   }
 
-  /** An int64 that is a zxid. */
+  /** Reads an int64 that is a zxid. */
   zxid(): Zxid {
     return zxidFromHalves(this.int(), this.int());
   }
 
-  /** A byte; all but 0 is true, as in Java. */
+  /** Reads a byte. Any value but 0 is true, as in Java. */
   bool(): boolean {
     return this.#bytes[this.#take(1)] !== 0;
   }
@@ -93,24 +93,24 @@ export class JuteReader {
     return true;
   }
 
-  /** The bytes, a copy or a view; null for null. */
+  /** Reads a nullable buffer, as a copy or a view. */
   buffer(): Uint8Array | null {
     const length = this.#length('a buffer');
     if (length === -1) return null;
     const at = this.#take(length);
     const bytes = this.#bytes;
-    // A view made so takes less time than by `subarray`.
+    // The constructor is faster than `subarray`.
     return this.#shares ? new Uint8Array(bytes.buffer, bytes.byteOffset + at, length) : bytes.slice(at, at + length);
   }
 
-  /** A string that must be there. */
+  /** Reads a string that must not be null. */
   string(): string {
     const text = this.nullableString();
     if (text === null) throw new ProtocolError('BAD_VALUE', 'a string is null');
     return text;
   }
 
-  /** A string; null for null. */
+  /** Reads a string or null. */
   nullableString(): string | null {
     const length = this.#length('a string');
     if (length === -1) return null;
@@ -119,25 +119,25 @@ export class JuteReader {
   }
 
   /**
-   * A list; a null list reads as an empty one.
+   * Reads a list, treating null as empty.
    *
-   * @param itemBytesMin the fewest bytes that an item takes, at least 1: what bounds a count by the bytes that are there.
+   * @param itemBytesMin the minimum size of an item, at least 1. Used to reject impossible counts.
    */
   vector<T>(readItem: (reader: JuteReader) => T, itemBytesMin: number): T[] {
     const count = this.#length('a list');
     if (count * itemBytesMin > this.#end - this.#position) throw truncated();
-    // As long as it will be, which the bytes allow: an array that grows is copied again and again.
+    // The count is plausible, so allocate once instead of growing the array.
     const items = new Array<T>(Math.max(0, count));
     for (let index = 0; index < count; index++) items[index] = readItem(this);
     return items;
   }
 
-  /** A list of strings. */
+  /** Reads a list of strings. */
   strings(): string[] {
     return this.vector(readString, STRING_BYTES_MIN);
   }
 
-  /** A reader of the record that stands here behind its own length, with no bytes copied; it is skipped in this one. */
+  /** Skips a length-prefixed record and returns a reader over it, without copying. */
   enclosed(): JuteReader {
     const length = this.#length('a record');
     if (length === -1) throw new ProtocolError('BAD_VALUE', 'a record is null');
@@ -148,7 +148,7 @@ export class JuteReader {
     return reader;
   }
 
-  /** Says that the record ends here. @throws ProtocolError TRAILING_BYTES where it does not. */
+  /** Checks that all bytes were read. @throws ProtocolError TRAILING_BYTES otherwise. */
   finish(): void {
     if (this.#position < this.#end) throw new ProtocolError('TRAILING_BYTES', `${this.remaining} bytes follow the record`);
   }

@@ -3,26 +3,27 @@ import type { Zxid } from './zxid.js';
 
 const CAPACITY_DEFAULT = 256;
 
-/** Above this, `finish` does not keep the room for the next record: one large answer must not cost memory for ever. */
+/** The largest buffer that `finish` keeps, so that one large reply does not pin memory. */
 const CAPACITY_KEPT_MAX = 64 * 1024;
 
-/** The arrays that records share after `cut`. */
+/** The size of the arrays that records share after `cut`. */
 const SHARED_BYTES = 32 * 1024;
 const NOTHING = new Uint8Array(0);
 
 /**
- * Writes jute, ZooKeeper's encoding (`BinaryOutputArchive`), as `JuteReader` reads it.
+ * Writes jute, ZooKeeper's encoding (`BinaryOutputArchive`).
  *
- * Integers are cut to their width, as in Java. A writer can be used again after `finish`; whoever encodes much keeps one.
+ * Integers are truncated to their width, as in Java. Reuse a writer after `finish` to save
+ * allocations.
  */
 export class JuteWriter {
   #bytes: Uint8Array;
-  /** Of the same bytes, for what is written as a BigInt: many times as fast as taking one apart. */
+  /** A view of `#bytes` for writing a BigInt, which is much faster than splitting it. */
   #view: DataView | undefined;
-  /** Where the record begins: what lies before has been cut, and is not written to again. */
+  /** The start of the current record. Earlier bytes were returned by `cut` and never change. */
   #start = 0;
   #position = 0;
-  /** The room to begin with after `take`. */
+  /** The capacity to allocate after `take`. */
   #expected = 0;
 
   constructor(capacity = CAPACITY_DEFAULT) {
@@ -34,12 +35,14 @@ export class JuteWriter {
     return this.#position - this.#start;
   }
 
-  /** Forgets what has been written: what a writer that is shared begins with, as the last one may have failed half way. */
+  /**
+   * Discards the current record. Call it first on a shared writer: its last use may have failed.
+   */
   clear(): void {
     this.#position = this.#start;
   }
 
-  /** An int32. */
+  /** Writes an int32. */
   int(value: number): void {
     const at = this.#make(4);
     const bytes = this.#bytes;
@@ -49,7 +52,7 @@ export class JuteWriter {
     bytes[at + 3] = value;
   }
 
-  /** An int64. */
+  /** Writes an int64. */
   long(value: bigint): void {
     if (value === 0n) {
       this.int(0);
@@ -61,7 +64,7 @@ export class JuteWriter {
     this.#view.setBigInt64(at, value);
   }
 
-  /** An int64 from a whole number. */
+  /** Writes an int64 from a whole number. */
   longNumber(value: number): void {
     const high = Math.floor(value / 0x1_0000_0000);
     const at = this.#make(8);
@@ -76,18 +79,18 @@ export class JuteWriter {
     bytes[at + 7] = value;
   }
 
-  /** A zxid as an int64. */
+  /** Writes a zxid as an int64. */
   zxid(value: Zxid): void {
     this.longNumber(value);
   }
 
-  /** A byte, 1 or 0. */
+  /** Writes a byte, 1 or 0. */
   bool(value: boolean): void {
     const at = this.#make(1);
     this.#bytes[at] = value ? 1 : 0;
   }
 
-  /** Bytes behind their length; null. */
+  /** Writes a length-prefixed buffer or null. */
   buffer(value: Uint8Array | null): void {
     if (value === null) {
       this.int(-1);
@@ -97,15 +100,15 @@ export class JuteWriter {
     this.raw(value);
   }
 
-  /** Bytes as they are: a record that was written before. */
+  /** Writes bytes without a length prefix, such as an encoded record. */
   raw(value: Uint8Array): void {
     const at = this.#make(value.length);
     this.#bytes.set(value, at);
   }
 
-  /** A string in UTF-8 behind its length. */
+  /** Writes a string in UTF-8 after its length. */
   string(text: string): void {
-    // The most room that it can take is made first, so that it is encoded in one pass; the length is known after that.
+    // Reserve the maximum size, encode in one pass, and fill in the length afterwards.
     const at = this.#make(4 + text.length * UTF8_BYTES_PER_UNIT_MAX);
     this.#position = at;
     const end = encodeUtf8Into(text, this.#bytes, at + 4);
@@ -113,30 +116,30 @@ export class JuteWriter {
     this.#position = end;
   }
 
-  /** A string or null. */
+  /** Writes a string or null. */
   nullableString(text: string | null): void {
     if (text === null) this.int(-1);
     else this.string(text);
   }
 
-  /** A list behind its count. */
+  /** Writes a list after its count. */
   vector<T>(items: readonly T[], writeItem: (writer: JuteWriter, item: T) => void): void {
     this.int(items.length);
     for (let index = 0; index < items.length; index++) writeItem(this, items[index] as T);
   }
 
-  /** A list of strings. */
+  /** Writes a list of strings. */
   strings(texts: readonly string[]): void {
     this.int(texts.length);
     for (let index = 0; index < texts.length; index++) this.string(texts[index] as string);
   }
 
-  /** Leaves room for an int32 that is known later. Returns where, for `endLength`. */
+  /** Reserves an int32 length prefix, and returns its offset for `endLength`. */
   beginLength(): number {
     return this.#make(4) - this.#start;
   }
 
-  /** Writes into the room at `at` how many bytes have been written since. */
+  /** Fills in the prefix at `at` with the number of bytes written after it. */
   endLength(at: number): void {
     const end = this.#position;
     this.#position = this.#start + at;
@@ -144,7 +147,7 @@ export class JuteWriter {
     this.#position = end;
   }
 
-  /** What has been written, exactly, in an array of its own; the writer is empty again. */
+  /** Returns a copy of the record and empties the writer. */
   finish(): Uint8Array {
     const written = this.#bytes.slice(this.#start, this.#position);
     this.#position = this.#start;
@@ -152,7 +155,7 @@ export class JuteWriter {
     return written;
   }
 
-  /** What has been written, without a copy: the writer is empty again, and keeps nothing but how much room it has needed. */
+  /** Returns the record without copying and gives up the buffer, remembering only its size. */
   take(): Uint8Array {
     const written = this.cut();
     this.#expected = Math.min(Math.max(written.length, CAPACITY_DEFAULT), CAPACITY_KEPT_MAX);
@@ -164,11 +167,11 @@ export class JuteWriter {
   }
 
   /**
-   * What has been written, without a copy, in an array that it shares with what is written next: for records that are kept for about as long as their
-   * neighbours, because an array for each costs more than all the rest.
+   * Returns the record as a view of an array that later records share. This saves a costly
+   * allocation per record. Use it for records that live about as long as their neighbours.
    */
   cut(): Uint8Array {
-    // All arrays here are whole buffers, and a view made so takes less time than by `subarray`.
+    // `#bytes` always spans its whole buffer, and the constructor is faster than `subarray`.
     const written = new Uint8Array(this.#bytes.buffer, this.#start, this.#position - this.#start);
     this.#start = this.#position;
     return written;
@@ -181,7 +184,7 @@ export class JuteWriter {
     return at;
   }
 
-  /** Moves the record into a larger array; what has been cut stays behind. */
+  /** Moves the current record to a new array. Records returned by `cut` stay in the old one. */
   #grow(end: number): void {
     const least = this.#start > 0 ? SHARED_BYTES : Math.max(this.#bytes.length * 2, this.#expected);
     const bytes = new Uint8Array(Math.max(end - this.#start, least));

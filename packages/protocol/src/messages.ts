@@ -1,16 +1,18 @@
 /**
- * What goes over the connection of a client, as immutable objects: in one process they are passed as they are, over a byte stream
- * they are encoded by `client-messages.ts` and `server-messages.ts`.
+ * The messages on a client connection, as immutable objects. Within a process they are passed
+ * directly. For a byte stream, `client-messages.ts` and `server-messages.ts` encode them.
  */
 import type { ProtocolError } from './protocol-error.js';
 import type { Request } from './requests.js';
 import type { Response } from './responses.js';
 import type { Zxid } from './zxid.js';
 
-/** The xids that are not a client's count of its requests. */
+/** The reserved xids, outside a client's request sequence. */
 export const Xid = { notification: -1, ping: -2, auth: -4, setWatches: -8 } as const;
 
-/** What a watch event tells (`Watcher.Event.EventType`). That a watch was taken back is what a client tells its own watchers; no server sends it. */
+/**
+ * The types of watch events (`Watcher.Event.EventType`). Only clients create the removal events.
+ */
 export const EventType = {
   none: -1,
   nodeCreated: 1,
@@ -25,7 +27,7 @@ export const EventType = {
 /** One of the event types. */
 export type EventType = (typeof EventType)[keyof typeof EventType];
 
-/** How a client stands to its ensemble (`Watcher.Event.KeeperState`). */
+/** The connection state of a client (`Watcher.Event.KeeperState`). */
 export const KeeperState = {
   disconnected: 0,
   syncConnected: 3,
@@ -39,42 +41,42 @@ export const KeeperState = {
 /** One of the states. */
 export type KeeperState = (typeof KeeperState)[keyof typeof KeeperState];
 
-/** The first message of a client: it wants a session, a new one or its own again. */
+/** The first message of a client, which asks for a new session or resumes one. */
 export interface ConnectRequest {
   readonly kind: 'connect';
   readonly protocolVersion: number;
-  /** The greatest zxid that the client has seen; a server that is behind it must not take the client. */
+  /** The highest zxid that the client has seen. A server that is behind must refuse the client. */
   readonly lastZxidSeen: Zxid;
   /** The session timeout that the client asks for, in milliseconds. */
   readonly timeOut: number;
   /** `0n` for a new session. */
   readonly sessionId: bigint;
   readonly passwd: Uint8Array;
-  /** The client would put up with a server that can only read. */
+  /** True if the client accepts a read-only server. */
   readonly readOnly: boolean;
 }
 
 /** A request. */
 export interface RequestMessage {
   readonly kind: 'request';
-  /** The client's count of its requests, or one of `Xid`. */
+  /** The request's sequence number, or one of `Xid`. */
   readonly xid: number;
   readonly request: Request;
 }
 
-/** A request that has a header and, behind it, something that is not a request. */
+/** A request with a complete header that could not be decoded. */
 export interface MalformedMessage {
   readonly kind: 'malformed';
   readonly xid: number;
   readonly type: number;
-  /** UNKNOWN_OPCODE where `type` is not one that is known, else what is wrong with the body. */
+  /** UNKNOWN_OPCODE if `type` is unknown, and otherwise the error in the body. */
   readonly error: ProtocolError;
 }
 
-/** What comes from a client. */
+/** Any message from a client. */
 export type ClientMessage = ConnectRequest | RequestMessage | MalformedMessage;
 
-/** The first message of a server. A `timeOut` of 0 tells that the session is gone. */
+/** The first message of a server. A `timeOut` of 0 means that the session is gone. */
 export interface ConnectResponse {
   readonly kind: 'connected';
   readonly protocolVersion: number;
@@ -82,7 +84,7 @@ export interface ConnectResponse {
   readonly timeOut: number;
   readonly sessionId: bigint;
   readonly passwd: Uint8Array;
-  /** The server can only read. */
+  /** True if the server is read-only. */
   readonly readOnly: boolean;
 }
 
@@ -90,11 +92,11 @@ export interface ConnectResponse {
 export interface ReplyMessage {
   readonly kind: 'reply';
   readonly xid: number;
-  /** The txn of a write; for a read the last txn that it can show. */
+  /** The zxid of a write's txn. For a read, the last zxid that the server had applied. */
   readonly zxid: Zxid;
   /** An `ErrorCode`. */
   readonly err: number;
-  /** Undefined where `err` is not 0, and for the operations that are answered by the header alone. */
+  /** The body; undefined if `err` is not 0 or the operation has no reply body. */
   readonly response: Response | undefined;
 }
 
@@ -110,5 +112,5 @@ export interface EventMessage {
   readonly zxid: Zxid;
 }
 
-/** What comes from a server. */
+/** Any message from a server. */
 export type ServerMessage = ConnectResponse | ReplyMessage | EventMessage;

@@ -1,17 +1,17 @@
-/** The framing of a multi, in requests and in answers (record `MultiHeader`): before each item, and once more behind the last one. */
+/** The record `MultiHeader`, which precedes each item of a multi and also ends the list. */
 import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
 import { OpCode } from './opcode.js';
 
 const NO_ERR = -1;
 
-/** Reads the items up to and with the closing header. An item takes at least its header of 9 bytes, which bounds their number. */
+/** Reads all items and the closing header. Each header takes 9 bytes, which bounds the count. */
 export function readMulti<T>(reader: JuteReader, readItem: (reader: JuteReader, type: number) => T): T[] {
   const items: T[] = [];
   for (;;) {
     const type = reader.int();
     const done = reader.bool();
-    // The header's err says nothing that the item does not: requests carry −1, results the err of their body.
+    // The header's err is redundant: it is −1 in requests and repeats the body in results.
     reader.int();
     if (done) return items;
     items.push(readItem(reader, type));
@@ -25,7 +25,7 @@ export function writeMultiHeader(writer: JuteWriter, type: number, err = NO_ERR)
   writer.int(err);
 }
 
-/** Writes the header behind the last item. */
+/** Writes the header after the last item. */
 export function writeMultiEnd(writer: JuteWriter): void {
   writer.int(OpCode.error);
   writer.bool(true);

@@ -33,7 +33,7 @@ export const OpCode = {
   createSession: -10,
   closeSession: -11,
   error: -1,
-  /** Of ours alone: no number that ZooKeeper will give out soon ("QR" and 1). */
+  /** A Quorate extension. Its number ("QR", 1) is far from those that ZooKeeper assigns. */
   getChildrenPage: 0x5152_0001,
 } as const;
 
@@ -42,7 +42,7 @@ export type OpCode = (typeof OpCode)[keyof typeof OpCode];
 
 const namesByNumber: ReadonlyMap<number, string> = new Map(Object.entries(OpCode).map(([name, number]) => [number, name] as const));
 
-/** ZooKeeper's name of an operation; undefined for a number that is not one. */
+/** Returns the name of an opcode, or undefined if it is unknown. */
 export function opCodeName(type: number): string | undefined {
   return namesByNumber.get(type);
 }

@@ -1,16 +1,16 @@
-/** The rules for the path of a znode, and taking paths apart (`PathUtils`). */
+/** Validates, splits and joins znode paths (`PathUtils`). */
 import { ZooKeeperError } from './errors.js';
 
-/** How a path is to be judged. */
+/** Options for validating a path. */
 export interface PathOptions {
-  /** The path gets a number appended, so that `/a/` is legal: it becomes `/a/0000000000`. */
+  /** True if a sequence number is appended. `/a/` is then legal: it becomes `/a/0000000000`. */
   readonly sequential?: boolean | undefined;
 }
 
 const SLASH = 0x2f;
 const DOT = 0x2e;
 
-/** The rule that a path breaks, in words; undefined for a path that is good. */
+/** Describes the rule that a path breaks. Returns undefined for a valid path. */
 export function pathFault(path: string, options?: PathOptions): string | undefined {
   if (path.length === 0) return 'a path must not be empty';
   if (path.charCodeAt(0) !== SLASH) return 'a path must start with /';
@@ -28,7 +28,7 @@ export function pathFault(path: string, options?: PathOptions): string | undefin
       return `the character U+${unit.toString(16).toUpperCase().padStart(4, '0')} at index ${index} is not allowed in a path`;
     }
   }
-  // The number that a sequential znode gets makes any last component a name: "", "." and ".." as well.
+  // The sequence number makes any last component valid, even "", "." and "..".
   return sequential ? undefined : componentFault(path, start, path.length);
 }
 
@@ -42,18 +42,18 @@ export function validatePath(path: string, options?: PathOptions): void {
   if (fault !== undefined) throw new ZooKeeperError('BAD_ARGUMENTS', `${JSON.stringify(path)}: ${fault}`, { path });
 }
 
-/** The path of the parent: `/a` for `/a/b`, `/` for `/a`. The root is its own parent. Any string gives an answer; only a good path a useful one. */
+/** Returns the parent: `/a` for `/a/b`, and `/` for `/a` or `/`. Does not validate the path. */
 export function parentOf(path: string): string {
   const slash = path.lastIndexOf('/');
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
-/** The last component of a path: `b` for `/a/b`, empty for the root. */
+/** Returns the last component of a path: `b` for `/a/b`, empty for the root. */
 export function baseNameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The path of the child `name` of `parent`. */
+/** Returns the path of the child `name` of `parent`. */
 export function joinPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
@@ -64,7 +64,10 @@ function componentFault(path: string, start: number, end: number): string | unde
   return dots ? `the component at index ${start} must not be . or ..` : undefined;
 }
 
-/** Controls, surrogates and the private use area, and the specials: code units, because ZooKeeper's rule is one of Java's chars. */
+/**
+ * Returns true for controls, surrogates, the private use area and the specials. It tests code
+ * units, because ZooKeeper tests Java chars.
+ */
 function isForbidden(unit: number): boolean {
   return unit <= 0x1f || (unit >= 0x7f && unit <= 0x9f) || (unit >= 0xd800 && unit <= 0xf8ff) || unit >= 0xfff0;
 }

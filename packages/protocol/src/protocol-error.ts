@@ -1,8 +1,8 @@
 const brand: unique symbol = Symbol.for('@quorate/protocol/ProtocolError') as never;
 
-/** What was wrong with bytes from outside. The names are stable. */
+/** The reason why input could not be decoded. The names are stable. */
 export type ProtocolErrorCode =
-  /** The bytes end before the record does, or a count promises more items than the bytes can hold. */
+  /** The input ends inside a record, or is too short for the count that it declares. */
   | 'TRUNCATED'
   /** A length or a count is negative and not −1. */
   | 'NEGATIVE_LENGTH'
@@ -19,7 +19,7 @@ export type ProtocolErrorCode =
   /** A field has a value that it cannot have. */
   | 'BAD_VALUE';
 
-/** Bytes from outside are not what they should be. Decoders throw this and nothing else. */
+/** An error for malformed input. Decoders throw nothing else. */
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
   readonly code: ProtocolErrorCode;
@@ -34,7 +34,7 @@ export class ProtocolError extends Error {
   }
 }
 
-/** True for a `ProtocolError`, also of another copy of this package; with `code`, only for that one. */
+/** Returns true for a `ProtocolError` from any copy of this package, with `code` if given. */
 export function isProtocolError(error: unknown, code?: ProtocolErrorCode): error is ProtocolError {
   if (typeof error !== 'object' || error === null || (error as { [brand]?: unknown })[brand] !== true) return false;
   return code === undefined || (error as ProtocolError).code === code;

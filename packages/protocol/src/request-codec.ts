@@ -1,7 +1,7 @@
 /**
- * The bytes of requests, without their header (records of `org.apache.zookeeper.proto`).
+ * Codecs for request bodies (records of `org.apache.zookeeper.proto`).
  *
- * Bytes behind a request are ignored, as ZooKeeper's server ignores them: newer clients may add fields.
+ * Trailing bytes are ignored, as in ZooKeeper, because newer clients may add fields.
  */
 import { readAclList, writeAclList } from './acl.js';
 import { unreachable } from './assert.js';
@@ -41,15 +41,15 @@ import type {
 } from './requests.js';
 
 /**
- * The request of this type and body; its data are views of the bytes.
+ * Decodes a request body. Its buffers are views of `bytes`.
  *
- * @throws ProtocolError UNKNOWN_OPCODE for a type that is not known, else what is wrong with the body.
+ * @throws ProtocolError if the body is malformed or the type is unknown (UNKNOWN_OPCODE).
  */
 export function decodeRequestBody(type: number, bytes: Uint8Array): Request {
   return readRequest(JuteReader.sharing(bytes), type);
 }
 
-/** Reads the body of a request. The operations that are not known yet end here, and only here. */
+/** Reads the body of a request. This is the only place that rejects unknown operations. */
 export function readRequest(reader: JuteReader, type: number): Request {
   switch (type) {
     case OpCode.create:
@@ -111,7 +111,7 @@ export function readRequest(reader: JuteReader, type: number): Request {
     case OpCode.closeSession:
       return CLOSE_SESSION;
     default:
-      // A server answers a token of SASL also if it knows no SASL, but not one that cannot be read.
+      // A server without SASL still answers a SASL token, but only a well-formed one.
       if (type === OpCode.sasl) reader.buffer();
       throw new ProtocolError('UNKNOWN_OPCODE', `a request has the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
   }
@@ -225,13 +225,13 @@ const createTtlCodec: Codec<CreateTtlRequest> = {
   },
 };
 
-/** A time that no number holds is far out of bounds for a TTL, so the nearest one that a number holds is judged in the same way. */
+/** Reads a TTL and clamps it to a safe integer. A clamped value is still far out of range. */
 function readTtl(reader: JuteReader): number {
   const ttl = Number(reader.long());
   return Math.min(Math.max(ttl, Number.MIN_SAFE_INTEGER), Number.MAX_SAFE_INTEGER);
 }
 
-/** Records `ExistsRequest`, `GetDataRequest`, `GetChildrenRequest`, `GetChildren2Request`: all the same bytes. */
+/** Returns the codec that exists, getData, getChildren and getChildren2 have in common. */
 function readCodecOf(type: ReadRequest['type']): Codec<ReadRequest> {
   return {
     read(reader) {
@@ -305,7 +305,7 @@ const checkCodec: Codec<CheckRequest> = {
   },
 };
 
-/** `MultiOperationRecord`. Any flags of a create are let through, as ZooKeeper 3.8.0 does: whoever prepares the txn judges them. */
+/** `MultiOperationRecord`. As in ZooKeeper 3.8.0, create flags are checked later, by the leader. */
 const multiCodec: Codec<MultiRequest> = {
   read(reader) {
     return { type: OpCode.multi, ops: readMulti(reader, readMultiOp) };
@@ -395,7 +395,7 @@ const getAllChildrenNumberCodec: Codec<GetAllChildrenNumberRequest> = {
   },
 };
 
-/** Record `AuthPacket`. An empty proof proves what its scheme makes of it; a null one cannot prove anything. */
+/** Record `AuthPacket`. Null credentials are malformed. Empty ones are left to the scheme. */
 const authCodec: Codec<AuthRequest> = {
   read(reader) {
     return { type: OpCode.auth, authType: reader.int(), scheme: reader.string(), auth: readProof(reader) };

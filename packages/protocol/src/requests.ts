@@ -1,4 +1,4 @@
-/** What a client asks for: one record per operation, told apart by `type`. The wire codecs are in `request-codec.ts`. */
+/** Client requests, discriminated by `type`. Their codecs are in `request-codec.ts`. */
 import type { Acl } from './acl.js';
 import type { OpCode } from './opcode.js';
 import type { Zxid } from './zxid.js';
@@ -13,7 +13,7 @@ export interface CreateRequest {
   readonly flags: number;
 }
 
-/** Creates a znode that goes when it has not been changed for a time and has no children. */
+/** Creates a znode that is deleted once it is childless and unchanged for its TTL. */
 export interface CreateTtlRequest {
   readonly type: typeof OpCode.createTTL;
   readonly path: string;
@@ -33,7 +33,7 @@ export interface DeleteRequest {
   readonly version: number;
 }
 
-/** Reads about a znode, and leaves a watch where `watch` is set. */
+/** Reads a znode, and sets a watch if `watch` is true. */
 export interface ReadRequest {
   readonly type: typeof OpCode.exists | typeof OpCode.getData | typeof OpCode.getChildren | typeof OpCode.getChildren2;
   readonly path: string;
@@ -70,7 +70,7 @@ export interface SyncRequest {
   readonly path: string;
 }
 
-/** Asks that a znode have a version. Legal within a multi only. */
+/** Checks the version of a znode. Legal within a multi only. */
 export interface CheckRequest {
   readonly type: typeof OpCode.check;
   readonly path: string;
@@ -78,7 +78,7 @@ export interface CheckRequest {
   readonly version: number;
 }
 
-/** What a multi may hold. */
+/** An operation in a multi. */
 export type MultiOp = CreateRequest | CreateTtlRequest | DeleteRequest | SetDataRequest | CheckRequest;
 
 /** Several writes as one txn: all of them, or none. */
@@ -87,7 +87,7 @@ export interface MultiRequest {
   readonly ops: readonly MultiOp[];
 }
 
-/** What a multiRead may hold. A watch that is asked for is not set. */
+/** An operation in a multiRead. Its `watch` flag is ignored. */
 export interface MultiReadOp {
   readonly type: typeof OpCode.getData | typeof OpCode.getChildren;
   readonly path: string;
@@ -103,7 +103,7 @@ export interface MultiReadRequest {
 /** Asks for the session's own ephemerals. */
 export interface GetEphemeralsRequest {
   readonly type: typeof OpCode.getEphemerals;
-  /** Those whose paths begin with this, be it in the middle of a name; all for `/` and for nothing. */
+  /** A string prefix of the paths, which may end inside a name. `/` and '' match all. */
   readonly prefixPath: string;
 }
 
@@ -114,8 +114,8 @@ export interface GetAllChildrenNumberRequest {
 }
 
 /**
- * Asks for some of a znode's children, in the order of their creation: for a list that no reply has
- * room for. Only servers of ours know it; any other ends the connection by UNIMPLEMENTED.
+ * Reads one page of a znode's children in order of creation, for lists too long for one reply. This
+ * is a Quorate extension. Other servers answer UNIMPLEMENTED and close the connection.
  */
 export interface GetChildrenPageRequest {
   readonly type: typeof OpCode.getChildrenPage;
@@ -127,7 +127,7 @@ export interface GetChildrenPageRequest {
   readonly childrenMax: number;
 }
 
-/** Asks as whom the server takes the client. */
+/** Asks for the authenticated ids of this connection. */
 export interface WhoAmIRequest {
   readonly type: typeof OpCode.whoAmI;
 }
@@ -137,7 +137,7 @@ export interface PingRequest {
   readonly type: typeof OpCode.ping;
 }
 
-/** Proves who the client is, for the rest of the connection (record `AuthPacket`). */
+/** Authenticates the client for the rest of the connection (record `AuthPacket`). */
 export interface AuthRequest {
   readonly type: typeof OpCode.auth;
   /** The record's own field `type`, which ZooKeeper ignores; clients send 0. */
@@ -146,7 +146,7 @@ export interface AuthRequest {
   readonly auth: Uint8Array;
 }
 
-/** Leaves the watches again that the client had on its last connection; what has happened since fires at once. */
+/** Restores the watches of a previous connection. A watch that missed a change fires at once. */
 export interface SetWatchesRequest {
   readonly type: typeof OpCode.setWatches;
   /** The last zxid that the client has seen. */
@@ -156,9 +156,7 @@ export interface SetWatchesRequest {
   readonly childWatches: readonly string[];
 }
 
-/**
- * As `SetWatchesRequest`, with the watches that stay as well. Of what has happened since, those are told nothing: they begin again.
- */
+/** Like `SetWatchesRequest`, plus persistent watches. Those do not report missed changes. */
 export interface SetWatches2Request {
   readonly type: typeof OpCode.setWatches2;
   /** The last zxid that the client has seen. */
@@ -170,13 +168,13 @@ export interface SetWatches2Request {
   readonly persistentRecursiveWatches: readonly string[];
 }
 
-/** Which watch addWatch leaves, one that stays when it fires (`ZooDefs.AddWatchModes`): of the path alone, or of everything below it too. */
+/** The scope of a persistent watch: one path or its whole subtree (`ZooDefs.AddWatchModes`). */
 export const AddWatchMode = { persistent: 0, persistentRecursive: 1 } as const;
 
 /** One of the modes. */
 export type AddWatchMode = (typeof AddWatchMode)[keyof typeof AddWatchMode];
 
-/** Leaves a watch that stays, whether there is a znode or not. */
+/** Sets a persistent watch, whether or not the znode exists. */
 export interface AddWatchRequest {
   readonly type: typeof OpCode.addWatch;
   readonly path: string;
@@ -184,13 +182,13 @@ export interface AddWatchRequest {
   readonly mode: number;
 }
 
-/** Which watches are meant (`Watcher.WatcherType`): those of getChildren, those of exists and getData, all, and those of addWatch by mode. */
+/** The kinds of watches to check or remove (`Watcher.WatcherType`). `data` includes `exists`. */
 export const WatcherType = { children: 1, data: 2, any: 3, persistent: 4, persistentRecursive: 5 } as const;
 
 /** One of the types. */
 export type WatcherType = (typeof WatcherType)[keyof typeof WatcherType];
 
-/** Asks whether the client has such a watch at the path, or takes it back. Answered NO_WATCHER where it has none. */
+/** Checks for a watch on a path, or removes it. Fails with NO_WATCHER if there is none. */
 export interface WatcherRequest {
   readonly type: typeof OpCode.checkWatches | typeof OpCode.removeWatches;
   readonly path: string;
@@ -198,7 +196,7 @@ export interface WatcherRequest {
   readonly watcherType: number;
 }
 
-/** Changes the members of the ensemble (zookeeper.md 1.13): some join and leave, or all are named anew. What does not apply is null or empty. */
+/** Adds and removes members, or replaces the whole list. Unused fields are null or empty. */
 export interface ReconfigRequest {
   readonly type: typeof OpCode.reconfig;
   readonly joiningServers: string | null;

@@ -1,7 +1,7 @@
 /**
- * The bytes of answers, without their header (records of `org.apache.zookeeper.proto`).
+ * Codecs for reply bodies (records of `org.apache.zookeeper.proto`).
  *
- * Bytes behind an answer are ignored, as ZooKeeper's clients ignore them.
+ * Trailing bytes are ignored, as in ZooKeeper's clients.
  */
 import { idCodec, readAclList, writeAclList } from './acl.js';
 import { unreachable } from './assert.js';
@@ -33,7 +33,7 @@ import type {
 } from './responses.js';
 import { statCodec } from './stat.js';
 
-/** Reads the answer to a request of this type; undefined where the header says all. */
+/** Reads the reply body for a request of this type. Returns undefined if it has none. */
 export function readResponse(reader: JuteReader, type: number): Response | undefined {
   switch (type) {
     case OpCode.create:
@@ -93,7 +93,7 @@ export function readResponse(reader: JuteReader, type: number): Response | undef
   }
 }
 
-/** Writes an answer. */
+/** Writes a reply body. */
 export function writeResponse(writer: JuteWriter, response: Response): void {
   switch (response.type) {
     case OpCode.create:
@@ -207,7 +207,7 @@ const syncCodec: Codec<SyncResponse> = {
   },
 };
 
-/** Nobody reads the err: where it is not 0, the header has it too. */
+/** The body's err is ignored, because the header carries any error too. */
 const addWatchCodec: Codec<AddWatchResponse> = {
   read(reader) {
     reader.int();
@@ -247,7 +247,7 @@ function readOpResult(reader: JuteReader, type: number): OpResult {
   }
 }
 
-/** `MultiResponse`: the err stands in the header and, behind it, in a record `ErrorResponse`. */
+/** Writes one result of a multi. An error code appears in both header and `ErrorResponse`. */
 function writeOpResult(writer: JuteWriter, result: OpResult): void {
   writeMultiHeader(writer, result.type, result.type === OpCode.error ? result.err : 0);
   switch (result.type) {

@@ -1,19 +1,21 @@
 /**
- * What a server answers: one record per operation that has a body, told apart by `type`. delete, check, ping, auth, setWatches,
- * setWatches2, checkWatches, removeWatches and closeSession are answered by the header alone. The wire codecs are in `response-codec.ts`.
+ * Reply bodies, discriminated by `type`. Their codecs are in `response-codec.ts`.
+ *
+ * Replies to delete, check, ping, auth, setWatches, setWatches2, checkWatches, removeWatches and
+ * closeSession have no body.
  */
 import type { Acl, Id } from './acl.js';
 import type { OpCode } from './opcode.js';
 import type { Stat } from './stat.js';
 import type { Zxid } from './zxid.js';
 
-/** The path as it was created, with its number where it is sequential. */
+/** The path as it was created, with its number if it is sequential. */
 export interface CreateResponse {
   readonly type: typeof OpCode.create;
   readonly path: string;
 }
 
-/** As `CreateResponse`, with the Stat of the new znode. Of type `create2` within a multi, whatever the operation was. */
+/** The path and Stat of a new znode. Within a multi, its type is always `create2`. */
 export interface Create2Response {
   readonly type: typeof OpCode.create2 | typeof OpCode.createContainer | typeof OpCode.createTTL;
   readonly path: string;
@@ -40,7 +42,7 @@ export interface GetAclResponse {
   readonly stat: Stat;
 }
 
-/** The names of the children, in no order that is promised. */
+/** The names of the children, in unspecified order. */
 export interface GetChildrenResponse {
   readonly type: typeof OpCode.getChildren;
   readonly children: readonly string[];
@@ -59,12 +61,15 @@ export interface SyncResponse {
   readonly path: string;
 }
 
-/** That the watch is set; on the wire a record `ErrorResponse`, whose err is 0. */
+/** The confirmation of addWatch. On the wire it is an `ErrorResponse` with err 0. */
 export interface AddWatchResponse {
   readonly type: typeof OpCode.addWatch;
 }
 
-/** What one operation of a multi gave. In a multi that failed all of them are errors; `err` is 0 before the one that failed. */
+/**
+ * The result of one operation in a multi. If the multi failed, all results are errors, and those
+ * before the failed operation have `err` 0.
+ */
 export type OpResult =
   | CreateResponse
   | (Create2Response & { readonly type: typeof OpCode.create2 })
@@ -79,7 +84,7 @@ export interface MultiResponse {
   readonly results: readonly OpResult[];
 }
 
-/** What one operation of a multiRead gave; `err` is its own, whatever the others gave. */
+/** The result of one operation in a multiRead. Each succeeds or fails independently. */
 export type ReadResult = GetDataResponse | GetChildrenResponse | { readonly type: typeof OpCode.error; readonly err: number };
 
 /** One result per operation of the multiRead, in its order. */
@@ -88,41 +93,41 @@ export interface MultiReadResponse {
   readonly results: readonly ReadResult[];
 }
 
-/** Paths of ephemerals, in no order that is promised. */
+/** Paths of ephemerals, in unspecified order. */
 export interface GetEphemeralsResponse {
   readonly type: typeof OpCode.getEphemerals;
   readonly ephemerals: readonly string[];
 }
 
-/** How many znodes there are below one. */
+/** The number of descendants of a znode. */
 export interface GetAllChildrenNumberResponse {
   readonly type: typeof OpCode.getAllChildrenNumber;
   readonly totalNumber: number;
 }
 
-/** Some children of a znode. */
+/** One page of a znode's children. */
 export interface GetChildrenPageResponse {
   readonly type: typeof OpCode.getChildrenPage;
   readonly children: readonly string[];
-  /** That of the last of them, for the next request. */
+  /** The czxid of the last child, for the next request. */
   readonly czxid: Zxid;
-  /** Whether there are more behind them. */
+  /** True if another page follows. */
   readonly hasMore: boolean;
 }
 
-/** As whom the server takes the client (records `ClientInfo`): schemes, and what each of them says to people, which for `digest` is the user alone. */
+/** The ids of the connection (records `ClientInfo`). A `digest` id shows only the user name. */
 export interface WhoAmIResponse {
   readonly type: typeof OpCode.whoAmI;
   readonly clientInfo: readonly Id[];
 }
 
-/** The answer to a token of SASL (`SetSASLResponse`). Without a token a client gives up, because the server knows no SASL. */
+/** The reply to a SASL token (`SetSASLResponse`). A null token means that SASL is unsupported. */
 export interface SaslResponse {
   readonly type: typeof OpCode.sasl;
   readonly token: Uint8Array | null;
 }
 
-/** Every body that an answer can have. */
+/** Any reply body. */
 export type Response =
   | CreateResponse
   | Create2Response

@@ -1,4 +1,4 @@
-/** The frames that a server sends: the handshake, then records `ReplyHeader` each with an answer or with a record `WatcherEvent`. */
+/** Server frames: the handshake, then replies and events that each begin with a `ReplyHeader`. */
 import { encodeConnectResponse } from './connect.js';
 import { ErrorCode } from './errors.js';
 import { JuteReader } from './jute-reader.js';
@@ -9,10 +9,10 @@ import { ProtocolError } from './protocol-error.js';
 import { readResponse, writeResponse } from './response-codec.js';
 
 /**
- * The frame of a message, with its length. A `ConnectResponse` gets the byte readOnly; for a client that must not have it there is
- * `encodeConnectResponse`.
+ * Encodes a message as a length-prefixed frame. A `ConnectResponse` includes the byte readOnly; use
+ * `encodeConnectResponse` to omit it.
  *
- * @param writer is used and left empty; whoever encodes much passes the same one each time.
+ * @param writer a scratch buffer, left empty. Reuse one to save allocations.
  */
 export function encodeServerMessage(message: ServerMessage, writer = new JuteWriter()): Uint8Array {
   if (message.kind === 'connected') return encodeConnectResponse(message, {}, writer);
@@ -21,7 +21,7 @@ export function encodeServerMessage(message: ServerMessage, writer = new JuteWri
   return writer.finish();
 }
 
-/** Writes the frame of a message behind what has been written, so that many are sent at once. */
+/** Appends the frame of a message, so that several can be sent at once. */
 export function writeServerMessage(writer: JuteWriter, message: ReplyMessage | EventMessage): void {
   const length = writer.beginLength();
   if (message.kind === 'event') {
@@ -31,17 +31,17 @@ export function writeServerMessage(writer: JuteWriter, message: ReplyMessage | E
     writer.string(message.path);
   } else {
     writeHeader(writer, message.xid, message.zxid, message.err);
-    // Whatever a reply with an err holds is not sent: no client would read it.
+    // An error reply has no body, because no client would read it.
     if (message.err === ErrorCode.OK && message.response !== undefined) writeResponse(writer, message.response);
   }
   writer.endLength(length);
 }
 
 /**
- * The message of a frame, without its length, that is not the server's first: that one is for `decodeConnectResponse`.
+ * Decodes the body of a server frame. Use `decodeConnectResponse` for the first frame.
  *
- * @param typeOf the type of the request that the client sent under an xid; undefined where it sent none. Not asked for the xids of `Xid`.
- * @throws ProtocolError BAD_VALUE for the answer to a request that was never made, else what is wrong with the bytes.
+ * @param typeOf returns the type of the request with this xid, if any. Not called for `Xid` values.
+ * @throws ProtocolError if the frame is malformed or answers no request (BAD_VALUE).
  */
 export function decodeServerMessage(body: Uint8Array, typeOf: (xid: number) => number | undefined): ReplyMessage | EventMessage {
   const reader = new JuteReader(body);
@@ -56,7 +56,7 @@ export function decodeServerMessage(body: Uint8Array, typeOf: (xid: number) => n
   return { kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK ? readResponse(reader, type) : undefined };
 }
 
-/** The type of a request that goes by an xid of its own. */
+/** Returns the request type that belongs to a reserved xid. */
 function specialType(xid: number): number | undefined {
   if (xid === Xid.ping) return OpCode.ping;
   if (xid === Xid.auth) return OpCode.auth;

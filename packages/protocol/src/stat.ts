@@ -1,23 +1,23 @@
 import type { Codec } from './codec.js';
 import type { Zxid } from './zxid.js';
 
-/** What ZooKeeper tells about a znode (record `Stat`). */
+/** The metadata of a znode (record `Stat`). */
 export interface Stat {
   /** The txn that created the znode. */
   readonly czxid: Zxid;
   /** The txn that changed the data last. */
   readonly mzxid: Zxid;
-  /** When the znode was created, in milliseconds since the Unix epoch by the leader's wall clock. */
+  /** The creation time on the leader's wall clock, in milliseconds since the Unix epoch. */
   readonly ctime: number;
-  /** When the data was changed last, likewise. */
+  /** The time of the last data change, measured like `ctime`. */
   readonly mtime: number;
-  /** How often the data was changed. An int32 that wraps, as are the two others. */
+  /** The number of data changes. All three versions are int32s that wrap around. */
   readonly version: number;
   /** How often children were created or deleted. */
   readonly cversion: number;
   /** How often the ACL was changed. */
   readonly aversion: number;
-  /** The session with which the znode goes; `0n` for any other znode. */
+  /** The session that owns an ephemeral znode; `0n` for any other znode. */
   readonly ephemeralOwner: bigint;
   /** Length of the data in bytes. */
   readonly dataLength: number;
@@ -29,7 +29,7 @@ export interface Stat {
 /** The length of every encoded `Stat`. */
 export const STAT_BYTES = 68;
 
-/** Record `Stat`, 68 bytes; the fields of one after the other, pzxid last. */
+/** Record `Stat`. */
 export const statCodec: Codec<Stat> = {
   read(reader) {
     return {

@@ -1,5 +1,6 @@
 /**
- * The bytes of txns: a header, a record and, where the leader keeps one, a digest (`SerializeUtils`, records of `org.apache.zookeeper.txn`).
+ * Codecs for txns: a header, a record and an optional digest (`SerializeUtils`, records of
+ * `org.apache.zookeeper.txn`).
  */
 import { readAclList, writeAclList } from './acl.js';
 import { isMarkedType, withoutMark } from './apache-txn.js';
@@ -26,7 +27,10 @@ import type {
   TxnHeader,
 } from './txns.js';
 
-/** A txn as it is proposed and logged; those of one writer share arrays, as `JuteWriter.cut` says. The types of header and body must be equal. */
+/**
+ * Encodes a txn for proposals and the log. The header and body must have the same type. Txns from
+ * one writer share arrays (see `JuteWriter.cut`).
+ */
 export function encodeTxn(header: TxnHeader, txn: Txn, digest?: TxnDigest, writer = new JuteWriter()): Uint8Array {
   assert(header.type === txn.type, 'the header of a txn names the type of its body');
   writer.clear();
@@ -36,23 +40,27 @@ export function encodeTxn(header: TxnHeader, txn: Txn, digest?: TxnDigest, write
   return writer.cut();
 }
 
-/** A txn and what came with it. */
+/** A txn with its header and digest. */
 export interface DecodedTxn {
   readonly header: TxnHeader;
   readonly txn: Txn;
   readonly digest: TxnDigest | undefined;
-  /** True for a txn that a leader of Apache's has made (`apache-txn.ts`); absent for any other. */
+  /** True if an Apache leader made the txn (`apache-txn.ts`); absent otherwise. */
   readonly fromApache?: true;
 }
 
-/** The txn of these bytes, whose data are views of them. @throws ProtocolError UNKNOWN_OPCODE for a type that is not known, else what is wrong with the bytes. */
+/**
+ * Decodes a txn. Its buffers are views of `bytes`.
+ *
+ * @throws ProtocolError if the txn is malformed or its type is unknown (UNKNOWN_OPCODE).
+ */
 export function decodeTxn(bytes: Uint8Array): DecodedTxn {
   const reader = JuteReader.sharing(bytes);
   const header = headerCodec.read(reader);
   return isMarkedType(header.type) ? readApacheTxn(reader, header) : readBody(reader, header);
 }
 
-/** The same of bytes that Apache has logged, which have no mark. */
+/** Decodes a txn from an Apache log, in which txns are not marked. */
 export function decodeApacheTxn(bytes: Uint8Array): DecodedTxn {
   const reader = JuteReader.sharing(bytes);
   return readApacheTxn(reader, headerCodec.read(reader));
@@ -61,7 +69,7 @@ export function decodeApacheTxn(bytes: Uint8Array): DecodedTxn {
 function readApacheTxn(reader: JuteReader, header: TxnHeader): DecodedTxn {
   const type = withoutMark(header.type);
   reader.acceptSurrogates();
-  // To the tree a reconfiguration is new data of /zookeeper/config, and it has the record of that.
+  // A reconfig txn has a setData record, and the tree treats it as a write to /zookeeper/config.
   return { ...readBody(reader, { ...header, type: type === OpCode.reconfig ? OpCode.setData : type }), fromApache: true };
 }
 
@@ -91,7 +99,7 @@ function readTxn(reader: JuteReader, type: number): Txn {
   }
 }
 
-/** Reads what can stand in a multi as well as alone; undefined for any other type. */
+/** Reads a txn of a type that a multi may contain. Returns undefined for other types. */
 function readMultiPart(reader: JuteReader, type: number): Txn | undefined {
   switch (type) {
     case OpCode.create:
@@ -161,7 +169,7 @@ const headerCodec: Codec<TxnHeader> = {
 };
 
 const DIGEST_BYTES = 12;
-/** How each digest begins: with its version, which is 2 since ZooKeeper 3.6. */
+/** The first bytes of a digest: its version, which is 2 since ZooKeeper 3.6. */
 const DIGEST_START = Uint8Array.of(0, 0, 0, 2);
 
 const digestCodec: Codec<TxnDigest> = {
@@ -279,8 +287,8 @@ const closeSessionCodec: Codec<CloseSessionTxn> = {
 };
 
 /**
- * Tells whether a list of paths stands here, or only a digest, or nothing. No list is taken for a
- * digest: one of two paths has more bytes.
+ * Returns true if a list of paths follows, rather than only a digest or nothing. A list of two
+ * paths starts like a digest but is longer, so the two cannot be confused.
  */
 function hasRecord(reader: JuteReader): boolean {
   if (reader.remaining === 0) return false;
@@ -311,7 +319,7 @@ const errorCodec: Codec<ErrorTxn> = {
 /** A type and the length of the record. */
 const PART_BYTES_MIN = 8;
 
-/** Record `MultiTxn`: records `Txn`, each a type and, behind its length, the record of that type. */
+/** Record `MultiTxn`: a list of `Txn`, each a type and a length-prefixed record. */
 const multiCodec: Codec<MultiTxn> = {
   read(reader) {
     return { type: OpCode.multi, txns: reader.vector(readPart, PART_BYTES_MIN) };
@@ -324,11 +332,12 @@ const multiCodec: Codec<MultiTxn> = {
 function readPart(reader: JuteReader): Txn {
   const type = reader.int();
   const record = reader.enclosed();
-  // ZooKeeper applies a multi that has failed by changing the type of each part before the one that did, and leaves its record where it is. A leader may do
-  // so before it logs the multi, and forwards it so to a learner that synchronizes later.
+  // When ZooKeeper applies a failed multi, it changes the type of the parts before the failure to
+  // `error` but keeps their records. A leader may log the multi in that form, and later send it to
+  // a learner that synchronizes.
   if (type === OpCode.error && record.remaining > ERROR_BYTES) return { type, err: ErrorCode.OK };
   const txn = readMultiPart(record, type);
-  // A multi within a multi is refused here too, so that nothing nests without end.
+  // This also rejects a nested multi, which rules out unbounded recursion.
   if (txn === undefined)
     throw new ProtocolError('BAD_VALUE', `a multi holds a txn of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
   record.finish();

@@ -1,12 +1,12 @@
 /**
- * What the leader makes of a request: the change itself, with everything decided, so that every server can only do the same.
- * The wire codecs are in `txn-codec.ts`.
+ * Transactions: the fully determined changes that the leader makes from requests, so that every
+ * server applies them identically. Their codecs are in `txn-codec.ts`.
  */
 import type { Acl } from './acl.js';
 import type { OpCode } from './opcode.js';
 import type { Zxid } from './zxid.js';
 
-/** What every txn has (record `TxnHeader`). */
+/** The header of every txn (record `TxnHeader`). */
 export interface TxnHeader {
   /** The session of the request. */
   readonly clientId: bigint;
@@ -19,9 +19,9 @@ export interface TxnHeader {
   readonly type: number;
 }
 
-/** What the tree comes to once the txn is applied (record `TxnDigest`); without it, nothing is said of that. */
+/** The expected digest of the tree after a txn (record `TxnDigest`). A txn need not have one. */
 export interface TxnDigest {
-  /** How it is computed; ZooKeeper's since 3.6 is 2. Those of different versions are not to be compared. */
+  /** The algorithm, 2 since ZooKeeper 3.6. Digests of different versions are not comparable. */
   readonly version: number;
   /** The upper half of its 64 bits, a uint32. */
   readonly high: number;
@@ -29,61 +29,63 @@ export interface TxnDigest {
   readonly low: number;
 }
 
-/** A znode comes into being (record `CreateTxn`); of type `create2` where the request was. */
+/** Creates a znode (record `CreateTxn`). It has the same type as its request. */
 export interface CreateTxn {
   readonly type: typeof OpCode.create | typeof OpCode.create2;
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
-  /** True where the znode belongs to the session `clientId`. */
+  /** True if the znode belongs to the session `clientId`. */
   readonly ephemeral: boolean;
-  /** What the parent's internal cversion becomes. */
+  /** The parent's new internal cversion. */
   readonly parentCVersion: number;
 }
 
-/** A container comes into being (record `CreateContainerTxn`). */
+/** Creates a container (record `CreateContainerTxn`). */
 export interface CreateContainerTxn {
   readonly type: typeof OpCode.createContainer;
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
-  /** What the parent's internal cversion becomes. */
+  /** The parent's new internal cversion. */
   readonly parentCVersion: number;
 }
 
-/** A znode with a TTL comes into being (record `CreateTTLTxn`). */
+/** Creates a znode with a TTL (record `CreateTTLTxn`). */
 export interface CreateTtlTxn {
   readonly type: typeof OpCode.createTTL;
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
-  /** What the parent's internal cversion becomes. */
+  /** The parent's new internal cversion. */
   readonly parentCVersion: number;
   /** In milliseconds, 1 to `TTL_MS_MAX`. */
   readonly ttl: number;
 }
 
-/** A znode goes (record `DeleteTxn`); of type `deleteContainer` where it is a container or has a TTL, and its time has come. */
+/**
+ * Deletes a znode (record `DeleteTxn`). Expired containers and TTL znodes use `deleteContainer`.
+ */
 export interface DeleteTxn {
   readonly type: typeof OpCode.delete | typeof OpCode.deleteContainer;
   readonly path: string;
 }
 
-/** A znode gets new data (record `SetDataTxn`). */
+/** Replaces a znode's data (record `SetDataTxn`). */
 export interface SetDataTxn {
   readonly type: typeof OpCode.setData;
   readonly path: string;
   readonly data: Uint8Array | null;
-  /** What the version becomes. */
+  /** The new version. */
   readonly version: number;
 }
 
-/** A znode gets a new ACL (record `SetACLTxn`). */
+/** Replaces a znode's ACL (record `SetACLTxn`). */
 export interface SetAclTxn {
   readonly type: typeof OpCode.setACL;
   readonly path: string;
   readonly acl: readonly Acl[];
-  /** What the aversion becomes. */
+  /** The new aversion. */
   readonly version: number;
 }
 
@@ -98,13 +100,13 @@ export interface CreateSessionTxn {
 export interface CloseSessionTxn {
   readonly type: typeof OpCode.closeSession;
   /**
-   * The ephemerals that go; null for all that the session has when the txn is applied. ZooKeeper
+   * The ephemerals to delete; null for all that the session has when the txn is applied. ZooKeeper
    * writes no list before 3.6 and with `closeSessionTxn.enabled=false`.
    */
   readonly paths: readonly string[] | null;
 }
 
-/** A version was as it had to be; nothing changes (record `CheckVersionTxn`). */
+/** A version check passed; nothing changes (record `CheckVersionTxn`). */
 export interface CheckTxn {
   readonly type: typeof OpCode.check;
   readonly path: string;
@@ -117,7 +119,10 @@ export interface ErrorTxn {
   readonly err: number;
 }
 
-/** Several changes at one zxid (record `MultiTxn`): creations of any kind, delete, setData and check, or errors in the place of all. */
+/**
+ * Several changes under one zxid (record `MultiTxn`): creates, delete, setData and check. If the
+ * multi failed, every part is an error.
+ */
 export interface MultiTxn {
   readonly type: typeof OpCode.multi;
   readonly txns: readonly Txn[];

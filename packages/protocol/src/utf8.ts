@@ -1,24 +1,25 @@
 /**
- * UTF-8 without the platform's TextEncoder and TextDecoder, which a core does not have.
+ * UTF-8 without TextEncoder and TextDecoder, which core packages cannot use.
  *
- * Decoding is strict: overlong forms, encoded surrogates and anything above U+10FFFF are errors, where Java puts U+FFFD, because
- * what is read here is written again by every server and must come out as the same bytes. Encoding is total: a surrogate without
- * its partner becomes `?`, as `String.getBytes` of Java does it.
+ * Decoding is strict, because every server must encode a string back to the same bytes. Overlong
+ * forms, encoded surrogates and values above U+10FFFF are errors; Java substitutes U+FFFD. Encoding
+ * never fails: a lone surrogate becomes `?`, as in Java's `String.getBytes`.
  *
- * ZooKeeper's own writer (`BinaryOutputArchive.stringToByteBuffer`) makes three bytes of each surrogate, which its own reader cannot read
- * back. No path can hold such a character, only an ACL id; clients in other languages send the four bytes of UTF-8, and so do we.
- * From Apache's servers alone we take both.
+ * ZooKeeper's writer (`BinaryOutputArchive.stringToByteBuffer`) encodes each surrogate in three
+ * bytes, which its own reader cannot decode. Such characters can occur in ACL ids but not in paths.
+ * Quorate sends standard four-byte UTF-8, like non-Java clients. It accepts the three-byte form
+ * only from Apache servers.
  */
 import { ProtocolError } from './protocol-error.js';
 
-/** How many code units are turned into a string at once: what is well below any engine's limit on arguments. */
+/** The number of code units converted per call, well below any engine's argument limit. */
 const UNITS_PER_CHUNK = 1024;
 
-/** What stands for a surrogate without its partner. */
+/** The replacement for a lone surrogate. */
 const QUESTION_MARK = 0x3f;
 
 /**
- * The string of `bytes` from `start` up to `end`.
+ * Decodes `bytes` from `start` up to `end`.
  *
  * @param surrogates whether surrogates may be encoded, in three bytes each.
  * @throws ProtocolError BAD_UTF8
@@ -35,7 +36,7 @@ export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length, sur
   return String.fromCharCode.apply(null, units);
 }
 
-/** The bytes of a string. */
+/** Encodes a string. */
 export function encodeUtf8(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length * UTF8_BYTES_PER_UNIT_MAX);
   return bytes.slice(0, encodeUtf8Into(text, bytes, 0));
@@ -44,7 +45,10 @@ export function encodeUtf8(text: string): Uint8Array {
 /** The most bytes that one UTF-16 code unit takes. */
 export const UTF8_BYTES_PER_UNIT_MAX = 3;
 
-/** Writes a string at `position`, where there is room for `UTF8_BYTES_PER_UNIT_MAX` bytes per code unit. Returns the position behind it. */
+/**
+ * Encodes a string at `position` and returns the end position. `bytes` must have room for
+ * `UTF8_BYTES_PER_UNIT_MAX` bytes per code unit.
+ */
 export function encodeUtf8Into(text: string, bytes: Uint8Array, position: number): number {
   let at = position;
   for (let index = 0; index < text.length; index++) {
@@ -59,7 +63,7 @@ export function encodeUtf8Into(text: string, bytes: Uint8Array, position: number
       bytes[at++] = 0x80 | ((unit >> 6) & 0x3f);
       bytes[at++] = 0x80 | (unit & 0x3f);
     } else {
-      // charCodeAt behind the end is NaN, which is no low surrogate.
+      // Past the end, charCodeAt returns NaN, which fails the test for a low surrogate.
       const next = text.charCodeAt(index + 1);
       if (unit > 0xdbff || !(next >= 0xdc00 && next <= 0xdfff)) {
         bytes[at++] = QUESTION_MARK;
@@ -102,7 +106,7 @@ function decodeInChunks(bytes: Uint8Array, start: number, end: number, surrogate
   return text + String.fromCharCode.apply(null, units);
 }
 
-/** How many bytes the character takes that starts with `byte`, which is not ASCII. */
+/** Returns the length of the sequence that starts with this non-ASCII byte. */
 function sequenceSize(byte: number): number {
   // 0xc0 and 0xc1 could only start an overlong form, 0xf5 and above only something beyond U+10FFFF.
   if (byte >= 0xc2 && byte <= 0xdf) return 2;
@@ -111,7 +115,7 @@ function sequenceSize(byte: number): number {
   throw bad('has a byte that starts no character');
 }
 
-/** The code point of the `size` bytes at `at`. */
+/** Returns the code point of the `size` bytes at `at`. */
 function decodeSequence(bytes: Uint8Array, at: number, size: number): number {
   let point = (bytes[at] as number) & (0x7f >> size);
   for (let index = 1; index < size; index++) {

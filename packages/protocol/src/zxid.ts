@@ -4,10 +4,11 @@ import { ProtocolError } from './protocol-error.js';
 declare const zxidBrand: unique symbol;
 
 /**
- * The number of a txn: the epoch of its leader above, a counter below, totally ordered by `<`.
+ * The id of a txn: its leader's epoch and a counter. Zxids are totally ordered by `<`.
  *
- * ZooKeeper keeps 32 bits of each in an i64 (`ZxidUtils`). Here it is one number, `epoch * 2^32 + counter`, exact because an
- * epoch has at most 21 bits. Two negative values exist besides: −1 and −2^63, which servers without a history and watch events send.
+ * ZooKeeper packs 32 bits of each into an i64 (`ZxidUtils`). Here a zxid is the number `epoch *
+ * 2^32 + counter`, which is exact because an epoch has at most 21 bits. The special values −1 and
+ * −2^63 also occur, in watch events and from servers without a history.
  */
 export type Zxid = number & { readonly [zxidBrand]: true };
 
@@ -23,27 +24,27 @@ export const NO_ZXID = 0 as Zxid;
 const COUNTERS = 0x1_0000_0000;
 const LEAST_I64 = -(2 ** 63);
 
-/** The zxid of `counter` within `epoch`. */
+/** Returns the zxid of `counter` within `epoch`. */
 export function makeZxid(epoch: number, counter: number): Zxid {
   assert(Number.isInteger(epoch) && epoch >= 0 && epoch <= EPOCH_MAX, 'an epoch is a whole number from 0 to 2^21 - 1');
   assert(Number.isInteger(counter) && counter >= 0 && counter <= COUNTER_MAX, 'a counter is a whole number from 0 to 2^32 - 1');
   return (epoch * COUNTERS + counter) as Zxid;
 }
 
-/** The epoch of a zxid; negative for the two negative ones, as in ZooKeeper. */
+/** Returns the epoch of a zxid; negative for the two negative ones, as in ZooKeeper. */
 export function epochOf(zxid: Zxid): number {
   return Math.floor(zxid / COUNTERS);
 }
 
-/** The counter of a zxid, 0 to 2^32 − 1. */
+/** Returns the counter of a zxid, 0 to 2^32 − 1. */
 export function counterOf(zxid: Zxid): number {
   return zxid >>> 0;
 }
 
 /**
- * The zxid whose i64 has these two halves, `high` signed or not.
+ * Builds a zxid from the halves of an i64. `high` may be signed or unsigned.
  *
- * @throws ProtocolError EPOCH_TOO_LARGE for an epoch above `EPOCH_MAX`, −1 and −2^63 as whole values excepted.
+ * @throws ProtocolError EPOCH_TOO_LARGE above `EPOCH_MAX`, except for the zxids −1 and −2^63.
  */
 export function zxidFromHalves(high: number, low: number): Zxid {
   const unsignedHigh = high >>> 0;
@@ -55,20 +56,23 @@ export function zxidFromHalves(high: number, low: number): Zxid {
 }
 
 /**
- * The zxid of an i64; more bits are cut off.
+ * Converts the low 64 bits of a bigint to a zxid.
  *
- * @throws ProtocolError EPOCH_TOO_LARGE for an epoch above `EPOCH_MAX`, −1 and −2^63 as whole values excepted.
+ * @throws ProtocolError EPOCH_TOO_LARGE above `EPOCH_MAX`, except for the zxids −1 and −2^63.
  */
 export function zxidFromBigInt(value: bigint): Zxid {
   return zxidFromHalves(Number(BigInt.asIntN(32, value >> 32n)), Number(BigInt.asUintN(32, value)));
 }
 
-/** The i64 of a zxid. */
+/** Returns the i64 of a zxid. */
 export function zxidToBigInt(zxid: Zxid): bigint {
   return BigInt(zxid);
 }
 
-/** A zxid as ZooKeeper prints it: `0x100000002`; a negative one as its 64 bits, `0xffffffffffffffff`. */
+/**
+ * Returns a zxid as ZooKeeper prints it: `0x100000002`; a negative one as its 64 bits,
+ * `0xffffffffffffffff`.
+ */
 export function formatZxid(zxid: Zxid): string {
   return zxid >= 0 ? `0x${zxid.toString(16)}` : `0x${BigInt.asUintN(64, BigInt(zxid)).toString(16)}`;
 }

@@ -1,8 +1,9 @@
 /**
- * Who may do what (`PrepRequestProcessor.fixupACL`, `ZooKeeperServer.checkACL`, `FinalRequestProcessor`, zookeeper.md 1.6).
+ * Checks and resolves ACLs (`PrepRequestProcessor.fixupACL`, `ZooKeeperServer.checkACL`,
+ * `FinalRequestProcessor`).
  *
- * An id on a connection and an id in an ACL match when scheme and id are equal, which is all that `world`, `auth`, `digest` and `x509` need, or when the scheme
- * is `ip` and the address lies in the network.
+ * An id of a connection matches an id in an ACL if scheme and id are equal. That covers `world`,
+ * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address.
  */
 import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
 import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
@@ -10,9 +11,12 @@ import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from './sizes.js';
 
-/** Whether a connection with these ids has at least one of the permissions in `perms`, combined by `|`. */
+/**
+ * Returns true if a connection with these ids has at least one of the permissions in `perms`,
+ * combined by `|`.
+ */
 export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boolean {
-  // A znode without any entry is open, as in ZooKeeper: only its own built-in znodes have none.
+  // An empty ACL is open, as in ZooKeeper. Only built-in znodes have one.
   if (acl === OPEN_ACL_UNSAFE || acl.length === 0) return true;
   for (const entry of acl) {
     if ((entry.perms & perms) === 0) continue;
@@ -25,11 +29,11 @@ export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boole
 }
 
 /**
- * Returns the ACL that a znode gets when a connection with these ids asks for `acl`: without
- * duplicates, and with the ids that were proved in the place of `auth`. Or the error:
+ * Returns the ACL to store when a connection with these ids asks for `acl`. Removes duplicates and
+ * replaces `auth` with the authenticated ids. May return an error code instead:
  *
- * - INVALID_ACL: it is empty, of an unknown scheme, or `auth` although nothing was proved.
- * - BAD_ARGUMENTS: no txn could hold it. Each `auth` with permissions of its own stands for all ids.
+ * - INVALID_ACL: the ACL is empty, has an invalid id, or uses `auth` without authentication.
+ * - BAD_ARGUMENTS: the result is too large for a txn. Each `auth` entry expands to all ids.
  */
 export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | number {
   if (acl.length === 0) return ErrorCode.INVALID_ACL;
@@ -44,7 +48,8 @@ export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | 
     if (scheme === 'auth') {
       let proved = false;
       for (const own of ids) {
-        // An address proves nobody (isAuthenticated is false for `ip`), and `super` is no scheme that an ACL can name.
+        // An address is not authentication (isAuthenticated is false for `ip`), and an ACL cannot
+        // name the scheme `super`.
         if (own.scheme !== 'digest' && own.scheme !== 'x509') continue;
         proved = true;
         resolved.push({ perms: entry.perms, id: own });
@@ -59,7 +64,7 @@ export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | 
   return resolved;
 }
 
-/** The ACL as shown to somebody who may read but not administer: the digests are secrets, the users are not (CVE-2019-0201). */
+/** Hides the hashes of digest ids from a client without ADMIN permission (CVE-2019-0201). */
 export function maskDigests(acl: readonly Acl[]): readonly Acl[] {
   return acl.map((entry) => {
     if (entry.id.scheme !== 'digest') return entry;
@@ -76,7 +81,7 @@ function isValidId(scheme: string, id: string): boolean {
     case 'ip':
       return isIpId(id);
     case 'x509':
-      // The subject of a certificate; one that is written otherwise than `X500Principal.getName` does fits nobody.
+      // A certificate subject. It only matches if it has the format of `X500Principal.getName`.
       return id.includes('=');
     default:
       return false;

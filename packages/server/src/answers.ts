@@ -1,14 +1,15 @@
 /**
- * From an applied txn back to the request that it answers (`CommitProcessor`, `FinalRequestProcessor`).
+ * Matches an applied txn to its request (`CommitProcessor`, `FinalRequestProcessor`).
  *
- * A txn names its session and the xid of the request. That is not quite enough: some clients (kazoo) count from 1 again on every connection, so
- * that a txn which came through another server may bear the xid of a request that was lost here. So type and path have to fit as well.
+ * A txn names its session and the xid of the request, but that is not enough. Some clients (kazoo)
+ * restart xids at 1 on every connection. A txn that came through another server may then have the
+ * xid of a request that was lost here, so the type and path must match too.
  */
 import { assert, CreateMode, ErrorCode, OpCode, type Request, type Response, type Txn, type TxnHeader } from '@quorate/protocol';
 import type { TxnResult } from '@quorate/tree';
 import type { PendingRequest } from './pending-request.js';
 
-/** Whether the txn can be what the leader has made of this request. */
+/** Returns true if the leader could have made this txn from this request. */
 export function isAnswerTo({ xid, request }: PendingRequest, { cxid }: TxnHeader, txn: Txn): boolean {
   if (xid !== cxid || request === undefined) return false;
   switch (txn.type) {
@@ -17,7 +18,7 @@ export function isAnswerTo({ xid, request }: PendingRequest, { cxid }: TxnHeader
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createTTL:
-      // A sequential znode has its number behind the path of the request.
+      // A sequential znode has its number appended to the requested path.
       return request.type === txn.type && txn.path.startsWith(request.path);
     case OpCode.createContainer:
       return makesContainer(request) && txn.path.startsWith(request.path);
@@ -43,7 +44,7 @@ function makesContainer(request: Request): request is Request & { readonly path:
   }
 }
 
-/** The body of the reply to a write. */
+/** Returns the body of the reply to a write. */
 export function responseTo(request: Request | undefined, { err, path, stat, results }: TxnResult): Response | undefined {
   if (err !== ErrorCode.OK || request === undefined) return undefined;
   switch (request.type) {

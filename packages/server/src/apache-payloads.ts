@@ -1,8 +1,10 @@
 /**
- * What a server of ours says to a leader of Apache's (`Learner`, `LearnerHandler`), made of what it would say to one of ours.
+ * Translates this server's payloads for an Apache leader (`Learner`, `LearnerHandler`).
  *
- * Apache's leader does not know when a session came to a server, nor that servers keep connections over a change of leader: it is asked for each session, and its
- * answer that a session lives makes this server the owner. It answers a request of a server that is not the owner by an error txn, and a sync with no quorum asked.
+ * An Apache leader has no owner stamps and does not expect connections to survive a leader change.
+ * So this server revalidates each session, and a positive reply makes it the owner. An Apache
+ * leader answers a request from any other server with an error txn. It answers a sync without
+ * consulting a quorum.
  */
 import { isApacheTxn, JuteReader, JuteWriter, markApacheTxn, OpCode } from '@quorate/protocol';
 import type { ZookeeperPayloads } from '@quorate/zab';
@@ -13,14 +15,14 @@ import { joined } from './pieces.js';
 import { decodeSessionMessage, encodeSessionMessage } from './session-messages.js';
 
 const COUNT_BYTES = 4;
-/** Of whom the sync is asked matters to nobody. */
+/** The session id in a sync request, which the leader does not check. */
 const NO_SESSION = 0n;
 
-/** For `zookeeperWire` under a `Server`. */
+/** The payload translation to pass to `zookeeperWire` when it carries a `Server`. */
 export const zookeeperPayloads: ZookeeperPayloads = {
   txn: markApacheTxn,
 
-  // The mark is one bit, so to set it again removes it.
+  // The mark toggles one bit, so marking again removes it.
   txnForApache: (payload) => (isApacheTxn(payload) ? markApacheTxn(payload) : payload),
 
   snapshotForApache: (pieces, zxid) => apacheState(Database.deserialize(joined(pieces), zxid)),
@@ -46,11 +48,11 @@ export const zookeeperPayloads: ZookeeperPayloads = {
     const reader = new JuteReader(data);
     const session = reader.long();
     const lives = reader.bool();
-    // The later of two answers about a session stands above the earlier one, wherever txns were made in between.
+    // With the zxid as its stamp, a later reply outranks an earlier one if a txn came in between.
     return encodeSessionMessage({ type: 'renewed', session, lives, zxid: lastZxid, stamp: lastZxid });
   },
 
-  // The same list, with nothing in front.
+  // Apache expects the same list without the leading count.
   heartbeat: (payload) => payload.subarray(COUNT_BYTES),
 };
 

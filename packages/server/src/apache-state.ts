@@ -1,16 +1,16 @@
 /**
- * The state of a server as Apache ZooKeeper writes it (`SerializeUtils.serializeSnapshot`,
- * `DataTree.serialize`), in pieces: in its snapshot files, and to a follower that needs a snapshot.
+ * Serializes a server's state in Apache ZooKeeper's format (`SerializeUtils.serializeSnapshot`,
+ * `DataTree.serialize`), for snapshot files and for followers that need a snapshot.
  */
 import { type Acl, JuteWriter, OPEN_ACL_UNSAFE, writeAclList } from '@quorate/protocol';
 import type { DataTree, NodeHandle } from '@quorate/tree';
 import type { Database } from './database.js';
 
-/** The number of the list that nearly every znode has; the others are numbered from 1. */
+/** The reference number of the open ACL. Other ACLs are numbered from 1. */
 const OPEN_ACL = -1n;
 const PIECE_BYTES = 64 * 1024;
 
-/** @param onZnodes told how many znodes have been written. */
+/** Yields the state in pieces, and calls `onZnodes` with the number of znodes written so far. */
 export function* apacheState({ tree, sessions }: Database, onZnodes: (count: number) => void = () => {}): Generator<Uint8Array> {
   const writer = new JuteWriter(PIECE_BYTES * 2);
   function* flush(bytesMin: number): Generator<Uint8Array> {
@@ -40,7 +40,7 @@ export function* apacheState({ tree, sessions }: Database, onZnodes: (count: num
   yield* flush(1);
 }
 
-/** The lists in use but the open one. The tree has each once, so they are told apart by what they are. */
+/** Numbers all ACLs in use except the open one. The tree interns ACLs, so identity is the key. */
 function numberedLists(tree: DataTree): Map<readonly Acl[], bigint> {
   const lists = new Map<readonly Acl[], bigint>();
   for (const path of paths(tree)) {
@@ -50,7 +50,7 @@ function numberedLists(tree: DataTree): Map<readonly Acl[], bigint> {
   return lists;
 }
 
-/** Each behind its parent, children in order of creation. */
+/** Yields all paths, parents first and children in order of creation. */
 function* paths(tree: DataTree): Generator<string> {
   const rest = ['/'];
   for (let path = rest.pop(); path !== undefined; path = rest.pop()) {

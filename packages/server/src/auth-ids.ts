@@ -1,6 +1,6 @@
 import type { Id } from '@quorate/protocol';
 
-/** What a connection has proved about its client. Never changed: an addauth makes a new list. */
+/** The authenticated ids of a connection. The list is immutable: addauth creates a new one. */
 export type AuthIds = readonly Id[];
 
 /** The scheme of the id that may do everything (`superDigest`). */

@@ -4,16 +4,16 @@ import { readPayload } from './payload.js';
 import { AUTH_IDS_BYTES_MAX, authIdsBytes } from './sizes.js';
 
 /**
- * Returns what a connection has proved after this addauth; undefined if it is not valid, or if the
- * connection would have proved more than `AUTH_IDS_BYTES_MAX`.
+ * Returns the ids of a connection after an addauth. Returns undefined if the credentials are
+ * invalid or the ids would exceed `AUTH_IDS_BYTES_MAX`.
  */
 export function authenticate(
   ids: AuthIds,
   { scheme, auth, superDigest }: { readonly scheme: string; readonly auth: Uint8Array; readonly superDigest: string | undefined },
 ): AuthIds | undefined {
-  // Where the client is was known from the start, where there is such a place at all.
+  // The client's address, if it has one, was recorded when it connected.
   if (scheme === 'ip') return ids.some((own) => own.scheme === 'ip') ? ids : undefined;
-  // A certificate was shown before the handshake, or never.
+  // A certificate can only be presented before the handshake.
   if (scheme === 'x509') return ids.some((own) => own.scheme === 'x509') ? ids : undefined;
   if (scheme !== 'digest') return undefined;
   const proved = readPayload(auth, (bytes) => addDigestAuth(ids, bytes, superDigest));

@@ -1,20 +1,23 @@
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 
-/** What a server needs of Zab below it: a `Replica`, or in tests a twin that commits by itself. It never calls back from inside a call. */
+/**
+ * The part of Zab that a server uses: a `Replica`, or a test double that commits by itself. It
+ * never calls back from inside a call.
+ */
 export interface Broadcast {
-  /** Serving leader: the zxid of the next `propose`. */
+  /** The zxid of the next `propose`. Only valid on a serving leader. */
   readonly nextZxid: Zxid;
-  /** Serving leader. */
+  /** Proposes a txn. Only valid on a serving leader. */
   propose(payload: Uint8Array): Zxid;
-  /** Serving learner: a request to the leader, in order with `revalidate`. */
+  /** Sends a request from a serving learner to the leader, in order with `revalidate`. */
   request(payload: Uint8Array): void;
-  /** Serving learner: a question to the leader. */
+  /** Sends a session message from a serving learner to the leader. */
   revalidate(payload: Uint8Array): void;
-  /** Leader. */
+  /** Sends a session message from the leader to a learner. */
   answerRevalidate(to: Sid, payload: Uint8Array): void;
-  /** Serving server: `onSynced(tag)` once all that is committed anywhere by now is applied here. */
+  /** Calls `onSynced(tag)` once every txn committed so far is applied on this serving server. */
   sync(tag: number): void;
-  /** Serving learner: the leader's whole state takes the place of this server's (`restore`). */
+  /** Replaces the state of a serving learner with a snapshot from the leader (`restore`). */
   renew(): void;
 }

@@ -1,11 +1,11 @@
 /**
- * The clients of one server: their connections, handshakes and sessions, what they ask for, and what the leader says of them
+ * The client-facing half of a server: connections, handshakes, sessions and requests
  * (`ServerCnxnFactory`, `FollowerRequestProcessor`).
  *
- * During an election connections are kept and nothing is taken from them (`leader-wait.ts` says for
- * how long). When the server serves again after its leader was lost, the outcome of a write whose txn
- * has not come is unknown, and the connection of its client ends. After a hand-over the outcome is
- * known: the old leader will never propose these writes, so they go to the new one.
+ * During an election, connections stay open and their requests wait (`leader-wait.ts` says for how
+ * long). If the leader was lost, a write whose txn has not arrived has an unknown outcome, so its
+ * connection is closed when the server serves again. After a hand-over the old leader will never
+ * propose such writes, so they are forwarded to the new leader.
  */
 import type { Clock } from '@quorate/ports';
 import {
@@ -49,7 +49,7 @@ import type { Syncs } from './syncs.js';
 import { type ConnectionInfo, Traffic } from './traffic.js';
 import type { WatchEvents } from './watch-events.js';
 
-/** What the front asks of its server. */
+/** The server state that the front reads. */
 export interface FrontHost {
   readonly database: Database;
   readonly status: Status;
@@ -74,20 +74,20 @@ export interface ClientFrontOptions {
   readonly localSessionsUpgrading: boolean;
   readonly readOnlyMode: boolean;
   readonly superDigest: string | undefined;
-  /** What `/zookeeper/config` says; undefined for what is in the tree. */
+  /** The data of `/zookeeper/config`; undefined to use the data in the tree. */
   readonly members: Uint8Array | undefined;
   readonly requestThrottle: RequestThrottle | undefined;
   readonly connectionThrottle: ConnectionThrottle | undefined;
-  /** Read-only mode has begun. */
+  /** Called when read-only mode begins. */
   readonly onReadOnly: () => void;
-  /** A write of a client that is connected here has come to its end. */
+  /** Called when a write of a connected client is answered or loses its connection. */
   readonly onWrite?: ((outcome: WriteOutcome) => void) | undefined;
   readonly onFailure: (error: Error) => void;
 }
 
 const NO_IDS: AuthIds = [];
 const NO_CXID = 0;
-/** That of a session which cannot move. */
+/** The owner stamp of a session that cannot move. */
 const NO_STAMP = 0;
 
 export class ClientFront {
@@ -98,10 +98,10 @@ export class ClientFront {
   readonly #readOnly: ReadOnlyMode;
   readonly load: Load;
   readonly traffic = new Traffic();
-  /** Undefined where clients may come as fast as they like. */
+  /** The connection throttle, if one is configured. */
   readonly #gate: ConnectionGate | undefined;
   readonly #leaderWait: LeaderWait;
-  /** Whether this server has been without a leader since it served last. */
+  /** True if this server has been without a leader since it last served. */
   #leaderLost = true;
   #stopped = false;
 
@@ -145,7 +145,7 @@ export class ClientFront {
     return this.#clients.ports.map(({ info }) => info);
   }
 
-  /** What is counted for each connection begins anew. */
+  /** Resets the traffic counts of every connection. */
   resetConnections(): void {
     for (const port of this.#clients.ports) port.resetTraffic();
   }
@@ -158,7 +158,7 @@ export class ClientFront {
     return this.#readOnly.isOn;
   }
 
-  /** Undefined where clients may come as fast as they like. */
+  /** The connection throttle, if one is configured. */
   get gate(): ConnectionGate | undefined {
     return this.#gate;
   }
@@ -170,19 +170,19 @@ export class ClientFront {
     return port;
   }
 
-  /** Ends a session that this server alone knows; false where it does not know it, or others do too. */
+  /** Expires a local session. Returns false if this server has no such local session. */
   expireLocal(session: bigint): boolean {
     if (!this.#localSessions.end(session)) return false;
     this.#close(session);
     return true;
   }
 
-  /** The sessions that were heard since this was asked last, for the leader. */
+  /** Returns the sessions that were active since the last call, to report to the leader. */
   takeTouched(): readonly ConnectedSession[] {
     return this.#clients.takeTouched();
   }
 
-  /** Once in a tick. */
+  /** Checks the timeouts of local sessions, handshakes and read-only mode. Called every tick. */
   tick(): void {
     this.#clients.hearPaused();
     const { clock, counts } = this.#options;
@@ -194,42 +194,43 @@ export class ClientFront {
     if (this.#readOnly.tick()) this.#beginReadOnly();
   }
 
-  /** Ends every connection at once; nothing is taken or answered any more. */
+  /** Closes every connection and refuses new ones. */
   stop(): void {
     this.#stopped = true;
     this.#leaderWait.end();
     this.#clients.closeAll();
   }
 
-  /** While the server is at something that must not be interrupted, nothing is taken from clients. */
+  /** Runs `task` without interruption: client messages wait until it returns. */
   during(task: () => void): void {
     this.#clients.begin();
     task();
     this.#clients.end();
   }
 
-  // What becomes of the server
+  // Changes of server state
 
-  /** Another state has taken the place of the one that clients have seen. */
+  /** Closes the connections of all sessions, because the state they have seen was replaced. */
   onRestored(): void {
     for (const { port } of this.#clients.sessions) port.close();
   }
 
-  /** Before anything else that follows from the status. */
+  /** Handles a status change. Must run before any other reaction to that change. */
   onStatus({ serving, state }: Status): void {
     if (this.#readOnly.onStatus(state)) this.#clients.closeBegun();
     if (serving) return this.#leaderWait.end();
-    // During a hand-over, or while a leader begins another epoch, clients have nowhere better to go.
+    // During a hand-over or an epoch rollover, no other server could serve the clients either.
     if (state !== 'LOOKING') return;
     this.#leaderLost = true;
     this.#leaderWait.begin();
   }
 
-  /** The server serves another leader than before, which may be itself. The history of the new epoch is applied. */
+  /** Resumes under a new leader, which may be this server. The new epoch's history is applied. */
   onTermBegun(): void {
     const { leader, syncs } = this.#options;
-    // A write that is not in the history is lost. Where the leader was lost too, this connection may be one that its client has left meanwhile, so the write
-    // must not be repeated, and nobody can tell its client what becomes of it.
+    // A write that is not in the history is lost. If the leader was lost too, the client may have
+    // abandoned this connection, so the write must not be retried. Closing the connection tells the
+    // client that the outcome is unknown.
     for (const session of this.#clients.sessions) {
       if ((this.#leaderLost && session.forwarded.length > 0) || this.#hasEnded(session)) session.port.close();
     }
@@ -241,14 +242,14 @@ export class ClientFront {
     this.#handshakes.restart();
   }
 
-  /** Requests may be taken again. */
+  /** Schedules every port to process its buffered messages. */
   runAll(): void {
     this.#clients.allLater();
   }
 
-  // What becomes of requests
+  // Results of requests
 
-  /** A txn is applied: answers the request of which it came, where its client is here. */
+  /** Replies to the request that produced an applied txn, if its client is connected here. */
   onApplied(header: TxnHeader, txn: Txn, result: TxnResult): void {
     const { clientId, zxid } = header;
     if (txn.type === OpCode.createSession) {
@@ -262,7 +263,7 @@ export class ClientFront {
     }
     const first = session.forwarded.peek();
     if (first === undefined || !isAnswerTo(first, header, txn)) {
-      // The session has expired, or its client has gone on at another server and this connection is one that it has left.
+      // The session has expired, or its client has moved to another server.
       session.port.close();
       return;
     }
@@ -272,7 +273,7 @@ export class ClientFront {
     this.#onWrite(clientId, first, { zxid, err: errorOf(result.err, response) });
   }
 
-  /** A run of txns is applied. */
+  /** Called after a run of txns has been applied. */
   onRunApplied(): void {
     this.#handshakes.onApplied();
   }
@@ -282,7 +283,7 @@ export class ClientFront {
     else waiting.port.synced(waiting);
   }
 
-  /** The leader tells something about a session. */
+  /** Handles a session message from the leader. */
   onMessage(message: SessionMessage): void {
     switch (message.type) {
       case 'moved': {
@@ -292,7 +293,7 @@ export class ClientFront {
         return;
       }
       case 'taken':
-        // A local session has the id of one that the ensemble knows, and ends.
+        // A local session whose id collides with a global session must end.
         this.expireLocal(message.session);
         this.#handshakes.onMessage(message);
         return;
@@ -308,7 +309,7 @@ export class ClientFront {
   }
 
   #onSessionCreated(session: bigint, zxid: Zxid): void {
-    // A new session comes before all that move in its epoch.
+    // A new session gets a lower stamp than any move in its epoch.
     const stamp = makeZxid(epochOf(zxid), 0);
     this.#handshakes.onCreated(session, stamp);
     if (!this.#localSessions.onUpgraded(session)) return;
@@ -322,12 +323,12 @@ export class ClientFront {
     if (request !== undefined) this.#options.onWrite?.({ session, authIds, request, answer });
   }
 
-  /** By the history; a session that it does not know of has not ended by it. */
+  /** Returns true if a global session is no longer in the replicated state. */
   #hasEnded({ id, standing }: ConnectedSession): boolean {
     return standing === 'ENSEMBLE' && !this.#options.host.database.sessions.has(id);
   }
 
-  /** An upgrade that is not in the history begins again with its request. */
+  /** Reverts upgrades that were not committed. Forwarding the request again restarts them. */
   #revertUpgrades(): void {
     this.#localSessions.revertUpgrades(this.#options.clock.now());
     for (const session of this.#clients.sessions) if (session.standing === 'UPGRADING') session.standing = 'LOCAL';
@@ -338,7 +339,7 @@ export class ClientFront {
     this.#options.leader.forward({ session: session.id, cxid: xid, authIds, request, local: this.#originOf(session, request) });
   }
 
-  /** What the leader is told of a session that it does not know; begins its upgrade where the request calls for one. */
+  /** Describes a local session for the leader, and starts its upgrade if the request needs one. */
   #originOf(session: ConnectedSession, request: Request): LocalOrigin | undefined {
     if (session.standing !== 'LOCAL') return undefined;
     const { id, timeOut } = session;
@@ -352,12 +353,12 @@ export class ClientFront {
 
   // Sessions
 
-  /** Whether requests of clients may be taken. */
+  /** True if client requests may be processed. */
   get #isTaking(): boolean {
     return (this.#options.host.status.serving || this.#readOnly.isOn) && !this.#stopped;
   }
 
-  /** The server has waited for a leader long enough. */
+  /** Disconnects waiting clients once the wait for a leader has timed out. */
   #sendAway(): void {
     if (!this.#isTaking) this.#clients.closeSpoken();
   }
@@ -376,7 +377,7 @@ export class ClientFront {
     this.#clients.open(port, { id: session, timeOut, standing: isLocal ? 'LOCAL' : 'ENSEMBLE', stamp });
   }
 
-  /** Ends the connection that a session has here. */
+  /** Closes the session's connection to this server, if it has one. */
   #close(session: bigint): void {
     this.#clients.session(session)?.port.close();
   }
@@ -388,7 +389,7 @@ export class ClientFront {
     if (standing === 'READ_ONLY') this.#readOnly.touch(id);
   }
 
-  /** A client ends a session that this server alone knows; false for any other. */
+  /** Ends a session that only this server knows. Returns false for any other session. */
   #endSession({ id, standing }: ConnectedSession): boolean {
     if (standing === 'ENSEMBLE' || standing === 'UPGRADING') return false;
     const began = this.#readOnly.end(id);
@@ -402,12 +403,12 @@ export class ClientFront {
     this.#options.watches.removeAll(port);
   }
 
-  /** How long a connection may be without a session, in milliseconds. */
+  /** Returns how long a connection may remain without a session, in milliseconds. */
   #patience(port: ClientPort): number {
     return this.#handshakes.timeOutOf(port) ?? this.#options.maxSessionTimeoutMs;
   }
 
-  // What the parts ask
+  // Callbacks for ports and handshakes
 
   readonly #portHost: PortHost = this.#makePortHost();
 

@@ -1,11 +1,15 @@
 /**
- * One connection of a client, as a machine: handshake, then requests in order (`ServerCnxn`, `CommitProcessor`, zookeeper.md 1.11).
+ * The state machine of one client connection: a handshake, then requests in order (`ServerCnxn`,
+ * `CommitProcessor`).
  *
- * Writes go to the leader at once and are answered when their txn is applied here. A read waits for the earlier writes of its connection and is
- * answered from the tree as it is then. Replies leave in the order of the requests. Behind a sync nothing is taken until it is done: otherwise a
- * later write could be applied before the reads in between are answered.
+ * Writes go to the leader at once and are answered when their txn is applied here. A read waits for
+ * the earlier writes of its connection and then sees the current tree. Replies are sent in request
+ * order. A sync blocks all later requests. Otherwise a later write could be applied before the
+ * reads in between are answered.
  *
- *     fresh ──connect──► joining ──session applied here──► open ──closeSession, failed addauth, unknown opcode──► leaving ──► closed
+ *     fresh ──connect──► joining ──session applied here──► open ──► leaving ──► closed
+ *
+ * A port enters `leaving` on closeSession, a failed addauth or an unknown opcode.
  */
 import {
   assert,
@@ -37,75 +41,76 @@ import { canBeForwarded } from './sizes.js';
 import { type ConnectionInfo, ConnectionTraffic, type Traffic } from './traffic.js';
 
 /**
- * The way to one client, as the server uses it. Messages are immutable and passed as they are; a link that stays within the process copies the
- * bytes in them, in both directions, as a network would.
+ * The server's channel to one client. Messages are immutable and passed by reference. An in-process
+ * link must copy their bytes in both directions, as a network would.
  */
 export interface ClientLink {
   send(message: ServerMessage): void;
-  /** Ends the connection from this side. What was sent before still arrives. */
+  /** Closes the connection. Messages that were already sent still arrive. */
   close(): void;
-  /** Where the client is, for the id `ip:<address>`. */
+  /** The client's address, for the id `ip:<address>`. */
   readonly address?: string;
-  /** The port of its end. */
+  /** The client's port number. */
   readonly remotePort?: number;
-  /** What the link itself proves about the client, beside its address: `x509` for the subject of its certificate. */
+  /** The ids that the link itself authenticated, such as `x509` for a certificate subject. */
   readonly ids?: readonly Id[];
-  /** More waits here than should: read no further from the client. */
+  /** Stops reading from the client, because too many messages are buffered. */
   pause?(): void;
-  /** Read on. */
+  /** Resumes reading from the client. */
   resume?(): void;
 }
 
-/** What a port asks of its server. */
+/** The services that a port needs from its server. */
 export interface PortHost {
-  /** True while requests may be taken. */
+  /** True while requests may be processed. */
   readonly serving: boolean;
   /** True if the server has no leader and clients should try another server. */
   readonly refusing: boolean;
-  /** True while the server is at something that must not be interrupted; `later` then. */
+  /** True while the server must not be interrupted. The port then calls `later`. */
   readonly busy: boolean;
   readonly lastZxid: Zxid;
   /** Runs the port again once the server is not busy any more. */
   later(port: ClientPort): void;
-  /** Gets the client its session: `joined`, `refuse` or `close` follow. */
+  /** Starts the handshake, which ends in `joined`, `refuse` or `close` on the port. */
   join(port: ClientPort, connect: ConnectRequest): void;
   forward(session: ConnectedSession, pending: PendingRequest): void;
   sync(pending: PendingRequest): void;
   answer(pending: PendingRequest, request: Request): LocalAnswer;
-  /** What a connection has proved after this addauth; undefined where it is not valid. */
+  /** Returns the connection's ids after an addauth, or undefined if it failed. */
   authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined;
-  /** What is under way for all clients of the server. */
+  /** The outstanding requests of all clients of the server. */
   readonly load: Load;
-  /** What all connections count together. */
+  /** The traffic counts of all connections together. */
   readonly traffic: Traffic;
   readonly counts: ServerCounts;
-  /** Monotonic, in milliseconds. */
+  /** Returns the monotonic time. */
   nowMs(): number;
-  /** By the wall clock, in milliseconds. */
+  /** Returns the wall-clock time. */
   wallMs(): number;
-  /** Whether a client may begin a handshake now. */
+  /** Returns true if a client may begin a handshake now. */
   admits(connect: ConnectRequest): boolean;
-  /** The port has asked its link to pause, or to read on. */
+  /** Called when the port pauses or resumes its link. */
   onPaused(port: ClientPort, paused: boolean): void;
   touch(session: ConnectedSession): void;
-  /** Ends a session that this server alone knows; false for any other. */
+  /** Ends a session that only this server knows. Returns false for any other session. */
   endSession(session: ConnectedSession): boolean;
   onPortClosed(port: ClientPort): void;
-  /** An invariant does not hold: the server stops. */
+  /** Stops the server because an invariant was violated. */
   fail(error: Error): void;
 }
 
 /**
- * Requests of one connection that are under way at a time, in bytes; one there may always be. What comes then waits in the port. More would not be faster, and
- * the leader proposes all of it as one run, which is applied in one turn.
+ * The limit on a connection's outstanding requests, in bytes. One request is always allowed, and
+ * requests over the limit wait in the port. A higher limit would not be faster, and the leader
+ * would propose a longer run, which must be applied in one turn.
  */
 export const PENDING_BYTES_MAX = 256 * 1024;
-/** What waits in a port before its link is asked to pause, in bytes; where the server is full, the first message. */
+/** The buffer size at which a port pauses its link. On a full server, any message pauses it. */
 export const HELD_BYTES_BEFORE_PAUSE = 64 * 1024;
-/** What may wait in a port, in bytes; with more the connection is closed. Links that pause stay far below it. */
+/** The buffer size above which a port closes. Links that can pause stay far below it. */
 export const HELD_BYTES_MAX = 64 * 1024 * 1024;
 
-/** A message that waits. */
+/** A buffered message. */
 interface Held {
   readonly message: ClientMessage;
   readonly bytes: number;
@@ -122,20 +127,20 @@ export class ClientPort implements Connection {
   #phase: Phase = 'fresh';
   #session: ConnectedSession | undefined;
   #authIds: AuthIds;
-  /** What has come and cannot be taken yet. */
+  /** Messages that have arrived but cannot be processed yet. */
   readonly #held = new Fifo<Held>();
   #heldBytes = 0;
-  /** Requests in order of their coming. Invariant: the first one waits, or there is none. */
+  /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
-  /** A sync is not answered yet. */
+  /** True while a sync is unanswered. */
   #synchronizing = false;
-  /** A message is being taken, so that one that comes from inside `link.send` has to wait. */
+  /** True while a message is processed. A message received from inside `link.send` must wait. */
   #taking = false;
   #paused = false;
   readonly #traffic: ConnectionTraffic;
   readonly #since: number;
-  /** When the message that is being taken came; undefined where that is just now. */
+  /** The arrival time of the current message; undefined if it was not buffered. */
   #takenSinceMs: number | undefined;
 
   constructor(host: PortHost, link: ClientLink) {
@@ -150,7 +155,7 @@ export class ClientPort implements Connection {
     return this.#phase === 'closed';
   }
 
-  /** Nothing of it was taken yet. */
+  /** True if no message has been processed yet. */
   get isFresh(): boolean {
     return this.#phase === 'fresh';
   }
@@ -163,12 +168,12 @@ export class ClientPort implements Connection {
     return this.#session?.id ?? 0n;
   }
 
-  /** What the connection has proved by now. */
+  /** The ids that the connection has authenticated so far. */
   get authIds(): AuthIds {
     return this.#authIds;
   }
 
-  /** The first message, while it waits to be taken. */
+  /** The oldest buffered message. */
   get firstHeld(): ClientMessage | undefined {
     return this.#held.peek()?.message;
   }
@@ -190,9 +195,9 @@ export class ClientPort implements Connection {
     this.#traffic.reset();
   }
 
-  // From the link
+  // Called by the link
 
-  /** The client has sent a message. */
+  /** Processes or buffers a message from the client. */
   receive(message: ClientMessage): void {
     if (this.#phase === 'closed' || this.#phase === 'leaving') return;
     this.#traffic.received();
@@ -207,12 +212,12 @@ export class ClientPort implements Connection {
     if (this.#held.length > 0) this.run();
   }
 
-  /** The client has shown that it is there, if only by reading what it was sent. */
+  /** Keeps the session alive. Any sign of life counts, even reading a reply. */
   heard(): void {
     if (this.#session !== undefined) this.#host.touch(this.#session);
   }
 
-  /** The connection is gone. */
+  /** Releases the port after the link has closed. */
   closed(): void {
     if (this.#phase === 'closed') return;
     this.#host.counts.connectionsDropped++;
@@ -226,9 +231,9 @@ export class ClientPort implements Connection {
     this.#host.onPortClosed(this);
   }
 
-  // From the server
+  // Called by the server
 
-  /** Takes what can be taken of what is held. */
+  /** Processes as many buffered messages as possible. */
   run(): void {
     if (this.#taking) return;
     while (this.#held.length > 0 && this.#canTake()) {
@@ -243,7 +248,7 @@ export class ClientPort implements Connection {
     }
   }
 
-  /** The client has its session. */
+  /** Completes the handshake and sends the client its session. */
   joined(session: ConnectedSession): void {
     assert(this.#phase === 'joining', 'a client joins once');
     this.#phase = 'open';
@@ -254,7 +259,7 @@ export class ClientPort implements Connection {
     if (this.#held.length > 0) this.#host.later(this);
   }
 
-  /** The session is gone, or the password is not its own: the client is told so. */
+  /** Tells the client that its session has expired, and closes. Also used for a wrong password. */
   refuse(): void {
     if (this.#phase === 'closed') return;
     this.#traffic.sent();
@@ -262,20 +267,20 @@ export class ClientPort implements Connection {
     this.close();
   }
 
-  /** Begins again with the handshake, which has not led to a session yet. */
+  /** Restarts an unfinished handshake. */
   rejoin(connect: ConnectRequest): void {
     assert(this.#phase === 'joining', 'only a handshake under way begins again');
     this.#host.join(this, connect);
   }
 
-  /** A watch has fired. */
+  /** Sends a watch event. */
   sendEvent(event: EventMessage): void {
     if (this.#phase === 'closed') return;
     this.#traffic.sent();
     this.#link.send(event);
   }
 
-  /** The txn of a write is applied: it is answered, and so are the reads behind it. */
+  /** Replies to a write whose txn was applied, and then to the reads that waited for it. */
   finish(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void {
     if (this.#phase === 'closed') return;
     const first = this.#shiftPending();
@@ -286,7 +291,7 @@ export class ClientPort implements Connection {
     if (this.#held.length > 0) this.#host.later(this);
   }
 
-  /** A sync is done. Its turn comes when the writes before it are answered, which a sync that was quick has overtaken. */
+  /** Marks a sync as done. If it overtook earlier writes, its reply still waits for theirs. */
   synced(pending: PendingRequest): void {
     if (this.#phase === 'closed') return;
     assert(pending.waiting, 'a sync is done once');
@@ -295,14 +300,14 @@ export class ClientPort implements Connection {
     if (this.#held.length > 0) this.#host.later(this);
   }
 
-  /** Ends the connection; what was not answered has an outcome that the client does not know. */
+  /** Closes the connection. The client does not learn the outcome of unanswered requests. */
   close(): void {
     if (this.#phase === 'closed') return;
     this.#end();
     this.#link.close();
   }
 
-  // Taking messages
+  // Processing messages
 
   #canTake(): boolean {
     if (!this.#host.serving) return false;
@@ -311,7 +316,7 @@ export class ClientPort implements Connection {
     return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
   }
 
-  /** Takes one message; a bug that shows in it stops the server, and is no affair of the link's. */
+  /** Processes one message. An exception is a bug, so it stops the server and not the link. */
   #takeGuarded(message: ClientMessage, sinceMs: number | undefined): void {
     this.#taking = true;
     this.#takenSinceMs = sinceMs;
@@ -326,7 +331,7 @@ export class ClientPort implements Connection {
 
   #take(message: ClientMessage): void {
     if (this.#phase === 'fresh') {
-      // Whoever does not begin with a handshake is not a client.
+      // The first message must be a handshake.
       if (message.kind !== 'connect' || !this.#host.admits(message)) return this.close();
       this.#phase = 'joining';
       this.#host.join(this, message);
@@ -339,8 +344,9 @@ export class ClientPort implements Connection {
         return;
       case 'malformed':
         if (message.type === OpCode.sasl) return this.#refuseSasl(message);
-        // After an unknown opcode the client is one that this server does not understand; a body that cannot be read harms only itself. But
-        // whoever has tried to prove something and failed must not go on as somebody else than it believes to be.
+        // An unknown opcode closes the connection, while a malformed body only fails its request. A
+        // malformed addauth closes it too: the client must not continue under an identity other
+        // than the one it expects.
         if (message.error.code === 'UNKNOWN_OPCODE') this.#leave(message.xid, ErrorCode.UNIMPLEMENTED);
         else if (message.type === OpCode.auth) this.#leaveUnproved(message.xid);
         else this.#enqueue(this.#pendingError(message.xid, ErrorCode.MARSHALLING_ERROR));
@@ -351,7 +357,7 @@ export class ClientPort implements Connection {
     }
   }
 
-  /** Answers a token by none, as ZooKeeper does without SASL: the client then gives up, and does not come again for ever. */
+  /** Replies with a null token, as ZooKeeper does without SASL, so the client stops retrying. */
   #refuseSasl({ xid, error }: MalformedMessage): void {
     if (error.code !== 'UNKNOWN_OPCODE') return this.close();
     this.#enqueue({ ...this.#pendingError(xid, ErrorCode.OK), response: { type: OpCode.sasl, token: null } });
@@ -374,7 +380,7 @@ export class ClientPort implements Connection {
       case OpCode.auth: {
         const ids = this.#host.authenticate(this.#authIds, request.scheme, request.auth);
         if (ids === undefined) return this.#leaveUnproved(xid);
-        // It holds for what comes after it, also for a write that overtakes its reply on the way to the leader.
+        // The ids apply to all later requests, even to a write forwarded before this reply.
         this.#authIds = ids;
         this.#enqueue(this.#pendingError(xid, ErrorCode.OK));
         return;
@@ -388,7 +394,10 @@ export class ClientPort implements Connection {
     }
   }
 
-  /** What this server alone answers to a session that is not simply the ensemble's: its end, and what cannot be done without the ensemble. False where that is not so. */
+  /**
+   * Ends local sessions, and refuses requests that need the ensemble in read-only mode. Returns
+   * false if the request takes the normal path.
+   */
   #takeApart(xid: number, request: Request): boolean {
     const session = this.#openSession;
     const ends = request.type === OpCode.closeSession;
@@ -409,7 +418,7 @@ export class ClientPort implements Connection {
     this.#host.sync(pending);
   }
 
-  /** Answers `err` when its turn has come and ends the connection then; nothing more is taken. */
+  /** Queues a final reply with `err`. The port ignores further messages and closes after it. */
   #leave(xid: number, err: number): void {
     this.#phase = 'leaving';
     this.#enqueue(this.#pendingError(xid, err));
@@ -472,7 +481,7 @@ export class ClientPort implements Connection {
     return { port: this, xid, request: undefined, bytes: 0, sinceMs: this.#takenSinceMs, authIds: this.#authIds, err, waiting: false };
   }
 
-  /** Keeps a request until its turn comes; false where that would be too much of large ones. */
+  /** Queues a request. Returns false if that would exceed the limit on large requests. */
   #mayPush(pending: PendingRequest): boolean {
     const bytes = bytesOf(pending);
     if (!this.#host.load.bears(bytes)) {
@@ -499,7 +508,7 @@ export class ClientPort implements Connection {
     return pending;
   }
 
-  /** How long the message that is being taken has waited here. */
+  /** The time that the current message has spent in the buffer. */
   get #waitedMs(): number {
     return this.#takenSinceMs === undefined ? 0 : this.#host.nowMs() - this.#takenSinceMs;
   }
@@ -531,7 +540,7 @@ function bytesOf({ request }: PendingRequest): number {
   return request === undefined ? MESSAGE_BYTES_MIN : requestBytes(request);
 }
 
-/** Not what ends or keeps a session or a connection, and not what a client cannot send once more. */
+/** Returns false for requests that maintain or end a session, or that a client cannot retry. */
 function mayBeThrottled({ type }: Request): boolean {
   switch (type) {
     case OpCode.ping:
@@ -545,7 +554,7 @@ function mayBeThrottled({ type }: Request): boolean {
   }
 }
 
-/** What a server does not answer that has lost the ensemble (`ReadOnlyRequestProcessor`). */
+/** Returns true for requests that read-only mode refuses (`ReadOnlyRequestProcessor`). */
 function needsEnsemble(request: Request): boolean {
   return isWrite(request) || request.type === OpCode.sync || request.type === OpCode.check;
 }

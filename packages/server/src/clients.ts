@@ -1,29 +1,28 @@
 /**
- * Keeps the clients of one server: which are connected, have a session, were heard or have to wait
- * (`ServerCnxnFactory`, `LearnerSessionTracker`).
+ * Tracks the connections and sessions of one server (`ServerCnxnFactory`, `LearnerSessionTracker`).
  *
- * Between `begin` and `end` the server must not be interrupted, so no message of a client is taken, not even if a
- * link calls back from inside `send`. These messages are taken at the end.
+ * The server must not be interrupted between `begin` and `end`. Client messages wait until `end`,
+ * even if a link delivers them from inside `send`.
  */
 import type { Clock } from '@quorate/ports';
 import { assert } from '@quorate/protocol';
 import type { ClientPort } from './client-port.js';
 import { ConnectedSession, type ConnectedSessionOptions } from './connected-session.js';
 
-/** A session that a client gets. */
+/** The session that a handshake grants. */
 export type SessionOpening = Omit<ConnectedSessionOptions, 'port'>;
 
 export class Clients {
   readonly #clock: Clock;
   readonly #ports = new Set<ClientPort>();
-  /** Ports without a session, since when. */
+  /** Ports without a session, and the time at which each connected. */
   readonly #joining = new Map<ClientPort, number>();
   readonly #sessions = new Map<bigint, ConnectedSession>();
-  /** Sessions that were heard since `takeTouched`. */
+  /** Sessions that were active since the last `takeTouched`. */
   #touched: ConnectedSession[] = [];
-  /** Ports whose links are not read, because of what waits here. */
+  /** Ports that have paused their links. */
   readonly #paused = new Set<ClientPort>();
-  /** Ports that may have something to take. */
+  /** Ports that may have buffered messages to process. */
   readonly #later = new Set<ClientPort>();
   #busy = false;
 
@@ -35,7 +34,7 @@ export class Clients {
     return this.#ports.size;
   }
 
-  /** Returns the connected clients of this moment. The list stays as it is while connections are closed. */
+  /** A copy of the list of ports, so it is safe to close them while iterating. */
   get ports(): readonly ClientPort[] {
     return [...this.#ports];
   }
@@ -44,7 +43,7 @@ export class Clients {
     return this.#busy;
   }
 
-  /** Returns the sessions that are connected here at this moment. The list stays as it is while connections are closed. */
+  /** A copy of the list of connected sessions, so it is safe to close them while iterating. */
   get sessions(): readonly ConnectedSession[] {
     return [...this.#sessions.values()];
   }
@@ -58,7 +57,7 @@ export class Clients {
     this.#joining.set(port, this.#clock.now());
   }
 
-  /** The client has its session, and goes on with what it has sent in the meantime. */
+  /** Attaches a session to a port, which then processes its buffered messages. */
   open(port: ClientPort, opening: SessionOpening): void {
     const { id } = opening;
     assert(!this.#sessions.has(id), 'a session has one connection at a server');
@@ -69,7 +68,7 @@ export class Clients {
     port.joined(session);
   }
 
-  /** The connection is gone. */
+  /** Forgets a closed port and its session. */
   remove(port: ClientPort): void {
     this.#ports.delete(port);
     this.#joining.delete(port);
@@ -84,7 +83,7 @@ export class Clients {
     for (const port of [...this.#ports]) if (!port.isFresh) port.close();
   }
 
-  /** Ends every connection whose client has sent something, also if it still waits to be taken. */
+  /** Closes every connection whose client has sent a message, even one that is still buffered. */
   closeSpoken(): void {
     for (const port of [...this.#ports]) if (!port.isFresh || port.firstHeld !== undefined) port.close();
   }
@@ -99,18 +98,17 @@ export class Clients {
     this.#touched.push(session);
   }
 
-  /** The link of a port is not read any more, or is again. */
   setPaused(port: ClientPort, paused: boolean): void {
     if (paused) this.#paused.add(port);
     else this.#paused.delete(port);
   }
 
-  /** Counts clients as heard while this server does not read their links. They may have sent something. */
+  /** Keeps the sessions of paused links alive, because their pings may be waiting unread. */
   hearPaused(): void {
     for (const port of this.#paused) port.heard();
   }
 
-  /** Returns the sessions that were heard since the last call. */
+  /** Returns the sessions that were active since the last call. */
   takeTouched(): readonly ConnectedSession[] {
     this.hearPaused();
     const touched = this.#touched;
@@ -119,7 +117,7 @@ export class Clients {
     return touched;
   }
 
-  /** Closes connections that wait for a handshake to succeed for longer than `patienceOf` says; gives how many. */
+  /** Closes connections whose handshake has timed out, and returns their number. */
   endHandshakes(patienceOf: (port: ClientPort) => number): number {
     const now = this.#clock.now();
     const over = [...this.#joining].filter(([port, since]) => now - since > patienceOf(port));
@@ -143,7 +141,7 @@ export class Clients {
     this.#runLater();
   }
 
-  /** Runs every port at the end. */
+  /** Schedules every port to run in `end`. */
   allLater(): void {
     assert(this.#busy, 'all ports run at the end of something');
     for (const port of this.#ports) this.#later.add(port);

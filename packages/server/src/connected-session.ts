@@ -3,12 +3,12 @@ import type { Connection, PendingRequest } from './pending-request.js';
 import type { OwnerStamp } from './session-messages.js';
 
 /**
- * Says which servers know of a session, and which one ends it.
+ * The scope of a session.
  *
- * - `ENSEMBLE`: all servers; the leader.
- * - `LOCAL`: this server alone.
- * - `UPGRADING`: this server, and the leader has been asked to make it the ensemble's.
- * - `READ_ONLY`: its connection was made in read-only mode. This server cannot know whether the ensemble has the session.
+ * - `ENSEMBLE`: a global session. All servers know it, and the leader expires it.
+ * - `LOCAL`: only this server knows it and expires it.
+ * - `UPGRADING`: a local session that the leader has been asked to make global.
+ * - `READ_ONLY`: connected in read-only mode. This server cannot tell if the ensemble knows it.
  */
 export type Standing = 'ENSEMBLE' | 'LOCAL' | 'UPGRADING' | 'READ_ONLY';
 
@@ -20,22 +20,22 @@ export interface ConnectedSessionOptions {
   readonly stamp: OwnerStamp;
 }
 
-/** A session whose client is connected to this server, from the answer to the handshake to the end of the connection. */
+/** A session on this server, from the handshake reply until the connection closes. */
 export class ConnectedSession {
   readonly id: bigint;
-  /** Negotiated on this connection. */
+  /** The timeout negotiated on this connection, in milliseconds. */
   readonly timeOut: number;
   readonly port: Connection;
   standing: Standing;
-  /** Since when it is held here. Used only for a session of the ensemble. */
+  /** The stamp of the session's arrival at this server. Only global sessions use it. */
   stamp: OwnerStamp;
   /**
-   * Writes that were sent to the leader and whose txns have not come, in order. Each becomes exactly one txn, so the next
-   * txn of the session must be that of the first write. If it is not, it came through another server: the client has left
-   * this connection.
+   * Forwarded writes that await their txns, in order. Each becomes exactly one txn, so the
+   * session's next txn must match the first write. If it does not, it came through another server,
+   * and the client has abandoned this connection.
    */
   readonly forwarded = new Fifo<PendingRequest>();
-  /** Whether the client was heard since the leader was told last. */
+  /** True if the client has been active since the last report to the leader. */
   touched: boolean;
 
   constructor({ id, timeOut, port, standing, stamp }: ConnectedSessionOptions) {

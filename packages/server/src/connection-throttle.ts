@@ -1,34 +1,35 @@
 /**
- * Limits how fast clients may connect, so that they do not overload the server if all of them return at once
- * (`BlueThrottle`).
+ * Limits the rate of new connections, so that clients do not overload the server when they all
+ * reconnect at once (`BlueThrottle`).
  *
- * A bucket of tokens fills with time, and each handshake takes some out: most for a new session, which costs the
- * ensemble a txn; fewer for a session that comes back; fewest for a local session. If the bucket is often empty,
- * clients come faster than they are let in. Then some are turned away by chance before they try, and more of them the
- * longer it lasts, so that they do not all come again at the same moment. A client that is turned away loses its
- * connection, and comes again after a pause.
+ * Each handshake draws on a token bucket. A new session costs the most because it needs a txn, a
+ * renewed session less, and a local session the least. While the bucket keeps running empty, a
+ * growing share of clients is rejected at random, which spreads out their retries. A rejected
+ * client loses its connection and retries after a pause.
  */
 import type { Clock, Random } from '@quorate/ports';
 
-/** How fast clients may come. */
+/** The rate limit for new connections. */
 export interface ConnectionThrottle {
-  /** What the bucket holds, in tokens (`connection_throttle_tokens`). */
+  /** The capacity of the bucket, in tokens (`connection_throttle_tokens`). */
   readonly tokensMax: number;
-  /** What it gains in a second, in tokens (`connection_throttle_fill_count` in each `connection_throttle_fill_time`). */
+  /** The refill rate (`connection_throttle_fill_count` per `connection_throttle_fill_time`). */
   readonly tokensPerSecond: number;
-  /** What a new session takes, in tokens; 3 when absent (`connection_throttle_global_session_weight`). */
+  /** The cost of a new session; 3 when absent (`connection_throttle_global_session_weight`). */
   readonly newSessionTokens?: number | undefined;
-  /** What a new session takes that is a local one, in tokens; 1 when absent (`connection_throttle_local_session_weight`). */
+  /**
+   * The cost of a new local session; 1 when absent (`connection_throttle_local_session_weight`).
+   */
   readonly localSessionTokens?: number | undefined;
-  /** What a session takes that comes back, in tokens; 2 when absent (`connection_throttle_renew_session_weight`). */
+  /** The cost of renewing a session; 2 when absent (`connection_throttle_renew_session_weight`). */
   readonly renewTokens?: number | undefined;
-  /** Chooses the clients that are turned away. */
+  /** The source of randomness for rejecting clients. */
   readonly random: Random;
 }
 
-/** The least time between two changes of the share that is turned away, in milliseconds (`connection_throttle_freeze_time`). */
+/** The minimum time between changes of the rejected share (`connection_throttle_freeze_time`). */
 const FREEZE_MS = 100;
-/** What the share gains where the bucket was empty, and loses where it was full. */
+/** The steps by which the share rises if the bucket is empty, and falls if it is full. */
 const SHARE_GAIN = 0.02;
 const SHARE_LOSS = 0.002;
 
@@ -36,14 +37,14 @@ const NEW_SESSION_TOKENS = 3;
 const LOCAL_SESSION_TOKENS = 1;
 const RENEW_TOKENS = 2;
 
-/** What a client comes with: no session, of which `new` becomes one of the ensemble's and `local` one of its server alone, or one that it has. */
+/** The session that a handshake asks for: a new global one, a new local one or an existing one. */
 export type Arrival = 'new' | 'local' | 'renewed';
 
 /** The state of a throttle. */
 export interface ConnectionThrottling {
-  /** What the bucket lacks, in tokens. */
+  /** The number of tokens missing from a full bucket. */
   readonly deficit: number;
-  /** Of those who come, how many are turned away by chance: 0 to 1. */
+  /** The share of handshakes that are rejected at random, from 0 to 1. */
   readonly share: number;
 }
 
@@ -53,7 +54,6 @@ export class ConnectionGate implements ConnectionThrottling {
   #tokens: number;
   #filledAtMs: number;
   #sharedAtMs: number;
-  /** Of those who come, how many are turned away by chance: 0 to 1. */
   #share = 0;
 
   constructor(throttle: ConnectionThrottle, clock: Clock) {
@@ -73,7 +73,7 @@ export class ConnectionGate implements ConnectionThrottling {
     return this.#share;
   }
 
-  /** Whether a client may come now. */
+  /** Returns true if a handshake may proceed, and deducts its tokens. */
   admits(arrival: Arrival): boolean {
     const { random } = this.#throttle;
     const needed = this.#tokensFor(arrival);

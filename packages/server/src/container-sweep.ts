@@ -1,22 +1,22 @@
 /**
- * Finds the znodes that are to be deleted without a request (`ContainerManager`):
+ * Finds znodes to delete automatically (`ContainerManager`):
  *
- * - containers that have lost their last child, or had none for too long;
- * - znodes without children whose data have not changed for their TTL.
+ * - containers that have lost their last child, or have had none for too long;
+ * - childless znodes whose data has not changed for their TTL.
  *
- * The leader looks for such znodes at an interval, and deletes a limited number of them in a
- * minute. Before it deletes a znode, it checks that znode again. mtime and TTL go by the leader's wall
- * clock, so a leader whose clock is ahead deletes znodes early.
+ * The leader scans periodically and deletes at a limited rate. It checks each znode again before
+ * deleting it. mtime and TTL use the leader's wall clock, so a leader whose clock is ahead deletes
+ * znodes early.
  */
 import { CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
 
-/** How often the leader looks, in milliseconds (`znode.container.checkIntervalMs`). */
+/** The default time between scans (`znode.container.checkIntervalMs`). */
 export const CONTAINER_CHECK_INTERVAL_MS = 60_000;
-/** How many go in a minute (`znode.container.maxPerMinute`); also how many are found in one look. */
+/** The default limit on deletions per minute and per scan (`znode.container.maxPerMinute`). */
 export const CONTAINERS_PER_MINUTE_MAX = 10_000;
 
-/** How long a container may wait for its first child, in milliseconds (`znode.container.maxNeverUsedIntervalMs`): for ever. */
+/** The default wait for a first child: unlimited (`znode.container.maxNeverUsedIntervalMs`). */
 export const CONTAINER_NEVER_USED_MAX_MS = 0;
 
 const MINUTE_MS = 60_000;
@@ -29,20 +29,20 @@ export interface ContainerSweepOptions {
 }
 
 export interface SweepTime {
-  /** By the monotonic clock. */
+  /** The monotonic time. */
   readonly nowMs: number;
-  /** By the wall clock. */
+  /** The wall-clock time. */
   readonly wallMs: number;
 }
 
 export interface Age {
-  /** What time it is by the wall clock. */
+  /** The current wall-clock time. */
   readonly wallMs: number;
-  /** How long a container may wait for its first child; 0 for ever. */
+  /** How long a container may wait for its first child; 0 means no limit. */
   readonly neverUsedMaxMs: number;
 }
 
-/** Whether the znode exists in the applied state and is to be deleted. */
+/** Returns true if the znode exists in the applied state and is due for deletion. */
 export function isOver(tree: DataTree, path: string, { wallMs, neverUsedMaxMs }: Age): boolean {
   const node = tree.find(path);
   if (node === undefined || tree.childCount(node) > 0) return false;
@@ -52,7 +52,7 @@ export function isOver(tree: DataTree, path: string, { wallMs, neverUsedMaxMs }:
   return ageMsMax !== undefined && wallMs - tree.stat(node).mtime > ageMsMax;
 }
 
-/** Whether this `ephemeralOwner` stands for a container or a TTL. */
+/** Returns true if this `ephemeralOwner` stands for a container or a TTL. */
 export function isContainerOrTtl(owner: bigint): boolean {
   return owner !== 0n && sessionOf(owner) === 0n;
 }
@@ -62,9 +62,9 @@ export class ContainerSweep {
   readonly #perMinuteMax: number;
   readonly #neverUsedMaxMs: number;
   #nextCheckMs: number;
-  /** The znodes that were found and not deleted yet, the next one last. */
+  /** The znodes that await deletion, in reverse order. */
   #found: string[] = [];
-  /** The time until which the rate is used up. */
+  /** The time up to which the rate budget has been spent. */
   #spentMs: number;
 
   constructor({ checkIntervalMs, perMinuteMax, neverUsedMaxMs, nowMs }: ContainerSweepOptions) {
@@ -75,7 +75,7 @@ export class ContainerSweep {
     this.#spentMs = nowMs;
   }
 
-  /** Returns the znodes whose turn it is. Called once in a tick. */
+  /** Returns the znodes to delete now. Called every tick. */
   take(tree: DataTree, { nowMs, wallMs }: SweepTime): readonly string[] {
     if (this.#found.length === 0 && nowMs >= this.#nextCheckMs) {
       this.#nextCheckMs = nowMs + this.#checkIntervalMs;

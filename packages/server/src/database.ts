@@ -1,6 +1,4 @@
-/**
- * Holds the replicated state of one server, the tree and the sessions, and makes snapshots of it (`ZKDatabase`).
- */
+/** The replicated state of one server (tree and sessions) and its snapshots (`ZKDatabase`). */
 import {
   formatZxid,
   InvariantError,
@@ -19,10 +17,10 @@ import { piecesOf } from './pieces.js';
 
 const FORMAT_VERSION = 2;
 
-/** The same, of a tree that is not of one moment yet. */
+/** The same format, for a tree that is still fuzzy. */
 const FORMAT_VERSION_FUZZY = 3;
 
-/** What Apache's snapshots begin with (record `FileHeader`): "ZKSN", a version, and a number that is not used. */
+/** The start of an Apache snapshot (`FileHeader`): "ZKSN", a version and an unused number. */
 const APACHE_MAGIC = 0x5a4b534e;
 const APACHE_VERSION = 2;
 
@@ -32,7 +30,7 @@ export class Database {
   readonly tree: DataTree;
   readonly sessions: SessionTable;
 
-  /** The tree is one of Apache's, and not known to be of one moment: txns are replayed over it. */
+  /** True if the tree came from an Apache snapshot and may already contain parts of later txns. */
   #fuzzy: boolean;
   #disagreements = 0;
 
@@ -49,20 +47,21 @@ export class Database {
   }
 
   /**
-   * How many txns in a row have left this tree with another digest than a leader of Apache's said.
-   * A few are normal, because that leader predicts some digests wrongly. Infinity after `passOver`, until the leader's state takes the place of this one.
+   * The number of consecutive txns after which the digest differed from an Apache leader's. A few
+   * are normal, because Apache predicts some digests wrongly. It is Infinity after `passOver`,
+   * until the leader's snapshot replaces this state.
    */
   get disagreements(): number {
     return this.#disagreements;
   }
 
-  /** Leaves out a txn of Apache's that cannot be applied. */
+  /** Skips a txn from an Apache leader that cannot be applied. */
   passOver(zxid: Zxid): void {
     this.tree.lastZxid = zxid;
     this.#disagreements = Number.POSITIVE_INFINITY;
   }
 
-  /** Fills in what a txn leaves to the tree: the ephemerals of a session that ends. */
+  /** Fills in the ephemerals of a closeSession txn that does not list them. */
   complete<T extends { readonly header: TxnHeader; readonly txn: Txn }>(decoded: T): T {
     const { header, txn } = decoded;
     if (txn.type !== OpCode.closeSession || txn.paths !== null) return decoded;
@@ -70,9 +69,9 @@ export class Database {
   }
 
   /**
-   * Applies the next txn. It cannot fail: prepare has let it pass.
+   * Applies the next txn. This cannot fail, because `prepare` has validated it.
    *
-   * @param fromApache whether a leader of Apache's has made it; then it is applied as they do it.
+   * @param fromApache true if an Apache leader made the txn, so that Apache's rules apply.
    */
   apply(header: TxnHeader, txn: Txn, onChange: ChangeListener, fromApache = false): TxnResult {
     const { tree, sessions } = this;
@@ -90,18 +89,18 @@ export class Database {
   }
 
   /**
-   * Compares the tree's digest with the one that the leader sent with the last txn. A server whose tree differs must not
-   * answer from it.
+   * Compares the tree's digest with the one that the leader sent with the last txn. A server must
+   * not serve from a tree that differs. Does nothing if either side keeps no digest.
    *
-   * @param fromApache whether a leader of Apache's has made the txn: a difference is counted then.
-   * @throws InvariantError where they differ. Where one of the two keeps no digest, nothing is compared.
+   * @param fromApache true if an Apache leader made the txn. A mismatch is then only counted.
+   * @throws InvariantError if the digests differ.
    */
   checkDigest(expected: TxnDigest | undefined, fromApache = false): void {
     const { digest } = this.tree;
     if (expected === undefined || digest === undefined) return;
     const isSame = agree(expected, digest);
     if (this.#fuzzy) {
-      // Trees with the same digest are the same: from here on it is of one moment, and goes on exactly.
+      // A matching digest shows that the tree has caught up and is no longer fuzzy.
       if (isSame && digest.version === expected.version) this.settle();
       return;
     }
@@ -114,25 +113,30 @@ export class Database {
     );
   }
 
-  /** Ends the replay over a snapshot of Apache's: all txns that were under way while it was written are applied. */
+  /** Ends the replay over a fuzzy snapshot, once all txns concurrent with it are applied. */
   settle(): void {
     if (!this.#fuzzy) return;
     this.#fuzzy = false;
     this.tree.recountQuotas();
   }
 
-  /** The whole state, exact at `lastZxid` of this moment, in pieces of 64 KiB at most that are made one at a time while txns are applied. */
+  /**
+   * Returns the exact state at the current `lastZxid`, in pieces of at most 64 KiB. The pieces are
+   * produced lazily, and txns may be applied in between.
+   */
   snapshot(): Iterable<Uint8Array> {
     const writer = new JuteWriter();
     writer.int(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION);
     writer.buffer(this.sessions.serialize());
-    // The tree's length is known only when all of it is written, so it goes on to the end.
+    // The tree comes last and has no length prefix, because its length is not known in advance.
     return concat(piecesOf(writer.finish()), this.tree.snapshot());
   }
 
   /**
-   * @param zxid of the last txn that the snapshot holds as a whole, which Apache's does not say itself.
-   * @throws ProtocolError for bytes that no `snapshot` gave, and no server of Apache's.
+   * Reads a snapshot in Quorate's or Apache's format.
+   *
+   * @param zxid the last txn that the snapshot fully contains. Apache's format does not record it.
+   * @throws ProtocolError if the bytes are in neither format.
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
     const reader = JuteReader.sharing(bytes);
@@ -147,10 +151,11 @@ export class Database {
   }
 
   /**
-   * What a snapshot of Apache's holds (`FileSnap`, `SerializeUtils.deserializeSnapshot`); the reader then stands behind its tree.
+   * Reads an Apache snapshot up to the end of its tree (`FileSnap`,
+   * `SerializeUtils.deserializeSnapshot`).
    *
-   * @param zxid of the last txn that it holds as a whole.
-   * @throws ProtocolError for bytes of no server of Apache's.
+   * @param zxid the last txn that the snapshot fully contains.
+   * @throws ProtocolError if the bytes are not an Apache snapshot.
    */
   static readApache(reader: JuteReader, zxid: Zxid, options?: DataTreeOptions): Database {
     reader.acceptSurrogates();

@@ -1,7 +1,8 @@
 /**
- * The scheme `digest` (`DigestAuthenticationProvider`): "user:password" proves the id "user:" + base64(SHA-1("user:password")).
+ * The scheme `digest` (`DigestAuthenticationProvider`): "user:password" authenticates the id
+ * "user:" + base64(SHA-1("user:password")).
  *
- * It is unsalted SHA-1 because every ZooKeeper client and ACL in the world has it so; it keeps honest clients apart and no more.
+ * Existing clients and ACLs require unsalted SHA-1. It only keeps honest clients apart.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { Id } from '@quorate/protocol';
@@ -11,9 +12,10 @@ import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
 const COLON = 0x3a;
 
 /**
- * The id that "user:password" proves, as an ACL names it. All of it is hashed, and everything before the first colon is the user.
+ * Returns the ACL id for "user:password". The hash covers the whole input, and the user name ends
+ * at the first colon.
  *
- * @throws ProtocolError where the user is not UTF-8.
+ * @throws ProtocolError if the user name is not UTF-8.
  */
 export function digestId(auth: Uint8Array): string {
   const colon = auth.indexOf(COLON);
@@ -21,20 +23,23 @@ export function digestId(auth: Uint8Array): string {
   return `${user}:${base64(sha1(auth))}`;
 }
 
-/** The ids of a connection after addauth of the scheme `digest`; `superDigest` is the id that may do everything. */
+/** Returns a connection's ids after a `digest` addauth. `superDigest` is the superuser's id. */
 export function addDigestAuth(ids: AuthIds, auth: Uint8Array, superDigest: string | undefined): AuthIds {
   const id = digestId(auth);
   const added = id === superDigest ? withId(ids, { scheme: SUPER_SCHEME, id: '' }) : ids;
   return withId(added, { scheme: 'digest', id });
 }
 
-/** The user of an id, which is no secret. */
+/** Returns the user name of a digest id, which is not secret. */
 export function userOf(id: string): string {
   const colon = id.indexOf(':');
   return colon === -1 ? id : id.slice(0, colon);
 }
 
-/** Whether an ACL may name this id: two parts around one colon, the second not empty (Java's `split(":").length == 2`). */
+/**
+ * Returns true if an ACL may name this id: two parts around one colon, the second not empty (Java's
+ * `split(":").length == 2`).
+ */
 export function isDigestId(id: string): boolean {
   const parts = id.split(':');
   while (parts.length > 0 && parts[parts.length - 1] === '') parts.pop();

@@ -1,6 +1,6 @@
 /**
- * A queue without moving: `shift` is O(1) amortised, where an array's is O(n) once it is long. One that runs empty again and again keeps its array,
- * because an array that grows from nothing each time costs more than what goes through it.
+ * A queue with amortised O(1) `shift`, which is O(n) on a long array. An emptied queue keeps its
+ * array, because regrowing it each time would cost more than the queue operations.
  */
 export class Fifo<T> {
   #items: (T | undefined)[] = [];
@@ -56,5 +56,7 @@ export class Fifo<T> {
 
 const COMPACT_AT = 1024;
 
-/** The places that an empty queue keeps, so that an idle connection does not keep the memory of a burst. */
+/**
+ * The most slots that an empty queue keeps, so that idle connections free the memory of a burst.
+ */
 const KEPT_MAX = 128;

@@ -1,9 +1,10 @@
 /**
- * A write on its way from the server that holds the client to the leader: the payload of REQUEST (`Learner.request`).
+ * The payload of REQUEST: a write that a server forwards to the leader (`Learner.request`).
  *
- * As in ZooKeeper it is the session, the cxid, the type, the request's own bytes and what the connection has proved; the wire codec of zab
- * carries it as it is. Between our servers the ids are a part of the payload, not of the packet; and where ZooKeeper's leader takes every session that it does
- * not know for a local one of somebody's, ours is told.
+ * As in ZooKeeper, it holds the session, the cxid, the type, the request body and the connection's
+ * ids. Zab carries it unchanged. There are two differences. The ids are part of the payload, not of
+ * the packet. Local sessions are marked, whereas ZooKeeper's leader assumes that every unknown
+ * session is local.
  */
 import {
   type CloseSessionRequest,
@@ -20,21 +21,21 @@ import {
 import type { AuthIds } from './auth-ids.js';
 import type { TreeWrite } from './prepare.js';
 
-/** A new session is wanted. Made by servers, never by clients. */
+/** A request for a new session. Servers create it, never clients. */
 export interface CreateSessionRequest {
   readonly type: typeof OpCode.createSession;
-  /** Negotiated. */
+  /** The negotiated timeout, in milliseconds. */
   readonly timeOut: number;
 }
 
-/** All that the leader turns into txns. */
+/** Any request that the leader turns into a txn. */
 export type WriteRequest = TreeWrite | CloseSessionRequest | CreateSessionRequest;
 
-/** A session that the server of the client alone knows. */
+/** A local session, which only the client's server knows. */
 export interface LocalOrigin {
-  /** Negotiated, in milliseconds. */
+  /** The negotiated timeout, in milliseconds. */
   readonly timeOut: number;
-  /** The session becomes the ensemble's before the request is done, for it is to own an ephemeral. */
+  /** True if the session must become global first, because the request creates an ephemeral. */
   readonly upgrading: boolean;
 }
 
@@ -43,16 +44,16 @@ export interface ForwardedRequest {
   readonly cxid: number;
   readonly authIds: AuthIds;
   readonly request: WriteRequest;
-  /** Undefined where the session is the ensemble's. */
+  /** The local session; undefined if the session is global. */
   readonly local?: LocalOrigin | undefined;
 }
 
 const ID_BYTES_MIN = 8;
 
-/** The requests of clients that become a txn, be it an error. */
+/** The client requests that become a txn, possibly an error txn. */
 export type ClientWrite = TreeWrite | CloseSessionRequest;
 
-/** Returns whether a request becomes a txn, be it an error. An operation that is not named here does not compile. */
+/** Returns true if a request becomes a txn. An operation missing here does not compile. */
 export function isWrite(request: Request): request is ClientWrite {
   switch (request.type) {
     case OpCode.create:
@@ -111,7 +112,11 @@ export function encodeForwardedRequest(
   return writer.finish();
 }
 
-/** A forwarded request in the two parts that ZooKeeper's packet has (`Learner.request`). @throws ProtocolError where the bytes are none. */
+/**
+ * Splits a forwarded request into the two fields of ZooKeeper's packet (`Learner.request`).
+ *
+ * @throws ProtocolError if the payload is malformed.
+ */
 export function splitForwardedRequest(payload: Uint8Array): { readonly data: Uint8Array; readonly authinfo: Uint8Array } {
   const reader = JuteReader.sharing(payload);
   const writer = new JuteWriter(payload.length);
@@ -128,7 +133,7 @@ export function splitForwardedRequest(payload: Uint8Array): { readonly data: Uin
   return { data, authinfo: writer.finish() };
 }
 
-/** @throws ProtocolError where the bytes are no forwarded request. */
+/** @throws ProtocolError if the payload is malformed. */
 export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
   const reader = new JuteReader(payload);
   const session = reader.long();
@@ -140,7 +145,7 @@ export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
   if (type === OpCode.createSession) {
     request = { type, timeOut: reader.int() };
   } else {
-    // The body stands at the end, so it is read where it is instead of being copied first.
+    // The body comes last, so it can be decoded in place without a copy.
     const length = reader.int();
     if (length !== reader.remaining) throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request is not as long as it says');
     const decoded = decodeRequestBody(type, payload.subarray(payload.length - length));

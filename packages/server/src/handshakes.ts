@@ -1,12 +1,17 @@
 /**
- * Clients that want a session at this server and have none yet (`ZooKeeperServer.processConnectRequest`, `Learner.validateSession`).
+ * Runs the handshakes of clients (`ZooKeeperServer.processConnectRequest`,
+ * `Learner.validateSession`).
  *
- * A new session: an id of this server's, proposed by the leader, and the answer once that is applied here. A session that exists: the leader gives it
- * to this server, or says that it has ended, and the answer goes out after a sync, when it is not just the word of a leader that others may have replaced; and
- * once everything is applied that was proposed before, so that a client meets nothing of its earlier connections later on.
+ * For a new session, this server picks an id, the leader proposes it, and the reply is sent once
+ * the txn is applied here.
  *
- * A local session (`local-sessions.ts`) is new at once. To one that its client comes back to the way is the same as to any other, though the leader does not
- * know it, because of what its earlier connections have sent.
+ * For an existing session, the leader either moves it to this server or reports that it has ended.
+ * The reply waits for a sync, which confirms that the leader has not been replaced. It also waits
+ * until all earlier proposals are applied, so that no write from an earlier connection takes effect
+ * later.
+ *
+ * A new local session (`local-sessions.ts`) opens at once. Reconnecting to it still goes through
+ * the leader, because its earlier connections may have writes in flight.
  */
 import type { Clock } from '@quorate/ports';
 import { type ConnectRequest, NO_ZXID, type Zxid } from '@quorate/protocol';
@@ -16,20 +21,20 @@ import type { Database } from './database.js';
 import type { LocalSessions } from './local-sessions.js';
 import type { OwnerStamp, SessionMessage } from './session-messages.js';
 
-/** What handshakes ask of their server. */
+/** The services that handshakes need from their server. */
 export interface HandshakeHost {
   readonly database: Database;
-  /** To the leader: a createSession. */
+  /** Forwards a createSession to the leader. */
   createSession(session: bigint, timeOut: number): void;
   /** The sessions that this server alone knows. */
   readonly localSessions: LocalSessions;
-  /** To the leader: this server wants the session. */
+  /** Asks the leader to move the session to this server. */
   renew(session: bigint, timeOut: number): void;
-  /** `onSynced` follows with the same session. */
+  /** Starts a sync, which ends in `onSynced` for the same session. */
   syncSession(session: bigint): void;
-  /** Ends a connection that the session has at this server. */
+  /** Closes the session's connection to this server, if it has one. */
   closeHere(session: bigint): void;
-  /** The session is this server's now. */
+  /** Attaches the session to the port. */
   open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void;
 }
 
@@ -39,15 +44,19 @@ export interface HandshakeOptions {
   readonly clock: Clock;
   /** True for the only server of an ensemble. */
   readonly isAlone: boolean;
-  /** New sessions are local ones. */
+  /** True if new sessions are local. */
   readonly localSessions: boolean;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
 }
 
 /**
- * CREATING: createSession is on its way. ASKING: the leader is asked. CONFIRMING: it has answered, a sync is under way. APPLYING: it has given the session, and
- * not all that it had proposed is applied.
+ * The event that a handshake is waiting for.
+ *
+ * - CREATING: its createSession txn.
+ * - ASKING: the leader's reply to `renew`.
+ * - CONFIRMING: the sync that confirms the leader.
+ * - APPLYING: the txns that the leader proposed before its reply.
  */
 type Stage = 'CREATING' | 'ASKING' | 'CONFIRMING' | 'APPLYING';
 
@@ -57,39 +66,39 @@ interface Attempt {
   readonly timeOut: number;
   readonly session: bigint;
   stage: Stage;
-  /** A txn of the session has been applied meanwhile: its client may have gone on at another server. */
+  /** True if a txn of the session was applied meanwhile, so the client may have moved on. */
   overtaken: boolean;
-  /** From CONFIRMING on: whether the leader says that the session lives, since when it is this server's, and the txn of that move. */
+  /** The leader's reply, from CONFIRMING on: liveness, owner stamp and the zxid to wait for. */
   lives: boolean;
   stamp: OwnerStamp;
   zxid: Zxid;
 }
 
-/** That of a session which cannot move. */
+/** The owner stamp of a session that cannot move. */
 const NO_STAMP = 0;
 
 export class Handshakes {
   readonly #options: HandshakeOptions;
   readonly #bySession = new Map<bigint, Attempt>();
   readonly #byPort = new Map<ClientPort, Attempt>();
-  /** Attempts that are APPLYING. */
+  /** The number of attempts in the stage APPLYING. */
   #applying = 0;
 
   constructor(options: HandshakeOptions) {
     this.#options = options;
   }
 
-  /** The timeout that a client gets who asks for `timeOut`. */
+  /** Clamps a requested session timeout to the allowed range. */
   negotiate(timeOut: number): number {
     return Math.min(Math.max(timeOut, this.#options.minSessionTimeoutMs), this.#options.maxSessionTimeoutMs);
   }
 
-  /** The session timeout of a handshake that is under way; undefined if the client has not begun one. */
+  /** Returns the session timeout of the port's handshake, or undefined if none is in progress. */
   timeOutOf(port: ClientPort): number | undefined {
     return this.#byPort.get(port)?.timeOut;
   }
 
-  /** An id for a session that no leader is asked for: one that nobody is known to have here. */
+  /** Returns a session id that is unused as far as this server knows, without asking the leader. */
   newLocalId(): bigint {
     for (;;) {
       const session = this.#options.ids.next();
@@ -99,14 +108,14 @@ export class Handshakes {
 
   begin(port: ClientPort, connect: ConnectRequest): void {
     const { host } = this.#options;
-    // The client has seen what this server has not: it must not go back in time.
+    // The client has seen a newer state than this server has, and must not go back in time.
     if (connect.lastZxidSeen > host.database.lastZxid) return this.#isOver(connect.sessionId) ? port.refuse() : port.close();
     const timeOut = this.negotiate(connect.timeOut);
     if (connect.sessionId === 0n) {
       this.#create(port, connect, timeOut);
       return;
     }
-    // A wrong password does not disturb the session (reliability.md, S6).
+    // A wrong password must not disturb the session.
     if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();
     this.#bySession.get(connect.sessionId)?.port.close();
     host.closeHere(connect.sessionId);
@@ -114,7 +123,7 @@ export class Handshakes {
     host.renew(connect.sessionId, timeOut);
   }
 
-  /** The leader's answers. */
+  /** Handles a reply from the leader. */
   onMessage(message: SessionMessage & { readonly type: 'renewed' | 'moved' | 'taken' }): void {
     const attempt = this.#bySession.get(message.session);
     if (attempt === undefined) return;
@@ -134,7 +143,7 @@ export class Handshakes {
     }
   }
 
-  /** A createSession has been applied. */
+  /** Completes the handshake whose createSession was applied. */
   onCreated(session: bigint, stamp: OwnerStamp): void {
     const attempt = this.#bySession.get(session);
     if (attempt === undefined || attempt.stage !== 'CREATING') return;
@@ -142,13 +151,16 @@ export class Handshakes {
     this.#finish(attempt);
   }
 
-  /** A txn of a session that has no connection here has been applied: its move to this server, or what it has done at another one. */
+  /**
+   * Notes a txn of a session that is not connected here. The txn is either the session's move to
+   * this server or its activity on another server.
+   */
   onTxn(session: bigint, zxid: Zxid): void {
     const attempt = this.#bySession.get(session);
     if (attempt !== undefined && attempt.zxid !== zxid) attempt.overtaken = true;
   }
 
-  /** A run of txns has been applied. */
+  /** Completes the handshakes that waited for the txns just applied. */
   onApplied(): void {
     if (this.#applying === 0) return;
     for (const attempt of [...this.#byPort.values()]) this.#finishIfApplied(attempt);
@@ -163,22 +175,23 @@ export class Handshakes {
       this.#finishIfApplied(attempt);
       return;
     }
-    // The end of the session is applied here.
+    // This server has applied the end of the session.
     if (!this.#lives(session)) return attempt.port.refuse();
-    // It was created through a leader of which the one that was asked knows nothing.
+    // The session was created under a newer leader than the one that replied. Ask again.
     attempt.stage = 'ASKING';
     this.#options.host.renew(session, attempt.timeOut);
   }
 
-  /** The link of a client has gone. */
+  /** Abandons the handshake of a closed port. */
   onPortClosed(port: ClientPort): void {
     const attempt = this.#byPort.get(port);
     if (attempt !== undefined) this.#remove(attempt);
   }
 
   /**
-   * What was asked of an earlier leader will not be answered: all begin again. But a handshake that has waited while its session moved to, or wrote
-   * through another server is one that the client has given up, and must not take the session from where it is.
+   * Restarts all handshakes, because the previous leader will not reply. If a session moved to or
+   * wrote through another server meanwhile, the client has abandoned its handshake here. That
+   * handshake is closed, so that it cannot take the session back.
    */
   restart(): void {
     const attempts = [...this.#byPort.values()];
@@ -202,8 +215,8 @@ export class Handshakes {
   }
 
   /**
-   * Returns true if a session is certainly over: this is the only server and does not know it, because
-   * it kept its state in memory or was wiped. Another server might be ahead of this one and know it.
+   * Returns true if a session has certainly ended: this is the only server, and it lost the session
+   * in a restart or a wipe. In an ensemble, a server that is ahead might still know it.
    */
   #isOver(session: bigint): boolean {
     return this.#options.isAlone && session !== 0n && !this.#lives(session);
@@ -225,7 +238,7 @@ export class Handshakes {
   #finishIfApplied(attempt: Attempt): void {
     const { database } = this.#options.host;
     if (attempt.stage !== 'APPLYING' || attempt.zxid > database.lastZxid) return;
-    // It may have been ended in the meantime.
+    // The session may have ended in the meantime.
     if (this.#lives(attempt.session)) this.#finish(attempt);
     else attempt.port.refuse();
   }

@@ -1,4 +1,4 @@
-// What whoever starts a server needs from below it.
+// The parts of Zab that are needed to start a server.
 export {
   type Completion,
   type Config,

@@ -1,16 +1,17 @@
 /**
- * The scheme `ip` (`IPAuthenticationProvider`): a client is where its connection comes from, and an ACL names an address, or a network by an address and a
- * number of bits, `10.1.0.0/16`.
+ * The scheme `ip` (`IPAuthenticationProvider`). A client's id is its source address. An ACL names
+ * an address or a network, such as `10.1.0.0/16`.
  *
- * IPv6 is known since ZooKeeper 3.9.5. An IPv4 address that a dual-stack socket shows as IPv6, `::ffff:10.0.0.1`, is the IPv4 address, as in Java.
+ * ZooKeeper supports IPv6 since 3.9.5. An IPv4-mapped address from a dual-stack socket, such as
+ * `::ffff:10.0.0.1`, counts as IPv4, as in Java.
  */
 
-/** Whether an ACL may name this id. */
+/** Returns true if an ACL may name this id. */
 export function isIpId(id: string): boolean {
   return networkOf(id) !== undefined;
 }
 
-/** Whether the address lies in the network that an ACL names. */
+/** Returns true if the address lies in the network that an ACL names. */
 export function isInNetwork(address: string, id: string): boolean {
   const network = networkOf(id);
   const bytes = bytesOf(address);
@@ -34,7 +35,7 @@ function networkOf(id: string): Network | undefined {
   return bits !== undefined && bits <= bytes.length * 8 ? { bytes, bits } : undefined;
 }
 
-/** Four bytes or sixteen. */
+/** Parses an address into 4 or 16 bytes. */
 function bytesOf(address: string): readonly number[] | undefined {
   if (!address.includes(':')) return fourBytesOf(address);
   const bytes = sixteenBytesOf(address);
@@ -54,7 +55,7 @@ function fourBytesOf(address: string): readonly number[] | undefined {
   return bytes;
 }
 
-/** Eight groups, of which one run of zeros may be left out, and the last two may be written as an IPv4 address. */
+/** Parses eight IPv6 groups. One run of zeros may be omitted, and the end may be in IPv4 form. */
 function sixteenBytesOf(address: string): readonly number[] | undefined {
   const [head, tail, ...more] = address.split('::');
   if (head === undefined || more.length > 0) return undefined;
@@ -85,7 +86,7 @@ function groupsOf(text: string, mayEndInFour: boolean): number[] | undefined {
   return bytes;
 }
 
-/** As Java's `Integer.parseInt` reads it: leading zeros and a plus are let through. */
+/** Parses like Java's `Integer.parseInt`, which accepts leading zeros and a plus sign. */
 function numberOf(text: string): number | undefined {
   return /^\+?[0-9]{1,9}$/.test(text) ? Number(text) : undefined;
 }

@@ -1,8 +1,8 @@
 /**
- * How long something took, counted by how long: any quantile can be told from it to an eighth, and a count costs an addition. So every request is
- * measured, where a sketch of quantiles would have to choose some.
+ * A latency histogram whose quantiles are accurate to one eighth. Recording is cheap enough to
+ * measure every request, whereas a quantile sketch would need sampling.
  *
- * Counts stand in buckets of microseconds: one for each below 8, and eight for each power of two above, up to 35 minutes.
+ * There is one bucket per microsecond below 8, then eight per power of two, up to 35 minutes.
  */
 
 const BUCKETS_OF_POWER_LOG2 = 3;
@@ -10,11 +10,11 @@ const BUCKETS_OF_POWER = 1 << BUCKETS_OF_POWER_LOG2;
 const MICROSECONDS_MAX = 2 ** 31 - 1;
 const BUCKETS = bucketOf(MICROSECONDS_MAX) + 1;
 
-/** What was counted until some moment. */
+/** A copy of the histogram at one moment. */
 export interface LatencyReading {
   readonly count: number;
   readonly sumMs: number;
-  /** For `quantileMs`: how many in each bucket. */
+  /** The count in each bucket, for `quantileMs`. */
   readonly buckets: Float64Array;
 }
 
@@ -36,10 +36,10 @@ export class LatencyCounts {
 }
 
 /**
- * The latency that a share of those have at most which were counted between two readings, in milliseconds, and up to an eighth above what it was;
- * NaN where there were none, as Prometheus has it.
+ * Returns a quantile of the latencies between two readings, in milliseconds. It may be up to one
+ * eighth too high. Returns NaN if there are no samples, as Prometheus does.
  *
- * @param share 0 to 1.
+ * @param share the quantile, from 0 to 1.
  */
 export function quantileMs(
   share: number,
@@ -61,7 +61,7 @@ function bucketOf(microseconds: number): number {
   return (shift << BUCKETS_OF_POWER_LOG2) + (microseconds >>> shift);
 }
 
-/** The last microsecond of a bucket. */
+/** Returns the last microsecond of a bucket. */
 function endOf(bucket: number): number {
   if (bucket < BUCKETS_OF_POWER) return bucket;
   const shift = (bucket >> BUCKETS_OF_POWER_LOG2) - 1;

@@ -1,6 +1,6 @@
 /**
- * The way from a server to its leader and back, which is the same where the leader is this server: requests, and what is said about sessions
- * (`Learner`, `LearnerHandler`).
+ * Carries requests and session messages between a server and its leader, which may be the same
+ * server (`Learner`, `LearnerHandler`).
  */
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
@@ -12,7 +12,7 @@ import { encodeSessionMessage, type HeldSession, type SessionMessage } from './s
 export interface LeaderLinkOptions {
   readonly sid: Sid;
   readonly broadcast: Broadcast;
-  /** The leader has told this server something about a session. */
+  /** Called with each session message from the leader. */
   readonly onMessage: (message: SessionMessage) => void;
 }
 
@@ -20,7 +20,7 @@ export class LeaderLink {
   readonly #options: LeaderLinkOptions;
   /** Defined while this server serves as the leader, and during its pauses. */
   leadership: Leadership | undefined;
-  /** For the requests that go to another server. */
+  /** A reusable buffer for forwarded requests. */
   readonly #writer = new JuteWriter();
 
   constructor(options: LeaderLinkOptions) {
@@ -32,25 +32,25 @@ export class LeaderLink {
     else this.#options.broadcast.request(encodeForwardedRequest(forwarded, this.#writer));
   }
 
-  /** This server wants the session. */
+  /** Asks the leader to move the session to this server. */
   renew(session: bigint, timeOut: number): void {
     if (this.leadership !== undefined) this.leadership.renew(this.#options.sid, session, timeOut);
     else this.#options.broadcast.revalidate(encodeSessionMessage({ type: 'renew', session, timeOut }));
   }
 
-  /** This server has kept the connections of these sessions over a change of leader. */
+  /** Tells a new leader which sessions are still connected to this server. */
   hold(sessions: readonly HeldSession[]): void {
     if (this.leadership !== undefined) this.leadership.hold(this.#options.sid, sessions);
     else if (sessions.length > 0) this.#options.broadcast.revalidate(encodeSessionMessage({ type: 'hold', sessions }));
   }
 
-  /** From the leader, which is this server, to a server, which may be this one as well. */
+  /** Sends a session message from this leader to a server, which may be the leader itself. */
   tell(to: Sid, message: SessionMessage): void {
     if (to === this.#options.sid) this.#options.onMessage(message);
     else this.#options.broadcast.answerRevalidate(to, encodeSessionMessage(message));
   }
 
-  /** A message about sessions has come from another server. */
+  /** Handles a session message from another server. */
   onMessage(from: Sid, message: SessionMessage): void {
     if (message.type === 'renew') this.leadership?.renew(from, message.session, message.timeOut);
     else if (message.type === 'hold') this.leadership?.hold(from, message.sessions);

@@ -1,21 +1,18 @@
 /**
- * How long clients wait at a server that has lost its leader. Most elections are over within a tick,
- * and a client that waits keeps its connection. A server that is cut off has no election: it hears no
- * votes from a quorum. It ends its connections at once and refuses new ones, so that clients try the
- * next address while their sessions still live. Apache ZooKeeper does not wait at all.
+ * Decides how long clients wait at a server that has lost its leader. Most elections end within a
+ * tick, and a waiting client keeps its connection. A server that hears no votes from a quorum is
+ * cut off. It closes its connections early and refuses new ones, so that clients reach another
+ * server before their sessions expire. Apache ZooKeeper does not wait at all.
  *
- * The time is taken in steps, each a turn of its own: if the process stood still, votes that have come
- * meanwhile are heard before the next step counts.
+ * The wait is divided into steps, each with its own timer. If the process stalls, votes that
+ * arrived meanwhile are handled before the next step.
  */
 import type { Clock, Timer } from '@quorate/ports';
 
-/**
- * The shortest wait, in milliseconds. Ticks are shorter than this if an ensemble lives in one process,
- * and a pause of that process can be longer than such a tick.
- */
+/** The minimum wait. An in-process ensemble has shorter ticks, which a process pause can exceed. */
 export const LEADER_WAIT_MS_MIN = 1_000;
 const STEPS = 100;
-/** Steps after which a server that hears no quorum is taken to be cut off: a twentieth of the wait. */
+/** The steps after which a server that hears no quorum counts as cut off: 5% of the wait. */
 export const SILENT_STEPS = 5;
 
 export interface LeaderWaitOptions {

@@ -1,12 +1,15 @@
 /**
- * The part of a server that only the leader has, for as long as it serves as the leader: requests of all servers become proposals here, and here
- * is decided who holds a session and when it ends (`LeaderZooKeeperServer`, `PrepRequestProcessor`, `SessionTrackerImpl`).
+ * The leader's part of a server. It turns requests from all servers into proposals, tracks which
+ * server owns each session, and expires sessions (`LeaderZooKeeperServer`, `PrepRequestProcessor`,
+ * `SessionTrackerImpl`).
  *
- * It starts when everything of earlier epochs is applied, so that the tree and what is pending here are all that a request can meet. When its epoch ends and
- * the leader stays, it pauses: what comes meanwhile waits, and goes on in the next epoch with everything that is known here.
+ * It starts once all earlier epochs are applied, so the tree and the pending changes are the whole
+ * state. If the same leader begins another epoch, it pauses, queues requests, and resumes with its
+ * state intact.
  *
- * Where we differ: a request of a server that no longer holds the session is refused by a message to that server, not by an error txn. The txn would
- * name the session and the cxid only, so that the server which holds it now could take it for the answer to a request of its own.
+ * If a request comes from a server that no longer owns the session, the leader sends that server a
+ * message. ZooKeeper proposes an error txn instead. That txn names only the session and the cxid,
+ * so the new owner could mistake it for the result of one of its own requests.
  */
 import type { Clock } from '@quorate/ports';
 import {
@@ -41,14 +44,14 @@ export interface LeadershipOptions {
   readonly counts: ServerCounts;
   readonly clock: Clock;
   readonly tickTimeMs: number;
-  /** How often containers and TTLs are looked after, in milliseconds. */
+  /** The time between scans for expired containers and TTL znodes. */
   readonly containerCheckIntervalMs: number;
-  /** How many of them go in a minute at most. */
+  /** The limit on deletions of such znodes per minute. */
   readonly containersPerMinuteMax: number;
   readonly quotas: QuotaPolicy;
-  /** How long a container may wait for its first child, in milliseconds; 0 for ever. */
+  /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
   readonly containerNeverUsedMaxMs: number;
-  /** Tells a server, this one included, something about a session. */
+  /** Sends a session message to a server, which may be this one. */
   readonly tell: (to: Sid, message: SessionMessage) => void;
 }
 
@@ -56,7 +59,7 @@ export interface LeadershipOptions {
 export interface Prepared {
   readonly header: TxnHeader;
   readonly txn: Txn;
-  /** What the tree will come to; undefined where no digest is kept. */
+  /** The digest of the tree after this txn; undefined if digests are off. */
   readonly digest: TxnDigest | undefined;
 }
 
@@ -67,7 +70,7 @@ interface Owner {
 
 /** The cxid of a txn that no client asked for. */
 const NO_CXID = 0;
-/** The session of a txn that belongs to none. */
+/** The session id of a txn that belongs to no session. */
 const NO_SESSION = 0n;
 
 export class Leadership {
@@ -75,7 +78,7 @@ export class Leadership {
   readonly #changes: PendingChanges;
   readonly #tracker: SessionTracker<Owner>;
   readonly #sweep: ContainerSweep;
-  /** What was proposed and is not delivered, so that the leader does not decode what it has just encoded. */
+  /** Undelivered proposals, kept so that the leader need not decode its own txns. */
   readonly #prepared = new Fifo<Prepared>();
   /** Invariant: lastProposed >= database.lastZxid. */
   #lastProposed: Zxid;
@@ -83,7 +86,10 @@ export class Leadership {
   #epoch: number;
   /** How many sessions have moved in this epoch. */
   #moves = 0;
-  /** What has come during a pause, in order; undefined while there is none. As much as servers let their clients have under way. */
+  /**
+   * Tasks queued during a pause; undefined if not paused. The servers' limits on outstanding
+   * requests bound its length.
+   */
   #waiting: (() => void)[] | undefined;
 
   constructor(options: LeadershipOptions) {
@@ -101,16 +107,16 @@ export class Leadership {
       neverUsedMaxMs: options.containerNeverUsedMaxMs,
       nowMs,
     });
-    // Nobody knows how long the clients have been silent, so each has its full time again (reliability.md, S1).
+    // A new leader cannot know how long clients have been silent, so each gets a full timeout.
     for (const [session, timeoutMs] of database.sessions.entries()) this.#tracker.open(session, timeoutMs, nowMs);
   }
 
-  /** No proposals until `resume`. */
+  /** Stops proposing until `resume`. */
   pause(): void {
     this.#waiting ??= [];
   }
 
-  /** The leader serves again, in another epoch. */
+  /** Resumes in a new epoch and runs the queued tasks. */
   resume(epoch: number): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = undefined;
@@ -120,7 +126,9 @@ export class Leadership {
     for (const task of waiting) task();
   }
 
-  /** A request of a client of server `from`. Exactly one txn comes of it, unless that server is told something instead. */
+  /**
+   * Handles a write from server `from`. The result is a txn or a session message to that server.
+   */
   take(from: Sid, forwarded: ForwardedRequest): void {
     if (this.#waiting === undefined) this.#take(from, forwarded);
     else this.#waiting.push(() => this.#take(from, forwarded));
@@ -143,7 +151,7 @@ export class Leadership {
     }
     const { owner } = tracked;
     if (owner === undefined) {
-      // After a change of leader the first server that speaks for a session has it, until one comes with a newer claim.
+      // After a leader change, the first server to use a session owns it until a newer claim comes.
       tracked.owner = { sid: from, stamp: makeZxid(this.#epoch, 0) };
     } else if (owner.sid !== from) {
       this.#options.tell(from, { type: 'moved', session, stamp: owner.stamp });
@@ -155,8 +163,9 @@ export class Leadership {
   }
 
   /**
-   * A request of a session that server `from` alone knows (`LeaderSessionTracker.checkSession`). Its end is no affair of the leader's, and one of the ensemble's
-   * that has ended does not come back as such a one: its server says which it is, and asks for an upgrade once.
+   * Handles a write of a local session (`LeaderSessionTracker.checkSession`). The leader does not
+   * expire local sessions. An expired global session cannot return as a local one, because its
+   * server marks local sessions explicitly and requests an upgrade only once.
    */
   #takeLocal(from: Sid, forwarded: ForwardedRequest, request: TreeWrite, local: LocalOrigin): void {
     const { session } = forwarded;
@@ -168,9 +177,9 @@ export class Leadership {
     this.#write(forwarded, request);
   }
 
-  /** A client wants to go on with its session at server `from`. */
+  /** Moves a session to server `from`, to which its client has reconnected. */
   renew(from: Sid, session: bigint, timeOut: number): void {
-    // Not during a pause either: the leader that comes after a hand-over could not be told of it.
+    // Moves also wait during a pause, because the next leader would not learn of them.
     if (this.#waiting === undefined) this.#renew(from, session, timeOut);
     else this.#waiting.push(() => this.#renew(from, session, timeOut));
   }
@@ -184,17 +193,17 @@ export class Leadership {
       stamp = makeZxid(this.#epoch, this.#moves);
       this.#tracker.open(session, timeOut, this.#options.clock.now());
       this.#tracker.setOwner(session, { sid: from, stamp });
-      // The connection that the client has left may not know of it yet.
+      // The previous owner may not have noticed that the client left.
       if (earlier !== undefined && earlier.sid !== from) this.#options.tell(earlier.sid, { type: 'moved', session, stamp });
-      // And a server that is cut off, and keeps that connection until it has a leader again, must not take requests from it then, whoever leads and
-      // knows of this move: it closes the connection when it applies a txn of the session that it has not asked for. A client that comes again to the
-      // server that it was at has left none elsewhere.
+      // A server that is cut off may still hold the old connection when it rejoins, perhaps under a
+      // leader that does not know of this move. This txn makes it close that connection, because it
+      // did not request the txn. A client that returns to the same server needs no txn.
       if (earlier?.sid !== from) this.#propose(session, NO_CXID, errorTxn(ErrorCode.OK));
     }
     this.#options.tell(from, { type: 'renewed', session, lives, zxid: this.#lastProposed, stamp });
   }
 
-  /** Server `from` has kept the connections of these sessions over a change of leader. */
+  /** Records the sessions that server `from` kept across a leader change. The newer claim wins. */
   hold(from: Sid, sessions: readonly HeldSession[]): void {
     for (const { id: session, timeOut, stamp } of sessions) {
       if (!this.#isOpen(session)) continue;
@@ -209,13 +218,13 @@ export class Leadership {
     }
   }
 
-  /** Clients that servers have heard. */
+  /** Extends the sessions that a server reports as active. */
   touch(touches: readonly Touch[]): void {
     const now = this.#options.clock.now();
     for (const { id } of touches) this.#tracker.touch(id, now);
   }
 
-  /** Once in a tick: ends the sessions that were silent for too long, and removes containers and znodes with a TTL whose time has come. */
+  /** Expires sessions, containers and TTL znodes. Called every tick. */
   tick(): void {
     if (this.#waiting !== undefined) return;
     const nowMs = this.#look();
@@ -227,14 +236,17 @@ export class Leadership {
     for (const path of this.#sweep.take(this.#options.database.tree, { nowMs, wallMs })) this.#deleteContainer(path, wallMs);
   }
 
-  /** What time it is. Where this process itself stood still, the clients may have spoken and were not heard (reliability.md, P6). */
+  /**
+   * Returns the time and reports it to the tracker, which detects stalls of this process. During a
+   * stall, clients may have sent pings that have not been read.
+   */
   #look(): number {
     const now = this.#options.clock.now();
     this.#tracker.look(now);
     return now;
   }
 
-  /** Ends a session as if it had been silent for too long; false where there is none, or it is ending. */
+  /** Expires a session now. Returns false if it does not exist or is already closing. */
   expire(session: bigint): boolean {
     if (!this.#tracker.beginClosing(session)) return false;
     if (this.#waiting === undefined) this.#proposeClose(session, NO_CXID);
@@ -242,7 +254,7 @@ export class Leadership {
     return true;
   }
 
-  /** What this leader proposed as `zxid`, which is being delivered. */
+  /** Removes and returns this leader's proposal for `zxid`, which is being delivered. */
   takePrepared(zxid: Zxid): Prepared | undefined {
     const first = this.#prepared.peek();
     if (first === undefined || first.header.zxid !== zxid) return undefined;
@@ -250,7 +262,7 @@ export class Leadership {
     return first;
   }
 
-  /** The txn is in the tree. */
+  /** Releases the state that was kept until this txn was applied. */
   onApplied({ clientId }: TxnHeader, txn: Txn): void {
     this.#changes.onApplied();
     if (txn.type === OpCode.closeSession) this.#tracker.close(clientId);
@@ -266,7 +278,10 @@ export class Leadership {
     this.#propose(session, NO_CXID, { type: OpCode.createSession, timeOut });
   }
 
-  /** From here on the session is closing: what comes later of it is refused, so that no ephemeral is created behind its end (ZOOKEEPER-1208). */
+  /**
+   * Marks the session as closing and proposes its end. Later requests are refused, so that no
+   * ephemeral outlives the session (ZOOKEEPER-1208).
+   */
   #closeSession(session: bigint, cxid: number): void {
     const begun = this.#tracker.beginClosing(session);
     assert(begun, 'a session that is open can begin to close');
@@ -277,7 +292,10 @@ export class Leadership {
     this.#propose(session, cxid, prepareCloseSession(this.#changes, session, this.#options.broadcast.nextZxid));
   }
 
-  /** A znode that something is happening to, or has happened to since it was found, stays: the next look sees what has come of it. */
+  /**
+   * Proposes to delete an expired znode. Leaves it to the next scan if it has changed since it was
+   * found, or has a change pending.
+   */
   #deleteContainer(path: string, wallMs: number): void {
     const { database, containerNeverUsedMaxMs: neverUsedMaxMs } = this.#options;
     if (this.#changes.isPending(path) || !isOver(database.tree, path, { wallMs, neverUsedMaxMs })) return;

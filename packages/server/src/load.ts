@@ -1,33 +1,42 @@
 /**
- * What one server has under way for its clients, and how much that may be (`RequestThrottler`, `ZooKeeperServer.getInProcess`).
+ * Counts and limits a server's outstanding requests (`RequestThrottler`,
+ * `ZooKeeperServer.getInProcess`).
  *
- * Where there is no room a connection takes one request at a time, and what it sends besides waits, first in its port, then in its link. So nothing is lost,
- * every client gets on, and the memory is bounded by the limit and by one request of each connection.
+ * At the limit, each connection processes one request at a time. Further requests wait in its port,
+ * and then in its link. Nothing is lost, every client makes progress, and memory is bounded by the
+ * limit plus one request per connection.
  */
 
-/** Requests that a server has under way unless the options say otherwise, in bytes. */
+/** The default limit on all outstanding requests. */
 const OUTSTANDING_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What large requests may take together unless the options say otherwise, in bytes (`largeRequestMaxBytes`). */
+/** The default limit on all outstanding large requests (`largeRequestMaxBytes`). */
 const LARGE_REQUESTS_BYTES_MAX = 100 * 1024 * 1024;
 
-/** Limits on requests; but for the first one, all of them are off unless they are given. */
+/** Limits on requests. Only `bytesMax` is in effect by default. */
 export interface RequestThrottle {
-  /** Requests under way at a time, in bytes; 64 MiB when absent (`globalOutstandingLimit`, which counts them). With more a connection has one under way. */
+  /**
+   * The limit on outstanding requests, in bytes; 64 MiB when absent. Above it, each connection
+   * processes one request at a time. ZooKeeper's `globalOutstandingLimit` is a count instead.
+   */
   readonly bytesMax?: number | undefined;
   /**
-   * Requests under way at a time (`requestThrottleLimit`). With more a connection has one under way, and the others wait; so there are never more than this
-   * and one for each connection.
+   * The limit on the number of outstanding requests (`requestThrottleLimit`). Above it, each
+   * connection processes one request at a time, so the total can exceed it by one per connection.
    */
   readonly requestsMax?: number | undefined;
   /**
-   * How long a request may have waited in its port when its turn comes, in milliseconds; one that has waited longer is answered THROTTLED_OP in its turn
-   * (`throttledOpWaitTime`). Never so: what ends or keeps a session, authentication, and watches that are set again.
+   * How long a request may wait in its port, in milliseconds (`throttledOpWaitTime`). After that it
+   * fails with THROTTLED_OP when its turn comes. Ping, closeSession, addauth and setWatches are
+   * exempt.
    */
   readonly waitMsMax?: number | undefined;
   /** The size from which a request counts as large, in bytes (`largeRequestThreshold`). */
   readonly largeRequestBytes?: number | undefined;
-  /** What large requests may take together, in bytes; 100 MiB when absent. One more ends its connection (`largeRequestMaxBytes`). */
+  /**
+   * The limit on outstanding large requests, in bytes; 100 MiB when absent. A request that would
+   * exceed it closes its connection (`largeRequestMaxBytes`).
+   */
   readonly largeRequestsBytesMax?: number | undefined;
 }
 
@@ -49,39 +58,39 @@ export class Load {
     this.#largeRequestsBytesMax = throttle.largeRequestsBytesMax ?? LARGE_REQUESTS_BYTES_MAX;
   }
 
-  /** Requests under way. */
+  /** The number of outstanding requests. */
   get requests(): number {
     return this.#requests;
   }
 
-  /** What they take, in bytes. */
+  /** The total size of the outstanding requests. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Whether there is so much that nothing more should come into memory. */
+  /** True if no more requests should be read into memory. */
   get isFull(): boolean {
     return this.#bytes >= this.#bytesMax;
   }
 
-  /** Whether a connection may have more than one request under way. */
+  /** True if a connection may have more than one outstanding request. */
   get hasRoom(): boolean {
     return !this.isFull && this.#requests < this.#requestsMax;
   }
 
-  /** Whether a request may be taken at all. */
+  /** Returns false if a request of this size would exceed the limit on large requests. */
   bears(bytes: number): boolean {
     return bytes < this.#largeRequestBytes || this.#largeBytes + bytes <= this.#largeRequestsBytesMax;
   }
 
-  /** A request is under way. */
+  /** Counts a request as outstanding. */
   begin(bytes: number): void {
     this.#requests++;
     this.#bytes += bytes;
     if (bytes >= this.#largeRequestBytes) this.#largeBytes += bytes;
   }
 
-  /** It is answered, or its connection has ended. */
+  /** Stops counting a request that was answered or lost its connection. */
   end(bytes: number): void {
     this.#requests--;
     this.#bytes -= bytes;

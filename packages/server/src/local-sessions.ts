@@ -1,16 +1,17 @@
 /**
- * Sessions that this server alone knows and ends (`UpgradeableSessionTracker`): no txn tells of them, no other server takes their clients, and they end with
- * this server. What they may not have is ephemerals, which all servers have to remove when a session ends.
+ * Tracks the sessions that only this server knows (`UpgradeableSessionTracker`). They need no txn,
+ * cannot move to another server, and end with this server. They cannot own ephemerals, because
+ * every server would have to delete those when the session ends.
  *
- * With its first ephemeral such a session becomes the ensemble's, where that is allowed. From the moment at which the leader is asked for it (`beginUpgrade`)
- * it is the leader's to end, and when its createSession is applied here it is forgotten (`onUpgraded`). Where the leader is lost before that, it is local
- * again (`revertUpgrades`).
+ * If upgrades are enabled, the first ephemeral makes a session global. From `beginUpgrade` on, the
+ * leader is responsible for expiring it. This class forgets it when its createSession is applied
+ * (`onUpgraded`). If the leader is lost first, the session becomes local again (`revertUpgrades`).
  */
 import { SessionTracker } from '@quorate/session';
 
 export class LocalSessions {
   readonly #tracker: SessionTracker<never>;
-  /** Sessions that the leader was asked to take, with their timeouts in milliseconds. Invariant: none of them is in the tracker. */
+  /** Sessions being upgraded, with timeouts in milliseconds. Invariant: none is in the tracker. */
   readonly #upgrading = new Map<bigint, number>();
 
   constructor({ tickTimeMs, nowMs }: { readonly tickTimeMs: number; readonly nowMs: number }) {
@@ -22,7 +23,7 @@ export class LocalSessions {
     return this.#tracker.size;
   }
 
-  /** A session begins, or its client is back and has its full time again. */
+  /** Starts a session, or restarts its timeout when the client reconnects. */
   open(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#tracker.open(id, timeoutMs, nowMs);
   }
@@ -35,12 +36,12 @@ export class LocalSessions {
     this.#tracker.touch(id, nowMs);
   }
 
-  /** Ends a session. False where it is none of these. */
+  /** Ends a session. Returns false if it is neither local nor being upgraded. */
   end(id: bigint): boolean {
     return this.#tracker.close(id) || this.#upgrading.delete(id);
   }
 
-  /** Those that were silent for too long: they have ended. Asked once in a tick. */
+  /** Ends and returns the sessions that have timed out. Called every tick. */
   expired(nowMs: number): readonly bigint[] {
     this.#tracker.look(nowMs);
     const ids = this.#tracker.expired(nowMs);
@@ -53,12 +54,12 @@ export class LocalSessions {
     this.#upgrading.set(id, timeoutMs);
   }
 
-  /** Its createSession is applied. False where it is not one that was upgrading. */
+  /** Forgets a session whose createSession was applied. Returns false if it was not upgrading. */
   onUpgraded(id: bigint): boolean {
     return this.#upgrading.delete(id);
   }
 
-  /** What an earlier leader was asked and has not done will not be done. */
+  /** Makes upgrading sessions local again, because the previous leader will not upgrade them. */
   revertUpgrades(nowMs: number): void {
     for (const [id, timeoutMs] of this.#upgrading) this.#tracker.open(id, timeoutMs, nowMs);
     this.#upgrading.clear();

@@ -1,9 +1,9 @@
 /**
- * One server above Zab: the state machine that all servers are, and what the leader alone does where this server leads (`ZooKeeperServer` with its request
- * processors).
+ * The replicated state machine on top of Zab, plus the leader's duties if this server leads
+ * (`ZooKeeperServer` and its request processors).
  *
- * A request goes from a client (`ClientFront`) to the leader (`Leadership`), comes back as a delivered txn, is applied, fires the watches of this server and is
- * answered where it came from.
+ * A write goes from `ClientFront` to `Leadership` and returns as a delivered txn. Each server
+ * applies the txn and fires its own watches. The server that received the request replies.
  */
 import { assert, type DecodedTxn, decodeTxn, InvariantError, isApacheTxn, isProtocolError, OpCode, type Zxid } from '@quorate/protocol';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
@@ -83,12 +83,12 @@ export class Member implements Application {
     return this.#front.accept(link);
   }
 
-  /** Serving leader: ends a session as if it had been silent for too long. */
+  /** Expires a session now. Returns false unless this server leads and the session is open. */
   expireSession(session: bigint): boolean {
     return this.#leadership?.expire(session) ?? false;
   }
 
-  /** Once in a tick. */
+  /** Runs the periodic work of the leader and the front. */
   tick(): void {
     // The leader needs no heartbeat to hear its own clients.
     this.#leadership?.touch(this.#front.takeTouched());
@@ -96,13 +96,13 @@ export class Member implements Application {
     this.#front.tick();
   }
 
-  /** Ends every connection at once; nothing is taken or answered any more. */
+  /** Stops leading and closes every connection. */
   stop(): void {
     this.#leader.leadership = undefined;
     this.#front.stop();
   }
 
-  // Application: what Zab tells
+  // Application: callbacks from Zab
 
   deliver(run: Run): void {
     this.#front.during(() => {
@@ -116,8 +116,8 @@ export class Member implements Application {
   }
 
   /**
-   * Another state takes the place of this one, so what has changed for the watches here is not known: connections end, and their clients get it by
-   * setWatches from where they go on.
+   * Replaces the state with a snapshot. The server cannot tell which watches should fire, so it
+   * closes its connections. Clients catch up through setWatches when they reconnect.
    */
   restore(pieces: readonly Uint8Array[], zxid: Zxid): void {
     this.#front.during(() => {
@@ -168,8 +168,8 @@ export class Member implements Application {
       this.#applyOne(zxid, payload);
     } catch (error) {
       if (!isApacheTxn(payload) || !(isProtocolError(error) || error instanceof InvariantError)) throw error;
-      // Apache's servers leave out what they cannot apply, and this one does until it has the leader's
-      // state. A client may wait for an answer that this txn had brought, so all of them come anew.
+      // Apache servers skip a txn that they cannot apply. This server does too, and requests the
+      // leader's snapshot. A client may be waiting for this txn, so all clients must reconnect.
       this.#database.passOver(zxid);
       this.#front.onRestored();
       this.#options.onPassedOver?.(zxid, error);
@@ -190,7 +190,7 @@ export class Member implements Application {
       this.#options.onSessionEnd?.({ session: header.clientId, zxid, ephemerals: txn.paths ?? [] });
   }
 
-  /** Requests are not taken for a while. */
+  /** Pauses the leadership if this server still leads, and drops it otherwise. */
   #pause({ state }: Status): void {
     if (state === 'LEADING') this.#leadership?.pause();
     else this.#leader.leadership = undefined;

@@ -1,14 +1,16 @@
 /**
- * `/zookeeper/config`, by which clients learn where the servers are (ZooKeeper: `ZKDatabase.initConfigInZKDatabase`).
+ * `/zookeeper/config`, from which clients learn the servers' addresses
+ * (`ZKDatabase.initConfigInZKDatabase`).
  *
- * Each server answers out of its own configuration. So data that were imported do not send clients back to the ensemble that they came from.
+ * Each server answers from its own configuration, so imported data does not send clients back to
+ * the old ensemble.
  */
 import { OpCode, type Request } from '@quorate/protocol';
 import type { LocalAnswer } from './reads.js';
 
 const PATH = '/zookeeper/config';
 
-/** Returns the answer to a request, with the members as the data of that znode. @param members undefined where their addresses are not known. */
+/** Substitutes `members`, if known, for the data in a reply to getData of that znode. */
 export function withMembers(answer: LocalAnswer, request: Request, members: Uint8Array | undefined): LocalAnswer {
   const { err, response } = answer;
   if (members === undefined || request.type !== OpCode.getData || request.path !== PATH || response?.type !== OpCode.getData) return answer;

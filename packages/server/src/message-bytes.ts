@@ -1,6 +1,6 @@
 /**
- * What a message weighs while it waits in a queue, in bytes: near what it has on the wire, and more than nothing for the smallest one, so that a limit in
- * bytes also limits how many there are.
+ * Estimates the size of a queued message, in bytes. The estimate is close to the wire size. It has
+ * a minimum, so that a limit on bytes also limits the number of messages.
  */
 import {
   type Acl,
@@ -13,18 +13,18 @@ import {
   unreachable,
 } from '@quorate/protocol';
 
-/** What every message takes, in bytes: the object, its place in the queue, a header and a Stat. */
+/** The overhead of every message: the object, its queue slot, a header and a Stat. */
 export const MESSAGE_BYTES_MIN = 128;
 
-/** The same for a part of a message: an operation of a multi, an entry of a list. */
+/** The overhead of each operation in a multi and each entry in a list. */
 const PART_BYTES_MIN = 32;
 
-/** A message from a client. */
+/** Estimates the size of a message from a client. */
 export function clientMessageBytes(message: ClientMessage): number {
   return message.kind === 'request' ? requestBytes(message.request) : MESSAGE_BYTES_MIN;
 }
 
-/** A message to a client. */
+/** Estimates the size of a message to a client. */
 export function serverMessageBytes(message: ServerMessage): number {
   switch (message.kind) {
     case 'connected':
@@ -38,7 +38,7 @@ export function serverMessageBytes(message: ServerMessage): number {
   }
 }
 
-/** A request of one. */
+/** Estimates the size of a request. */
 export function requestBytes(request: Request): number {
   return MESSAGE_BYTES_MIN + bodyBytes(request);
 }
@@ -120,7 +120,7 @@ function listBytes(paths: readonly string[]): number {
   return bytes;
 }
 
-/** Returns what the body of a reply takes. */
+/** Estimates the size of a reply body. */
 export function responseBytes(response: Response | undefined): number {
   switch (response?.type) {
     case OpCode.getData:

@@ -1,11 +1,14 @@
-/** The options of a server that a user chooses, wherever it runs, and their rules: one that breaks its rule is refused by its name, the rule and what it was. */
+/**
+ * The server options that users set, and their validation. An error names the option, its rule and
+ * the rejected value.
+ */
 import type { Random } from '@quorate/ports';
 import type { ConnectionThrottle } from './connection-throttle.js';
 import type { RequestThrottle } from './load.js';
 import type { QuotaExcess } from './quota.js';
 import type { ServerOptions } from './server.js';
 
-/** What whoever starts a server may choose. */
+/** The options that a user can set, however the server is started. */
 export interface ChosenOptions {
   /** The unit of all times, in milliseconds, 1 to 60,000; 2,000 when absent. */
   readonly tickTimeMs?: number | undefined;
@@ -20,35 +23,44 @@ export interface ChosenOptions {
   /** The longest session timeout that a client gets, in milliseconds; 20 ticks when absent. */
   readonly maxSessionTimeoutMs?: number | undefined;
   /**
-   * New sessions live on the server of their client alone, without a txn, until they want to own an
-   * ephemeral znode (`localSessionsEnabled`); false when absent. It has no effect on the only server of
-   * an ensemble.
+   * True if new sessions exist only on the client's server, without a txn, until they need an
+   * ephemeral znode (`localSessionsEnabled`); false when absent. A single server ignores it.
    */
   readonly localSessions?: boolean | undefined;
   /**
-   * A local session that creates an ephemeral znode becomes one of the ensemble's; that is refused by EPHEMERAL_ON_LOCAL_SESSION when absent or false
-   * (`localSessionsUpgradingEnabled`).
+   * True if a local session becomes global when it creates an ephemeral znode
+   * (`localSessionsUpgradingEnabled`). If false or absent, the create fails with
+   * EPHEMERAL_ON_LOCAL_SESSION.
    */
   readonly localSessionsUpgrading?: boolean | undefined;
-  /** A server that finds no leader answers reads of clients with `canBeReadOnly`; false when absent (`readonlymode.enabled`). */
+  /**
+   * True if a server without a leader serves reads to clients with `canBeReadOnly`; false when
+   * absent (`readonlymode.enabled`).
+   */
   readonly readOnlyMode?: boolean | undefined;
-  /** How often the leader looks for containers and znodes with a TTL whose time has come, in milliseconds; 60,000 when absent. */
+  /** The time between scans for expired containers and TTL znodes; 60,000 ms when absent. */
   readonly containerCheckIntervalMs?: number | undefined;
-  /** How many of these it removes in a minute at most; 10,000 when absent. */
+  /** The limit on deletions of containers and TTL znodes per minute; 10,000 when absent. */
   readonly containersPerMinuteMax?: number | undefined;
-  /** How long a container may wait for its first child before the leader removes it, in milliseconds; 0, for ever, when absent. */
+  /**
+   * How long a container may wait for its first child before the leader removes it, in
+   * milliseconds; 0 (no limit) when absent.
+   */
   readonly containerNeverUsedMaxMs?: number | undefined;
-  /** Limits on what all clients of a server have under way together; 64 MiB and nothing else when absent. Each number is above 0. */
+  /** Limits on a server's outstanding requests; only 64 MiB when absent. Each must be above 0. */
   readonly requestThrottle?: RequestThrottle | undefined;
-  /** How fast clients may come to a server, by tokens; as fast as they like when absent. Each number is above 0. */
+  /** The rate limit for new connections; none when absent. Each number must be above 0. */
   readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;
-  /** The digest id, `super:` and base64, of the client that may do everything; nobody when absent. */
+  /** The superuser's digest id: `super:` and a base64 hash. There is no superuser when absent. */
   readonly superDigest?: string | undefined;
-  /** Whether servers compare the digests of their trees after each txn, and stop where one differs (`zookeeper.digest.enabled`); true when absent. */
+  /**
+   * True if the leader attaches the tree's digest to each txn, and a server stops if its own digest
+   * differs (`zookeeper.digest.enabled`); true when absent.
+   */
   readonly digest?: boolean | undefined;
-  /** Whether hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
+  /** True if hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
   readonly enforceQuota?: boolean | undefined;
-  /** A request goes above a limit of a quota, a soft one or a hard one; called before the leader proposes or refuses it. */
+  /** Called on the leader before it proposes or refuses a request over a soft or hard quota. */
   readonly onQuotaExcess?: ((excess: QuotaExcess) => void) | undefined;
 }
 

@@ -1,6 +1,6 @@
 import { isProtocolError } from '@quorate/protocol';
 
-/** What a peer or a client has sent is an input, whatever it is: undefined where it cannot be read. */
+/** Decodes untrusted bytes from a peer or a client. Returns undefined if they are malformed. */
 export function readPayload<T>(payload: Uint8Array, read: (payload: Uint8Array) => T): T | undefined {
   try {
     return read(payload);

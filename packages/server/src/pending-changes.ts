@@ -1,12 +1,16 @@
 /**
- * The tree as it will be once everything that the leader has proposed is applied (`PrepRequestProcessor.outstandingChanges`).
+ * The tree as it will be once all of the leader's proposals are applied
+ * (`PrepRequestProcessor.outstandingChanges`).
  *
- * Each txn that is proposed records what its znodes, parents included, become. Invariants: the record of a path, or the tree where there is none, is what the
- * next txn will find; `digest` is that of this tree.
+ * Each proposed txn records the new state of its znodes and their parents. Invariants:
  *
- * A txn is applied exactly as it was foreseen, so a record stays true when its txn is in the tree, until another one changes the znode. Records are
- * kept then for those who ask next, up to a number, because most changes are to znodes that have changed before. There is one for a path, and it is
- * changed where it stands: objects that live as long as a txn is under way are what the collector would have most of its work with.
+ * - The next txn finds the record of a path, or the znode in the tree if there is no record.
+ * - `digest` is the digest of this future tree.
+ *
+ * A txn is applied exactly as predicted, so a record stays valid until the znode changes again. A
+ * limited number of applied records is cached, because most changes hit znodes that have changed
+ * before. Each path has one record, updated in place: objects that live as long as a txn would
+ * dominate garbage collection.
  */
 import { type Acl, assert, NO_ZXID, type TxnDigest, type Zxid } from '@quorate/protocol';
 import {
@@ -21,28 +25,28 @@ import {
   znodeDigest,
 } from '@quorate/tree';
 
-/** What the last txn that changes a znode makes of it: all that later requests are checked against, and all that goes into its digest. */
+/** The state of a znode after its latest txn, as needed for validation and for the digest. */
 export interface ChangeRecord extends PersistedStat {
-  /** The txn's; NO_ZXID in what stands for a znode as the tree has it. */
+  /** The zxid of that txn; NO_ZXID if the record was read from the tree. */
   readonly zxid: Zxid;
   readonly path: string;
-  /** False for a znode that the txn deletes; the other fields are then those that it had. */
+  /** False if the txn deletes the znode. The other fields then keep their last values. */
   readonly exists: boolean;
   readonly acl: readonly Acl[];
-  /** Those of znodes with which quotas are kept, where the txn changes them; undefined for all others, because nobody asks. */
+  /** The new data of a quota znode. Undefined for other znodes, whose data is not needed. */
   readonly data: Uint8Array | null | undefined;
   readonly dataLength: number;
   readonly childCount: number;
-  /** What path and data bring to the digest. */
+  /** The contribution of path and data to the znode's digest. */
   readonly content: number;
-  /** What the znode brings to the digest of the tree. */
+  /** The contribution of the znode to the tree's digest. */
   readonly digest: number;
 }
 
-/** A record that is being made: `record` fills in what concerns its digest, which until then is that of the record before. */
+/** A record under construction. Its digest is the previous one until `record` updates it. */
 export type ChangeDraft = { -readonly [Field in keyof ChangeRecord]: ChangeRecord[Field] };
 
-/** Records of applied txns that are kept; some 300 bytes each. */
+/** The number of applied records to cache, at about 300 bytes each. */
 const RECORDS_KEPT_MAX = 4_096;
 
 const NOTHING: Usage = { count: 0, bytes: 0 };
@@ -58,22 +62,22 @@ export class PendingChanges {
   readonly #tree: DataTree;
   #newest = new Map<string, ChangeRecord>();
   /**
-   * The ephemerals that sessions get by txns since the last sweep. A path may be out of date, and
-   * each stands in `#newest` too.
+   * The ephemerals created for each session since the last sweep. A path may be stale. Every path
+   * is also in `#newest`.
    */
   #created = new Map<bigint, Set<string>>();
-  /** With more records those go whose txn is applied. */
+  /** The number of records above which the applied ones are evicted. */
   #sweepAt = RECORDS_KEPT_MAX;
-  /** Records that have gone, for the next that are needed. */
+  /** Evicted records, kept for reuse. */
   readonly #spare: ChangeRecord[] = [];
   /** Defined while a multi is being prepared. */
   #undo: Undo[] | undefined;
-  /** Undefined where the tree keeps none. */
+  /** The digest of the future tree; undefined if digests are off. */
   readonly #digest: TreeDigest | undefined;
-  /** What it was when the multi began. */
+  /** The digest at the start of the current multi. */
   readonly #digestBefore = new TreeDigest();
 
-  /** Over a tree in which everything is applied that was ever proposed. */
+  /** @param tree a tree to which every earlier proposal has been applied. */
   constructor(tree: DataTree) {
     this.#tree = tree;
     if (tree.digest === undefined) return;
@@ -81,12 +85,12 @@ export class PendingChanges {
     this.#digest.set(tree.digest);
   }
 
-  /** The digest of the tree with everything in it that is recorded, a new object; undefined where none is kept. */
+  /** Returns a copy of the digest after all recorded changes, or undefined if digests are off. */
   digest(): TxnDigest | undefined {
     return this.#digest?.copy();
   }
 
-  /** The znode as the next txn will find it; undefined where there will be none. Good until something is recorded. */
+  /** Returns the znode as the next txn will find it, if any. Valid until the next `record`. */
   find(path: string): ChangeRecord | undefined {
     const pending = this.#newest.get(path);
     if (pending !== undefined) return pending.exists ? pending : undefined;
@@ -103,7 +107,7 @@ export class PendingChanges {
     return record;
   }
 
-  /** What a txn begins with: the znode as it is before. That is changed itself, but for a multi, which may have to be undone. */
+  /** Starts a change to a znode. Reuses its record unless a multi may have to restore it. */
   draft(node: ChangeRecord, zxid: Zxid): ChangeDraft {
     const isKept = this.#undo !== undefined && node.zxid !== NO_ZXID;
     const draft: ChangeDraft = isKept ? { ...node } : node;
@@ -111,7 +115,7 @@ export class PendingChanges {
     return draft;
   }
 
-  /** What a creation begins with: a znode without children that was never changed. Its ACL, owner and data are to be filled in. */
+  /** Starts the record of a new znode. The caller fills in the ACL, owner and data. */
   draftOfNew(path: string, zxid: Zxid, time: number): ChangeDraft {
     const draft = this.#takeSpare(zxid, path);
     draft.childCount = 0;
@@ -127,7 +131,7 @@ export class PendingChanges {
     return draft;
   }
 
-  /** Fills in what follows from a znode's data. */
+  /** Sets the fields that depend on the znode's data. */
   setData(draft: ChangeDraft, data: Uint8Array | null): void {
     const { path } = draft;
     draft.data = path.startsWith(QUOTA_PATH) ? data : undefined;
@@ -135,7 +139,7 @@ export class PendingChanges {
     draft.content = this.#digest !== undefined && isDigested(path) ? contentRemainder(path, data) : 0;
   }
 
-  /** The data that the next txn will find at a path with which quotas are kept; null also where there will be no znode. */
+  /** Returns the data that the next txn will find in a quota znode, or null if there is none. */
   data(path: string): Uint8Array | null {
     assert(path.startsWith(QUOTA_PATH), 'only what quotas need is kept');
     const pending = this.#newest.get(path);
@@ -145,18 +149,18 @@ export class PendingChanges {
     return node === undefined ? null : this.#tree.data(node);
   }
 
-  /** Whether the next txn will find a znode there. */
+  /** Returns true if the next txn will find a znode at this path. */
   exists(path: string): boolean {
     return this.#newest.get(path)?.exists ?? this.#tree.find(path) !== undefined;
   }
 
-  /** Whether any path will have a quota when the next txn comes. */
+  /** True if any path will have a quota when the next txn comes. */
   get hasQuotas(): boolean {
     const pending = this.#newest.get(QUOTA_PATH);
     return pending === undefined ? this.#tree.hasQuotas : pending.childCount > 0;
   }
 
-  /** What the next txn will find at a path and below it, as quotas count. */
+  /** Returns the quota usage of a subtree, including pending changes. */
   usageBelow(top: string): Usage {
     let { count, bytes } = this.#tree.usageBelow(top);
     for (const [path, change] of this.#newest) {
@@ -170,13 +174,13 @@ export class PendingChanges {
     return { count, bytes };
   }
 
-  /** Whether a txn that is not applied changes this znode, its number of children included. */
+  /** Returns true if an unapplied txn changes this znode or its number of children. */
   isPending(path: string): boolean {
     const change = this.#newest.get(path);
     return change !== undefined && !this.#isApplied(change);
   }
 
-  /** Notes what a txn makes of a znode. Records come in the order of their txns. */
+  /** Records the new state of a znode. Must be called in txn order. */
   record(change: ChangeDraft): void {
     assert(!this.#isApplied(change), 'only what is not applied is pending');
     if (this.#digest !== undefined && isDigested(change.path)) countIn(change, this.#digest);
@@ -184,25 +188,25 @@ export class PendingChanges {
     this.#undo?.push({ path: change.path, previous });
     if (change.czxid === change.zxid) this.#noteOwner(change);
     if (previous === change) return;
-    // What is created again stands behind what is there: ephemerals are told of in the order of their creation.
+    // Move a recreated znode to the end, because ephemerals are listed in order of creation.
     if (previous !== undefined && this.#isApplied(previous)) this.#newest.delete(change.path);
     this.#newest.set(change.path, change);
   }
 
-  /** From here on records can be rolled back: a multi begins. */
+  /** Begins a multi, whose records can be rolled back. */
   begin(): void {
     assert(this.#undo === undefined, 'multis do not nest');
     this.#undo = [];
     if (this.#digest !== undefined) this.#digestBefore.set(this.#digest);
   }
 
-  /** The multi has succeeded. */
+  /** Keeps the records of a successful multi. */
   commit(): void {
     assert(this.#undo !== undefined, 'a multi that ends has begun');
     this.#undo = undefined;
   }
 
-  /** The multi has failed: everything is as it was at `begin`, parents included (ZOOKEEPER-1624). */
+  /** Restores the state at `begin` after a failed multi, including parents (ZOOKEEPER-1624). */
   rollback(): void {
     assert(this.#undo !== undefined, 'a multi that ends has begun');
     for (let i = this.#undo.length - 1; i >= 0; i--) {
@@ -217,12 +221,12 @@ export class PendingChanges {
     this.#digest?.set(this.#digestBefore);
   }
 
-  /** Returns the session that an owner is; 0n for a container, a TTL and nobody. */
+  /** Returns the session in an `ephemeralOwner`, or 0n for a container, TTL or persistent znode. */
   sessionOf(owner: bigint): bigint {
     return this.#tree.sessionOf(owner);
   }
 
-  /** The ephemerals that a session will have, each once: those in the tree and those to be created, without those to be deleted. */
+  /** Returns the ephemerals that a session will own after all pending changes, each once. */
   ephemeralsOf(session: bigint): string[] {
     const paths = new Set(this.#tree.ephemeralsOf(session));
     for (const path of this.#created.get(session) ?? []) paths.add(path);
@@ -232,7 +236,7 @@ export class PendingChanges {
     });
   }
 
-  /** A txn is in the tree, and no request is being prepared: forgets what the tree has, where that is much. */
+  /** Evicts applied records if there are too many. Must not run while a request is prepared. */
   onApplied(): void {
     if (this.#newest.size <= this.#sweepAt) return;
     assert(this.#undo === undefined, 'nothing is forgotten that a multi may want back');
@@ -258,7 +262,7 @@ export class PendingChanges {
     return change.zxid <= this.#tree.lastZxid;
   }
 
-  /** A record of a znode that exists, with no data that quotas need; what else it says is to be filled in. */
+  /** Returns a record for an existing znode. The caller overwrites the remaining, stale fields. */
   #takeSpare(zxid: Zxid, path: string): ChangeDraft {
     const record: ChangeDraft = this.#spare.pop() ?? newRecord();
     record.zxid = zxid;
@@ -269,7 +273,7 @@ export class PendingChanges {
   }
 }
 
-/** Puts the znode as it becomes in the place of what it was. */
+/** Replaces the znode's old contribution to the digest with its new one. */
 function countIn(change: ChangeDraft, digest: TreeDigest): void {
   digest.subtract(change.digest);
   change.digest = change.exists ? znodeDigest(change.content, change) : 0;

@@ -1,35 +1,35 @@
 import type { EventMessage, Request, Response, Zxid } from '@quorate/protocol';
 import type { AuthIds } from './auth-ids.js';
 
-/** A client's connection, as those see it who answer its requests and fire its watches. */
+/** A client connection, as seen by the code that answers requests and fires watches. */
 export interface Connection {
   readonly isClosed: boolean;
-  /** 0n before it has one. */
+  /** The session id; 0n until the handshake completes. */
   readonly sessionId: bigint;
-  /** What it has proved by now. */
+  /** The ids that the connection has authenticated so far. */
   readonly authIds: AuthIds;
-  /** The txn of a write is applied. */
+  /** Replies to a write whose txn was applied. */
   finish(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void;
-  /** A sync is done. */
+  /** Marks a sync as done. */
   synced(pending: PendingRequest): void;
-  /** A watch has fired. */
+  /** Sends a watch event. */
   sendEvent(event: EventMessage): void;
-  /** Ends it; what was not answered has an outcome that the client does not know. */
+  /** Closes the connection. The client does not learn the outcome of unanswered requests. */
   close(): void;
 }
 
-/** A request that is not answered. */
+/** A request that has not been answered yet. */
 export interface PendingRequest {
   readonly port: Connection;
   readonly xid: number;
-  /** Undefined where there is nothing to do but to answer `err` and `response`. */
+  /** The request; undefined if the reply is already given by `err` and `response`. */
   readonly request: Request | undefined;
   readonly response?: Response | undefined;
-  /** What it takes while it is not answered; 0 for one that is answered at once. */
+  /** The size counted against the limits; 0 if the request is answered at once. */
   bytes: number;
-  /** When it came; undefined for one that is answered at once. */
+  /** The arrival time; undefined if the request is answered at once. */
   sinceMs: number | undefined;
-  /** What the connection had proved when the request came. */
+  /** The connection's ids when the request arrived. */
   readonly authIds: AuthIds;
   readonly err: number;
   /** True until the txn of a write is applied, or a sync is done. */

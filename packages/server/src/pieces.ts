@@ -1,16 +1,15 @@
-/** Snapshots in pieces: what travels and is written is never one block of the size of the whole state. */
+/** Splits and joins snapshots, which are never sent or written as one block. */
 
-/** The size of a piece, in bytes. */
 const PIECE_BYTES = 64 * 1024;
 
-/** Bytes in pieces, as views. */
+/** Splits bytes into pieces without copying them. */
 export function piecesOf(bytes: Uint8Array): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < bytes.length; at += PIECE_BYTES) pieces.push(bytes.subarray(at, at + PIECE_BYTES));
   return pieces;
 }
 
-/** Pieces as one block. */
+/** Concatenates pieces. */
 export function joined(pieces: readonly Uint8Array[]): Uint8Array {
   if (pieces.length === 1) return pieces[0] as Uint8Array;
   const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));

@@ -1,9 +1,9 @@
 /**
- * Prepare: from a request to the txn that all servers will apply, or to the error that it is refused with (`PrepRequestProcessor.pRequest2Txn`).
+ * Turns a request into a txn or an error (`PrepRequestProcessor.pRequest2Txn`).
  *
- * It runs on the leader alone and in the order of zxids, against the tree with everything that is proposed (`PendingChanges`), so that nothing
- * can be wrong any more when the txn is applied (architecture.md, decision 11). Checks come in ZooKeeper's order (zookeeper.md 1.4), because
- * their order is what a client sees when two things are wrong at once.
+ * This runs only on the leader, in zxid order. It checks against the tree plus all proposals
+ * (`PendingChanges`), so applying the txn cannot fail. The checks follow ZooKeeper's order, which
+ * decides the error that a client sees if two things are wrong at once.
  */
 import {
   type Acl,
@@ -46,7 +46,7 @@ import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from './sizes.js';
 /** The requests that become a txn in the tree. */
 export type TreeWrite = CreateRequest | CreateTtlRequest | DeleteRequest | SetDataRequest | SetAclRequest | MultiRequest | ReconfigRequest;
 
-/** On whose behalf a request is prepared, and for which zxid. */
+/** The sender of a request, and the zxid and time of its txn. */
 export interface PrepareContext {
   readonly zxid: Zxid;
   /** The time in the header of its txn. */
@@ -54,11 +54,11 @@ export interface PrepareContext {
   readonly session: bigint;
   readonly authIds: AuthIds;
   readonly quotas: QuotaPolicy;
-  /** The ensemble does not know the session, so it can own nothing. */
+  /** True for a local session, which cannot own ephemerals. */
   readonly local?: boolean;
 }
 
-/** A txn, or the number of the error. Not an exception, because refused requests are ordinary and exceptions are slow. */
+/** A txn or an error code. Refusals are common and exceptions are slow, so nothing is thrown. */
 type Outcome = Txn | number;
 
 const NO_OWNER = 0n;
@@ -66,18 +66,18 @@ const NO_OWNER = 0n;
 /** Znodes that are there from the start and cannot be deleted (`ZKDatabase.isSpecialPath`). */
 const SPECIAL_PATHS: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']);
 
-/** The txn of a request; an error txn where the request is refused. What it changes is pending from then on. */
+/** Returns the txn for a request and records its changes. A refusal becomes an error txn. */
 export function prepare(changes: PendingChanges, request: TreeWrite, context: PrepareContext): Txn {
   if (request.type === OpCode.multi) return prepareMulti(changes, request, context);
-  // As where `reconfigEnabled` is not set: the members of an ensemble do not change.
+  // Membership is fixed, as in ZooKeeper without `reconfigEnabled`.
   if (request.type === OpCode.reconfig) return errorTxn(ErrorCode.RECONFIG_DISABLED);
   const outcome = request.type === OpCode.setACL ? prepareSetAcl(changes, request, context) : prepareOp(changes, request, context);
   return typeof outcome === 'number' ? errorTxn(outcome) : outcome;
 }
 
 /**
- * Returns the txn that ends a session: all its ephemerals go, those included that are only proposed.
- * If the txn could not hold their paths, it leaves them to the trees, which then know the same ones.
+ * Returns the txn that ends a session and deletes its ephemerals, including proposed ones. If the
+ * paths do not fit in a txn, they are omitted, and each server finds the same ones in its tree.
  */
 export function prepareCloseSession(changes: PendingChanges, session: bigint, zxid: Zxid): CloseSessionTxn {
   const paths = changes.ephemeralsOf(session);
@@ -90,8 +90,8 @@ export function prepareCloseSession(changes: PendingChanges, session: bigint, zx
 }
 
 /**
- * The txn that removes a container or a znode with a TTL because its time has come; the error where that is not so any more with everything that is
- * proposed. Nobody waits for that error, so no txn is made of it.
+ * Returns the txn that deletes an expired container or TTL znode, or an error code if pending
+ * changes prevent that. No client waits for the error, so it does not become a txn.
  */
 export function prepareDeleteContainer(changes: PendingChanges, path: string, zxid: Zxid): Outcome {
   const node = changes.find(path);
@@ -106,7 +106,10 @@ export function errorTxn(err: number): Txn {
   return { type: OpCode.error, err };
 }
 
-/** All operations or none: the first that fails gives its code, those before it 0, those after it RUNTIME_INCONSISTENCY (zookeeper.md 1.8). */
+/**
+ * Prepares all operations or none. The first failing operation reports its code, earlier ones
+ * report 0, and later ones RUNTIME_INCONSISTENCY.
+ */
 function prepareMulti(changes: PendingChanges, { ops }: MultiRequest, context: PrepareContext): Txn {
   const txns: Txn[] = [];
   let bytes = 0;
@@ -170,7 +173,7 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   if (isRefused(changes, path, usageOf(data?.length ?? 0), quotas)) return ErrorCode.QUOTA_EXCEEDED;
   const ephemeral = isEphemeral(mode);
   const parentCVersion = (parent.cversion + 1) | 0;
-  // Whichever operation it is, the znode is of the kind that the flags ask for, so that a plain create can make a container too.
+  // The flags decide the kind of znode, so a plain create can also make a container.
   if (request.type === OpCode.createTTL) {
     recordCreation(changes, parent, { path, data, acl, owner: ttlOwner(request.ttl) }, context);
     return { type: OpCode.createTTL, path, data, acl, parentCVersion, ttl: request.ttl };
@@ -183,7 +186,7 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   return { type: request.type, path, data, acl, ephemeral, parentCVersion };
 }
 
-/** Whether a request may make an ephemeral, be it as one of many operations. */
+/** Returns true if a request, or any operation in a multi, may create an ephemeral. */
 export function mayCreateEphemeral(request: Request): boolean {
   switch (request.type) {
     case OpCode.create:
@@ -201,7 +204,7 @@ function isEphemeralFlag(flags: number): boolean {
   return mode !== undefined && isEphemeral(mode);
 }
 
-/** Whether an operation can make a znode of this mode: a TTL has to be told, and createContainer makes containers. */
+/** Returns true if the opcode allows the mode. TTL modes need createTTL with a valid TTL. */
 function isKindOf(request: CreateRequest | CreateTtlRequest, mode: CreateMode): boolean {
   if (request.type === OpCode.createTTL) return hasTtl(mode) && isTtl(request.ttl);
   if (request.type === OpCode.createContainer) return mode === CreateMode.CONTAINER;
@@ -268,19 +271,22 @@ function prepareCheck(changes: PendingChanges, { path, version }: CheckRequest, 
   return { type: OpCode.check, path, version: (node.version + 1) | 0 };
 }
 
-/** Version −1 in a request asks for nothing (`checkAndIncVersion`). */
+/** Compares versions. −1 matches any version (`checkAndIncVersion`). */
 function isExpected(expected: number, current: number): boolean {
   return expected === -1 || expected === current;
 }
 
-/** The path of the parent before any other check of the path; undefined where there is no slash, or a NUL (`validatePathForCreate`). */
+/**
+ * Returns the parent of an unvalidated path, or undefined if the path has no slash or contains a
+ * NUL (`validatePathForCreate`).
+ */
 function parentPathOf(path: string): string | undefined {
   const slash = path.lastIndexOf('/');
   if (slash === -1 || path.includes('\u0000')) return undefined;
   return slash === 0 ? '/' : path.slice(0, slash);
 }
 
-/** Java's `%010d`: the sign is one of the ten characters. */
+/** Formats like Java's `%010d`: the sign is one of the ten characters. */
 export function sequenceSuffix(cversion: number): string {
   return cversion < 0 ? `-${String(-cversion).padStart(9, '0')}` : String(cversion).padStart(10, '0');
 }
@@ -305,7 +311,10 @@ function recordCreation(
   recordStatsOfNew(changes, path, usageOf(data?.length ?? 0), zxid);
 }
 
-/** ZooKeeper leaves the parent's count alone when a session ends, and then may refuse to delete a parent that is about to be empty. */
+/**
+ * Records a deletion and updates the parent's child count. ZooKeeper skips that update when a
+ * session ends, and may then refuse to delete a parent that is about to be empty.
+ */
 function recordDeletion(changes: PendingChanges, node: ChangeRecord, zxid: Zxid): void {
   const slash = node.path.lastIndexOf('/');
   const parent = changes.find(slash === 0 ? '/' : node.path.slice(0, slash));

@@ -1,9 +1,9 @@
 /**
- * Quotas at the leader: what a change would bring a subtree to is checked before the change is proposed (`ZooKeeperServer.checkQuota`), and noted, so that the
- * next request is checked against it.
+ * Checks quotas on the leader before a change is proposed (`ZooKeeperServer.checkQuota`), and
+ * records the new usage for the next check.
  *
- * Where we differ: ZooKeeper checks against what is applied, so that a multi, or requests in quick succession, go past a hard limit; and it says nothing
- * about soft limits where hard ones are not enforced.
+ * ZooKeeper checks only the applied state, so a multi or a burst of requests can exceed a hard
+ * limit there. It also reports soft limits only if hard limits are enforced.
  */
 import type { Zxid } from '@quorate/protocol';
 import {
@@ -23,25 +23,25 @@ import type { PendingChanges } from './pending-changes.js';
 export interface QuotaExcess {
   /** The path that has the quota. */
   readonly quota: string;
-  /** The znode that is created or gets other data. */
+  /** The znode that is created or updated. */
   readonly path: string;
   readonly what: 'count' | 'bytes';
   readonly limit: bigint;
-  /** What the subtree would hold. */
+  /** The usage of the subtree after the change. */
   readonly usage: bigint;
-  /** Whether the limit is a hard one. */
+  /** True if the limit is a hard one. */
   readonly hard: boolean;
-  /** Whether the change is refused: QUOTA_EXCEEDED. */
+  /** True if the change is refused with QUOTA_EXCEEDED. */
   readonly refused: boolean;
 }
 
 export interface QuotaPolicy {
-  /** Whether hard limits are enforced (`zookeeper.enforceQuota`). */
+  /** True if hard limits are enforced (`zookeeper.enforceQuota`). */
   readonly enforce: boolean;
   readonly onExcess: (excess: QuotaExcess) => void;
 }
 
-/** Whether a change is to be refused. */
+/** Reports any exceeded limit, and returns true if the change must be refused. */
 export function isRefused(changes: PendingChanges, path: string, change: Usage, policy: QuotaPolicy): boolean {
   if (!changes.hasQuotas) return false;
   const quota = quotaOver(path, (at) => changes.exists(at));
@@ -64,7 +64,7 @@ export function isRefused(changes: PendingChanges, path: string, change: Usage, 
   );
 }
 
-/** Notes what the tree will do when the znode comes into being, in the same order. */
+/** Records the quota statistics for a new znode, in the order in which the tree updates them. */
 export function recordStatsOfNew(changes: PendingChanges, path: string, usage: Usage, zxid: Zxid): void {
   if (!changes.hasQuotas) return;
   const quota = quotaOfStats(path);
@@ -72,7 +72,7 @@ export function recordStatsOfNew(changes: PendingChanges, path: string, usage: U
   recordUsage(changes, path, usage, zxid);
 }
 
-/** Notes what the tree will do when what is below a path has changed. */
+/** Records a change of usage in the statistics of the quota that covers the path. */
 export function recordUsage(changes: PendingChanges, path: string, change: Usage, zxid: Zxid): void {
   if (!changes.hasQuotas) return;
   const quota = quotaOver(path, (at) => changes.exists(at));

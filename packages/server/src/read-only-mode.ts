@@ -1,13 +1,14 @@
 /**
- * What a server does that has lost the ensemble, where it may go on alone (`readonlymode.enabled`, `ReadOnlyZooKeeperServer`): it answers reads of those clients that
- * put up with it, from a state that does not change meanwhile.
+ * Read-only mode (`readonlymode.enabled`, `ReadOnlyZooKeeperServer`): a server without a quorum
+ * serves reads from a frozen state to clients that opt in.
  *
- * That state is a prefix of the history: what this server knew to be committed when it was cut off, or after a restart its last snapshot. A client sees none
- * that is older than what it has seen before, because the handshake asks for `lastZxidSeen`. No watch fires, for nothing changes; what has changed
- * elsewhere the client is told by setWatches at the server where it goes on.
+ * That state is a prefix of the history: the txns known to be committed when the server was cut
+ * off, or its last snapshot after a restart. The handshake checks `lastZxidSeen`, so no client goes
+ * back in time. No watch fires. Clients learn of changes through setWatches on their next server.
  *
- * Whether a session lives cannot be said here, so whoever has its password is taken. A session that begins here is known here alone. When the mode begins and when it ends
- * all connections end, so that each client knows by its handshake what its server can do, and nobody holds a session that is none.
+ * This server cannot tell if a session is alive, so it accepts any client with the right password.
+ * New sessions are local. All connections close when the mode begins or ends. Thus the handshake
+ * always tells a client the current mode, and no client keeps an invalid session.
  */
 import type { Clock } from '@quorate/ports';
 import type { ConnectRequest } from '@quorate/protocol';
@@ -17,16 +18,16 @@ import type { ClientPort } from './client-port.js';
 import type { Database } from './database.js';
 import { LocalSessions } from './local-sessions.js';
 
-/** For so many ticks a server looks for a leader before it goes on alone; most elections take less than one. */
+/** The ticks without a leader before read-only mode begins. Most elections take less than one. */
 export const READ_ONLY_AFTER_TICKS = 2;
 
-/** What the mode asks of its server. */
+/** The services that read-only mode needs from its server. */
 export interface ReadOnlyHost {
-  /** The timeout that a client gets who asks for `timeOut`. */
+  /** Clamps a requested session timeout to the allowed range. */
   negotiate(timeOut: number): number;
   database(): Database;
   newSessionId(): bigint;
-  /** Ends a connection that the session has at this server. */
+  /** Closes the session's connection to this server, if it has one. */
   closeHere(session: bigint): void;
   open(port: ClientPort, session: bigint, timeOut: number): void;
 }
@@ -40,11 +41,11 @@ export interface ReadOnlyModeOptions {
 
 export class ReadOnlyMode {
   readonly #options: ReadOnlyModeOptions;
-  /** Since when this server looks for a leader; undefined while it does not, and before its storage is read. */
+  /** The time at which LOOKING began; undefined in other states and before storage is read. */
   #lookingSinceMs: number | undefined;
   /** The sessions that are connected, defined while the mode is on. */
   #sessions: LocalSessions | undefined;
-  /** Of these, those that have begun here. */
+  /** The sessions that were created in read-only mode. */
   readonly #own = new Set<bigint>();
 
   constructor(options: ReadOnlyModeOptions) {
@@ -55,7 +56,7 @@ export class ReadOnlyMode {
     return this.#sessions !== undefined;
   }
 
-  /** @returns true where this ends the mode. */
+  /** Notes the server's state. Returns true if that ends read-only mode. */
   onStatus(state: ServerState): boolean {
     if (state === 'LOOKING') {
       this.#lookingSinceMs ??= this.#options.clock.now();
@@ -68,7 +69,7 @@ export class ReadOnlyMode {
     return ends;
   }
 
-  /** Once in a tick. @returns true where this begins the mode. */
+  /** Checks timeouts. Returns true if read-only mode begins with this tick. */
   tick(): boolean {
     const { enabled, clock, tickTimeMs } = this.#options;
     const nowMs = clock.now();
@@ -81,7 +82,7 @@ export class ReadOnlyMode {
     return true;
   }
 
-  /** A handshake, while the mode is on. */
+  /** Handles a handshake in read-only mode. */
   join(port: ClientPort, { readOnly, lastZxidSeen, sessionId, passwd, timeOut }: ConnectRequest): void {
     const { host, clock } = this.#options;
     if (!readOnly || lastZxidSeen > host.database().lastZxid) return port.close();
@@ -98,7 +99,7 @@ export class ReadOnlyMode {
     this.#sessions?.touch(session, this.#options.clock.now());
   }
 
-  /** Ends a session that has begun here; false for any other. */
+  /** Ends a session. Returns true if it was created in read-only mode. */
   end(session: bigint): boolean {
     this.#sessions?.end(session);
     return this.#own.delete(session);

@@ -1,8 +1,9 @@
 /**
- * What is answered from this server's own tree (`FinalRequestProcessor`): reads, and the watches that they leave.
+ * Answers reads from this server's tree and sets their watches (`FinalRequestProcessor`).
  *
- * The checks and their order are ZooKeeper's: the znode first, then its ACL. A watch is set where the read succeeds; for `exists` also where there
- * is no znode. Of a path's rules only one is asked, by `exists`: under any other bad path there is no znode, and so is the answer.
+ * The checks follow ZooKeeper's order: existence, then the ACL. A read sets its watch only if it
+ * succeeds, except that `exists` also watches a missing znode. The only path check is that `exists`
+ * rejects NUL. Any other invalid path yields NO_NODE.
  */
 import {
   AddWatchMode,
@@ -39,12 +40,12 @@ export interface LocalAnswer {
   readonly response: Response | undefined;
 }
 
-/** The length of all names in a page of children, in UTF-16 units, but for the last one. */
+/** The length of all names in a page of children, in UTF-16 units, excluding the last one. */
 const PAGE_LENGTH_MAX = 1024 * 1024;
 
 const DONE: LocalAnswer = { err: ErrorCode.OK, response: undefined };
 
-/** Answers a request that does not become a txn. An operation without an answer here does not compile. */
+/** Answers a request that needs no txn. An operation missing here does not compile. */
 export function answerLocally(tree: DataTree, watches: WatchEvents, pending: PendingRequest, request: Request): LocalAnswer {
   assert(!isWrite(request) && request.type !== OpCode.auth && request.type !== OpCode.check, 'the port answers auth and check itself');
   switch (request.type) {
@@ -94,7 +95,7 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
     if (watch && type === OpCode.exists) watches.add('exist', path, port);
     return refused(ErrorCode.NO_NODE);
   }
-  // exists asks for READ since 3.9.2 (ZOOKEEPER-2590).
+  // exists requires READ since 3.9.2 (ZOOKEEPER-2590).
   if (!permits(tree.acl(node), Permission.READ, authIds)) return refused(ErrorCode.NO_AUTH);
   const stat = tree.stat(node);
   const isList = type === OpCode.getChildren || type === OpCode.getChildren2;
@@ -115,7 +116,7 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
   }
 }
 
-/** READ or ADMIN; who may only read does not see the digests (CVE-2019-0201). */
+/** Requires READ or ADMIN. Digests are masked without ADMIN (CVE-2019-0201). */
 function answerGetAcl(tree: DataTree, { authIds }: PendingRequest, { type, path }: GetAclRequest): LocalAnswer {
   const node = tree.find(path);
   if (node === undefined) return refused(ErrorCode.NO_NODE);
@@ -125,7 +126,7 @@ function answerGetAcl(tree: DataTree, { authIds }: PendingRequest, { type, path 
   return { err: ErrorCode.OK, response: { type, acl: shown, stat: tree.stat(node) } };
 }
 
-/** All of one state; each is refused by itself, and none leaves a watch (zookeeper.md 1.8). */
+/** Answers all reads from the same state. Each can fail separately, and none sets a watch. */
 function answerMultiRead(tree: DataTree, watches: WatchEvents, pending: PendingRequest, { type, ops }: MultiReadRequest): LocalAnswer {
   let bytes = 0;
   const results = ops.map((op): ReadResult => {
@@ -146,7 +147,7 @@ function answerGetAllChildrenNumber(tree: DataTree, { authIds }: PendingRequest,
   return { err: ErrorCode.OK, response: { type, totalNumber: tree.countBelow(node) } };
 }
 
-/** As many children as were asked for, or fewer if the reply has no room for them. */
+/** Returns the requested number of children, or fewer if the reply has no room for them. */
 function answerGetChildrenPage(tree: DataTree, { authIds }: PendingRequest, request: GetChildrenPageRequest): LocalAnswer {
   const { type, path, after, czxid, childrenMax } = request;
   if (childrenMax < 1) return refused(ErrorCode.BAD_ARGUMENTS);
@@ -157,7 +158,7 @@ function answerGetChildrenPage(tree: DataTree, { authIds }: PendingRequest, requ
   return { err: ErrorCode.OK, response: { type, ...page } };
 }
 
-/** Neither znode nor ACL is asked for: what the client may not read it is not told of when it changes. */
+/** Adds a watch without checking the znode or its ACL. The ACL is checked for each event. */
 function answerAddWatch(watches: WatchEvents, { port }: PendingRequest, { type, path, mode }: AddWatchRequest): LocalAnswer {
   if (watches.isFull(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
   if (mode === AddWatchMode.persistent) watches.add('persistent', path, port);

@@ -1,19 +1,19 @@
-/** What a client asks about itself (`FinalRequestProcessor`: whoAmI, getEphemerals). No ACL stands in the way. */
+/** whoAmI and getEphemerals, which need no ACL check (`FinalRequestProcessor`). */
 import { type GetEphemeralsResponse, type Id, OpCode, type Response } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
 import type { AuthIds } from './auth-ids.js';
 import { userOf } from './digest-auth.js';
 
-/** What a connection has proved, without secrets: of a digest the user, of `super` nothing (`AuthUtil.getClientInfos`). */
+/** Returns a connection's ids without their secrets (`AuthUtil.getClientInfos`). */
 export function whoAmI(ids: AuthIds): Response {
   return { type: OpCode.whoAmI, clientInfo: ids.map(shown) };
 }
 
-/** A session's own ephemerals whose paths begin with a prefix, in order of creation. */
+/** Returns a session's ephemerals whose paths begin with a prefix, in order of creation. */
 export function ephemeralsWith(tree: DataTree, session: bigint, prefix: string): GetEphemeralsResponse {
   const all = tree.ephemeralsOf(session);
   const bare = trimmed(prefix);
-  // The prefix counts with its blanks where it is one: ZooKeeper trims it for this question alone.
+  // ZooKeeper trims the prefix only to see if it matches everything. Filtering uses it untrimmed.
   const ephemerals = bare === '' || bare === '/' ? all : all.filter((path) => path.startsWith(prefix));
   return { type: OpCode.getEphemerals, ephemerals };
 }
@@ -25,7 +25,7 @@ function shown({ scheme, id }: Id): Id {
 
 const BLANK_MAX = 0x20;
 
-/** Java's `trim`: everything up to the blank. */
+/** Removes characters up to U+0020 from both ends, like Java's `trim`. */
 function trimmed(text: string): string {
   let start = 0;
   let end = text.length;

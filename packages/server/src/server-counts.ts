@@ -1,11 +1,11 @@
 /**
- * What has happened at a server since its start, in numbers that only grow (`ServerMetrics`). Nothing in the server depends on it, and `srst` does not
- * begin it anew.
+ * Counters since the server started (`ServerMetrics`). They do not affect its behaviour, and `srst`
+ * does not reset them.
  */
 import { EventType } from '@quorate/protocol';
 import { LatencyCounts } from './latency-counts.js';
 
-/** Events of one type: how many there were, and how many connections were told of them all together. */
+/** The number of events of one type (`count`), and of the watchers they fired (`sum`). */
 export interface FiredWatches {
   count: number;
   sum: number;
@@ -17,25 +17,25 @@ export class ServerCounts {
   connectionRevalidations = 0;
   /** Handshakes that the connection throttle has turned away. */
   connectionsRejected = 0;
-  /** Connections that were gone without the server's having ended them. */
+  /** Connections that the client or the network closed. */
   connectionsDropped = 0;
   /** Connections that the server has ended because they got no session in time. */
   handshakesExpired = 0;
-  /** Sessions that have ended because they were silent for too long: the leader's, and local ones. */
+  /** Sessions that this server expired: local ones, and global ones while it was the leader. */
   sessionsExpired = 0;
   /** Requests answered by THROTTLED_OP. */
   requestsThrottled = 0;
-  /** Requests that had to wait because too much was under way. */
+  /** Requests that had to wait because too many were outstanding. */
   requestsHeldBack = 0;
-  /** Requests that were too much of large ones. */
+  /** Requests that exceeded the limit on large requests. */
   largeRequestsRejected = 0;
-  /** Clients that have tried to prove something and failed. */
+  /** Failed addauth requests. */
   authFailures = 0;
-  /** Sizes of the txns that this server has proposed as the leader, in bytes; −1 before there was one. */
+  /** Sizes of the txns that this server has proposed; −1 before the first. */
   proposalBytesLast = -1;
   proposalBytesMin = -1;
   proposalBytesMax = -1;
-  /** Requests that change something, from their coming to their reply, and all others. */
+  /** Latencies from arrival to reply, for writes and for all other requests. */
   readonly updates = new LatencyCounts();
   readonly reads = new LatencyCounts();
   readonly nodeCreatedWatches: FiredWatches = { count: 0, sum: 0 };
@@ -43,14 +43,14 @@ export class ServerCounts {
   readonly nodeChangedWatches: FiredWatches = { count: 0, sum: 0 };
   readonly nodeChildrenWatches: FiredWatches = { count: 0, sum: 0 };
 
-  /** The leader has made a txn. */
+  /** Records the size of a proposal. */
   proposed(bytes: number): void {
     this.proposalBytesLast = bytes;
     if (bytes > this.proposalBytesMax) this.proposalBytesMax = bytes;
     if (bytes < this.proposalBytesMin || this.proposalBytesMin === -1) this.proposalBytesMin = bytes;
   }
 
-  /** A change has fired watches of some connections, one at least. */
+  /** Counts an event that fired the watches of at least one connection. */
   fired(type: EventType, connections: number): void {
     const fired = this.#firedBy(type);
     fired.count++;

@@ -1,5 +1,6 @@
 /**
- * One server of an ensemble: a Zab replica, the state machine above it, and time. Sans-io: everything that it needs is passed in.
+ * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
+ * does no I/O itself; the clock, transport and storage are passed in.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
@@ -45,9 +46,12 @@ export interface ServerOptions {
   readonly syncLimit?: number;
   /** A snapshot is saved after this many txns; 100,000 when absent. */
   readonly snapshotEvery?: number;
-  /** How this server founds an ensemble with the others if all of their stores are new; when absent only stores that were marked before count. */
+  /**
+   * Settings for founding an ensemble if the stores of all servers are new. When absent, only
+   * stores that are already marked count.
+   */
   readonly founding?: FoundingOptions;
-  /** Others than the usual ones. For tests. */
+  /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /** The shortest session timeout that a client gets, in milliseconds; 2 ticks when absent. */
   readonly minSessionTimeoutMs?: number;
@@ -65,7 +69,10 @@ export interface ServerOptions {
   readonly readOnlyMode?: boolean;
   /** The digest id, "super:" and base64, of the client that may do everything; nobody when absent. */
   readonly superDigest?: string;
-  /** The servers and their addresses, as ZooKeeper writes them, in UTF-8: what `/zookeeper/config` says. That znode is empty when absent. */
+  /**
+   * The data of `/zookeeper/config`: the server list in ZooKeeper's format, as UTF-8. The znode is
+   * empty when absent.
+   */
   readonly members?: Uint8Array;
   /** How often a leader looks for containers and znodes with a TTL whose time has come, in milliseconds; 60,000 when absent. */
   readonly containerCheckIntervalMs?: number;
@@ -73,7 +80,7 @@ export interface ServerOptions {
   readonly containersPerMinuteMax?: number;
   /** Limits on what all clients together have under way; 64 MiB and nothing else when absent. */
   readonly requestThrottle?: RequestThrottle;
-  /** How fast clients may come; as fast as they like when absent. */
+  /** The rate limit for new connections, with its source of randomness; none when absent. */
   readonly connectionThrottle?: ConnectionThrottle;
   /**
    * Whether the tree's digest is computed (`zookeeper.digest.enabled`): a leader writes it behind each txn, and a server whose tree comes to another one
@@ -81,8 +88,9 @@ export interface ServerOptions {
    */
   readonly digest?: boolean;
   /**
-   * The key under which the tree hashes names, a whole number from 0 to 2^53 − 1; 0 when absent. A client that knows it can choose names that are slow to
-   * find, so a server for strangers takes a random one. It changes nothing that can be seen.
+   * The seed for hashing znode names, an integer from 0 to 2^53 − 1; 0 when absent. A client that
+   * knows it can choose colliding names, so use a random seed with untrusted clients. It does not
+   * affect any result.
    */
   readonly hashSeed?: number;
   /** Whether hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
@@ -91,27 +99,30 @@ export interface ServerOptions {
   readonly onQuotaExcess?: (excess: QuotaExcess) => void;
   /** How long a container may wait for its first child before it is removed, in milliseconds; 0, for ever, when absent. */
   readonly containerNeverUsedMaxMs?: number;
-  /** Called on every change of where this server stands. */
+  /** Called on every change of status. */
   readonly onStatus?: (status: Status) => void;
-  /** Called when this server begins to answer reads without an ensemble; that it ends follows from the status. */
+  /** Called when read-only mode begins. The status shows when it ends. */
   readonly onReadOnly?: () => void;
-  /** A write of a client that is connected here was answered, or will not be. For audit logs; it must not fail. */
+  /** Called when a write is answered or loses its connection. For audit logs; must not throw. */
   readonly onWrite?: (outcome: WriteOutcome) => void;
-  /** Leader: a session has ended. For audit logs; it must not fail. */
+  /** Called on the leader when a session ends. For audit logs; must not throw. */
   readonly onSessionEnd?: (end: SessionEnd) => void;
-  /** A txn of a leader of Apache's could not be applied. It is left out, and this server takes a whole snapshot of its leader. */
+  /**
+   * Called if a txn from an Apache leader cannot be applied. The server skips the txn and fetches a
+   * snapshot from the leader.
+   */
   readonly onPassedOver?: (zxid: Zxid, error: Error) => void;
   /** Sees every input of the replica. For checkers and traces. */
   readonly onInput?: (input: Input) => void;
   /** Sees every effect of the replica. For checkers and traces. */
   readonly onEffect?: (effect: Effect) => void;
-  /** The server has stopped for good: its storage failed, or an invariant did. Thrown where absent. */
+  /** Called when a storage or invariant failure has stopped the server. Throws when absent. */
   readonly onFailure?: (error: Error) => void;
 }
 
 const DEFAULT_TICK_TIME_MS = 2_000;
 
-/** A server. It takes clients from `accept` at any time, and answers them while it serves. */
+/** A server. It accepts connections at any time, and answers them while it serves. */
 export class Server {
   readonly sid: Sid;
   readonly #options: ServerOptions;
@@ -119,11 +130,11 @@ export class Server {
   readonly #replica: Replica;
   readonly #member: Member;
   #timer: Timer | undefined;
-  /** This server, and those that have sent a vote since it lost its leader. */
+  /** The servers that have sent a vote since this server lost its leader. */
   readonly #heard = new Set<Sid>();
   #stopped = false;
 
-  /** @throws TypeError where the session timeouts make no range. */
+  /** @throws TypeError unless 0 < minSessionTimeoutMs <= maxSessionTimeoutMs. */
   constructor(options: ServerOptions) {
     this.sid = options.sid;
     this.#options = options;
@@ -140,7 +151,7 @@ export class Server {
     const turnClock = new TurnClock(clock);
     this.#member = new Member({
       sid,
-      // The replica needs its application and the application its replica: one of them looks the other up.
+      // The replica and its application need each other, so the replica is looked up lazily.
       broadcast: {
         get nextZxid() {
           return server.#replica.nextZxid;
@@ -159,7 +170,7 @@ export class Server {
       hearsQuorum: () => hasQuorum(options.config, (peer) => peer === sid || this.#heard.has(peer)),
       minSessionTimeoutMs,
       maxSessionTimeoutMs,
-      // As in ZooKeeper, whose standalone server has no other sessions than those that outlive it.
+      // A standalone server has no local sessions, as in ZooKeeper.
       localSessions: !isAlone && (options.localSessions ?? false),
       localSessionsUpgrading: options.localSessionsUpgrading ?? false,
       readOnlyMode: options.readOnlyMode ?? false,
@@ -209,7 +220,7 @@ export class Server {
     return this.#member.status;
   }
 
-  /** The voters that have the history of this epoch; none without a leader. It is as old as half a tick. */
+  /** The voters that have this epoch's history; empty without a leader. Up to half a tick old. */
   get members(): readonly Sid[] {
     return this.#replica.members;
   }
@@ -224,14 +235,15 @@ export class Server {
     return this.#member.database.lastZxid;
   }
 
-  /** The tree, for reading. It is another object after a snapshot of the leader's has been restored. */
+  /** The tree, for reading only. Restoring a snapshot replaces the object. */
   get tree(): DataTree {
     return this.#member.database.tree;
   }
 
   /**
-   * The whole state, exact at `lastZxid` of this moment, in pieces of 64 KiB at most, which are made as they are taken, while the server goes on. What is changed
-   * meanwhile is kept twice, so take them soon, or not at all. A `Storage` that is given them by `installSnapshot` is that of a server with this state.
+   * Returns the exact state at the current `lastZxid`, in pieces of at most 64 KiB. The pieces are
+   * produced lazily while the server keeps running. Znodes that change meanwhile are held twice, so
+   * consume the pieces promptly. Pass them to `Storage.installSnapshot` to restore this state.
    */
   snapshot(): Iterable<Uint8Array> {
     return this.#member.database.snapshot();
@@ -242,12 +254,12 @@ export class Server {
     return this.#member.database.sessions.entries();
   }
 
-  /** Sessions that this server alone knows. */
+  /** The number of local sessions. */
   get localSessionCount(): number {
     return this.#member.front.localSessionCount;
   }
 
-  /** Serving leader: how many learners have the history of its epoch; undefined for any other server. */
+  /** The number of learners with this epoch's history; undefined except on a serving leader. */
   get synchronizedLearners(): { readonly followers: number; readonly observers: number } | undefined {
     return this.#replica.synchronizedLearners;
   }
@@ -257,22 +269,22 @@ export class Server {
     return this.#member.front.isReadOnly;
   }
 
-  /** Clients that are connected, those without a session included. */
+  /** The number of connections, including those without a session. */
   get connectionCount(): number {
     return this.#member.front.portCount;
   }
 
-  /** Requests of clients that are not answered and wait for nothing but the ensemble. */
+  /** The number of unanswered requests that are waiting only for the ensemble. */
   get outstandingCount(): number {
     return this.#member.front.load.requests;
   }
 
-  /** What these take in memory, in bytes. */
+  /** The estimated memory of the outstanding requests. */
   get outstandingBytes(): number {
     return this.#member.front.load.bytes;
   }
 
-  /** Watches of the clients that are connected. */
+  /** The number of watches of connected clients. */
   get watchCount(): number {
     return this.#member.watches.watchCount;
   }
@@ -281,22 +293,25 @@ export class Server {
     return this.#member.watches.summary;
   }
 
-  /** Every watch, in no order that means anything. It can be a million: take what is needed, in one turn. */
+  /**
+   * Iterates over all watches, in no particular order. There may be millions, so read only as many
+   * as needed, within one turn.
+   */
   watches(): Iterable<WatchEntry> {
     return this.#member.watches.entries();
   }
 
-  /** What has passed between this server and its clients. */
+  /** The message counts and latencies of all clients. */
   get traffic(): TrafficCounts {
     return this.#member.front.traffic.counts;
   }
 
-  /** What has happened here since the start. */
+  /** The counters since the server started. */
   get counts(): Readonly<ServerCounts> {
     return this.#member.counts;
   }
 
-  /** How often clients come faster than `connectionThrottle` lets them in; undefined without one. */
+  /** The state of the connection throttle, if one is configured. */
   get connectionThrottling(): ConnectionThrottling | undefined {
     return this.#member.front.gate;
   }
@@ -306,12 +321,12 @@ export class Server {
     return this.#member.front.connections;
   }
 
-  /** `traffic` begins anew. */
+  /** Resets `traffic`. */
   resetTraffic(): void {
     this.#member.front.traffic.reset();
   }
 
-  /** What is counted for each connection begins anew. */
+  /** Resets the traffic counts of every connection. */
   resetConnections(): void {
     this.#member.front.resetConnections();
   }
@@ -322,7 +337,7 @@ export class Server {
     this.#setTimer();
   }
 
-  /** Ends at once, as a crash would: no goodbye to anybody, every link is closed. A new `Server` may be made over the same storage. */
+  /** Stops abruptly, like a crash, and closes every link. A new `Server` may reuse the storage. */
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;
@@ -334,27 +349,27 @@ export class Server {
     }
   }
 
-  /** A client has connected. */
+  /** Accepts a client connection and returns the port that receives its messages. */
   accept(link: ClientLink): ClientPort {
     return this.#member.accept(link);
   }
 
   /**
-   * Serving leader: hands the leadership over to a voter that has everything, to `to` where that is given. Clients keep their connections and what they have asked
-   * for is done; where something stands in the way, an election follows.
+   * Hands leadership to an up-to-date voter, or to `to` if given. Clients keep their connections,
+   * and their requests complete. If the hand-over fails, an election follows.
    *
-   * @returns false where this server is not the serving leader, or there is nobody to hand over to.
+   * @returns false if this server is not the serving leader or has no successor.
    */
   handOver(to?: Sid): boolean {
     return this.#replica.handOver(to);
   }
 
-  /** Ends a session as if its client had been silent for too long. False where there is none, or where this server is not the serving leader. */
+  /** Expires a session now. Returns false unless this server leads and the session is open. */
   expireSession(session: bigint): boolean {
     return this.#member.expireSession(session);
   }
 
-  /** Ends a local session of this server's as if its client had been silent for too long. False where there is none. */
+  /** Expires a local session now. Returns false if this server has no such session. */
   expireLocalSession(session: bigint): boolean {
     return this.#member.front.expireLocal(session);
   }
@@ -371,7 +386,7 @@ export class Server {
     });
   }
 
-  /** A part that goes on alone would be a liar: everything ends. */
+  /** Stops the whole server, because a part that kept running could give wrong answers. */
   #fail(error: Error): void {
     if (this.#stopped) return;
     try {

@@ -1,14 +1,15 @@
 /**
- * What servers and leader tell one another about sessions: the payloads of REVALIDATE, and of the answers to PING.
+ * Session messages between servers and the leader: the payloads of REVALIDATE and of PING replies.
  *
- * ZooKeeper's REVALIDATE asks whether a session lives and moves it to the asking server. Here it also tells which of two claims is the newer
- * one (`stamp`), because our client connections survive a change of leader, and the new leader does not know who holds what.
+ * ZooKeeper's REVALIDATE checks that a session is alive and moves it to the asking server. Ours
+ * also carries a `stamp` that orders competing claims. This is needed because connections survive a
+ * leader change, and the new leader does not know which server owns which session.
  */
 import { JuteReader, JuteWriter, ProtocolError, unreachable, type Zxid } from '@quorate/protocol';
 
 /**
- * When a session came to the server that holds it, ordered over all servers: the leader's epoch, then how many sessions have moved in it.
- * A new session's is the first of its epoch.
+ * The logical time at which a session moved to its server: the leader's epoch, then the number of
+ * moves in that epoch. A new session gets the lowest stamp of its epoch.
  */
 export type OwnerStamp = number;
 
@@ -20,16 +21,17 @@ export interface HeldSession {
 }
 
 export type SessionMessage =
-  /** server → leader: a client wants to go on with its session here. */
+  /** server → leader: a client wants to resume its session here. */
   | { readonly type: 'renew'; readonly session: bigint; readonly timeOut: number }
-  /** server → leader: after a change of leader, the sessions whose connections this server has kept. */
+  /** server → leader: the sessions that stayed connected across a leader change. */
   | { readonly type: 'hold'; readonly sessions: readonly HeldSession[] }
   /**
-   * leader → server: the answer to `renew`. Where the session lives it belongs to that server now, and its client may go on there once
-   * the leader is confirmed by a sync and all up to `zxid` is applied, so that it meets nothing of its earlier connections later on.
+   * leader → server: the reply to `renew`. If the session is alive, that server now owns it. The
+   * client may resume once a sync has confirmed the leader and all txns up to `zxid` are applied.
+   * No write from an earlier connection can take effect after that.
    */
   | { readonly type: 'renewed'; readonly session: bigint; readonly lives: boolean; readonly zxid: Zxid; readonly stamp: OwnerStamp }
-  /** leader → server: the session belongs to another server, since `stamp`; a connection from before is to be closed. */
+  /** leader → server: another server owns the session since `stamp`. Close any older connection. */
   | { readonly type: 'moved'; readonly session: bigint; readonly stamp: OwnerStamp }
   /** leader → server: the id of a new session is in use. */
   | { readonly type: 'taken'; readonly session: bigint };
@@ -70,7 +72,7 @@ export function encodeSessionMessage(message: SessionMessage): Uint8Array {
   return writer.finish();
 }
 
-/** @throws ProtocolError where the bytes are no such message. */
+/** @throws ProtocolError if the payload is malformed. */
 export function decodeSessionMessage(payload: Uint8Array): SessionMessage {
   const reader = new JuteReader(payload);
   const message = readMessage(reader);
@@ -78,7 +80,7 @@ export function decodeSessionMessage(payload: Uint8Array): SessionMessage {
   return message;
 }
 
-/** Sessions whose clients were heard, with the timeout that each has negotiated. */
+/** An active session and its negotiated timeout. */
 export interface Touch {
   readonly id: bigint;
   readonly timeOut: number;
@@ -93,7 +95,7 @@ export function encodeTouches(touches: readonly Touch[]): Uint8Array {
   return writer.finish();
 }
 
-/** @throws ProtocolError where the bytes are no list of touches. */
+/** @throws ProtocolError if the payload is malformed. */
 export function decodeTouches(payload: Uint8Array): Touch[] {
   const reader = new JuteReader(payload);
   const touches = reader.vector((from) => ({ id: from.long(), timeOut: from.int() }), TOUCH_BYTES);

@@ -1,31 +1,31 @@
 /**
- * How large a request and a txn may be. Every server must be able to send, log and apply what the
- * leader proposes, so all limits on the way are named here and checked before the proposal.
+ * Size limits for requests and txns. Every server must be able to send, log and apply each
+ * proposal, so all limits are checked before proposing.
  *
- * - The wire: one message has at most `FRAME_BODY_BYTES_MAX`, in frames of ours and in ZooKeeper's
- *   packets alike. A run of txns is cut, so only a single txn can reach that.
+ * - The wire: a message has at most `FRAME_BODY_BYTES_MAX`, in our frames and in ZooKeeper's
+ *   packets. Runs are split, so only a single txn can reach that limit.
  * - The log and snapshots: a record holds any single txn, and a snapshot is written in pieces.
- * - A client's frame: `FRAME_BYTES_MAX` (`jute.maxbuffer`), far below. But a client in the process may
- *   send more, and a txn can be larger than its request: the ACL `auth` names everybody who was proved.
+ * - A client frame: `FRAME_BYTES_MAX` (`jute.maxbuffer`), which is far lower. But an in-process
+ *   client may send more, and a txn can outgrow its request when an `auth` ACL is expanded.
  */
 import { type Acl, encodeClientMessage, encodeUtf8, idCodec, JuteWriter, type Request, UTF8_BYTES_PER_UNIT_MAX } from '@quorate/protocol';
 import { FRAME_BODY_BYTES_MAX } from '@quorate/zab';
 import type { AuthIds } from './auth-ids.js';
 import { requestBytes } from './message-bytes.js';
 
-/** What a message says besides its txn or request, in bytes. */
+/** The space reserved in a message for everything except its txn or request. */
 const ENVELOPE_BYTES_MAX = 1024;
 
 /** The largest txn that a leader proposes, in bytes. */
 export const TXN_BYTES_MAX = FRAME_BODY_BYTES_MAX - ENVELOPE_BYTES_MAX;
 
-/** What the ids that one connection has proved may take, in bytes: some thousand ids. They travel with each of its writes. */
+/** The limit on a connection's ids, which are sent with each write: about a thousand ids. */
 export const AUTH_IDS_BYTES_MAX = 64 * 1024;
 
 /** The largest request that a server sends to its leader, in bytes. */
 export const REQUEST_BYTES_MAX = TXN_BYTES_MAX - AUTH_IDS_BYTES_MAX;
 
-/** The longest list or set of values in one reply, in bytes: less than what may wait for a client (`outboxBytesMax`). */
+/** The limit on the lists and values in one reply. It is below `outboxBytesMax`. */
 export const REPLY_BYTES_MAX = 60 * 1024 * 1024;
 
 const LENGTH_BYTES = 4;
@@ -33,29 +33,29 @@ const LENGTH_BYTES = 4;
 /** The bytes of an ACL's entry besides its strings: the permissions and two lengths. */
 const ENTRY_BYTES = 12;
 
-/** The numbers and lengths that a part of a multi has at most. */
+/** An upper bound on the fixed-size fields of one operation in a multi. */
 const PART_BYTES = 64;
 
 /** Returns whether a request can be sent to a leader. */
 export function canBeForwarded(request: Request): boolean {
-  // Only what may be too large is worth the exact answer.
+  // Encode the request only if the estimate says that it may be too large.
   if (requestBytes(request) * UTF8_BYTES_PER_UNIT_MAX <= REQUEST_BYTES_MAX) return true;
   return encodeClientMessage({ kind: 'request', xid: 0, request }).length <= REQUEST_BYTES_MAX;
 }
 
-/** Returns what ids take on the wire, in bytes. */
+/** Returns the encoded size of the ids, in bytes. */
 export function authIdsBytes(ids: AuthIds): number {
   const writer = new JuteWriter();
   writer.vector(ids, idCodec.write);
   return writer.finish().length;
 }
 
-/** Returns what an entry of an ACL takes at most, in bytes. */
+/** Returns an upper bound on the encoded size of an ACL entry. */
 export function aclEntryBytesMax({ id: { scheme, id } }: Acl): number {
   return ENTRY_BYTES + textBytesMax(scheme) + textBytesMax(id);
 }
 
-/** What makes the txn of one operation large. */
+/** The variable-size fields of a txn. */
 interface Sized {
   readonly type?: number;
   readonly path?: string;
@@ -63,7 +63,7 @@ interface Sized {
   readonly acl?: readonly Acl[];
 }
 
-/** Returns what the txn of one operation takes at most, in bytes. It is quick, because it counts no string exactly. */
+/** Returns an upper bound on the size of one operation's txn, without encoding any string. */
 export function txnBytesMax(txn: Sized): number {
   const { path = '', data, acl = [] } = txn;
   let bytes = PART_BYTES + textBytesMax(path) + (data?.length ?? 0);
@@ -73,14 +73,14 @@ export function txnBytesMax(txn: Sized): number {
 
 /** Returns whether a reply has room for a list of names or paths. */
 export function fitsReply(texts: readonly string[]): boolean {
-  // Only what may be too long is worth the exact answer.
+  // Measure exactly only if the upper bound is over the limit.
   if (pathsBytesMax(texts) <= REPLY_BYTES_MAX) return true;
   let bytes = 0;
   for (const text of texts) bytes += LENGTH_BYTES + encodeUtf8(text).length;
   return bytes <= REPLY_BYTES_MAX;
 }
 
-/** Returns what a list of paths takes at most, in bytes. */
+/** Returns an upper bound on the encoded size of a list of paths. */
 export function pathsBytesMax(paths: readonly string[]): number {
   let bytes = PART_BYTES;
   for (const path of paths) bytes += LENGTH_BYTES + textBytesMax(path);

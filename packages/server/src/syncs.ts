@@ -1,4 +1,4 @@
-/** Syncs under way: each is a request of a client, or confirms the leader to the handshake of a session. */
+/** Syncs in progress. Each serves a client request or confirms the leader for a handshake. */
 import type { Broadcast } from './broadcast.js';
 import type { PendingRequest } from './pending-request.js';
 
@@ -17,14 +17,14 @@ export class Syncs {
     this.#broadcast.sync(tag);
   }
 
-  /** Who has waited for it; undefined where it is of an earlier term. */
+  /** Removes and returns the waiter of a sync; undefined if it began under an earlier leader. */
   end(tag: number): PendingRequest | bigint | undefined {
     const waiting = this.#waiting.get(tag);
     this.#waiting.delete(tag);
     return waiting;
   }
 
-  /** Those of an earlier term will not be answered. Handshakes begin again by themselves. */
+  /** Resends the clients' syncs to a new leader. Handshakes restart on their own. */
   repeat(): void {
     const waiting = [...this.#waiting.values()];
     this.#waiting.clear();

@@ -1,36 +1,36 @@
 /**
- * What passes between a server and its clients, counted for the server and for each connection (`ServerStats`, `ServerCnxn`).
+ * Counts client traffic per server and per connection (`ServerStats`, `ServerCnxn`).
  *
- * Nothing in the server depends on it. A request that is answered at once counts as one of no latency.
+ * The counts do not affect behaviour. A request that is answered at once has zero latency.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { PendingRequest } from './pending-request.js';
 
-/** What was counted since the start, or since it was reset. */
+/** The counts since the start or the last reset. */
 export interface TrafficCounts {
   /** Messages of clients, handshakes and pings included. */
   readonly received: number;
   /** Replies and events. */
   readonly sent: number;
-  /** From a request's coming to its reply, in milliseconds; 0 while nothing was answered. */
+  /** The time from arrival to reply, in milliseconds; 0 before the first reply. */
   readonly latencyMinMs: number;
   readonly latencyAverageMs: number;
   readonly latencyMaxMs: number;
 }
 
-/** The connection of one client, as it was when it was asked for. */
+/** A snapshot of one client connection. */
 export interface ConnectionInfo extends TrafficCounts {
-  /** Where the client is; undefined within a process. */
+  /** The client's address; undefined for an in-process client. */
   readonly address: string | undefined;
-  /** The port of its end; undefined where it has none. */
+  /** The client's port number, if it has one. */
   readonly remotePort: number | undefined;
-  /** 0n before it has one. */
+  /** The session id; 0n until the handshake completes. */
   readonly session: bigint;
-  /** As negotiated, in milliseconds; 0 before there is a session. */
+  /** The negotiated timeout, in milliseconds; 0 before there is a session. */
   readonly timeoutMs: number;
-  /** Since when the connection is there, by the wall clock. */
+  /** The wall-clock time at which the client connected. */
   readonly since: number;
-  /** Requests that are not answered. */
+  /** The number of unanswered requests. */
   readonly outstanding: number;
   /** The request that was answered last; undefined for none. */
   readonly last: LastAnswer | undefined;
@@ -39,7 +39,7 @@ export interface ConnectionInfo extends TrafficCounts {
 export interface LastAnswer {
   readonly type: number;
   readonly xid: number;
-  /** That of its reply. */
+  /** The zxid in the reply. */
   readonly zxid: Zxid;
   readonly latencyMs: number;
   /** When the reply was sent, by the clock of the server. */
@@ -54,7 +54,7 @@ export class Traffic {
   #minMs = Infinity;
   #maxMs = 0;
 
-  /** A request was answered. */
+  /** Records the latency of a request. */
   answered(latencyMs: number): void {
     this.#answered++;
     this.#sumMs += latencyMs;
@@ -82,7 +82,7 @@ export class Traffic {
   }
 }
 
-/** Counts for one connection, and with it for its server. */
+/** Counts the traffic of one connection, and adds it to the server's total. */
 export class ConnectionTraffic {
   readonly #own = new Traffic();
   readonly #all: Traffic;
@@ -115,7 +115,7 @@ export class ConnectionTraffic {
     this.#all.sent++;
   }
 
-  /** A reply is sent. */
+  /** Records a reply. */
   replied({ request, xid }: PendingRequest, zxid: Zxid, { latencyMs, atMs }: Pick<LastAnswer, 'latencyMs' | 'atMs'>): void {
     this.sent();
     this.#own.answered(latencyMs);

@@ -1,13 +1,14 @@
 /**
- * A clock that stands still within a turn. Each write asks twice what time it is, and to ask the platform takes as long as to find a znode.
+ * A clock that caches the time for one turn. Each write reads the time twice, and reading the
+ * platform's clock costs as much as looking up a znode.
  *
- * A turn is what runs until a deferred task has its turn, so it ends before any timer fires and before anything else is heard.
+ * A turn ends when deferred tasks run, which is before any timer fires or any input arrives.
  */
 import type { Clock, Timer } from '@quorate/ports';
 
 export class TurnClock implements Clock {
   readonly #clock: Clock;
-  /** Undefined where nobody has asked in this turn. */
+  /** The cached time; undefined until it is first read in this turn. */
   #nowMs: number | undefined;
   #wallNowMs: number | undefined;
 

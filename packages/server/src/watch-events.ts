@@ -1,8 +1,10 @@
 /**
- * From a change in the tree to the events on the connections of this server (`DataTree`, `WatchManager`, `ServerCnxn.process`).
+ * Turns tree changes into watch events for this server's connections (`DataTree`, `WatchManager`,
+ * `ServerCnxn.process`).
  *
- * Events leave while their txn is applied, so before any reply that shows it. A watcher that may not read the znode gets nothing, and its watch is
- * gone all the same (CVE-2024-23944): for an event about children the parent's ACL counts, for a deleted znode the one that it had.
+ * Events are sent while their txn is applied, so they precede any reply that shows the change. A
+ * watcher without READ permission gets no event but still loses its watch (CVE-2024-23944). A child
+ * event uses the parent's ACL, and a deletion uses the znode's last ACL.
  */
 import {
   type Acl,
@@ -23,12 +25,18 @@ import { permits } from './acl.js';
 import type { Connection } from './pending-request.js';
 import type { ServerCounts } from './server-counts.js';
 
-/** The length of all paths that one connection watches, in UTF-16 units: a million watches of usual length. */
+/**
+ * The limit on the total length of a connection's watched paths, in UTF-16 units. It allows about a
+ * million typical watches.
+ */
 export const WATCHED_PATHS_LENGTH_MAX = 64 * 1024 * 1024;
 
 const NO_ENTRIES: readonly Acl[] = [];
 
-/** How many watches there are. A path or a connection counts once for each kind of watch: data, children, persistent, recursive. */
+/**
+ * Watch totals. A path or a connection counts once for each kind of watch: data, children,
+ * persistent, recursive.
+ */
 export interface WatchSummary {
   readonly connections: number;
   readonly paths: number;
@@ -43,7 +51,7 @@ export interface WatchEntry {
 
 export class WatchEvents {
   readonly #watches = new WatchTable<Connection>();
-  /** The ACLs of the znodes that the txn under way deletes, in its order. */
+  /** The ACLs of the znodes that the current txn deletes, in order of deletion. */
   #deletedAcls: (readonly Acl[])[] = [];
   #nextDeleted = 0;
   readonly #counts: ServerCounts;
@@ -64,12 +72,12 @@ export class WatchEvents {
     return { connections, paths, watches };
   }
 
-  /** Each watch, as its path and the session that has set it; a pair stands there once for each kind of watch. */
+  /** Yields the path and session of each watch. A pair appears once per kind of watch. */
   *entries(): Generator<WatchEntry> {
     for (const [path, { sessionId }] of this.#watches.entries()) yield { path, session: sessionId };
   }
 
-  /** The tree has been replaced. */
+  /** Switches to the tree of a restored snapshot. */
   reset(tree: DataTree): void {
     this.#tree = tree;
   }
@@ -78,7 +86,7 @@ export class WatchEvents {
     this.#watches.add(kind, path, port);
   }
 
-  /** Returns whether a connection keeps so much that it may set no further watch. */
+  /** Returns true if a connection has reached its limit on watches. */
   isFull(port: Connection): boolean {
     return this.#watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX;
   }
@@ -87,17 +95,17 @@ export class WatchEvents {
     return this.#watches.has(kind, path, port);
   }
 
-  /** Takes back one watch. False where it is not set. */
+  /** Removes a watch. Returns false if it was not set. */
   remove(kind: WatchKind, path: string, port: Connection): boolean {
     return this.#watches.remove(kind, path, port);
   }
 
-  /** The connection is gone. */
+  /** Removes all watches of a closed connection. */
   removeAll(port: Connection): void {
     this.#watches.removeWatcher(port);
   }
 
-  /** The txn is about to be applied. */
+  /** Prepares for a txn. Must be called before the txn is applied. */
   begin(zxid: Zxid, txn: Txn): void {
     this.#zxid = zxid;
     if (this.#watches.watchCount === 0) return;
@@ -106,14 +114,17 @@ export class WatchEvents {
     this.#keepAcls(txn, undefined);
   }
 
-  /** Told of each change by the tree, while the txn is applied. No watch is set meanwhile, so where there is none now there was none before. */
+  /**
+   * Fires the watches for one change in the current txn. No watch is added during a txn, so if any
+   * exists now, `begin` has saved the ACLs.
+   */
   readonly onChange: ChangeListener = (change, path) => {
     if (this.#watches.watchCount === 0) return;
     const acl = change === 'deleted' ? this.#deletedAcls[this.#nextDeleted++] : this.#aclOf(path);
     for (const { type, path: eventPath, watchers } of this.#watches.trigger(change, path)) {
       const decisive = eventPath === path ? acl : this.#aclOf(eventPath);
       assert(decisive !== undefined, 'an event is about a znode that is, or was until now');
-      // One message for all of them, which a network link also encodes only once.
+      // All watchers share one message, so network links encode it only once.
       const event = eventOf(type, eventPath, this.#zxid);
       this.#counts.fired(type, watchers.length);
       for (const watcher of watchers) if (permits(decisive, Permission.READ, watcher.authIds)) watcher.sendEvent(event);
@@ -121,11 +132,11 @@ export class WatchEvents {
   };
 
   /**
-   * The watches that a client had on its last connection: what has happened since its `relativeZxid` is told at once, for the rest the watches
-   * are set again, whatever the ACLs say by now. Watches that stay are set again and no more: of what they have missed nothing is told
-   * (`DataTree.setWatches`, zookeeper.md 1.9).
+   * Restores the watches of a client's previous connection (`DataTree.setWatches`). A one-shot
+   * watch fires at once if its znode changed after `relativeZxid`. Otherwise it is set again,
+   * regardless of ACLs. Persistent watches are set again without reporting missed events.
    *
-   * No client looks at the answer. So a connection that keeps too much ends, instead of losing watches.
+   * Clients ignore the reply, so a connection over its limit is closed rather than losing watches.
    */
   setAgain(request: SetWatchesRequest | SetWatches2Request, port: Connection): void {
     if (this.isFull(port)) return port.close();
@@ -151,12 +162,14 @@ export class WatchEvents {
     for (const path of request.persistentRecursiveWatches) this.#watches.add('recursive', path, port);
   }
 
-  /** When the znode went is not known any more; it was not after what this server has applied. */
+  /** Reports a deletion. Its zxid is unknown, so the event carries the last applied zxid. */
   #tellDeleted(port: Connection, path: string): void {
     port.sendEvent(eventOf(EventType.nodeDeleted, path, this.#tree.lastZxid));
   }
 
-  /** Tells of a change at `zxid` where that is after `since`, always where that is undefined; else sets the watch. */
+  /**
+   * Sends an event if `zxid` is after `since` or `since` is undefined. Otherwise sets the watch.
+   */
   #tellOrSet(port: Connection, kind: WatchKind, path: string, type: EventType, zxid: Zxid, since: Zxid | undefined): void {
     if (since !== undefined && zxid <= since) this.#watches.add(kind, path, port);
     else if (permits(this.#aclOf(path) ?? NO_ENTRIES, Permission.READ, port.authIds)) port.sendEvent(eventOf(type, path, zxid));
@@ -167,7 +180,7 @@ export class WatchEvents {
     return node === undefined ? undefined : this.#tree.acl(node);
   }
 
-  /** The tree tells of a deletion when the znode and its ACL are gone, so the ACLs are kept before. */
+  /** Saves the ACLs of the znodes to be deleted, because the tree reports deletions afterwards. */
   #keepAcls(txn: Txn, created: Map<string, readonly Acl[]> | undefined): void {
     switch (txn.type) {
       case OpCode.delete:
@@ -184,7 +197,7 @@ export class WatchEvents {
         created?.set(txn.path, txn.acl);
         return;
       case OpCode.multi: {
-        // What an operation deletes may be what an earlier one of the same multi creates.
+        // An operation may delete a znode that the same multi created.
         const createdHere = new Map<string, readonly Acl[]>();
         for (const op of txn.txns) this.#keepAcls(op, createdHere);
         return;

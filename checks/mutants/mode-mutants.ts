@@ -52,8 +52,8 @@ export const MODE_MUTANTS: readonly Mutant[] = [
       },
       {
         file: HANDSHAKES,
-        find: '    if (this.#lives(attempt.session)) this.#finish(attempt);\n',
-        replace: '    if (this.#lives(attempt.session) || this.#options.localSessions) this.#finish(attempt);\n',
+        find: '    if (this.#isAlive(attempt.session)) this.#finish(attempt);\n',
+        replace: '    if (this.#isAlive(attempt.session) || this.#options.localSessions) this.#finish(attempt);\n',
       },
     ],
     expects: 'LocalSession',

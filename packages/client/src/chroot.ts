@@ -6,7 +6,7 @@
  * way back. This happens at the connection, so all other code knows only the client's own paths. A
  * valid path has no `..`, so no path leads out of the chroot.
  */
-import { type CreateMode, isSequential, OpCode, type Request, type Response, type ServerMessage } from '@quorate/protocol';
+import { type CreateMode, isSequential, OpCode, type Request, type Response, type ServerMessage, unreachable } from '@quorate/protocol';
 import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
 
 /** Returns a connector to the same servers that applies the chroot. */
@@ -64,8 +64,14 @@ export function requestBelow(chroot: string, request: Request): Request {
         persistentWatches: addChrootToAll(chroot, request.persistentWatches),
         persistentRecursiveWatches: addChrootToAll(chroot, request.persistentRecursiveWatches),
       };
+    case OpCode.ping:
+    case OpCode.auth:
+    case OpCode.whoAmI:
+    case OpCode.reconfig:
+    case OpCode.closeSession:
+      return request;
     default:
-      return 'path' in request ? { ...request, path: addChroot(chroot, request.path) } : request;
+      return { ...request, path: addChroot(chroot, request.path) };
   }
 }
 
@@ -114,8 +120,22 @@ function responseWithin(chroot: string, response: Response): Response {
       };
     case OpCode.getEphemerals:
       return { ...response, ephemerals: response.ephemerals.map((path) => removeChroot(chroot, path)) };
-    default:
+    case OpCode.exists:
+    case OpCode.getData:
+    case OpCode.setData:
+    case OpCode.getACL:
+    case OpCode.setACL:
+    case OpCode.getChildren:
+    case OpCode.getChildren2:
+    case OpCode.getChildrenPage:
+    case OpCode.getAllChildrenNumber:
+    case OpCode.multiRead:
+    case OpCode.addWatch:
+    case OpCode.whoAmI:
+    case OpCode.sasl:
       return response;
+    default:
+      return unreachable(response);
   }
 }
 

@@ -88,24 +88,24 @@ export interface ClientOptions {
 }
 
 /** The names of all options, with those of `Client.connect`. */
-export const CLIENT_OPTION_NAMES: readonly string[] = [
-  'connector',
-  'clock',
-  'random',
-  'sessionTimeoutMs',
-  'chroot',
-  'retry',
-  'firstServer',
-  'session',
-  'connectTimeoutMs',
-  'logger',
-  'canBeReadOnly',
-  'requestBytesMax',
-  'callsMax',
-  'callBytesMax',
-  'signal',
-  'idempotent',
-];
+export const CLIENT_OPTION_NAMES: readonly string[] = Object.keys({
+  connector: true,
+  clock: true,
+  random: true,
+  sessionTimeoutMs: true,
+  chroot: true,
+  retry: true,
+  firstServer: true,
+  session: true,
+  connectTimeoutMs: true,
+  logger: true,
+  canBeReadOnly: true,
+  requestBytesMax: true,
+  callsMax: true,
+  callBytesMax: true,
+  signal: true,
+  idempotent: true,
+} satisfies Record<keyof ClientOptions | 'signal' | 'idempotent', true>);
 
 /**
  * Checks the options of a client.

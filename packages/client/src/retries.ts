@@ -9,7 +9,7 @@
  * are partly random.
  */
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
-import { OpCode, type Request } from '@quorate/protocol';
+import { OpCode, type Request, unreachable } from '@quorate/protocol';
 import { checkNames, checkWhole } from './arguments.js';
 
 /** The limits and the pauses by which a call is repeated. */
@@ -89,8 +89,25 @@ export function changesNothing({ type }: Request): boolean {
     // any more.
     case OpCode.addWatch:
       return true;
-    default:
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTTL:
+    case OpCode.delete:
+    case OpCode.setData:
+    case OpCode.setACL:
+    case OpCode.check:
+    case OpCode.multi:
+    case OpCode.reconfig:
+    case OpCode.ping:
+    case OpCode.auth:
+    case OpCode.setWatches:
+    case OpCode.setWatches2:
+    case OpCode.removeWatches:
+    case OpCode.closeSession:
       return false;
+    default:
+      return unreachable(type);
   }
 }
 

@@ -44,7 +44,7 @@ export class JuteReader {
   /** Reads a signed int32. */
   int(): number {
     const bytes = this.#bytes;
-    const at = this.#take(4);
+    const at = this.#consumeBytes(4);
     return ((bytes[at] as number) << 24) | ((bytes[at + 1] as number) << 16) | ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
   }
 
@@ -75,7 +75,7 @@ export class JuteReader {
 
   /** Reads a byte. Any value but 0 is true, as in Java. */
   bool(): boolean {
-    return this.#bytes[this.#take(1)] !== 0;
+    return this.#bytes[this.#consumeBytes(1)] !== 0;
   }
 
   /** Returns whether these bytes come next. */
@@ -95,9 +95,9 @@ export class JuteReader {
 
   /** Reads a nullable buffer, as a copy or a view. */
   buffer(): Uint8Array | null {
-    const length = this.#length('a buffer');
+    const length = this.#readLength('a buffer');
     if (length === -1) return null;
-    const at = this.#take(length);
+    const at = this.#consumeBytes(length);
     const bytes = this.#bytes;
     // The constructor is faster than `subarray`.
     return this.#shares ? new Uint8Array(bytes.buffer, bytes.byteOffset + at, length) : bytes.slice(at, at + length);
@@ -112,9 +112,9 @@ export class JuteReader {
 
   /** Reads a string or null. */
   nullableString(): string | null {
-    const length = this.#length('a string');
+    const length = this.#readLength('a string');
     if (length === -1) return null;
-    const at = this.#take(length);
+    const at = this.#consumeBytes(length);
     return decodeUtf8(this.#bytes, at, at + length, this.#acceptsSurrogates);
   }
 
@@ -124,7 +124,7 @@ export class JuteReader {
    * @param itemBytesMin the minimum size of an item, at least 1. Used to reject impossible counts.
    */
   vector<T>(readItem: (reader: JuteReader) => T, itemBytesMin: number): T[] {
-    const count = this.#length('a list');
+    const count = this.#readLength('a list');
     if (count * itemBytesMin > this.#end - this.#position) throw truncated();
     // The count is plausible, so allocate once instead of growing the array.
     const items = new Array<T>(Math.max(0, count));
@@ -139,9 +139,9 @@ export class JuteReader {
 
   /** Skips a length-prefixed record and returns a reader over it, without copying. */
   enclosed(): JuteReader {
-    const length = this.#length('a record');
+    const length = this.#readLength('a record');
     if (length === -1) throw new ProtocolError('BAD_VALUE', 'a record is null');
-    const at = this.#take(length);
+    const at = this.#consumeBytes(length);
     const reader = new JuteReader(this.#bytes, at, at + length);
     reader.#shares = this.#shares;
     reader.#acceptsSurrogates = this.#acceptsSurrogates;
@@ -153,13 +153,13 @@ export class JuteReader {
     if (this.#position < this.#end) throw new ProtocolError('TRAILING_BYTES', `${this.remaining} bytes follow the record`);
   }
 
-  #length(what: string): number {
+  #readLength(what: string): number {
     const length = this.int();
     if (length < -1) throw new ProtocolError('NEGATIVE_LENGTH', `${what} has the length ${length}`);
     return length;
   }
 
-  #take(count: number): number {
+  #consumeBytes(count: number): number {
     const at = this.#position;
     if (count > this.#end - at) throw truncated();
     this.#position = at + count;

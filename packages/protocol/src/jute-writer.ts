@@ -44,7 +44,7 @@ export class JuteWriter {
 
   /** Writes an int32. */
   int(value: number): void {
-    const at = this.#make(4);
+    const at = this.#reserveBytes(4);
     const bytes = this.#bytes;
     bytes[at] = value >> 24;
     bytes[at + 1] = value >> 16;
@@ -59,7 +59,7 @@ export class JuteWriter {
       this.int(0);
       return;
     }
-    const at = this.#make(8);
+    const at = this.#reserveBytes(8);
     this.#view ??= new DataView(this.#bytes.buffer);
     this.#view.setBigInt64(at, value);
   }
@@ -67,7 +67,7 @@ export class JuteWriter {
   /** Writes an int64 from a whole number. */
   longNumber(value: number): void {
     const high = Math.floor(value / 0x1_0000_0000);
-    const at = this.#make(8);
+    const at = this.#reserveBytes(8);
     const bytes = this.#bytes;
     bytes[at] = high >> 24;
     bytes[at + 1] = high >> 16;
@@ -86,7 +86,7 @@ export class JuteWriter {
 
   /** Writes a byte, 1 or 0. */
   bool(value: boolean): void {
-    const at = this.#make(1);
+    const at = this.#reserveBytes(1);
     this.#bytes[at] = value ? 1 : 0;
   }
 
@@ -102,14 +102,14 @@ export class JuteWriter {
 
   /** Writes bytes without a length prefix, such as an encoded record. */
   raw(value: Uint8Array): void {
-    const at = this.#make(value.length);
+    const at = this.#reserveBytes(value.length);
     this.#bytes.set(value, at);
   }
 
   /** Writes a string in UTF-8 after its length. */
   string(text: string): void {
     // Reserve the maximum size, encode in one pass, and fill in the length afterwards.
-    const at = this.#make(4 + text.length * UTF8_BYTES_PER_UNIT_MAX);
+    const at = this.#reserveBytes(4 + text.length * UTF8_BYTES_PER_UNIT_MAX);
     this.#position = at;
     const end = encodeUtf8Into(text, this.#bytes, at + 4);
     this.int(end - at - 4);
@@ -136,7 +136,7 @@ export class JuteWriter {
 
   /** Reserves an int32 length prefix, and returns its offset for `endLength`. */
   beginLength(): number {
-    return this.#make(4) - this.#start;
+    return this.#reserveBytes(4) - this.#start;
   }
 
   /** Fills in the prefix at `at` with the number of bytes written after it. */
@@ -177,7 +177,7 @@ export class JuteWriter {
     return written;
   }
 
-  #make(count: number): number {
+  #reserveBytes(count: number): number {
     if (this.#position + count > this.#bytes.length) this.#grow(this.#position + count);
     const at = this.#position;
     this.#position = at + count;

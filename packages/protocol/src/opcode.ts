@@ -46,3 +46,8 @@ const namesByNumber: ReadonlyMap<number, string> = new Map(Object.entries(OpCode
 export function opCodeName(type: number): string | undefined {
   return namesByNumber.get(type);
 }
+
+/** Formats an opcode for an error message: `4 (getData)`. */
+export function formatOpCode(type: number): string {
+  return `${type} (${opCodeName(type) ?? 'unknown'})`;
+}

@@ -9,7 +9,7 @@ import type { Codec } from './codec.js';
 import { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
 import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
-import { OpCode, opCodeName } from './opcode.js';
+import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type {
   AddWatchRequest,
@@ -50,7 +50,9 @@ export function decodeRequestBody(type: number, bytes: Uint8Array): Request {
 }
 
 /** Reads the body of a request. This is the only place that rejects unknown operations. */
-export function readRequest(reader: JuteReader, type: number): Request {
+export function readRequest(reader: JuteReader, opcode: number): Request {
+  // The cast makes the compiler demand a case for every request. Other numbers reach the default.
+  const type = opcode as Request['type'];
   switch (type) {
     case OpCode.create:
       return createCodec.read(reader);
@@ -112,8 +114,8 @@ export function readRequest(reader: JuteReader, type: number): Request {
       return CLOSE_SESSION;
     default:
       // A server without SASL still answers a SASL token, but only a well-formed one.
-      if (type === OpCode.sasl) reader.buffer();
-      throw new ProtocolError('UNKNOWN_OPCODE', `a request has the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+      if (opcode === OpCode.sasl) reader.buffer();
+      throw new ProtocolError('UNKNOWN_OPCODE', `a request has the type ${formatOpCode(type satisfies never)}`);
   }
 }
 
@@ -336,7 +338,7 @@ function readMultiOp(reader: JuteReader, type: number): MultiOp {
     case OpCode.check:
       return checkCodec.read(reader);
     default:
-      throw new ProtocolError('BAD_VALUE', `a multi holds an operation of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+      throw new ProtocolError('BAD_VALUE', `a multi holds an operation of the type ${formatOpCode(type)}`);
   }
 }
 
@@ -356,7 +358,7 @@ const multiReadCodec: Codec<MultiReadRequest> = {
 
 function readMultiReadOp(reader: JuteReader, type: number): MultiReadOp {
   if (type === OpCode.getData || type === OpCode.getChildren) return { type, path: reader.string(), watch: reader.bool() };
-  throw new ProtocolError('BAD_VALUE', `a multiRead holds an operation of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+  throw new ProtocolError('BAD_VALUE', `a multiRead holds an operation of the type ${formatOpCode(type)}`);
 }
 
 const getEphemeralsCodec: Codec<GetEphemeralsRequest> = {
@@ -398,7 +400,7 @@ const getAllChildrenNumberCodec: Codec<GetAllChildrenNumberRequest> = {
 /** Record `AuthPacket`. Null credentials are malformed. Empty ones are left to the scheme. */
 const authCodec: Codec<AuthRequest> = {
   read(reader) {
-    return { type: OpCode.auth, authType: reader.int(), scheme: reader.string(), auth: readProof(reader) };
+    return { type: OpCode.auth, authType: reader.int(), scheme: reader.string(), auth: readCredentials(reader) };
   },
   write(writer, request) {
     writer.int(request.authType);
@@ -488,8 +490,8 @@ const reconfigCodec: Codec<ReconfigRequest> = {
   },
 };
 
-function readProof(reader: JuteReader): Uint8Array {
-  const proof = reader.buffer();
-  if (proof === null) throw new ProtocolError('BAD_VALUE', 'the proof of an auth request is null');
-  return proof;
+function readCredentials(reader: JuteReader): Uint8Array {
+  const credentials = reader.buffer();
+  if (credentials === null) throw new ProtocolError('BAD_VALUE', 'the credentials of an auth request are null');
+  return credentials;
 }

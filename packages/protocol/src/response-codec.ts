@@ -10,8 +10,9 @@ import { ErrorCode } from './errors.js';
 import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
 import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
-import { OpCode, opCodeName } from './opcode.js';
+import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
+import type { Request } from './requests.js';
 import type {
   AddWatchResponse,
   Create2Response,
@@ -34,7 +35,9 @@ import type {
 import { statCodec } from './stat.js';
 
 /** Reads the reply body for a request of this type. Returns undefined if it has none. */
-export function readResponse(reader: JuteReader, type: number): Response | undefined {
+export function readResponse(reader: JuteReader, opcode: number): Response | undefined {
+  // The cast makes the compiler demand a case for every request that can succeed.
+  const type = opcode as Exclude<Request['type'], typeof OpCode.reconfig> | Response['type'];
   switch (type) {
     case OpCode.create:
       return createCodec.read(reader);
@@ -86,10 +89,7 @@ export function readResponse(reader: JuteReader, type: number): Response | undef
     case OpCode.closeSession:
       return undefined;
     default:
-      throw new ProtocolError(
-        'UNKNOWN_OPCODE',
-        `an answer is to a request of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`,
-      );
+      throw new ProtocolError('UNKNOWN_OPCODE', `cannot decode the reply to a request of the type ${formatOpCode(type satisfies never)}`);
   }
 }
 
@@ -243,7 +243,7 @@ function readOpResult(reader: JuteReader, type: number): OpResult {
     case OpCode.error:
       return { type: OpCode.error, err: reader.int() };
     default:
-      throw new ProtocolError('BAD_VALUE', `a multi holds a result of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+      throw new ProtocolError('BAD_VALUE', `a multi holds a result of the type ${formatOpCode(type)}`);
   }
 }
 
@@ -287,7 +287,7 @@ function readReadResult(reader: JuteReader, type: number): ReadResult {
     case OpCode.error:
       return { type: OpCode.error, err: reader.int() };
     default:
-      throw new ProtocolError('BAD_VALUE', `a multiRead holds a result of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+      throw new ProtocolError('BAD_VALUE', `a multiRead holds a result of the type ${formatOpCode(type)}`);
   }
 }
 

@@ -52,7 +52,7 @@ export function decodeServerMessage(body: Uint8Array, typeOf: (xid: number) => n
     return { kind: 'event', type: reader.int(), state: reader.int(), path: reader.string(), zxid };
   }
   const type = specialType(xid) ?? typeOf(xid);
-  if (type === undefined) throw new ProtocolError('BAD_VALUE', `an answer has the xid ${xid}, under which nothing was asked`);
+  if (type === undefined) throw new ProtocolError('BAD_VALUE', `a reply has the xid ${xid}, which matches no request`);
   return { kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK ? readResponse(reader, type) : undefined };
 }
 

@@ -9,7 +9,7 @@ import type { Codec } from './codec.js';
 import { ErrorCode } from './errors.js';
 import { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';
-import { OpCode, opCodeName } from './opcode.js';
+import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type {
   CheckTxn,
@@ -92,8 +92,7 @@ function readTxn(reader: JuteReader, type: number): Txn {
       return multiCodec.read(reader);
     default: {
       const txn = readMultiPart(reader, type);
-      if (txn === undefined)
-        throw new ProtocolError('UNKNOWN_OPCODE', `a txn has the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+      if (txn === undefined) throw new ProtocolError('UNKNOWN_OPCODE', `a txn has the type ${formatOpCode(type)}`);
       return txn;
     }
   }
@@ -338,14 +337,13 @@ function readPart(reader: JuteReader): Txn {
   if (type === OpCode.error && record.remaining > ERROR_BYTES) return { type, err: ErrorCode.OK };
   const txn = readMultiPart(record, type);
   // This also rejects a nested multi, which rules out unbounded recursion.
-  if (txn === undefined)
-    throw new ProtocolError('BAD_VALUE', `a multi holds a txn of the type ${type} (${opCodeName(type) ?? 'none of ZooKeeper'})`);
+  if (txn === undefined) throw new ProtocolError('BAD_VALUE', `a multi holds a txn of the type ${formatOpCode(type)}`);
   record.finish();
   return txn;
 }
 
 function writePart(writer: JuteWriter, txn: Txn): void {
-  assert(txn.type !== OpCode.multi, 'no multi stands in a multi');
+  assert(txn.type !== OpCode.multi, 'multis do not nest');
   writer.int(txn.type);
   const length = writer.beginLength();
   writeTxn(writer, txn);

@@ -5,8 +5,19 @@
  * restart xids at 1 on every connection. A txn that came through another server may then have the
  * xid of a request that was lost here, so the type and path must match too.
  */
-import { assert, CreateMode, ErrorCode, OpCode, type Request, type Response, type Txn, type TxnHeader } from '@quorate/protocol';
+import {
+  assert,
+  CreateMode,
+  ErrorCode,
+  OpCode,
+  type Request,
+  type Response,
+  type Txn,
+  type TxnHeader,
+  unreachable,
+} from '@quorate/protocol';
 import type { TxnResult } from '@quorate/tree';
+import { isWrite } from './forwarded-request.js';
 import type { PendingRequest } from './pending-request.js';
 
 /** Returns true if the leader could have made this txn from this request. */
@@ -46,7 +57,7 @@ function makesContainer(request: Request): request is Request & { readonly path:
 
 /** Returns the body of the reply to a write. */
 export function responseTo(request: Request | undefined, { err, path, stat, results }: TxnResult): Response | undefined {
-  if (err !== ErrorCode.OK || request === undefined) return undefined;
+  if (err !== ErrorCode.OK || request === undefined || !isWrite(request)) return undefined;
   switch (request.type) {
     case OpCode.create:
       assert(path !== undefined, 'a created znode has a path');
@@ -63,7 +74,11 @@ export function responseTo(request: Request | undefined, { err, path, stat, resu
     case OpCode.multi:
       assert(results !== undefined, 'a multi has results');
       return { type: OpCode.multi, results };
-    default:
+    case OpCode.delete:
+    case OpCode.reconfig:
+    case OpCode.closeSession:
       return undefined;
+    default:
+      return unreachable(request);
   }
 }

@@ -109,7 +109,7 @@ export class ClientFront {
     this.#options = options;
     const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
     this.#clients = new Clients(clock);
-    this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#sendAway() });
+    this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(options.requestThrottle);
     const { connectionThrottle } = options;
     if (connectionThrottle !== undefined) this.#gate = new ConnectionGate(connectionThrottle, clock);
@@ -128,7 +128,7 @@ export class ClientFront {
         database: () => this.#options.host.database,
         negotiate: (timeOut) => this.#handshakes.negotiate(timeOut),
         newSessionId: () => this.#handshakes.newLocalId(),
-        closeHere: (session) => this.#close(session),
+        closeHere: (session) => this.#closeConnection(session),
         open: (port, session, timeOut) => this.#clients.open(port, { id: session, timeOut, standing: 'READ_ONLY', stamp: NO_STAMP }),
       },
       clock,
@@ -173,7 +173,7 @@ export class ClientFront {
   /** Expires a local session. Returns false if this server has no such local session. */
   expireLocal(session: bigint): boolean {
     if (!this.#localSessions.end(session)) return false;
-    this.#close(session);
+    this.#closeConnection(session);
     return true;
   }
 
@@ -188,9 +188,9 @@ export class ClientFront {
     const { clock, counts } = this.#options;
     for (const session of this.#localSessions.expired(clock.now())) {
       counts.sessionsExpired++;
-      this.#close(session);
+      this.#closeConnection(session);
     }
-    counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#patience(port));
+    counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
     if (this.#readOnly.tick()) this.#beginReadOnly();
   }
 
@@ -354,13 +354,13 @@ export class ClientFront {
   // Sessions
 
   /** True if client requests may be processed. */
-  get #isTaking(): boolean {
+  get #acceptsRequests(): boolean {
     return (this.#options.host.status.serving || this.#readOnly.isOn) && !this.#stopped;
   }
 
   /** Disconnects waiting clients once the wait for a leader has timed out. */
-  #sendAway(): void {
-    if (!this.#isTaking) this.#clients.closeSpoken();
+  #disconnectWaitingClients(): void {
+    if (!this.#acceptsRequests) this.#clients.closeSpoken();
   }
 
   #beginReadOnly(): void {
@@ -371,14 +371,14 @@ export class ClientFront {
     this.#options.onReadOnly();
   }
 
-  #open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void {
+  #openSession(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void {
     const isLocal = this.#localSessions.has(session);
     if (isLocal) this.#localSessions.open(session, timeOut, this.#options.clock.now());
     this.#clients.open(port, { id: session, timeOut, standing: isLocal ? 'LOCAL' : 'ENSEMBLE', stamp });
   }
 
   /** Closes the session's connection to this server, if it has one. */
-  #close(session: bigint): void {
+  #closeConnection(session: bigint): void {
     this.#clients.session(session)?.port.close();
   }
 
@@ -404,7 +404,7 @@ export class ClientFront {
   }
 
   /** Returns how long a connection may remain without a session, in milliseconds. */
-  #patience(port: ClientPort): number {
+  #handshakeTimeoutMs(port: ClientPort): number {
     return this.#handshakes.timeOutOf(port) ?? this.#options.maxSessionTimeoutMs;
   }
 
@@ -416,10 +416,10 @@ export class ClientFront {
     const front = this;
     return {
       get serving() {
-        return front.#isTaking;
+        return front.#acceptsRequests;
       },
       get refusing() {
-        return !front.#isTaking && front.#leaderWait.isOver;
+        return !front.#acceptsRequests && front.#leaderWait.isOver;
       },
       get busy() {
         return front.#clients.busy;
@@ -509,10 +509,10 @@ export class ClientFront {
         front.#options.syncs.begin(session);
       },
       closeHere(session: bigint) {
-        front.#close(session);
+        front.#closeConnection(session);
       },
       open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp) {
-        front.#open(port, session, timeOut, stamp);
+        front.#openSession(port, session, timeOut, stamp);
       },
     };
   }

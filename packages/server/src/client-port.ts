@@ -136,12 +136,12 @@ export class ClientPort implements Connection {
   /** True while a sync is unanswered. */
   #synchronizing = false;
   /** True while a message is processed. A message received from inside `link.send` must wait. */
-  #taking = false;
+  #processing = false;
   #paused = false;
   readonly #traffic: ConnectionTraffic;
   readonly #since: number;
   /** The arrival time of the current message; undefined if it was not buffered. */
-  #takenSinceMs: number | undefined;
+  #arrivedAtMs: number | undefined;
 
   constructor(host: PortHost, link: ClientLink) {
     this.#host = host;
@@ -203,12 +203,12 @@ export class ClientPort implements Connection {
     this.#traffic.received();
     if (this.#host.refusing) return this.close();
     this.heard();
-    if (this.#held.length > 0 || this.#taking || this.#host.busy || !this.#canTake()) {
-      this.#hold(message);
+    if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess()) {
+      this.#holdMessage(message);
       if (this.#host.busy) this.#host.later(this);
       return;
     }
-    this.#takeGuarded(message, undefined);
+    this.#processGuarded(message, undefined);
     if (this.#held.length > 0) this.run();
   }
 
@@ -221,10 +221,10 @@ export class ClientPort implements Connection {
   closed(): void {
     if (this.#phase === 'closed') return;
     this.#host.counts.connectionsDropped++;
-    this.#end();
+    this.#releaseResources();
   }
 
-  #end(): void {
+  #releaseResources(): void {
     this.#phase = 'closed';
     this.#dropHeld();
     while (this.#pending.length > 0) this.#shiftPending();
@@ -235,11 +235,11 @@ export class ClientPort implements Connection {
 
   /** Processes as many buffered messages as possible. */
   run(): void {
-    if (this.#taking) return;
-    while (this.#held.length > 0 && this.#canTake()) {
+    if (this.#processing) return;
+    while (this.#held.length > 0 && this.#canProcess()) {
       const { message, bytes, sinceMs } = this.#held.shift() as Held;
       this.#heldBytes -= bytes;
-      this.#takeGuarded(message, sinceMs);
+      this.#processGuarded(message, sinceMs);
     }
     if (this.#paused && this.#held.length === 0 && !this.isClosed) {
       this.#paused = false;
@@ -303,13 +303,13 @@ export class ClientPort implements Connection {
   /** Closes the connection. The client does not learn the outcome of unanswered requests. */
   close(): void {
     if (this.#phase === 'closed') return;
-    this.#end();
+    this.#releaseResources();
     this.#link.close();
   }
 
   // Processing messages
 
-  #canTake(): boolean {
+  #canProcess(): boolean {
     if (!this.#host.serving) return false;
     if (this.#phase === 'fresh') return true;
     if (this.#phase !== 'open' || this.#synchronizing) return false;
@@ -317,19 +317,19 @@ export class ClientPort implements Connection {
   }
 
   /** Processes one message. An exception is a bug, so it stops the server and not the link. */
-  #takeGuarded(message: ClientMessage, sinceMs: number | undefined): void {
-    this.#taking = true;
-    this.#takenSinceMs = sinceMs;
+  #processGuarded(message: ClientMessage, sinceMs: number | undefined): void {
+    this.#processing = true;
+    this.#arrivedAtMs = sinceMs;
     try {
-      this.#take(message);
+      this.#processMessage(message);
     } catch (error) {
       this.#host.fail(error as Error);
     } finally {
-      this.#taking = false;
+      this.#processing = false;
     }
   }
 
-  #take(message: ClientMessage): void {
+  #processMessage(message: ClientMessage): void {
     if (this.#phase === 'fresh') {
       // The first message must be a handshake.
       if (message.kind !== 'connect' || !this.#host.admits(message)) return this.close();
@@ -347,13 +347,13 @@ export class ClientPort implements Connection {
         // An unknown opcode closes the connection, while a malformed body only fails its request. A
         // malformed addauth closes it too: the client must not continue under an identity other
         // than the one it expects.
-        if (message.error.code === 'UNKNOWN_OPCODE') this.#leave(message.xid, ErrorCode.UNIMPLEMENTED);
-        else if (message.type === OpCode.auth) this.#leaveUnproved(message.xid);
+        if (message.error.code === 'UNKNOWN_OPCODE') this.#replyAndClose(message.xid, ErrorCode.UNIMPLEMENTED);
+        else if (message.type === OpCode.auth) this.#failAuthentication(message.xid);
         else this.#enqueue(this.#pendingError(message.xid, ErrorCode.MARSHALLING_ERROR));
         return;
       default:
         if (this.#waitedMs > this.#host.load.waitMsMax && mayBeThrottled(message.request)) this.#throttle(message.xid);
-        else this.#takeRequest(message.xid, message.request);
+        else this.#processRequest(message.xid, message.request);
     }
   }
 
@@ -363,23 +363,23 @@ export class ClientPort implements Connection {
     this.#enqueue({ ...this.#pendingError(xid, ErrorCode.OK), response: { type: OpCode.sasl, token: null } });
   }
 
-  #takeRequest(xid: number, request: Request): void {
-    if (this.#openSession.standing !== 'ENSEMBLE' && this.#takeApart(xid, request)) return;
+  #processRequest(xid: number, request: Request): void {
+    if (this.#openSession.standing !== 'ENSEMBLE' && this.#answerWithoutLeader(xid, request)) return;
     if (isWrite(request)) {
       if (!canBeForwarded(request)) return this.#enqueue(this.#pendingError(xid, ErrorCode.BAD_ARGUMENTS));
       const pending = this.#pendingRequest(xid, request, true);
-      if (!this.#mayPush(pending)) return this.close();
+      if (!this.#tryPush(pending)) return this.close();
       if (request.type === OpCode.closeSession) this.#phase = 'leaving';
       this.#host.forward(this.#openSession, pending);
       return;
     }
     switch (request.type) {
       case OpCode.sync:
-        this.#takeSync(xid, request);
+        this.#beginSync(xid, request);
         return;
       case OpCode.auth: {
         const ids = this.#host.authenticate(this.#authIds, request.scheme, request.auth);
-        if (ids === undefined) return this.#leaveUnproved(xid);
+        if (ids === undefined) return this.#failAuthentication(xid);
         // The ids apply to all later requests, even to a write forwarded before this reply.
         this.#authIds = ids;
         this.#enqueue(this.#pendingError(xid, ErrorCode.OK));
@@ -398,20 +398,20 @@ export class ClientPort implements Connection {
    * Ends local sessions, and refuses requests that need the ensemble in read-only mode. Returns
    * false if the request takes the normal path.
    */
-  #takeApart(xid: number, request: Request): boolean {
+  #answerWithoutLeader(xid: number, request: Request): boolean {
     const session = this.#openSession;
     const ends = request.type === OpCode.closeSession;
     if (ends && this.#host.endSession(session)) {
-      this.#leave(xid, ErrorCode.OK);
+      this.#replyAndClose(xid, ErrorCode.OK);
       return true;
     }
     if (session.standing !== 'READ_ONLY' || !needsEnsemble(request)) return false;
-    if (ends) this.#leave(xid, ErrorCode.NOT_READ_ONLY);
+    if (ends) this.#replyAndClose(xid, ErrorCode.NOT_READ_ONLY);
     else this.#enqueue(this.#pendingError(xid, ErrorCode.NOT_READ_ONLY));
     return true;
   }
 
-  #takeSync(xid: number, request: SyncRequest): void {
+  #beginSync(xid: number, request: SyncRequest): void {
     const pending = this.#pendingRequest(xid, request, true);
     this.#push(pending, bytesOf(pending));
     this.#synchronizing = true;
@@ -419,14 +419,14 @@ export class ClientPort implements Connection {
   }
 
   /** Queues a final reply with `err`. The port ignores further messages and closes after it. */
-  #leave(xid: number, err: number): void {
+  #replyAndClose(xid: number, err: number): void {
     this.#phase = 'leaving';
     this.#enqueue(this.#pendingError(xid, err));
   }
 
-  #leaveUnproved(xid: number): void {
+  #failAuthentication(xid: number): void {
     this.#host.counts.authFailures++;
-    this.#leave(xid, ErrorCode.AUTH_FAILED);
+    this.#replyAndClose(xid, ErrorCode.AUTH_FAILED);
   }
 
   #throttle(xid: number): void {
@@ -436,7 +436,7 @@ export class ClientPort implements Connection {
 
   #enqueue(pending: PendingRequest): void {
     if (this.#pending.length === 0) this.#answer(pending);
-    else if (!this.#mayPush(pending)) return this.close();
+    else if (!this.#tryPush(pending)) return this.close();
     this.#closeWhenDone();
   }
 
@@ -474,15 +474,15 @@ export class ClientPort implements Connection {
   }
 
   #pendingRequest(xid: number, request: Request, waiting: boolean): PendingRequest {
-    return { port: this, xid, request, bytes: 0, sinceMs: this.#takenSinceMs, authIds: this.#authIds, err: ErrorCode.OK, waiting };
+    return { port: this, xid, request, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.#authIds, err: ErrorCode.OK, waiting };
   }
 
   #pendingError(xid: number, err: number): PendingRequest {
-    return { port: this, xid, request: undefined, bytes: 0, sinceMs: this.#takenSinceMs, authIds: this.#authIds, err, waiting: false };
+    return { port: this, xid, request: undefined, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.#authIds, err, waiting: false };
   }
 
   /** Queues a request. Returns false if that would exceed the limit on large requests. */
-  #mayPush(pending: PendingRequest): boolean {
+  #tryPush(pending: PendingRequest): boolean {
     const bytes = bytesOf(pending);
     if (!this.#host.load.bears(bytes)) {
       this.#host.counts.largeRequestsRejected++;
@@ -510,7 +510,7 @@ export class ClientPort implements Connection {
 
   /** The time that the current message has spent in the buffer. */
   get #waitedMs(): number {
-    return this.#takenSinceMs === undefined ? 0 : this.#host.nowMs() - this.#takenSinceMs;
+    return this.#arrivedAtMs === undefined ? 0 : this.#host.nowMs() - this.#arrivedAtMs;
   }
 
   get #openSession(): ConnectedSession {
@@ -518,7 +518,7 @@ export class ClientPort implements Connection {
     return this.#session;
   }
 
-  #hold(message: ClientMessage): void {
+  #holdMessage(message: ClientMessage): void {
     const bytes = clientMessageBytes(message);
     if (this.#heldBytes + bytes > HELD_BYTES_MAX) return this.close();
     if (!this.#host.load.hasRoom) this.#host.counts.requestsHeldBack++;

@@ -118,15 +118,15 @@ export class Clients {
   }
 
   /** Closes connections whose handshake has timed out, and returns their number. */
-  endHandshakes(patienceOf: (port: ClientPort) => number): number {
+  endHandshakes(timeoutMsOf: (port: ClientPort) => number): number {
     const now = this.#clock.now();
-    const over = [...this.#joining].filter(([port, since]) => now - since > patienceOf(port));
+    const over = [...this.#joining].filter(([port, since]) => now - since > timeoutMsOf(port));
     for (const [port] of over) port.close();
     return over.length;
   }
 
   begin(): void {
-    assert(!this.#busy, 'Zab tells one thing at a time');
+    assert(!this.#busy, 'callbacks from Zab do not nest');
     this.#busy = true;
   }
 
@@ -143,7 +143,7 @@ export class Clients {
 
   /** Schedules every port to run in `end`. */
   allLater(): void {
-    assert(this.#busy, 'all ports run at the end of something');
+    assert(this.#busy, 'allLater is called between begin and end');
     for (const port of this.#ports) this.#later.add(port);
   }
 

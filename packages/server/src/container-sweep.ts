@@ -79,7 +79,7 @@ export class ContainerSweep {
   take(tree: DataTree, { nowMs, wallMs }: SweepTime): readonly string[] {
     if (this.#found.length === 0 && nowMs >= this.#nextCheckMs) {
       this.#nextCheckMs = nowMs + this.#checkIntervalMs;
-      this.#found = this.#look(tree, wallMs);
+      this.#found = this.#findExpired(tree, wallMs);
     }
     if (this.#found.length === 0) {
       this.#spentMs = nowMs;
@@ -92,7 +92,7 @@ export class ContainerSweep {
     return taken;
   }
 
-  #look(tree: DataTree, wallMs: number): string[] {
+  #findExpired(tree: DataTree, wallMs: number): string[] {
     const found: string[] = [];
     for (const path of tree.containersAndTtls()) {
       if (isOver(tree, path, { wallMs, neverUsedMaxMs: this.#neverUsedMaxMs })) found.push(path);

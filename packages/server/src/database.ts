@@ -143,9 +143,9 @@ export class Database {
     const version = reader.int();
     if (version === APACHE_MAGIC) return Database.readApache(JuteReader.sharing(bytes), zxid, options);
     if (version !== FORMAT_VERSION && version !== FORMAT_VERSION_FUZZY)
-      throw new ProtocolError('BAD_VALUE', 'the snapshot of a server is of a version that is not known');
+      throw new ProtocolError('BAD_VALUE', `the snapshot has the unknown version ${version}`);
     const sessions = reader.buffer();
-    if (sessions === null) throw new ProtocolError('BAD_VALUE', 'the snapshot of a server begins with its sessions');
+    if (sessions === null) throw new ProtocolError('BAD_VALUE', 'the snapshot has no session table');
     const tree = DataTree.deserialize(bytes.subarray(bytes.length - reader.remaining), options);
     return new Database(tree, SessionTable.deserialize(sessions), { fuzzy: version === FORMAT_VERSION_FUZZY });
   }
@@ -159,13 +159,14 @@ export class Database {
    */
   static readApache(reader: JuteReader, zxid: Zxid, options?: DataTreeOptions): Database {
     reader.acceptSurrogates();
-    if (reader.int() !== APACHE_MAGIC) throw new ProtocolError('BAD_VALUE', "a snapshot of Apache's begins with ZKSN");
+    if (reader.int() !== APACHE_MAGIC) throw new ProtocolError('BAD_VALUE', 'an Apache snapshot must begin with ZKSN');
     const version = reader.int();
-    if (version !== APACHE_VERSION) throw new ProtocolError('BAD_VALUE', `a snapshot of Apache's is of the version ${version}`);
+    if (version !== APACHE_VERSION)
+      throw new ProtocolError('BAD_VALUE', `the Apache snapshot has version ${version}, not ${APACHE_VERSION}`);
     reader.long();
     const sessions = new SessionTable();
     for (const { id, timeOut } of reader.vector((from) => ({ id: from.long(), timeOut: from.int() }), SESSION_BYTES)) {
-      if (id === 0n || timeOut < 0) throw new ProtocolError('BAD_VALUE', 'a session in a snapshot is none');
+      if (id === 0n || timeOut < 0) throw new ProtocolError('BAD_VALUE', 'a session in a snapshot has the id 0 or a negative timeout');
       sessions.add(id, timeOut);
     }
     return new Database(DataTree.readApache(reader, zxid, options), sessions, { fuzzy: true });

@@ -147,9 +147,10 @@ export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
   } else {
     // The body comes last, so it can be decoded in place without a copy.
     const length = reader.int();
-    if (length !== reader.remaining) throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request is not as long as it says');
+    if (length !== reader.remaining)
+      throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request does not have its declared length');
     const decoded = decodeRequestBody(type, payload.subarray(payload.length - length));
-    if (!isWrite(decoded)) throw new ProtocolError('BAD_VALUE', 'a forwarded request is a write');
+    if (!isWrite(decoded)) throw new ProtocolError('BAD_VALUE', 'a forwarded request must be a write');
     return { session, cxid, authIds, request: decoded, local };
   }
   reader.finish();
@@ -166,6 +167,6 @@ function writeOrigin(writer: JuteWriter, local: LocalOrigin | undefined): void {
 function readOrigin(reader: JuteReader): LocalOrigin | undefined {
   if (!reader.bool()) return undefined;
   const timeOut = reader.int();
-  if (timeOut <= 0) throw new ProtocolError('BAD_VALUE', 'the timeout of a local session is above 0');
+  if (timeOut <= 0) throw new ProtocolError('BAD_VALUE', 'the timeout of a local session must be above 0');
   return { timeOut, upgrading: reader.bool() };
 }

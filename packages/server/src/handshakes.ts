@@ -102,7 +102,7 @@ export class Handshakes {
   newLocalId(): bigint {
     for (;;) {
       const session = this.#options.ids.next();
-      if (!this.#lives(session)) return session;
+      if (!this.#isAlive(session)) return session;
     }
   }
 
@@ -176,7 +176,7 @@ export class Handshakes {
       return;
     }
     // This server has applied the end of the session.
-    if (!this.#lives(session)) return attempt.port.refuse();
+    if (!this.#isAlive(session)) return attempt.port.refuse();
     // The session was created under a newer leader than the one that replied. Ask again.
     attempt.stage = 'ASKING';
     this.#options.host.renew(session, attempt.timeOut);
@@ -219,10 +219,10 @@ export class Handshakes {
    * in a restart or a wipe. In an ensemble, a server that is ahead might still know it.
    */
   #isOver(session: bigint): boolean {
-    return this.#options.isAlone && session !== 0n && !this.#lives(session);
+    return this.#options.isAlone && session !== 0n && !this.#isAlive(session);
   }
 
-  #lives(session: bigint): boolean {
+  #isAlive(session: bigint): boolean {
     const { database, localSessions } = this.#options.host;
     return database.sessions.has(session) || localSessions.has(session);
   }
@@ -239,7 +239,7 @@ export class Handshakes {
     const { database } = this.#options.host;
     if (attempt.stage !== 'APPLYING' || attempt.zxid > database.lastZxid) return;
     // The session may have ended in the meantime.
-    if (this.#lives(attempt.session)) this.#finish(attempt);
+    if (this.#isAlive(attempt.session)) this.#finish(attempt);
     else attempt.port.refuse();
   }
 

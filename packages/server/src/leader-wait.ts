@@ -45,7 +45,7 @@ export class LeaderWait {
   /** Begins the wait, unless it has begun: the server has lost its leader. */
   begin(): void {
     if (this.#options.isAlone || this.#isOver || this.#timer !== undefined) return;
-    this.#wait(1);
+    this.#scheduleStep(1);
   }
 
   /** Ends the wait: the server serves again, or has stopped. */
@@ -55,10 +55,10 @@ export class LeaderWait {
     this.#isOver = false;
   }
 
-  #wait(step: number): void {
+  #scheduleStep(step: number): void {
     const { clock, tickTimeMs, hearsQuorum, onOver } = this.#options;
     this.#timer = clock.setTimer(Math.max(tickTimeMs, LEADER_WAIT_MS_MIN) / STEPS, () => {
-      if (step < STEPS && (step < SILENT_STEPS || hearsQuorum())) return this.#wait(step + 1);
+      if (step < STEPS && (step < SILENT_STEPS || hearsQuorum())) return this.#scheduleStep(step + 1);
       this.#isOver = true;
       onOver();
     });

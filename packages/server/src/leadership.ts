@@ -122,7 +122,7 @@ export class Leadership {
     this.#waiting = undefined;
     this.#epoch = epoch;
     this.#moves = 0;
-    this.#look();
+    this.#observeTime();
     for (const task of waiting) task();
   }
 
@@ -130,18 +130,18 @@ export class Leadership {
    * Handles a write from server `from`. The result is a txn or a session message to that server.
    */
   take(from: Sid, forwarded: ForwardedRequest): void {
-    if (this.#waiting === undefined) this.#take(from, forwarded);
-    else this.#waiting.push(() => this.#take(from, forwarded));
+    if (this.#waiting === undefined) this.#processRequest(from, forwarded);
+    else this.#waiting.push(() => this.#processRequest(from, forwarded));
   }
 
-  #take(from: Sid, forwarded: ForwardedRequest): void {
+  #processRequest(from: Sid, forwarded: ForwardedRequest): void {
     const { session, cxid, request, local } = forwarded;
     if (request.type === OpCode.createSession) {
       this.#createSession(from, session, request.timeOut);
       return;
     }
     if (local !== undefined && request.type !== OpCode.closeSession) {
-      this.#takeLocal(from, forwarded, request, local);
+      this.#processLocalRequest(from, forwarded, request, local);
       return;
     }
     const tracked = this.#tracker.find(session);
@@ -159,7 +159,7 @@ export class Leadership {
     }
     this.#tracker.touchFound(tracked, this.#options.clock.now());
     if (request.type === OpCode.closeSession) this.#closeSession(session, cxid);
-    else this.#write(forwarded, request);
+    else this.#proposeWrite(forwarded, request);
   }
 
   /**
@@ -167,14 +167,14 @@ export class Leadership {
    * expire local sessions. An expired global session cannot return as a local one, because its
    * server marks local sessions explicitly and requests an upgrade only once.
    */
-  #takeLocal(from: Sid, forwarded: ForwardedRequest, request: TreeWrite, local: LocalOrigin): void {
+  #processLocalRequest(from: Sid, forwarded: ForwardedRequest, request: TreeWrite, local: LocalOrigin): void {
     const { session } = forwarded;
     if (this.#isKnown(session)) {
       this.#options.tell(from, { type: 'taken', session });
       return;
     }
     if (local.upgrading) this.#createSession(from, session, local.timeOut);
-    this.#write(forwarded, request);
+    this.#proposeWrite(forwarded, request);
   }
 
   /** Moves a session to server `from`, to which its client has reconnected. */
@@ -227,7 +227,7 @@ export class Leadership {
   /** Expires sessions, containers and TTL znodes. Called every tick. */
   tick(): void {
     if (this.#waiting !== undefined) return;
-    const nowMs = this.#look();
+    const nowMs = this.#observeTime();
     for (const session of this.#tracker.expired(nowMs)) {
       this.#options.counts.sessionsExpired++;
       this.#proposeClose(session, NO_CXID);
@@ -240,7 +240,7 @@ export class Leadership {
    * Returns the time and reports it to the tracker, which detects stalls of this process. During a
    * stall, clients may have sent pings that have not been read.
    */
-  #look(): number {
+  #observeTime(): number {
     const now = this.#options.clock.now();
     this.#tracker.look(now);
     return now;
@@ -303,7 +303,7 @@ export class Leadership {
     if (typeof txn !== 'number') this.#propose(NO_SESSION, NO_CXID, txn);
   }
 
-  #write({ session, cxid, authIds, local }: ForwardedRequest, request: TreeWrite): void {
+  #proposeWrite({ session, cxid, authIds, local }: ForwardedRequest, request: TreeWrite): void {
     const { broadcast, clock, quotas } = this.#options;
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;

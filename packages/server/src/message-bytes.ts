@@ -140,7 +140,21 @@ export function responseBytes(response: Response | undefined): number {
       for (const result of response.results) bytes += PART_BYTES_MIN + (result.type === OpCode.error ? 0 : responseBytes(result));
       return bytes;
     }
-    default:
+    case undefined:
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTTL:
+    case OpCode.exists:
+    case OpCode.setData:
+    case OpCode.setACL:
+    case OpCode.sync:
+    case OpCode.addWatch:
+    case OpCode.getAllChildrenNumber:
+    case OpCode.whoAmI:
+    case OpCode.sasl:
       return 0;
+    default:
+      return unreachable(response);
   }
 }

@@ -183,7 +183,7 @@ export class PendingChanges {
   /** Records the new state of a znode. Must be called in txn order. */
   record(change: ChangeDraft): void {
     assert(!this.#isApplied(change), 'only what is not applied is pending');
-    if (this.#digest !== undefined && isDigested(change.path)) countIn(change, this.#digest);
+    if (this.#digest !== undefined && isDigested(change.path)) updateDigest(change, this.#digest);
     const previous = this.#newest.get(change.path);
     this.#undo?.push({ path: change.path, previous });
     if (change.czxid === change.zxid) this.#noteOwner(change);
@@ -239,7 +239,7 @@ export class PendingChanges {
   /** Evicts applied records if there are too many. Must not run while a request is prepared. */
   onApplied(): void {
     if (this.#newest.size <= this.#sweepAt) return;
-    assert(this.#undo === undefined, 'nothing is forgotten that a multi may want back');
+    assert(this.#undo === undefined, 'no record is evicted during a multi');
     const pending = new Map<string, ChangeRecord>();
     for (const [path, change] of this.#newest) {
       if (!this.#isApplied(change)) pending.set(path, change);
@@ -274,7 +274,7 @@ export class PendingChanges {
 }
 
 /** Replaces the znode's old contribution to the digest with its new one. */
-function countIn(change: ChangeDraft, digest: TreeDigest): void {
+function updateDigest(change: ChangeDraft, digest: TreeDigest): void {
   digest.subtract(change.digest);
   change.digest = change.exists ? znodeDigest(change.content, change) : 0;
   digest.add(change.digest);

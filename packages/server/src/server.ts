@@ -21,31 +21,22 @@ import {
   type Transport,
 } from '@quorate/zab';
 import type { SessionEnd, WriteOutcome } from './audit.js';
+import type { ChosenOptions } from './chosen-options.js';
 import type { ClientLink, ClientPort } from './client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connection-throttle.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './container-sweep.js';
-import type { RequestThrottle } from './load.js';
 import { Member } from './member.js';
-import type { QuotaExcess } from './quota.js';
 import type { ServerCounts } from './server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './traffic.js';
 import { TurnClock } from './turn-clock.js';
 import type { WatchEntry, WatchSummary } from './watch-events.js';
 
-export interface ServerOptions {
+export interface ServerOptions extends ChosenOptions {
   readonly sid: Sid;
   readonly config: Config;
   readonly transport: Transport;
   readonly storage: Storage;
   readonly clock: Clock;
-  /** The unit of all times, in milliseconds; 2,000 when absent. */
-  readonly tickTimeMs?: number;
-  /** Ticks that discovery and synchronization may take; 10 when absent. */
-  readonly initLimit?: number;
-  /** Ticks of silence after which a peer counts as gone; 5 when absent. */
-  readonly syncLimit?: number;
-  /** A snapshot is saved after this many txns; 100,000 when absent. */
-  readonly snapshotEvery?: number;
   /**
    * Settings for founding an ensemble if the stores of all servers are new. When absent, only
    * stores that are already marked count.
@@ -53,52 +44,19 @@ export interface ServerOptions {
   readonly founding?: FoundingOptions;
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
-  /** The shortest session timeout that a client gets, in milliseconds; 2 ticks when absent. */
-  readonly minSessionTimeoutMs?: number;
-  /** The longest session timeout that a client gets, in milliseconds; 20 ticks when absent. */
-  readonly maxSessionTimeoutMs?: number;
-  /**
-   * New sessions live on the server of their client alone, without a txn, until they want to own an
-   * ephemeral (`localSessionsEnabled`); false when absent. It has no effect on the only server of an
-   * ensemble.
-   */
-  readonly localSessions?: boolean;
-  /** A local session that creates an ephemeral becomes one of the ensemble's; refused by EPHEMERAL_ON_LOCAL_SESSION when absent or false (`localSessionsUpgradingEnabled`). */
-  readonly localSessionsUpgrading?: boolean;
-  /** Without a leader the server answers reads of clients that put up with it; false when absent (`readonlymode.enabled`). */
-  readonly readOnlyMode?: boolean;
-  /** The digest id, "super:" and base64, of the client that may do everything; nobody when absent. */
-  readonly superDigest?: string;
   /**
    * The data of `/zookeeper/config`: the server list in ZooKeeper's format, as UTF-8. The znode is
    * empty when absent.
    */
   readonly members?: Uint8Array;
-  /** How often a leader looks for containers and znodes with a TTL whose time has come, in milliseconds; 60,000 when absent. */
-  readonly containerCheckIntervalMs?: number;
-  /** How many of these are removed in a minute at most; 10,000 when absent. */
-  readonly containersPerMinuteMax?: number;
-  /** Limits on what all clients together have under way; 64 MiB and nothing else when absent. */
-  readonly requestThrottle?: RequestThrottle;
   /** The rate limit for new connections, with its source of randomness; none when absent. */
   readonly connectionThrottle?: ConnectionThrottle;
-  /**
-   * Whether the tree's digest is computed (`zookeeper.digest.enabled`): a leader writes it behind each txn, and a server whose tree comes to another one
-   * stops. True when absent.
-   */
-  readonly digest?: boolean;
   /**
    * The seed for hashing znode names, an integer from 0 to 2^53 − 1; 0 when absent. A client that
    * knows it can choose colliding names, so use a random seed with untrusted clients. It does not
    * affect any result.
    */
   readonly hashSeed?: number;
-  /** Whether hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
-  readonly enforceQuota?: boolean;
-  /** Leader: a request goes above a limit of a quota, a soft one or a hard one. It is called before the request is proposed or refused. */
-  readonly onQuotaExcess?: (excess: QuotaExcess) => void;
-  /** How long a container may wait for its first child before it is removed, in milliseconds; 0, for ever, when absent. */
-  readonly containerNeverUsedMaxMs?: number;
   /** Called on every change of status. */
   readonly onStatus?: (status: Status) => void;
   /** Called when read-only mode begins. The status shows when it ends. */

@@ -17,6 +17,7 @@ import {
   type SetWatches2Request,
   type SetWatchesRequest,
   type Txn,
+  unreachable,
   type Zxid,
 } from '@quorate/protocol';
 import { type WatchKind, WatchTable } from '@quorate/session';
@@ -111,7 +112,7 @@ export class WatchEvents {
     if (this.#watches.watchCount === 0) return;
     this.#deletedAcls = [];
     this.#nextDeleted = 0;
-    this.#keepAcls(txn, undefined);
+    this.#saveDeletedAcls(txn, undefined);
   }
 
   /**
@@ -144,18 +145,18 @@ export class WatchEvents {
     const { relativeZxid } = request;
     for (const path of request.dataWatches) {
       const node = tree.find(path);
-      if (node === undefined) this.#tellDeleted(port, path);
-      else this.#tellOrSet(port, 'data', path, EventType.nodeDataChanged, tree.stat(node).mzxid, relativeZxid);
+      if (node === undefined) this.#sendDeleted(port, path);
+      else this.#fireOrSetWatch(port, 'data', path, EventType.nodeDataChanged, tree.stat(node).mzxid, relativeZxid);
     }
     for (const path of request.existWatches) {
       const node = tree.find(path);
       if (node === undefined) this.#watches.add('exist', path, port);
-      else this.#tellOrSet(port, 'exist', path, EventType.nodeCreated, tree.stat(node).czxid, undefined);
+      else this.#fireOrSetWatch(port, 'exist', path, EventType.nodeCreated, tree.stat(node).czxid, undefined);
     }
     for (const path of request.childWatches) {
       const node = tree.find(path);
-      if (node === undefined) this.#tellDeleted(port, path);
-      else this.#tellOrSet(port, 'child', path, EventType.nodeChildrenChanged, tree.stat(node).pzxid, relativeZxid);
+      if (node === undefined) this.#sendDeleted(port, path);
+      else this.#fireOrSetWatch(port, 'child', path, EventType.nodeChildrenChanged, tree.stat(node).pzxid, relativeZxid);
     }
     if (request.type === OpCode.setWatches) return;
     for (const path of request.persistentWatches) this.#watches.add('persistent', path, port);
@@ -163,14 +164,14 @@ export class WatchEvents {
   }
 
   /** Reports a deletion. Its zxid is unknown, so the event carries the last applied zxid. */
-  #tellDeleted(port: Connection, path: string): void {
+  #sendDeleted(port: Connection, path: string): void {
     port.sendEvent(eventOf(EventType.nodeDeleted, path, this.#tree.lastZxid));
   }
 
   /**
    * Sends an event if `zxid` is after `since` or `since` is undefined. Otherwise sets the watch.
    */
-  #tellOrSet(port: Connection, kind: WatchKind, path: string, type: EventType, zxid: Zxid, since: Zxid | undefined): void {
+  #fireOrSetWatch(port: Connection, kind: WatchKind, path: string, type: EventType, zxid: Zxid, since: Zxid | undefined): void {
     if (since !== undefined && zxid <= since) this.#watches.add(kind, path, port);
     else if (permits(this.#aclOf(path) ?? NO_ENTRIES, Permission.READ, port.authIds)) port.sendEvent(eventOf(type, path, zxid));
   }
@@ -181,14 +182,14 @@ export class WatchEvents {
   }
 
   /** Saves the ACLs of the znodes to be deleted, because the tree reports deletions afterwards. */
-  #keepAcls(txn: Txn, created: Map<string, readonly Acl[]> | undefined): void {
+  #saveDeletedAcls(txn: Txn, created: Map<string, readonly Acl[]> | undefined): void {
     switch (txn.type) {
       case OpCode.delete:
       case OpCode.deleteContainer:
-        this.#keepAcl(txn.path, created);
+        this.#saveDeletedAcl(txn.path, created);
         return;
       case OpCode.closeSession:
-        for (const path of txn.paths ?? []) this.#keepAcl(path, created);
+        for (const path of txn.paths ?? []) this.#saveDeletedAcl(path, created);
         return;
       case OpCode.create:
       case OpCode.create2:
@@ -199,15 +200,21 @@ export class WatchEvents {
       case OpCode.multi: {
         // An operation may delete a znode that the same multi created.
         const createdHere = new Map<string, readonly Acl[]>();
-        for (const op of txn.txns) this.#keepAcls(op, createdHere);
+        for (const op of txn.txns) this.#saveDeletedAcls(op, createdHere);
         return;
       }
-      default:
+      case OpCode.setData:
+      case OpCode.setACL:
+      case OpCode.check:
+      case OpCode.createSession:
+      case OpCode.error:
         return;
+      default:
+        return unreachable(txn);
     }
   }
 
-  #keepAcl(path: string, created: Map<string, readonly Acl[]> | undefined): void {
+  #saveDeletedAcl(path: string, created: Map<string, readonly Acl[]> | undefined): void {
     const acl = created?.get(path) ?? this.#aclOf(path);
     assert(acl !== undefined, 'a znode that is deleted exists');
     this.#deletedAcls.push(acl);

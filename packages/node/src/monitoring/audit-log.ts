@@ -4,8 +4,8 @@
  *
  * Of an id no more is told than whose it is: a digest's hash stays away (CVE-2019-0201).
  */
-import { type Acl, CreateMode, createModeFromFlag, formatSessionId, OpCode, type Request } from '@quorate/protocol';
-import { maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server';
+import { type Acl, CreateMode, createModeFromFlag, formatSessionId, type MultiOp, OpCode, unreachable } from '@quorate/protocol';
+import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server';
 import { permissionLetters } from './permission-letters.js';
 
 export interface AuditEntry {
@@ -23,6 +23,7 @@ export interface AuditEntry {
 
 /** The entries of a write; none for one that is not audited. */
 export function auditWrite({ session, authIds, request, answer }: WriteOutcome): readonly AuditEntry[] {
+  if (!isWrite(request)) return [];
   const result = answer === undefined ? 'invoked' : answer.err === 0 ? 'success' : 'failure';
   const users = authIds
     .filter(({ scheme }) => scheme !== 'ip')
@@ -42,7 +43,7 @@ export function auditSessionEnd({ session, ephemerals }: SessionEnd): readonly A
 
 type What = Pick<AuditEntry, 'operation' | 'znode' | 'znodeType' | 'acl'>;
 
-function entryOf(request: Request): readonly What[] {
+function entryOf(request: ClientWrite | MultiOp): readonly What[] {
   switch (request.type) {
     case OpCode.create:
     case OpCode.create2:
@@ -57,8 +58,12 @@ function entryOf(request: Request): readonly What[] {
       return [{ operation: 'setAcl', znode: request.path, acl: aclText(request.acl) }];
     case OpCode.reconfig:
       return [{ operation: 'reconfig' }];
-    default:
+    case OpCode.multi:
+    case OpCode.check:
+    case OpCode.closeSession:
       return [];
+    default:
+      return unreachable(request);
   }
 }
 

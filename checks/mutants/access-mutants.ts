@@ -1,4 +1,4 @@
-/** Sections C and D, continued: who may do what, who is who, and what goes by itself. */
+/** Sections C and D, continued: authentication, permissions, containers and TTLs. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const ACL = 'packages/server/src/acl.ts';
@@ -17,8 +17,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   // Sessions and their passwords
   {
     id: 'password-unchecked',
-    title: 'a session is for whoever names it',
-    origin: 'reliability.md 3.3: passwd unchecked',
+    title: 'a client resumes a session without its password',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -31,8 +31,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'password-disturbs',
-    title: 'whoever comes with a wrong password ends the connection of the session',
-    origin: 'reliability.md S6',
+    title: 'a handshake with a wrong password closes the connection of the session',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -46,15 +46,15 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'taken-session-kept',
-    title: 'a server keeps the connection of a session that comes to it a second time',
-    origin: 'reliability.md S5; class ZooKeeperServer.reopenSession',
+    title: 'a server keeps the old connection when a session reconnects to it',
+    origin: 'class ZooKeeperServer.reopenSession',
     level: 'server',
     edits: [{ file: HANDSHAKES, find: '    host.closeHere(connect.sessionId);\n', replace: '' }],
   },
   {
     id: 'move-without-txn',
-    title: 'only the leader and the server that a session has left are told that it has moved',
-    origin: 'found in this code by the simulator; ZOOKEEPER-710, reliability.md S2',
+    title: 'a session moves without a txn, so only the leader and the old server learn of it',
+    origin: 'found in this code by the simulator; ZOOKEEPER-710',
     level: 'server',
     edits: [
       {
@@ -72,7 +72,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   {
     id: 'moved-untold',
     title: 'a server is not told that a session of its clients has moved',
-    origin: 'ZOOKEEPER-710; reliability.md S2',
+    origin: 'ZOOKEEPER-710',
     level: 'server',
     edits: [
       {
@@ -89,8 +89,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'touch-revives',
-    title: 'a session that is expiring goes on when its client is heard',
-    origin: 'the race of expiry and touch (mutants D); reliability.md S4',
+    title: 'a message from its client revives a session that is expiring',
+    origin: 'the race between expiry and touch',
     level: 'server',
     edits: [
       {
@@ -104,13 +104,12 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
       file: 'packages/session/test/session-tracker.test.ts',
       name: 'a tracker expires what the model says, never early and at most a tick late',
     },
-    survives:
-      'a client has to be heard between the proposal of the end of its session and its delivery, and to ask for something in that time: rare',
+    survives: 'rare: the client must send a request between the proposal of closeSession and its delivery',
   },
   {
     id: 'reply-xid',
-    title: 'a reply names the request before its own',
-    origin: 'reliability.md 3.3: reply xid off',
+    title: 'a reply carries the xid of the previous request',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -123,8 +122,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'dropped-request',
-    title: 'a request that is too many is dropped, and its connection goes on',
-    origin: 'class RequestThrottler; reliability.md 3.3',
+    title: 'a request over the limit is dropped, and its connection stays open',
+    origin: 'class RequestThrottler',
     level: 'server',
     edits: [
       {
@@ -147,8 +146,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'multi-stat-old',
-    title: 'the Stat that a setData within a multi is told has the version from before',
-    origin: 'ZOOKEEPER-4026; zookeeper.md 1.8',
+    title: 'setData within a multi returns a Stat with the old version',
+    origin: 'ZOOKEEPER-4026',
     level: 'server',
     edits: [
       {
@@ -176,8 +175,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'CVE-2024-23944-child',
-    title: 'whether a watcher is told of children depends on the ACL of the child',
-    origin: 'CVE-2024-23944; zookeeper.md 1.6',
+    title: 'child events are filtered by the ACL of the child instead of the parent',
+    origin: 'CVE-2024-23944',
     level: 'server',
     edits: [
       { file: WATCH_EVENTS, find: 'const decisive = eventPath === path ? acl : this.#aclOf(eventPath);', replace: 'const decisive = acl;' },
@@ -185,7 +184,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'CVE-2024-23944-set-watches',
-    title: 'setWatches tells of a znode that may not be read',
+    title: 'setWatches sends an event for a znode that the client may not read',
     origin: 'CVE-2024-23944, class DataTree.setWatches',
     level: 'server',
     edits: [
@@ -199,7 +198,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'withheld-watch-stays',
-    title: 'a watcher that may read a znode is not told, because it may not change it',
+    title: 'an event requires ADMIN instead of READ',
     origin: 'this code: which permission an event asks for',
     level: 'server',
     edits: [
@@ -213,7 +212,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'CVE-2019-0201',
-    title: 'getACL shows digests to whoever may read',
+    title: 'getACL shows digests to any client that may read',
     origin: 'CVE-2019-0201',
     level: 'server',
     edits: [
@@ -227,7 +226,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'CVE-2019-0201-open',
-    title: 'getACL asks for no permission',
+    title: 'getACL checks no permission',
     origin: 'CVE-2019-0201',
     level: 'server',
     edits: [
@@ -241,7 +240,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-2590',
-    title: 'exists asks for no permission',
+    title: 'exists checks no permission',
     origin: 'ZOOKEEPER-2590',
     level: 'server',
     edits: [
@@ -256,7 +255,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'count-open',
-    title: 'getAllChildrenNumber asks for no permission',
+    title: 'getAllChildrenNumber checks no permission',
     origin: 'class FinalRequestProcessor',
     level: 'server',
     edits: [
@@ -270,7 +269,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'create-in-child',
-    title: 'create asks for no permission of the parent',
+    title: 'create does not check the ACL of the parent',
     origin: 'class PrepRequestProcessor',
     level: 'server',
     edits: [{ file: PREPARE, find: '  if (!permits(parent.acl, Permission.CREATE, authIds)) return ErrorCode.NO_AUTH;\n', replace: '' }],
@@ -278,7 +277,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'delete-by-own-acl',
-    title: 'delete asks for a permission of the znode, and not of its parent',
+    title: 'delete checks the ACL of the znode instead of its parent',
     origin: 'class PrepRequestProcessor',
     level: 'server',
     edits: [
@@ -293,7 +292,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'check-unread',
-    title: 'check within a multi tells the version of a znode that may not be read',
+    title: 'check within a multi reveals the version of a znode that the client may not read',
     origin: 'class PrepRequestProcessor',
     level: 'server',
     edits: [
@@ -307,7 +306,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'acl-by-writer',
-    title: 'whoever may write a znode may change its ACL',
+    title: 'WRITE permission is enough to change an ACL',
     origin: 'class PrepRequestProcessor',
     level: 'server',
     edits: [
@@ -321,8 +320,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'acl-as-applied',
-    title: 'permissions are those that are applied, and not those that are proposed',
-    origin: 'ZOOKEEPER-1624; reliability.md 4: the ACL at the index',
+    title: 'permission checks ignore ACL changes that are proposed but not applied',
+    origin: 'ZOOKEEPER-1624',
     level: 'server',
     edits: [
       {
@@ -335,7 +334,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'auth-unresolved',
-    title: 'an ACL that is for its creator is for the first identity that it has proved',
+    title: 'the scheme auth expands to only the first identity of the creator',
     origin: 'PrepRequestProcessor.fixupACL',
     level: 'server',
     edits: [
@@ -349,8 +348,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'auth-when-answered',
-    title: 'what a connection has proved holds for requests that came before the proof',
-    origin: 'reliability.md 4: authorization at one point',
+    title: 'addauth also applies to earlier requests that are still queued',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -363,7 +362,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'auth-forgotten',
-    title: 'a proof takes the place of the one before it',
+    title: 'addauth replaces the earlier identities of the connection',
     origin: 'class ServerCnxn.addAuthInfo',
     level: 'server',
     edits: [
@@ -376,7 +375,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'failed-proof-goes-on',
-    title: 'a connection goes on after a proof that failed',
+    title: 'a connection stays open after authentication fails',
     origin: 'class ZooKeeperServer.processPacket',
     level: 'server',
     edits: [
@@ -396,10 +395,10 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [{ file: SELF_READS, find: "  if (scheme === 'digest') return { scheme, id: userOf(id) };\n", replace: '  void userOf;\n' }],
     expects: 'SequentialRead',
   },
-  // What goes by itself
+  // Containers and TTLs
   {
     id: 'container-young',
-    title: 'a container goes before it has had a child',
+    title: 'a container is deleted before it has had a child',
     origin: 'class ContainerManager',
     level: 'server',
     edits: [{ file: CONTAINER_SWEEP, find: 'tree.cversion(node) > 0) return true;', replace: 'tree.cversion(node) >= 0) return true;' }],
@@ -417,7 +416,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'container-pending',
-    title: 'whether a container is empty is told from what is applied, and not from what is proposed',
+    title: 'the sweep ignores children of a container that are proposed but not applied',
     origin: 'class ContainerManager; ZOOKEEPER-2464',
     level: 'server',
     edits: [
@@ -429,12 +428,11 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
       },
     ],
     test: { file: 'packages/server/test/container-sweep.test.ts', name: 'stay while anything that concerns them is only proposed' },
-    survives:
-      'a child has to be created while its container is being swept, in the few milliseconds for which a proposal is under way: rare',
+    survives: 'rare: the sweep must fall into the few milliseconds in which the creation of a child is in flight',
   },
   {
     id: 'ttl-from-creation',
-    title: 'a TTL is counted from the creation, whatever was changed since',
+    title: 'a TTL counts from the creation instead of the last change',
     origin: 'class ContainerManager: mtime',
     level: 'server',
     edits: [
@@ -444,8 +442,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ttl-kept',
-    title: 'the time of a znode is not looked at again when its turn comes',
-    origin: 'this code: found and taken at two times',
+    title: 'the sweep does not check a TTL again just before it deletes the znode',
+    origin: 'this code: finding and deleting are two steps',
     level: 'server',
     edits: [
       {
@@ -458,6 +456,6 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
       file: 'packages/server/test/container-sweep.test.ts',
       name: 'that are made again before their turn are new ones, and those in use take no turn from others',
     },
-    survives: 'no run has so many znodes that their turn comes later than they are found',
+    survives: 'no run has enough znodes to delay a deletion after the sweep has found it',
   },
 ];

@@ -22,9 +22,9 @@ export const SECTIONS: readonly Section[] = [
 
 export const MUTANTS: readonly Mutant[] = SECTIONS.flatMap(({ mutants }) => mutants);
 
-/** @throws RangeError where there is none of that name. */
+/** Returns the mutant with this id. @throws RangeError if there is none. */
 export function mutantOf(id: string): Mutant {
   const mutant = MUTANTS.find((one) => one.id === id);
-  if (mutant === undefined) throw new RangeError(`a mutant is named, not "${id}"`);
+  if (mutant === undefined) throw new RangeError(`there is no mutant "${id}"; --list shows them all`);
   return mutant;
 }

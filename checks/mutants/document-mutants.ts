@@ -1,4 +1,4 @@
-/** Section E: what the documents of the protocol have wrong, and model checking of its specification has found. */
+/** Section E: errors in the protocol's documents that model checking of its specification found. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const FOLLOWING = 'packages/zab/src/following.ts';
@@ -8,7 +8,7 @@ const HISTORY_SENDER = 'packages/zab/src/history-sender.ts';
 export const DOCUMENT_MUTANTS: readonly Mutant[] = [
   {
     id: 'E1',
-    title: 'a proposal goes to those only who have acknowledged NEWLEADER',
+    title: 'a proposal goes only to learners that have acknowledged NEWLEADER',
     origin: 'protocol-spec, issues.md 1',
     level: 'zab',
     rule: 14,
@@ -54,7 +54,7 @@ export const DOCUMENT_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'commit-to-acknowledged',
-    title: 'a COMMIT goes to those only who have acknowledged NEWLEADER',
+    title: 'a COMMIT goes only to learners that have acknowledged NEWLEADER',
     origin: 'protocol-spec, issues.md 1, for COMMIT',
     level: 'zab',
     rule: 14,

@@ -16,21 +16,21 @@ const NO_RECENCY_CHECK: Edit = {
   replace: '    void moreRecent;\n',
 };
 
-/** The leader's own way to bring back a voter that is ahead of its epoch. */
+/** Disables the leader's way to bring back a voter that has promised a later epoch. */
 const NEVER_GIVES_WAY: Edit = {
   file: ESTABLISHMENT,
   find: "return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch;",
   replace: "return stage === 'INFORMED' && counts && acceptedEpoch < 0;",
 };
 
-/** A leader that does not listen to what its learners have promised. */
+/** Makes the leader ignore the epochs that its learners have promised. */
 const LOW_EPOCH: Edit = {
   file: ESTABLISHMENT,
   find: 'Math.max(peer.state.acceptedEpoch, peer.state.highestEpochSeen) + 1;',
   replace: 'peer.state.acceptedEpoch + 1;',
 };
 
-/** The learner's word that it had promised this epoch before, to whomever. */
+/** Makes a learner conceal that it has promised this epoch before, possibly to another leader. */
 const PROMISES_AGAIN: Edit = {
   file: FOLLOWING,
   find: 'currentEpoch: current.counted ? this.#peer.state.currentEpoch : -1,',
@@ -67,7 +67,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-335',
-    title: 'a server follows a leader of an earlier epoch than it has promised, and there is one',
+    title: 'a leader picks too low an epoch, and a server follows it despite a later promise',
     origin: 'ZOOKEEPER-335, 1081, 1343',
     level: 'zab',
     rule: 7,
@@ -79,21 +79,21 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
       },
       LOW_EPOCH,
     ],
-    survives: 'two leaders have to invite to one epoch, neither of them established, and a server has to hear both: rare',
+    survives: 'rare: two leaders that are not established must propose the same epoch to the same server',
   },
   {
     id: 'ZK-1282',
-    title: 'a promise that was given before is given again, and counts again',
+    title: 'a repeated promise counts again',
     origin: 'ZOOKEEPER-1282, 1343; ACKEPOCH to two leaders of one epoch',
     level: 'zab',
     rule: 7,
     edits: [PROMISES_AGAIN],
     expects: 'PromiseUniqueness',
-    survives: 'two leaders have to invite to one epoch, neither of them established, and a server has to hear both: rare',
+    survives: 'rare: two leaders that are not established must propose the same epoch to the same server',
   },
   {
     id: 'counts-all-promises',
-    title: 'a leader counts a learner that says that it must not be counted, in an epoch that is none of its own',
+    title: 'a leader picks too low an epoch, and counts a learner that says it has promised that epoch before',
     origin: 'ZOOKEEPER-1343',
     level: 'zab',
     rule: 7,
@@ -101,7 +101,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'invite-undurable',
-    title: 'a leader invites to an epoch before it has promised it on its own disk',
+    title: 'a leader proposes an epoch before its own acceptedEpoch is on disk',
     origin: 'Zab 1.0, phase 1',
     level: 'zab',
     rule: 6,
@@ -115,8 +115,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'own-epoch-plus-one',
-    title:
-      'the new epoch is above the leader’s own promise, and not above those of the quorum; a promise that was given before counts again',
+    title: 'the new epoch exceeds only the leader’s own promise, and a repeated promise counts again',
     origin: 'Zab paper, step d.1',
     level: 'zab',
     rule: 7,
@@ -124,7 +123,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'epoch-not-raised',
-    title: 'the new epoch is the highest promise that was heard of, and not one above; a promise that was given before counts again',
+    title: 'the new epoch equals the highest known promise, and a repeated promise counts again',
     origin: 'ZOOKEEPER-1282: >= for >',
     level: 'zab',
     rule: 7,
@@ -139,8 +138,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'opened-counts',
-    title:
-      'a learner that has opened a channel counts for the new epoch before it has told its promise; a promise that was given before counts again',
+    title: 'a learner counts for the new epoch before it has sent its acceptedEpoch, and a repeated promise counts again',
     origin: 'ZOOKEEPER-2959: who counts for an epoch',
     level: 'zab',
     edits: [
@@ -173,7 +171,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     rule: 8,
     edits: [NO_RECENCY_CHECK],
     survives:
-      'the order of votes alone is enough while votes arrive in time; behind a wrong order (vote-sid-first-unguarded, vote-accepted-epoch) the guard matters',
+      'the order of votes suffices if votes arrive in time; the guard matters if the order is wrong (vote-sid-first-unguarded, vote-accepted-epoch)',
   },
   {
     id: 'never-gives-way',
@@ -183,11 +181,11 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     rule: 23,
     edits: [NEVER_GIVES_WAY],
     expects: 'Liveness',
-    survives: 'a promise that is two epochs ahead needs two discoveries in a row that fail, which 300 seeds do not bring',
+    survives: 'a promise two epochs ahead needs two failed discoveries in a row, which 300 seeds do not produce',
   },
   {
     id: 'ZK-2247',
-    title: 'a server goes on after its storage has failed',
+    title: 'a server keeps running after its storage has failed',
     origin: 'ZOOKEEPER-2247, 4203',
     level: 'zab',
     rule: 30,
@@ -202,7 +200,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   // Election
   {
     id: 'vote-zxid-first',
-    title: 'votes are ordered by zxid before epoch, and the leader does not look who is ahead of it',
+    title: 'votes are ordered by zxid before epoch, and the leader does not check for newer histories',
     origin: 'class FastLeaderElection.totalOrderPredicate',
     level: 'zab',
     rule: 1,
@@ -217,7 +215,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-sid-first',
-    title: 'votes are ordered by server before history',
+    title: 'votes are ordered by sid before history',
     origin: 'class FastLeaderElection.totalOrderPredicate',
     level: 'zab',
     rule: 1,
@@ -231,7 +229,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-sid-first-unguarded',
-    title: 'the same, and the leader does not look who is ahead of it',
+    title: 'votes are ordered by sid before history, and the leader does not check for newer histories',
     origin: 'class FastLeaderElection.totalOrderPredicate; ZOOKEEPER-1191',
     level: 'zab',
     edits: [
@@ -245,7 +243,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-accepted-epoch',
-    title: 'a server votes with the epoch that it has promised, and not with that of its history',
+    title: 'a server votes with acceptedEpoch instead of currentEpoch',
     origin: 'ZOOKEEPER-2354, 2307: which epoch file',
     level: 'zab',
     rule: 1,
@@ -270,7 +268,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'finalize-kept',
-    title: 'a better vote that comes during finalizeWait does not begin the wait again',
+    title: 'a better vote during finalizeWait does not restart the wait',
     origin: 'class FastLeaderElection, finalizeWait',
     level: 'zab',
     rule: 1,
@@ -292,7 +290,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'quorum-gone',
-    title: 'the wait for something better goes on when the quorum is gone',
+    title: 'finalizeWait continues after the quorum is lost',
     origin: 'class FastLeaderElection; found in this code by the simulator',
     level: 'zab',
     rule: 1,
@@ -307,7 +305,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'decision-unheard',
-    title: 'the decision of a server for another one takes nothing from the quorum',
+    title: 'a server that has decided for another leader still counts towards the quorum',
     origin: 'found in this code by the simulator',
     level: 'zab',
     rule: 1,
@@ -323,7 +321,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'old-round-counts',
     title: 'a vote of an earlier round counts',
-    origin: 'class FastLeaderElection; reliability.md 3.3',
+    origin: 'class FastLeaderElection',
     level: 'zab',
     rule: 1,
     edits: [
@@ -343,11 +341,11 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       { file: LOOKING, find: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n      return;\n", replace: '      return;\n' },
     ],
-    survives: 'a vote is said again after a while, and heard by the server of the earlier round then',
+    survives: 'votes are resent, so the server in the earlier round soon hears of the later one',
   },
   {
     id: 'checkLeader',
-    title: 'a leader is followed that does not say itself that it leads',
+    title: 'a server follows a leader that does not itself claim to lead',
     origin: 'class FastLeaderElection.checkLeader',
     level: 'zab',
     rule: 3,
@@ -361,7 +359,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-1419',
-    title: 'a server joins a leader of whom one other server tells',
+    title: 'a server joins a leader that only one other server reports',
     origin: 'ZOOKEEPER-1419, 975',
     level: 'zab',
     rule: 3,
@@ -375,16 +373,16 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'leader-unsupported',
-    title: 'a server that would vote for a leader of its round does not count for it',
+    title: 'a server does not count itself for a leader of its round that it would vote for',
     origin: 'found in this code by the simulator',
     level: 'zab',
     rule: 3,
     edits: [{ file: LOOKING, find: '(leader === own.leader || this.#isBetter(vote, own))', replace: 'leader === own.leader' }],
-    survives: 'it costs time, and seldom more than is allowed',
+    survives: 'it only costs time, and seldom more than the liveness check allows',
   },
   {
     id: 'told-that-it-leads',
-    title: 'a server that is told that it leads believes it, in whatever round that was',
+    title: 'a server believes that it leads if others say so, even in another round',
     origin: 'class FastLeaderElection.checkLeader',
     level: 'zab',
     rule: 3,
@@ -392,7 +390,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-1732',
-    title: 'who has decided tells the vote by which it did, and not the leader’s epoch',
+    title: 'a server that has decided reports its election vote instead of the leader’s epoch',
     origin: 'ZOOKEEPER-1732, 1818; found in this code by the simulator',
     level: 'zab',
     rule: 4,
@@ -407,7 +405,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-1805',
-    title: 'those who have decided agree only where their votes are equal, zxid included',
+    title: 'servers that have decided agree only if their votes also have the same zxid',
     origin: 'ZOOKEEPER-1732, 1805',
     level: 'zab',
     rule: 4,
@@ -422,7 +420,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'votes-said-once',
-    title: 'a server that is looking says its vote once',
+    title: 'a LOOKING server never resends its vote',
     origin: 'class FastLeaderElection: lost notifications',
     level: 'zab',
     edits: [
@@ -436,7 +434,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'follower-silent',
-    title: 'a follower does not answer those who are looking',
+    title: 'a follower does not answer LOOKING servers',
     origin: 'class FastLeaderElection.WorkerReceiver',
     level: 'zab',
     edits: [
@@ -450,7 +448,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'leader-silent',
-    title: 'a leader does not answer those who are looking',
+    title: 'a leader does not answer LOOKING servers',
     origin: 'class FastLeaderElection.WorkerReceiver',
     level: 'zab',
     edits: [
@@ -464,7 +462,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'early-learners-lost',
-    title: 'learners that came before the leader knew that it leads are forgotten',
+    title: 'a new leader forgets learners that connected before it knew it was elected',
     origin: 'this code',
     level: 'zab',
     edits: [
@@ -473,7 +471,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'round-not-joined',
-    title: 'who joins an established leader keeps its own round',
+    title: 'a server that joins an established leader keeps its own round',
     origin: 'ZOOKEEPER-1732',
     level: 'zab',
     edits: [
@@ -486,7 +484,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'late-vote',
-    title: 'a server that looks for a leader lets those wait who follow it already',
+    title: 'a server keeps LOOKING although others already follow it',
     origin: 'found in this code by a busy machine',
     level: 'zab',
     rule: 32,
@@ -494,11 +492,11 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'led-by-ours',
-    title: 'a server of ours is elected by servers of Apache’s, which cannot follow it',
+    title: 'Apache servers elect a Quorate server, which they cannot follow',
     origin: 'docs/decisions/0020-peers-in-zookeepers-bytes.md',
     level: 'zab',
     rule: 9,
     edits: [{ file: CANDIDATES, find: 'apaches.size === 0 || ', replace: 'apaches.size >= 0 || ' }],
-    survives: 'no server of Apache’s is in the simulator',
+    survives: 'the simulator has no Apache server',
   },
 ];

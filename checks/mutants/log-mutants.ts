@@ -15,14 +15,17 @@ const REPLICA = 'packages/zab/src/replica.ts';
 const SYNC_PLAN = 'packages/zab/src/sync-plan.ts';
 const CONFIG = 'packages/zab/src/config.ts';
 
-/** The learner's guard against a hole: behind it several mistakes of a leader come to nothing but a new synchronization. */
+/**
+ * Removes the learner's check for a hole. With the check, several mistakes of a leader only cause
+ * another synchronization.
+ */
 const NO_CONTINUITY_CHECK: Edit = {
   file: FOLLOWING,
   find: 'epochOf(run.zxid) > epoch || !log.continues(run.zxid)) return this.#reject();',
   replace: 'epochOf(run.zxid) > epoch) return this.#reject();',
 };
 
-/** The guard of a leader that is behind one of those who follow it. */
+/** Removes the leader's check that no follower has a newer history. */
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
   find: "    if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;\n",
@@ -57,7 +60,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-3911',
-    title: 'what comes before NEWLEADER stays in memory, and goes to the log at UPTODATE',
+    title: 'txns received before NEWLEADER stay in memory until UPTODATE',
     origin: 'ZOOKEEPER-3911',
     level: 'zab',
     rule: 10,
@@ -140,7 +143,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'completion-at-once',
-    title: 'the driver takes an append for durable as soon as it has ordered it',
+    title: 'the driver treats an append as durable as soon as it has issued it',
     origin: 'this code',
     level: 'zab',
     edits: [
@@ -167,10 +170,10 @@ export const LOG_MUTANTS: readonly Mutant[] = [
       { file: FOLLOWING, find: "if (this.state.stage !== 'ACKED') return this.#reject();", replace: '' },
     ],
   },
-  // What survives a change of role, and a crash
+  // Changes of role, and crashes
   {
     id: 'ZK-2845',
-    title: 'a server votes, and is synchronized, by what its application has instead of by the end of its log',
+    title: 'a server votes and synchronizes with its last delivered zxid instead of its last logged zxid',
     origin: 'ZOOKEEPER-2845',
     level: 'zab',
     rule: 2,
@@ -181,7 +184,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-2845-vote',
-    title: 'a server votes by what its application has, and the leader does not look who is ahead of it',
+    title: 'a server votes with its last delivered zxid, and the leader does not check for newer histories',
     origin: 'ZOOKEEPER-2845, 1191',
     level: 'zab',
     edits: [
@@ -191,7 +194,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4712',
-    title: 'a change of role forgets the orders that are on their way to the disk',
+    title: 'a change of role forgets the storage operations in flight',
     origin: 'ZOOKEEPER-4712, 4541',
     level: 'zab',
     rule: 12,
@@ -199,7 +202,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4712-ack',
-    title: 'a history is taken over while truncations and appends of an earlier term are on their way, and counts as durable at once',
+    title: 'a new history counts as durable while truncations and appends of an earlier term are in flight',
     origin: 'ZOOKEEPER-4712',
     level: 'zab',
     rule: 10,
@@ -245,7 +248,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'snap-in-two-orders',
-    title: 'a snapshot and the txns above it are two orders: a crash between them leaves less than there was',
+    title: 'a snapshot and the txns after it are stored separately, so a crash in between loses txns',
     origin: 'found in this code by the simulator',
     level: 'zab',
     rule: 15,
@@ -259,11 +262,11 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     ],
     expects: 'CommittedLogDurability',
     survives:
-      'a leader that is not established, and whose application is far behind its log, has to send a snapshot to one that holds more: rare. The model checker finds it',
+      'rare: a leader that is not established, and has applied far less than it has logged, must send a snapshot to a learner that holds more. The model checker finds it',
   },
   {
     id: 'restore-not-noted',
-    title: 'after the leader’s snapshot a server goes on delivering where it was before',
+    title: 'after the leader’s snapshot a server resumes delivery at its old position',
     origin: 'ZOOKEEPER-1319: lastProcessed after a snapshot',
     level: 'zab',
     edits: [{ file: PEER, find: '    this.state.lastDelivered = snapshot.zxid;\n', replace: '' }],
@@ -284,7 +287,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-1549',
-    title: 'a snapshot bears the zxid of the end of the log, and not of what its content has',
+    title: 'a snapshot carries the last logged zxid instead of the last applied zxid',
     origin: 'ZOOKEEPER-1549, 2872',
     level: 'zab',
     edits: [
@@ -297,7 +300,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'snap-zxid',
-    title: 'the snapshot for a learner bears the zxid of the end of the log',
+    title: 'the snapshot for a learner carries the last logged zxid',
     origin: 'ZOOKEEPER-1549',
     level: 'zab',
     edits: [
@@ -324,7 +327,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   // The synchronization plan
   {
     id: 'trunc-across-epochs',
-    title: 'a learner that is ahead is cut to the leader’s last zxid, whatever epoch its own is of',
+    title: 'a learner that is ahead is truncated to the leader’s last zxid, even across epochs',
     origin: 'class LearnerHandler; ZOOKEEPER-1154, 1156',
     level: 'zab',
     rule: 16,
@@ -370,7 +373,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-3701',
-    title: 'a learner does not cut its log, and goes on',
+    title: 'a learner ignores TRUNC',
     origin: 'ZOOKEEPER-3701',
     level: 'zab',
     edits: [{ file: FOLLOWING, find: '      this.#peer.truncate(message.zxid);\n', replace: '' }],
@@ -378,14 +381,14 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-2846',
-    title: 'a learner cuts its log in memory, and not on disk',
+    title: 'a learner truncates its log in memory but not on disk',
     origin: 'ZOOKEEPER-2846, 1489',
     level: 'zab',
     edits: [{ file: PEER, find: "    this.#order({ type: 'truncate', lastZxid: zxid }, { type: 'truncate', zxid });\n", replace: '' }],
   },
   {
     id: 'diff-repeats',
-    title: 'DIFF begins with the txn that the learner has',
+    title: 'DIFF repeats the learner’s last txn',
     origin: 'class LearnerHandler, >= for >',
     level: 'zab',
     edits: [
@@ -398,7 +401,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4925',
-    title: 'a learner gets what is committed, and not what is only proposed',
+    title: 'synchronization leaves out the uncommitted proposals',
     origin: 'ZOOKEEPER-4925; outstanding proposals not forwarded',
     level: 'zab',
     rule: 14,
@@ -413,7 +416,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4925-hole',
-    title: 'the same, and learners take proposals with a hole before them',
+    title: 'synchronization leaves out the uncommitted proposals, and learners accept the hole',
     origin: 'ZOOKEEPER-4925; enforceContinuousProposal of 3.9.5 removed',
     level: 'zab',
     rule: 17,
@@ -428,7 +431,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'diff-skips-epoch',
-    title: 'DIFF leaves out what is of earlier epochs than the last',
+    title: 'DIFF leaves out the txns of all but the last epoch',
     origin: 'ZOOKEEPER-2418',
     level: 'zab',
     edits: [
@@ -473,7 +476,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     id: 'quorum-half',
     title: 'half of the voters, rounded down, are a quorum',
-    origin: 'reliability.md 3.3: quorum n/2',
+    origin: 'this code',
     level: 'zab',
     rule: 18,
     edits: [{ file: CONFIG, find: 'return part * 2 > whole;', replace: 'return part >= Math.floor(whole / 2);' }],
@@ -497,7 +500,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4882',
-    title: 'what is committed is delivered also where it is not on disk',
+    title: 'a committed txn is delivered before it is on the local disk',
     origin: 'ZOOKEEPER-4882: applied <= durable',
     level: 'zab',
     rule: 19,
@@ -512,7 +515,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'deliver-proposed',
-    title: 'what is on disk is delivered, committed or not',
+    title: 'a durable txn is delivered before it is committed',
     origin: 'this code',
     level: 'zab',
     rule: 19,
@@ -541,7 +544,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'counter-zero',
-    title: 'NEWLEADER’s acknowledgement is taken for that of a txn',
+    title: 'the ACK of NEWLEADER is treated as the ACK of a txn',
     origin: 'newEpochZxid treated like a normal zxid',
     level: 'zab',
     rule: 18,
@@ -555,7 +558,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'counter-goes-on',
-    title: 'the first proposal of an epoch goes on with the counter of the last one',
+    title: 'a new epoch does not reset the counter',
     origin: 'ZOOKEEPER-1277',
     level: 'zab',
     edits: [{ file: BROADCAST, find: ': makeZxid(epoch, 1);', replace: ': makeZxid(epoch, counterOf(last) + 1);' }],
@@ -629,7 +632,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   // Reads
   {
     id: 'ZK-1675',
-    title: 'a sync is answered without asking who still follows',
+    title: 'a leader answers a sync without confirming its quorum',
     origin: 'ZOOKEEPER-1675',
     level: 'zab',
     rule: 21,
@@ -638,13 +641,13 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'sync-old-round',
-    title: 'a sync is answered by a round of heartbeats that was begun before it came',
+    title: 'a sync is confirmed by a round of heartbeats that started before the sync arrived',
     origin: 'etcd’s ReadIndex',
     level: 'zab',
     rule: 21,
     edits: [{ file: READ_BARRIER, find: 'round: this.#state.round + 1 });', replace: 'round: this.#state.round });' }],
     expects: 'SyncFreshness',
-    survives: 'the others have to have another leader, and something new committed, within half a tick after the last answered round: rare',
+    survives: 'rare: the others must elect a new leader and commit a txn within half a tick of the last answered round',
   },
   {
     id: 'sync-half',
@@ -665,7 +668,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'sync-undelivered',
-    title: 'a learner answers a sync before it has delivered what was committed when it came',
+    title: 'a learner answers a sync before it has delivered the txns committed before the sync',
     origin: 'ZOOKEEPER-1675',
     level: 'zab',
     rule: 21,
@@ -681,8 +684,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   // Holding and losing a quorum
   {
     id: 'no-step-down',
-    title: 'a leader without a quorum goes on',
-    origin: 'ZOOKEEPER-2247; reliability.md 3.3',
+    title: 'a leader without a quorum keeps leading',
+    origin: 'ZOOKEEPER-2247',
     level: 'zab',
     rule: 22,
     edits: [
@@ -695,7 +698,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'silent-learners',
-    title: 'a leader never gives up a learner that is silent',
+    title: 'a leader never drops a silent learner',
     origin: 'syncLimit',
     level: 'zab',
     rule: 22,
@@ -704,7 +707,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'silent-leader',
-    title: 'a follower never gives up a leader that is silent',
+    title: 'a follower never leaves a silent leader',
     origin: 'syncLimit',
     level: 'zab',
     rule: 22,
@@ -719,7 +722,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'init-limit',
-    title: 'a leader and those who have elected it wait for one another for ever',
+    title: 'a leader and its learners ignore initLimit, and wait for each other for ever',
     origin: 'initLimit',
     level: 'zab',
     rule: 22,
@@ -750,21 +753,21 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace: '!learner.serves && state.apaches.size >= 0',
       },
     ],
-    survives: 'it costs time, and seldom more than is allowed',
+    survives: 'it only costs time, and seldom more than the liveness check allows',
   },
   {
     id: 'restoring-silent',
-    title: 'a learner that stands still while its application takes over a snapshot is taken for one that is gone',
+    title: 'a leader drops a learner that is silent because it is restoring a snapshot',
     origin: 'initLimit',
     level: 'zab',
     rule: 22,
     edits: [{ file: LEADING, find: '(learner.restores || state.apaches.has(learner.sid))', replace: 'state.apaches.has(learner.sid)' }],
-    survives: 'applications take over a snapshot in no time in the simulator',
+    survives: 'restoring a snapshot takes no time in the simulator',
   },
   {
     id: 'progress-unseen',
     title: 'a leader that needs a follower for its quorum gives up after initLimit, though the history is on its way',
-    origin: 'initLimit; reliability.md 5',
+    origin: 'initLimit',
     level: 'zab',
     rule: 33,
     edits: [{ file: LEADING, find: '    if (!isSynchronized(learner)) this.#noteProgress();\n', replace: '' }],
@@ -772,8 +775,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'joining-unasked',
-    title: 'a learner that is being synchronized gets no heartbeats, and is taken for one that is gone',
-    origin: 'initLimit; reliability.md 5',
+    title: 'a learner gets no heartbeats during synchronization, and is presumed dead',
+    origin: 'initLimit',
     level: 'zab',
     rule: 33,
     edits: [
@@ -787,7 +790,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'newleader-twice',
-    title: 'a learner that is told NEWLEADER a second time goes through the end of synchronization again',
+    title: 'a second NEWLEADER makes a learner repeat the end of synchronization',
     origin: 'ZOOKEEPER-4685',
     level: 'zab',
     rule: 11,
@@ -798,20 +801,20 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace: "if ((stage !== 'SYNCHRONIZATION' && stage !== 'BROADCAST') || !planned || epoch !== this.state.epoch",
       },
     ],
-    survives: 'no leader says it twice',
+    survives: 'no leader sends it twice',
   },
   {
     id: 'observer-between',
-    title: 'an observer refuses what is committed while its currentEpoch is on its way to the disk',
+    title: 'an observer rejects committed txns while it saves its currentEpoch',
     origin: 'ZOOKEEPER-4394',
     level: 'zab',
     rule: 14,
     edits: [{ file: FOLLOWING, find: "stage === 'HISTORY' || stage === 'EPOCH' || ", replace: '' }],
-    survives: 'the observer comes back, and has it then',
+    survives: 'the observer reconnects and gets the txns then',
   },
   {
     id: 'history-to-delivered',
-    title: 'a learner is told that what the leader has applied is committed, and no more',
+    title: 'the COMMIT after a history names the last delivered zxid instead of the last committed zxid',
     origin: 'issues of the protocol’s specification (3); ZOOKEEPER-3023',
     level: 'zab',
     rule: 14,
@@ -850,6 +853,6 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace: 'this.#order({ run: undefined, steps: () => this.#truncate(zxid), done: () => {} });\n    this.#tasks.later(done);',
       },
     ],
-    survives: 'most disks of the simulator are models of one',
+    survives: 'most simulated servers use a model of the store, not the real log',
   },
 ];

@@ -1,12 +1,14 @@
 /**
- * `npm run mutants`: known bugs are put back into the source one at a time, and the simulator has to catch each (docs/mutants.md).
+ * `npm run mutants` puts known bugs back into the source, one at a time. The simulator must catch
+ * each of them (docs/mutants.md).
  *
- *     npm run mutants                            all of them, over seeds 1 to 300 at most
- *     npm run mutants -- --only ZK-4646,E1       these
+ *     npm run mutants                        all mutants, with up to 300 seeds each
+ *     npm run mutants -- --only ZK-4646,E1   only these
  *     npm run mutants -- --seeds 1000 --jobs 1
- *     npm run mutants -- --list                  tells what each of them is, and runs none
+ *     npm run mutants -- --list              describes the mutants without running them
  *
- * Exit status 1 where one gets through that should not, or where the source without a mutant fails; 2 for a command line that makes no sense.
+ * Exits with 1 if a mutant survives unexpectedly or the unchanged source fails, and with 2 if the
+ * command line is invalid.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -46,7 +48,7 @@ function readOptions(): Options {
 
 async function run({ seeds, jobs, mutants }: Options, folder: string): Promise<boolean> {
   checkThatAllFit(mutants);
-  // All are built before any is run, so that an edit in the meantime changes nothing.
+  // Build all bundles first, so that editing the source during the run has no effect.
   const files = new Map<Mutant, string>();
   for (const mutant of mutants) files.set(mutant, await bundle(CHILD, { mutant, folder }));
   const control = await bundle(CHILD, { folder });

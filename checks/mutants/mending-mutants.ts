@@ -1,4 +1,7 @@
-/** Section F, continued: what a damaged store is mended with, and when its server counts again (docs/decisions/0025). */
+/**
+ * Section F, continued: how a damaged store is mended, and when its server may vote again
+ * (docs/decisions/0025-mending.md).
+ */
 import type { Mutant } from '../harness/mutant.ts';
 
 const ANSWERING = 'packages/zab/src/answering.ts';
@@ -10,7 +13,7 @@ const PEER = 'packages/zab/src/peer.ts';
 export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'mended-unproven',
-    title: 'whatever follows what stands before a gap is taken for what stood in it',
+    title: 'a gap is filled with txns from a peer without proof that they are the lost ones',
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
@@ -20,13 +23,13 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'second-gap-forgotten',
-    title: 'a store is mended when its first gap is closed',
+    title: 'a store counts as mended once its first gap is closed',
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
     edits: [
       { file: MENDING, find: 'state.closed.includes(false)', replace: 'state.closed[0] === false' },
-      // What is behind the second gap goes: else it is a hole, which is seen at once.
+      // Also drop the txns after the second gap. Otherwise the hole is detected at once.
       {
         file: MENDING_STATE,
         find: 'if (!follows(last, zxid)) return undefined;\n    const run',
@@ -36,7 +39,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-before-mended',
-    title: 'a server has its vote back when it has ordered what mends its store',
+    title: 'a server regains its vote before the repair of its store is durable',
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
@@ -50,7 +53,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'end-taken-for-granted',
-    title: 'nobody is asked whether a store whose end is not known has had more',
+    title: 'a server that does not know where its log ended does not ask the others',
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
@@ -64,7 +67,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'end-told-by-the-forgetful',
-    title: 'a server that has lost its store says that it has no more, and is believed',
+    title: 'a server that has lost its store reports that it has no later txns, and is believed',
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
@@ -83,6 +86,6 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
     level: 'zab',
     rule: 31,
     edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return;', replace: '' }],
-    survives: 'it costs the server an epoch without its vote, and nobody anything else',
+    survives: 'it only costs the server its vote for one epoch',
   },
 ];

@@ -1,4 +1,4 @@
-/** Sections C and D, continued: sessions that one server alone knows, servers that only read, and quotas. */
+/** Sections C and D, continued: local sessions, read-only servers and quotas. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const CLIENT_PORT = 'packages/server/src/client-port.ts';
@@ -13,7 +13,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   // Local sessions
   {
     id: 'local-owner',
-    title: 'a session that one server alone knows owns an ephemeral',
+    title: 'a local session owns an ephemeral',
     origin: 'class PrepRequestProcessor: EPHEMERALONLOCALSESSION',
     level: 'server',
     edits: [
@@ -27,7 +27,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'upgrade-forgotten',
-    title: 'a local session creates an ephemeral, and no txn makes it the ensemble’s',
+    title: 'a local session creates an ephemeral without being upgraded',
     origin: 'ZOOKEEPER-1147; class UpgradeableSessionTracker',
     level: 'server',
     edits: [
@@ -41,7 +41,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'local-anywhere',
-    title: 'a server takes a session that another one alone knows',
+    title: 'a server accepts the local session of another server',
     origin: 'class LocalSessionTracker; decision 15',
     level: 'server',
     edits: [
@@ -58,10 +58,10 @@ export const MODE_MUTANTS: readonly Mutant[] = [
     ],
     expects: 'LocalSession',
   },
-  // Servers that only read
+  // Read-only servers
   {
     id: 'ZK-1754',
-    title: 'a server that only reads answers a deletion as if it were done',
+    title: 'a read-only server reports success for a delete',
     origin: 'ZOOKEEPER-1754',
     level: 'server',
     edits: [
@@ -76,7 +76,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'read-only-unasked',
-    title: 'a server that only reads takes a client that does not put up with it',
+    title: 'a read-only server accepts a client that has not allowed read-only mode',
     origin: 'ZOOKEEPER-4814; class ZooKeeperServer.processConnectRequest',
     level: 'server',
     edits: [{ file: READ_ONLY_MODE, find: 'if (!readOnly || lastZxidSeen >', replace: 'if (lastZxidSeen >' }],
@@ -84,7 +84,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'read-only-earlier',
-    title: 'a server that only reads takes a client that has seen more than itself',
+    title: 'a read-only server accepts a client that has seen a later zxid',
     origin: 'class ZooKeeperServer.processConnectRequest',
     level: 'server',
     edits: [
@@ -98,8 +98,8 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'read-only-password',
-    title: 'a server that only reads gives a session to whoever names it',
-    origin: 'reliability.md 3.3: passwd unchecked',
+    title: 'a read-only server does not check the password of a session',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -113,7 +113,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   // Quotas
   {
     id: 'quota-told',
-    title: 'a hard limit is told of and not kept',
+    title: 'a hard limit is reported but not enforced',
     origin: 'ZOOKEEPER-3301; class ZooKeeperServer.checkQuota',
     level: 'server',
     edits: [
@@ -123,7 +123,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'quota-soft-kept',
-    title: 'a soft limit is kept like a hard one',
+    title: 'a soft limit is enforced like a hard one',
     origin: 'class ZooKeeperServer.checkQuota',
     level: 'server',
     edits: [{ file: QUOTA, find: 'const refused = hard && policy.enforce;', replace: 'const refused = policy.enforce;' }],
@@ -131,7 +131,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'quota-applied-only',
-    title: 'a quota is asked with what is applied, and not with what is proposed',
+    title: 'a quota ignores changes that are proposed but not applied',
     origin: 'class ZooKeeperServer.checkQuota: where we differ',
     level: 'server',
     edits: [
@@ -145,7 +145,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'quota-keeps-deleted',
-    title: 'what is deleted goes on counting',
+    title: 'deleted znodes still count towards a quota',
     origin: 'class DataTree.deleteNode: updateQuotaStat',
     level: 'server',
     edits: [

@@ -1,4 +1,4 @@
-/** Section G: recipes. Each is played by the scenario that its level names. */
+/** Section G: recipes. The level of each mutant names the scenario that runs it. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const ACK_QUEUE = 'packages/recipes/src/ack-queue.ts';
@@ -40,7 +40,7 @@ const WAITING_LINE = 'packages/recipes/src/parts/waiting-line.ts';
 export const RECIPE_MUTANTS: readonly Mutant[] = [
   {
     id: 'lock-unlooked',
-    title: 'who stood before has gone, and nobody looks who else stands there',
+    title: 'a waiter takes the lock when its predecessor leaves, without checking for others',
     origin: 'ZooKeeper’s recipe for locks, step 5',
     level: 'recipe lock',
     edits: [
@@ -54,18 +54,18 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'lock-unsafe',
-    title: 'a lock is given although the lease is over',
+    title: 'a lock is granted after the lease has expired',
     origin: 'this code',
     level: 'recipe lock',
     edits: [
       { file: LINE_LOCK, find: '        await untilLeaseIsGood(this.client, bounds);\n', replace: '        void untilLeaseIsGood;\n' },
     ],
     test: { file: 'packages/recipes/test/lock.test.ts', name: 'is not given while the lease is over' },
-    survives: 'a process has to stand still between the question and the answer that gives it the lock: rare',
+    survives: 'rare: the process must pause between the request and the reply that grants the lock',
   },
   {
     id: 'hold-for-ever',
-    title: 'what is held is taken for safe until it is released, whatever becomes of the session',
+    title: 'a hold counts as safe until it is released, even if the session is lost',
     origin: 'Curator without a ConnectionStateListener',
     level: 'recipe lock',
     edits: [
@@ -79,7 +79,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'create-unprotected',
-    title: 'a create whose answer was lost is made again, and the first one stays',
+    title: 'a create whose reply was lost is retried, and the first znode stays',
     origin: 'ZooKeeper’s recipes: recoverable errors and the GUID',
     level: 'recipe lock',
     edits: [
@@ -92,7 +92,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'release-once',
-    title: 'a release whose connection is lost is not made again',
+    title: 'a release is not retried after a connection loss',
     origin: 'this code',
     level: 'recipe lock',
     edits: [
@@ -105,14 +105,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'place-kept',
-    title: 'who waits no longer keeps his place in line',
+    title: 'a waiter that gives up keeps its place in line',
     origin: 'this code',
     level: 'recipe lock',
     edits: [{ file: LINE, find: '      this.leave(place).catch(() => {});\n', replace: '' }],
   },
   {
     id: 'release-another',
-    title: 'a release removes the first in line, whoever that is',
+    title: 'a release removes the first znode in line instead of its own',
     origin: 'this code',
     level: 'recipe lock',
     edits: [
@@ -126,7 +126,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'tried-anyway',
-    title: 'a lock that is only tried is had whoever else has it',
+    title: 'trying a lock succeeds while another client holds it',
     origin: 'this code',
     level: 'recipe lock',
     edits: [{ file: LINE_LOCK, find: 'return isFree && !this', replace: 'return (isFree || place !== undefined) && !this' }],
@@ -134,7 +134,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'reader-by-a-reader',
-    title: 'a reader looks only at who stands right before it',
+    title: 'a reader checks only its immediate predecessor',
     origin: 'ZooKeeper’s recipe for shared locks',
     level: 'recipe read-write-lock',
     edits: [
@@ -148,7 +148,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'writer-among-readers',
-    title: 'a writer waits for writers alone',
+    title: 'a writer does not wait for readers',
     origin: 'ZooKeeper’s recipe for shared locks',
     level: 'recipe read-write-lock',
     edits: [
@@ -170,14 +170,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'gate-kept',
-    title: 'who has a permit keeps others from asking for one',
+    title: 'the holder of a permit keeps others from requesting one',
     origin: 'this code',
     level: 'recipe semaphore',
     edits: [{ file: SEMAPHORE, find: '      gate.release().catch(() => {});\n', replace: '      void gate;\n' }],
   },
   {
     id: 'lease-for-ever',
-    title: 'a lease whose time is over is given back, and its holder is not told',
+    title: 'an expired lease is released without notifying its holder',
     origin: 'this code',
     level: 'recipe lease',
     edits: [
@@ -208,7 +208,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'some-of-all',
-    title: 'who does not get all locks keeps those that it has',
+    title: 'a client that fails to get all locks keeps those that it got',
     origin: 'this code',
     level: 'recipe multi-lock',
     edits: [{ file: MULTI_LOCK, find: '      for (const hold of holds) hold.release().catch(() => {});\n', replace: '' }],
@@ -216,14 +216,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   {
     id: 'locks-as-named',
     title: 'several locks are taken in the order in which they are named',
-    origin: 'two who wait for one another',
+    origin: 'deadlock',
     level: 'recipe multi-lock',
     edits: [{ file: MULTI_LOCK, find: '.sort((a, b) => (a.path < b.path ? -1 : 1))', replace: '' }],
     expects: 'Progress',
   },
   {
     id: 'second-leads',
-    title: 'who stands second leads as well',
+    title: 'the second candidate in line also leads',
     origin: 'this code',
     level: 'recipe leader-latch',
     edits: [{ file: ELECTORATE, find: 'inTheWay: (before) => before.at(-1)', replace: 'inTheWay: (before) => before.at(-2)' }],
@@ -243,7 +243,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'kept-once',
-    title: 'a znode that somebody has removed is not made again',
+    title: 'a deleted znode is not created again',
     origin: 'this code',
     level: 'recipe persistent-node',
     edits: [
@@ -256,7 +256,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'left-by-a-quick-end',
-    title: 'a znode whose create is under way when its keeper is closed stays',
+    title: 'a znode stays if its PersistentNode is closed while the create is in flight',
     origin: 'CURATOR-297',
     level: 'recipe persistent-node',
     edits: [
@@ -271,7 +271,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'votes-overwritten',
-    title: 'votes are written whatever has been written since they were read',
+    title: 'votes are written without a version check',
     origin: 'lost updates',
     level: 'recipe voting',
     edits: [
@@ -293,7 +293,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'voted-after-all',
-    title: 'a vote that comes after the decision is taken',
+    title: 'a vote is accepted after the decision',
     origin: 'this code',
     level: 'recipe voting',
     edits: [
@@ -306,7 +306,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'commit-by-most',
-    title: 'a transaction commits before the last participant has said so',
+    title: 'a transaction commits before the last participant has voted',
     origin: 'this code',
     level: 'recipe two-phase-commit',
     edits: [{ file: TWO_PHASE, find: 'return votes.length === participants ?', replace: 'return votes.length >= participants - 1 ?' }],
@@ -314,7 +314,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'each-for-itself',
-    title: 'whoever waits no longer aborts for itself alone',
+    title: 'a participant that times out aborts without recording the decision',
     origin: 'presumed abort without a record',
     level: 'recipe two-phase-commit',
     edits: [
@@ -329,7 +329,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'commit-repeated',
-    title: 'a txn that was lost with its connection is made again, without asking whether it was done',
+    title: 'a txn is retried after a connection loss, without checking whether it was applied',
     origin: 'lost answers',
     level: 'recipe counter',
     edits: [
@@ -342,7 +342,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'receipt-once',
-    title: 'a txn whose connection is lost is taken for not done',
+    title: 'a txn is not retried after a connection loss',
     origin: 'lost answers',
     level: 'recipe queue',
     edits: [
@@ -356,7 +356,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'taken-unremoved',
-    title: 'an item goes to whoever has read it',
+    title: 'every client that has read an item gets it',
     origin: 'this code',
     level: 'recipe queue',
     edits: [
@@ -416,11 +416,11 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/queues.test.ts',
       name: 'a priority queue gives the lowest priority number first, and equal ones in their order',
     },
-    survives: 'the scenario knows no order between several takers',
+    survives: 'the scenario checks no order between several takers',
   },
   {
     id: 'taker-stays',
-    title: 'who has taken an item keeps his place in line',
+    title: 'a client that has taken an item keeps its place in line',
     origin: 'this code',
     level: 'recipe queue',
     edits: [{ file: WAITING_LINE, find: '      this.#line.leave(place).catch(() => {});\n', replace: '      void this.#line;\n' }],
@@ -428,11 +428,11 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/queues.test.ts',
       name: 'gives an item to the client that has waited longest, and wakes no other',
     },
-    survives: 'the others go on once a session has ended, and in the end whoever is left takes the rest without standing in line',
+    survives: 'the others proceed once a session ends, and the last client takes the remaining items without queueing',
   },
   {
     id: 'claim-kept',
-    title: 'what is given back stays claimed',
+    title: 'a released item stays claimed',
     origin: 'this code',
     level: 'recipe ack-queue',
     edits: [
@@ -442,7 +442,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/queues.test.ts',
       name: 'delivers an item again if it was released or its consumer is gone, and counts the deliveries',
     },
-    survives: 'the session of the consumer ends at some time, and the claim with it',
+    survives: 'the session of the consumer ends eventually, which removes the claim',
   },
   {
     id: 'claimless',
@@ -473,7 +473,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'version-unminded',
-    title: 'a change is made whatever has been written since what it was computed from',
+    title: 'an update is written without a version check',
     origin: 'lost updates',
     level: 'recipe counter',
     edits: [{ file: CELL, find: "{ op: 'setData', path: this.path, data, version }", replace: "{ op: 'setData', path: this.path, data }" }],
@@ -481,7 +481,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'read-unsynced',
-    title: 'a value is read as the server knows it',
+    title: 'a value is read without a sync',
     origin: 'this code',
     level: 'recipe counter',
     edits: [
@@ -495,7 +495,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/values.test.ts',
       name: 'is read and followed with everything that was written before the call, also at a server that lags',
     },
-    survives: 'a counter is read at the end, by one who has just come',
+    survives: 'the scenario reads the counter only at the end, with a new client',
   },
   {
     id: 'history-whole',
@@ -507,7 +507,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'any-version',
-    title: 'a version is published after any other',
+    title: 'publishing succeeds although a newer version than the expected one exists',
     origin: 'this code',
     level: 'recipe config',
     edits: [
@@ -521,7 +521,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'follow-unsynced',
-    title: 'a follower begins with what its server knows',
+    title: 'following a value starts without a sync',
     origin: 'this code',
     level: 'recipe config',
     edits: [{ file: CELL, find: '    await this.#catchUp(options);\n    for (let seen', replace: '    for (let seen' }],
@@ -529,11 +529,11 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/values.test.ts',
       name: 'is read and followed with everything that was written before the call, also at a server that lags',
     },
-    survives: 'a server has to lag when a follower begins at it that has seen more elsewhere: rare',
+    survives: 'rare: a client that has seen more elsewhere must start to follow at a server that lags',
   },
   {
     id: 'barrier-unsynced',
-    title: 'whoever comes to a barrier goes by what his server knows',
+    title: 'a client checks a barrier without a sync',
     origin: 'this code',
     level: 'recipe barrier',
     edits: [
@@ -562,11 +562,11 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/groups.test.ts',
       name: 'is entered by nobody if a member leaves in the moment in which it is opened',
     },
-    survives: 'a member has to go between the list and the txn that follows it: rare',
+    survives: 'rare: a member must leave between the listing and the txn that follows it',
   },
   {
     id: 'last-one-alone',
-    title: 'a round is opened by its last member or by nobody',
+    title: 'only the last member can open a round',
     origin: 'this code',
     level: 'recipe double-barrier',
     edits: [
@@ -581,11 +581,11 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       file: 'packages/recipes/test/groups.test.ts',
       name: 'is opened by another member after a while if the last one does not',
     },
-    survives: 'a member has to leave in the moment in which the last one comes: rare',
+    survives: 'rare: a member must leave just as the last one arrives',
   },
   {
     id: 'withdrawn-anyway',
-    title: 'who has waited for too long leaves, whoever has entered with him',
+    title: 'a member that times out withdraws, although its round has been opened',
     origin: 'ZooKeeper’s recipe for double barriers',
     level: 'recipe double-barrier',
     edits: [
@@ -621,14 +621,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'member-for-ever',
-    title: 'a member is there when its session has ended',
+    title: 'a member outlives its session',
     origin: 'ephemerals left out',
     level: 'recipe group',
     edits: [{ file: MEMBERSHIP, find: 'mode: CreateMode.EPHEMERAL,', replace: 'mode: CreateMode.PERSISTENT,' }],
   },
   {
     id: 'join-unprotected',
-    title: 'a join whose answer is lost is not looked for',
+    title: 'a join whose reply is lost does not look for its znode',
     origin: 'recoverable errors',
     level: 'recipe group',
     edits: [
@@ -637,7 +637,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'left-unseen',
-    title: 'a view keeps those who have gone',
+    title: 'a view keeps members that have left',
     origin: 'this code',
     level: 'recipe group',
     edits: [
@@ -647,14 +647,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'missed-unread',
-    title: 'a view does not read all again where events are missing',
+    title: 'a view does not reload after it has missed events',
     origin: 'this code',
     level: 'recipe group',
     edits: [{ file: GROUP_VIEW, find: 'if (path === this.path) this.#allDirty = true;', replace: 'if (path === this.path) return;' }],
   },
   {
     id: 'dirty-once',
-    title: 'a change that comes while a view reads is not read',
+    title: 'a view misses a change that arrives while it is reading',
     origin: 'this code',
     level: 'recipe group',
     edits: [
@@ -686,7 +686,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'update-unseen',
-    title: 'an instance is called by what it said of itself when it came',
+    title: 'a view ignores updates to an instance',
     origin: 'this code',
     level: 'recipe discovery',
     edits: [
@@ -704,7 +704,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'share-unlocked',
-    title: 'a partition is its owner’s without a lock',
+    title: 'a member works on a partition without locking it',
     origin: 'shares that differ while members come and go',
     level: 'recipe partitioner',
     edits: [
@@ -717,7 +717,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'claim-unended',
-    title: 'a partition that goes to another member is kept',
+    title: 'a member keeps a partition that has been reassigned',
     origin: 'this code',
     level: 'recipe partitioner',
     edits: [
@@ -752,7 +752,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'noted-early',
-    title: 'a message is noted as handled before it is',
+    title: 'a message is recorded as handled before the handler runs',
     origin: 'at most once',
     level: 'recipe messaging',
     edits: [
@@ -766,8 +766,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'begun-with-nothing',
-    title: 'each owner of a partition counts as a try of its next message, which may not be there yet',
-    origin: 'this code, of an earlier day',
+    title: 'each change of owner counts as a try of the next message, which may not exist yet',
+    origin: 'an earlier version of this code',
     level: 'recipe messaging',
     edits: [
       {
@@ -778,14 +778,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     ],
     test: {
       file: 'checks/repository/messaging/partition-worker.test.ts',
-      name: 'owners that end with nothing in hand do not count as tries of what comes next',
+      name: 'owners that die while idle do not count as tries of the next message',
     },
     expects: 'TriesCounted',
   },
   {
     id: 'failure-taken-back',
-    title: 'progress that is noted late takes back the failures behind it',
-    origin: 'this code, of an earlier day',
+    title: 'a delayed save of progress erases the failures recorded since',
+    origin: 'an earlier version of this code',
     level: 'recipe messaging',
     edits: [
       {
@@ -796,13 +796,13 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     ],
     test: {
       file: 'checks/repository/messaging/partition-worker.test.ts',
-      name: 'a failure stays noted when progress before it is noted later',
+      name: 'a recorded failure survives a later save of earlier progress',
     },
     expects: 'TriesCounted',
   },
   {
     id: 'end-unnoted',
-    title: 'who gives a partition back does not note what he has handled',
+    title: 'an owner gives up a partition without saving its progress',
     origin: 'this code',
     level: 'recipe messaging',
     edits: [{ file: MESSAGE_NOTES, find: '    await this.#write().catch(() => {});\n', replace: '' }],
@@ -810,14 +810,14 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'discarded-by-one',
-    title: 'messages go when one group is past them',
+    title: 'messages are discarded as soon as one group has handled them',
     origin: 'this code',
     level: 'recipe messaging',
     edits: [{ file: MESSAGE_DISCARDING, find: 'Math.min(...positions)', replace: 'Math.max(...positions)' }],
   },
   {
     id: 'settings-once',
-    title: 'settings are what they were when somebody came',
+    title: 'changes to the settings of a topic are ignored',
     origin: 'this code',
     level: 'recipe messaging',
     edits: [{ file: MESSAGE_TOPICS, find: '      this.#settings = parse(next.value.data);\n', replace: '      parse(next.value.data);\n' }],

@@ -1,4 +1,4 @@
-/** What came of the mutants, for people. */
+/** Formats the results of a run of mutants. */
 import type { Mutant, MutantLevel, Section } from '../harness/mutant.ts';
 import type { SeedsOutcome } from './seeds-run.ts';
 
@@ -12,7 +12,7 @@ export function isCaught({ property }: SeedsOutcome): boolean {
   return property !== undefined;
 }
 
-/** One line while they run. */
+/** Formats the progress line for one mutant. */
 export function progressLine(done: number, total: number, { mutant, property, message, seeds, seconds }: MutantOutcome): string {
   const what =
     property === undefined
@@ -21,7 +21,7 @@ export function progressLine(done: number, total: number, { mutant, property, me
   return `${String(done).padStart(String(total).length)}/${total} ${mutant.id.padEnd(28)} ${what} (${seconds.toFixed(1)} s)`;
 }
 
-/** All mutants in Markdown, without running them: where each comes from, what the code does with it, and what is known to find it. */
+/** Lists all mutants in Markdown: their origin, their effect, and what is known to catch them. */
 export function listing(sections: readonly Section[]): string[] {
   return sections.flatMap(({ name, mutants }) => [
     '',
@@ -39,7 +39,7 @@ function finderOf({ survives, rule, test }: Mutant): string {
   return `${tests ?? 'nothing'}; not the simulator: ${survives}`;
 }
 
-/** The table, in Markdown, section by section, in the catalogue's order. */
+/** Formats the outcomes as one Markdown table per section, in the order of the catalogue. */
 export function table(sections: readonly Section[], outcomes: readonly MutantOutcome[]): string[] {
   const lines: string[] = [];
   for (const { name, mutants } of sections) {
@@ -60,17 +60,17 @@ export function table(sections: readonly Section[], outcomes: readonly MutantOut
 function row({ mutant, property, seeds, message }: MutantOutcome): string {
   const what = `| ${mutant.id} | ${mutant.origin} | ${mutant.title} |`;
   if (property === undefined) {
-    // `npm run check:rules` sees to it.
+    // `npm run check:rules` verifies that this test fails.
     const test = mutant.rule === undefined ? mutant.test?.name : `of rule ${mutant.rule}`;
     return `${what} **survives**${test === undefined ? '' : `; the test ${mutant.rule === undefined ? `“${test}”` : test} fails`} | ${seeds} |`;
   }
-  // An assertion of the shipped code says what it asserts.
+  // If an assertion of the shipped code failed, show its message.
   const assertion = property === 'Invariant' ? message?.match(/InvariantError: (.*)/)?.[1] : undefined;
   const caught = assertion === undefined ? property : `${property}: “${assertion}”`;
   return `${what} ${caught} | ${seeds} |`;
 }
 
-/** What got through, and why, as far as it is known. */
+/** Lists the surviving mutants, with the reason if it is known. */
 export function survivors(outcomes: readonly MutantOutcome[]): string[] {
   const rows = outcomes
     .filter((outcome) => !isCaught(outcome))
@@ -85,7 +85,7 @@ export function totals(outcomes: readonly MutantOutcome[]): string {
   return `caught ${caught.length} of ${outcomes.length}; seeds needed: median ${at(0.5)}, p95 ${at(0.95)}, most ${at(1)}`;
 }
 
-/** What is wrong with a run: mutants that got through, and false alarms. */
+/** Lists the unexpected outcomes of a run, including failures without a mutant. */
 export function complaints(
   outcomes: readonly MutantOutcome[],
   controls: readonly (SeedsOutcome & { readonly level: MutantLevel })[],
@@ -94,9 +94,9 @@ export function complaints(
   for (const { mutant, property, seeds } of outcomes) {
     if (property === undefined && mutant.survives === undefined)
       lines.push(`${mutant.id} is not caught in ${seeds} seeds: ${mutant.title}`);
-    if (property !== undefined && mutant.survives !== undefined) lines.push(`${mutant.id} is caught by now; it was known to survive`);
+    if (property !== undefined && mutant.survives !== undefined) lines.push(`${mutant.id} is caught, but is listed as surviving`);
     if (property !== undefined && mutant.expects !== undefined && property !== mutant.expects)
-      lines.push(`${mutant.id} is caught by ${property}; expected was ${mutant.expects}`);
+      lines.push(`${mutant.id} is caught by ${property} instead of ${mutant.expects}`);
   }
   for (const { level, property, seeds, message } of controls)
     if (property !== undefined)

@@ -1,11 +1,14 @@
-/** The entry of each bundle: runs the seeds that the command line names, one after the other, until one fails, and tells its parent of each. */
+/**
+ * The entry point of each bundle. Runs a range of seeds until one fails, and reports each result to
+ * the parent process.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { type Level, runSimulated, simulate, type Violation } from '@quorate/testkit';
 import type { MutantLevel } from '../harness/mutant.ts';
 import { allScenarios } from '../recipes/scenarios.ts';
 import { turn } from '../recipes/turn.ts';
 
-/** What became of one seed. */
+/** The result of one seed. */
 export interface SeedWord {
   readonly seed: number;
   readonly property: string | undefined;
@@ -25,7 +28,7 @@ for (let seed = Number(from); seed <= Number(to); seed++) {
   const word: SeedWord = { seed, property: violation?.property, message: violation?.message };
   process.send?.(word);
   if (violation !== undefined) break;
-  // Lets the channel work: a parent that is gone is noticed.
+  // Yield to the IPC channel, to notice if the parent has exited.
   await setImmediate();
   if (!process.connected) break;
 }

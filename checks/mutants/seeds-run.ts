@@ -1,15 +1,18 @@
-/** Runs a bundle over its seeds in a process of its own: a mutant may loop for ever, or take all memory. */
+/** Runs a bundle in a child process, because a mutant may loop for ever or exhaust memory. */
 import { fork } from 'node:child_process';
 import type { MutantLevel } from '../harness/mutant.ts';
 import type { SeedWord } from './seeds-child.ts';
 
-/** One seed takes a fraction of a second, and on a machine with much else to do some ten; one that takes this long will not end. */
+/**
+ * A seed that runs this long hangs. A normal seed takes under a second, or tens of seconds on a
+ * busy machine.
+ */
 const SEED_MS_MAX = 300_000;
 
 export interface SeedsOutcome {
   /** How many seeds were run, the one that failed included. */
   readonly seeds: number;
-  /** The property that failed; undefined where all held. */
+  /** The property that failed, or undefined if all held. */
   readonly property: string | undefined;
   readonly message: string | undefined;
   readonly seconds: number;

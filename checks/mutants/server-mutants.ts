@@ -1,4 +1,4 @@
-/** Sections C and D: sessions, the tree, its snapshots, watches, and what requests mean. */
+/** Sections C and D: sessions, the tree, snapshots, watches and the semantics of requests. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 const CLIENT_FRONT = 'packages/server/src/client-front.ts';
@@ -18,7 +18,10 @@ const WATCH_EVENTS = 'packages/server/src/watch-events.ts';
 const WATCH_TABLE = 'packages/session/src/watch-table.ts';
 const ZNODE_STORE = 'packages/tree/src/znode-store.ts';
 
-/** Without it every server stops at the first txn that does not do what its leader has foreseen. */
+/**
+ * Disables the digest check, which would stop every server at the first txn whose effect differs
+ * from the leader's prediction.
+ */
 const DIGEST_NOT_COMPARED: Edit = {
   file: DATABASE,
   find: '    const isSame = agree(expected, digest);\n',
@@ -57,8 +60,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'no-full-time',
-    title: 'a new leader gives sessions no time of their own',
-    origin: 'reliability.md S1',
+    title: 'a new leader does not give sessions a full timeout',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -71,7 +74,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'touch-lost',
-    title: 'the leader does not hear of clients whom other servers hear',
+    title: 'the leader ignores the session touches that learners report',
     origin: 'expiry against touch; class LearnerSessionTracker',
     level: 'server',
     edits: [{ file: MEMBER, find: 'if (touches !== undefined) this.#leadership?.touch(touches);', replace: 'void touches;' }],
@@ -79,8 +82,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'own-stall-charged',
-    title: 'a leader that stood still charges that time to its clients',
-    origin: 'reliability.md P6',
+    title: 'a leader counts its own pause against the timeouts of its sessions',
+    origin: 'this code',
     level: 'server',
     edits: [
       {
@@ -121,8 +124,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'expired-by-word',
-    title: 'a client is told that its session has expired by the word of a leader alone',
-    origin: 'reliability.md S4; ZOOKEEPER-1675',
+    title: 'a server reports an expiry on the leader’s word, before closeSession is committed',
+    origin: 'ZOOKEEPER-1675',
     level: 'server',
     edits: [
       {
@@ -135,7 +138,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'renewed-by-word',
-    title: 'a client goes on by the word of a leader alone',
+    title: 'a server resumes a session on the leader’s word, without a sync',
     origin: 'this code; class Learner.validateSession',
     level: 'server',
     edits: [
@@ -154,11 +157,11 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
       file: 'packages/server/test/ensemble.test.ts',
       name: 'by the word of a leader, that was at itself, only while a quorum follows it',
     },
-    survives: 'a client whose last write is in doubt has to come back to where it was, under a leader that others have replaced: rare',
+    survives: 'rare: a client whose last write is in doubt must return to its old server, whose leader has been replaced',
   },
   {
     id: 'renewed-unapplied',
-    title: 'a client goes on before what was proposed with its renewal is applied at its new server',
+    title: 'a session resumes before its new server has applied the txns proposed with the renewal',
     origin: 'this code; found by the simulator',
     level: 'server',
     edits: [
@@ -173,12 +176,11 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
       file: 'packages/server/test/ensemble.test.ts',
       name: 'give a session at the leader only when what came in the same turn is applied',
     },
-    survives:
-      'a write and the renewal of its session have to come in one turn of the leader: rare (found at seeds 775 and 954 of an earlier simulator)',
+    survives: 'rare: a write and the renewal of its session must reach the leader in the same turn',
   },
   {
     id: 'last-zxid-seen',
-    title: 'a server takes a client that has seen more than itself',
+    title: 'a server accepts a client that has seen a later zxid',
     origin: 'class ZooKeeperServer.processConnectRequest',
     level: 'server',
     edits: [{ file: HANDSHAKES, find: 'connect.lastZxidSeen > host.database.lastZxid', replace: 'false' }],
@@ -188,11 +190,11 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
       name: 'a session of the ensemble taken up again, by a client that has seen one more',
     },
     survives:
-      'a handshake is answered after a sync, or after a txn of its own, so that its server has caught up by then; what is left are local sessions of clients that have read at a server without a leader',
+      'a handshake waits for a sync or its own txn, so the server has caught up; the exception is a local session of a client that has read at a server without a leader',
   },
   {
     id: 'lost-writes-kept',
-    title: 'a connection with writes that are lost with their leader is kept',
+    title: 'a connection stays open although its writes were lost with the leader',
     origin: 'this code; ZOOKEEPER-3598',
     level: 'server',
     edits: [
@@ -203,8 +205,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
       },
     ],
     test: { file: 'packages/server/test/ensemble.test.ts', name: 'a write of unknown outcome ends its connection' },
-    survives:
-      'the leader has to be lost while a write is under way, and what becomes of its connection to matter: rare (caught at seed 45 of an earlier simulator)',
+    survives: 'rare: the leader must fail while a write is in flight, and the fate of that connection must matter',
   },
   // Snapshots and replay
   {
@@ -222,7 +223,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-3145',
-    title: 'pzxid stands still when a child is deleted',
+    title: 'pzxid is not updated when a child is deleted',
     origin: 'ZOOKEEPER-3145, 3249',
     level: 'server',
     edits: [
@@ -237,7 +238,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'digest-pzxid',
-    title: 'pzxid stands still when the end of a session deletes an ephemeral',
+    title: 'pzxid is not updated when closeSession deletes an ephemeral',
     origin: 'ZOOKEEPER-3145, 3249',
     level: 'server',
     edits: [
@@ -251,7 +252,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'digest-time',
-    title: 'a server takes its own time for that of a txn that was forwarded to the leader',
+    title: 'a server applies a txn with its own time instead of the leader’s',
     origin: 'this code; ZOOKEEPER-3114',
     level: 'server',
     edits: [
@@ -285,7 +286,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ephemerals-applied-only',
-    title: 'the end of a session names the ephemerals that are applied, and not those that are only proposed',
+    title: 'closeSession misses ephemerals that are proposed but not applied',
     origin: 'ZOOKEEPER-1496, 2355',
     level: 'server',
     edits: [
@@ -309,13 +310,12 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
       },
     ],
     test: { file: 'packages/server/test/ensemble.test.ts', name: 'close the links of a server that has to take a snapshot' },
-    survives:
-      'a server has to be sent a snapshot while it keeps connections with watches that fire meanwhile: rare (caught at seed 27 where a snapshot is taken after every second txn and nothing else is kept)',
+    survives: 'rare: a server must receive a snapshot while it has connections whose watches should fire',
   },
   // Preparing requests
   {
     id: 'prepare-applied-only',
-    title: 'a request is checked against what is applied, and not against what is proposed',
+    title: 'the validation of a request ignores changes that are proposed but not applied',
     origin: 'class PrepRequestProcessor, outstandingChanges',
     level: 'server',
     edits: [
@@ -352,7 +352,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'multi-goes-on',
-    title: 'a multi of which an operation fails keeps the others',
+    title: 'a multi with a failing operation applies the other operations',
     origin: 'atomic multi',
     level: 'server',
     edits: [
@@ -367,7 +367,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'sequence-by-count',
-    title: 'a sequential znode takes its number from how many children there are',
+    title: 'a sequential znode is numbered by the child count instead of cversion',
     origin: 'ZOOKEEPER-3249: duplicate sequential names',
     level: 'server',
     edits: [
@@ -381,8 +381,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'version-ignored',
-    title: 'setData asks for no version',
-    origin: 'zookeeper.md 1.4',
+    title: 'setData ignores the expected version',
+    origin: 'ZooKeeper’s API',
     level: 'server',
     edits: [
       {
@@ -396,7 +396,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   {
     id: 'not-empty-ignored',
     title: 'a znode with children may be deleted',
-    origin: 'zookeeper.md 1.4',
+    origin: 'ZooKeeper’s API',
     level: 'server',
     edits: [
       {
@@ -410,7 +410,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   {
     id: 'children-of-ephemerals',
     title: 'an ephemeral may have children',
-    origin: 'zookeeper.md 1.4',
+    origin: 'ZooKeeper’s API',
     level: 'server',
     edits: [
       {
@@ -424,7 +424,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'wrong-refusal',
-    title: 'a request that is right is refused: the count of a parent is not lowered when a child goes',
+    title: 'deleting a child does not lower the parent’s count, so valid requests fail',
     origin: 'ZOOKEEPER-2052',
     level: 'server',
     edits: [
@@ -461,14 +461,14 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'behind-sync',
-    title: 'requests behind a sync do not wait for it',
+    title: 'requests after a sync do not wait for it',
     origin: 'this code',
     level: 'server',
     edits: [{ file: CLIENT_PORT, find: '    this.#synchronizing = true;\n', replace: '' }],
   },
   {
     id: 'reply-zxid',
-    title: 'the reply to a write does not name its zxid, but the one before',
+    title: 'the reply to a write carries the previous zxid',
     origin: 'class FinalRequestProcessor',
     level: 'server',
     edits: [
@@ -482,8 +482,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   // Watches
   {
     id: 'event-after-reply',
-    title: 'an event leaves after the reply to the write that fires it',
-    origin: 'zookeeper.md 1.9',
+    title: 'an event is sent after the reply to the write that fires it',
+    origin: 'ZooKeeper’s API',
     level: 'server',
     edits: [
       {
@@ -501,18 +501,17 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'set-watches-tells-too-much',
-    title: 'setWatches tells of a change that the client has seen',
+    title: 'setWatches reports a change that the client has seen',
     origin: 'class DataTree.setWatches: >= for >',
     level: 'server',
     edits: [{ file: WATCH_EVENTS, find: 'if (since !== undefined && zxid <= since)', replace: 'if (since !== undefined && zxid < since)' }],
     expects: 'WatchNoPhantom',
     test: { file: 'packages/server/test/client-port.test.ts', name: 'are set again after a reconnection, and what was missed is told' },
-    survives:
-      'the last that a client has seen has to be the change of a znode that it watches: rare (caught at seed 97 of an earlier simulator)',
+    survives: 'rare: the last zxid that a client has seen must be a change to a znode that it watches',
   },
   {
     id: 'set-watches-tells-nothing',
-    title: 'setWatches sets every watch again and tells of nothing that happened meanwhile',
+    title: 'setWatches restores every watch but reports no missed change',
     origin: 'class DataTree.setWatches',
     level: 'server',
     edits: [{ file: WATCH_EVENTS, find: 'if (since !== undefined && zxid <= since)', replace: 'if (since !== undefined)' }],
@@ -520,7 +519,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'child-watch-czxid',
-    title: 'setWatches looks at mzxid of the parent for its children',
+    title: 'setWatches compares mzxid instead of pzxid for a child watch',
     origin: 'ZOOKEEPER-3145: missed watch',
     level: 'server',
     edits: [
@@ -534,7 +533,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'deleted-twice',
-    title: 'who watches the data and the children of a znode is told twice of its deletion',
+    title: 'a client with a data watch and a child watch gets two events for one deletion',
     origin: 'class DataTree.deleteNode',
     level: 'server',
     edits: [
@@ -563,8 +562,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'exist-watch-lost',
-    title: 'exists leaves no watch where there is no znode',
-    origin: 'zookeeper.md 1.9',
+    title: 'exists sets no watch if the znode is missing',
+    origin: 'ZooKeeper’s API',
     level: 'server',
     edits: [
       {
@@ -585,7 +584,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'persistent-watch-goes',
-    title: 'a watch of addWatch goes when it fires',
+    title: 'a persistent watch is removed when it fires',
     origin: 'class WatchManager: WatcherMode.PERSISTENT',
     level: 'server',
     edits: [
@@ -599,7 +598,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4475',
-    title: 'a recursive watch is told of the children of its path',
+    title: 'a recursive watch gets nodeChildrenChanged events',
     origin: 'ZOOKEEPER-4475',
     level: 'server',
     edits: [
@@ -613,7 +612,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'ZK-4466',
-    title: 'a persistent watch takes the place of a one-shot one at its path',
+    title: 'a persistent watch replaces the other watches on its path',
     origin: 'ZOOKEEPER-4466',
     level: 'server',
     edits: [
@@ -628,7 +627,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'told-of-each-watch',
-    title: 'a watcher is told of a change by each of its watches',
+    title: 'a client gets one event per watch instead of one per change',
     origin: 'class WatchManager: one event for each watcher',
     level: 'server',
     edits: [{ file: WATCH_TABLE, find: 'if (told?.has(watcher) !== true) watchers.push', replace: 'watchers.push' }],
@@ -658,7 +657,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'acl-shared',
-    title: 'a list of permissions is dropped while a znode still has it',
+    title: 'a shared ACL is freed while a znode still uses it',
     origin: 'ZOOKEEPER-4846, 3306',
     level: 'server',
     edits: [
@@ -672,7 +671,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'touched-at-opening-only',
-    title: 'a server tells the leader of a client when it connects, and not again',
+    title: 'a server reports only the first touch of a session to the leader',
     origin: 'class LearnerSessionTracker',
     level: 'server',
     edits: [{ file: CLIENTS, find: '    for (const session of touched) session.touched = false;\n', replace: '' }],

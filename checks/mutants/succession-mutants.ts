@@ -1,4 +1,7 @@
-/** Section F: lost stores, epochs without elections, hand-over, bulk and frames: what ZooKeeper does not have, or has otherwise. */
+/**
+ * Section F: lost stores, epochs without elections, hand-over, bulk transfer and frames. ZooKeeper
+ * lacks these or does them differently.
+ */
 import type { Mutant } from '../harness/mutant.ts';
 
 const CONFIG = 'packages/zab/src/config.ts';
@@ -15,14 +18,14 @@ const PEER_STATE = 'packages/zab/src/peer-state.ts';
 const SUCCESSION = 'packages/zab/src/succession.ts';
 const SYNC_PLAN = 'packages/zab/src/sync-plan.ts';
 
-/** Breaks what `packages/node/test/operators.test.ts` tries. */
+/** The test that catches the mutants of founding. */
 const OPERATORS = { file: 'packages/node/test/operators.test.ts', name: 'three servers lose no acknowledged write, and serve in the end' };
 
 export const SUCCESSION_MUTANTS: readonly Mutant[] = [
-  // Who counts
+  // Voters and candidates
   {
     id: 'ZK-2959',
-    title: 'observers count wherever a leader counts its learners',
+    title: 'observers count towards the leader’s quorums',
     origin: 'ZOOKEEPER-2959',
     level: 'zab',
     rule: 9,
@@ -49,8 +52,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'zero-weight',
-    title: 'a voter whose vote weighs nothing is elected',
-    origin: 'class QuorumHierarchical; zookeeper.md 1.16',
+    title: 'a voter with weight 0 is elected',
+    origin: 'class QuorumHierarchical',
     level: 'zab',
     rule: 9,
     edits: [
@@ -63,8 +66,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'no-suspects',
-    title: 'who was elected and said nothing is elected again',
-    origin: 'reliability.md N5',
+    title: 'a leader that was elected and stayed silent is elected again',
+    origin: 'decision 10',
     level: 'zab',
     rule: 5,
     edits: [{ file: LOOKING, find: ' && !this.#peer.state.suspects.has(vote.leader);', replace: ';' }],
@@ -83,11 +86,11 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: 'this.#silentTicksMax * 2) this.#peer.becomeLooking();',
       },
     ],
-    survives: 'it costs time, and seldom more than is allowed',
+    survives: 'it only costs time, and seldom more than the liveness check allows',
   },
   {
     id: 'suspects-for-ever',
-    title: 'who was elected and said nothing is never elected again',
+    title: 'a leader that was elected and stayed silent is excluded for ever',
     origin: 'this code',
     level: 'zab',
     rule: 5,
@@ -103,7 +106,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Lost stores
   {
     id: 'blank-votes',
-    title: 'a voter that has lost its store votes, by an empty history',
+    title: 'a voter that has lost its store votes with an empty history',
     origin: 'disk-loss rejoin with zxid 0; ZOOKEEPER-3781',
     level: 'zab',
     rule: 25,
@@ -125,7 +128,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-back-at-once',
-    title: 'a voter that has lost its store has its vote back once it is synchronized, in the epoch that it came to',
+    title: 'a voter that has lost its store regains its vote without waiting for a new epoch',
     origin: 'ZooKeeper’s `initialize`; decision 7',
     level: 'zab',
     rule: 25,
@@ -140,7 +143,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-never-back',
-    title: 'a voter that has lost its store is not given another epoch',
+    title: 'the leader starts no new epoch for a voter that has lost its store',
     origin: 'decision 7',
     level: 'zab',
     rule: 25,
@@ -157,7 +160,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'vote-unnoticed',
-    title: 'a voter that gets its vote while it looks for a leader goes on with what it heard as one without',
+    title: 'a server that regains its vote while LOOKING does not restart its election',
     origin: 'found in this code by the simulator',
     level: 'server',
     rule: 25,
@@ -169,12 +172,11 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: 'ElectionQuorum',
-    survives:
-      'the leader has to go in the moment in which a mark is on its way to the disk: rare (it was found at seed 76 of an earlier simulator)',
+    survives: 'rare: the leader must fail while a mark is being written',
   },
   {
     id: 'ZK-2325',
-    title: 'a store that cannot be read in full counts as one that can',
+    title: 'a damaged store is treated as intact',
     origin: 'ZOOKEEPER-2325, 3644, 3056',
     level: 'zab',
     rule: 25,
@@ -198,7 +200,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'unmark-undurable',
-    title: 'a damaged store is repaired before the end of its mark is on the disk',
+    title: 'a damaged store is repaired before the removal of its mark is durable',
     origin: 'decision 7',
     level: 'zab',
     rule: 26,
@@ -210,33 +212,33 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
       },
       { file: FOLLOWING, find: 'if (damaged && durable.marked) return;', replace: 'if (damaged && acceptedEpoch < 0) return;' },
     ],
-    survives: 'a crash has to come between two flushes of a store that has just been found damaged: rare',
+    survives: 'rare: a crash must fall between two flushes of a store that has just been found damaged',
   },
   {
     id: 'recency-until-promised',
-    title: 'a leader steps down for a history ahead of its own until a quorum has promised, and not until a quorum has its history',
+    title: 'a leader stops checking for newer histories once a quorum has promised, before that quorum is synchronized',
     origin: 'ZOOKEEPER-1191: waitForEpochAck; decision 7',
     level: 'zab',
     rule: 8,
     edits: [
       { file: ESTABLISHMENT, find: "if (state.stage !== 'BROADCAST' && moreRecent", replace: "if (state.stage === 'EPOCH' && moreRecent" },
     ],
-    survives: 'as ZK-1191: while votes arrive nobody is elected whom a voter is ahead of',
+    survives: 'as for ZK-1191: if votes arrive, no voter is ahead of the elected server',
   },
   // Epochs without elections, and hand-over
   {
     id: 'ahead-waits-for-ever',
-    title: 'a voter that has promised a later epoch is not given another',
+    title: 'the leader starts no new epoch for a voter that has promised a later one',
     origin: 'docs/zab.md: where we differ',
     level: 'zab',
     rule: 23,
     edits: [{ file: SUCCESSION, find: 'this.#establishment.mustWait(learner) || (learner.serves', replace: '(learner.serves' }],
     expects: 'Liveness',
-    survives: 'as never-gives-way: a promise two epochs ahead needs two discoveries in a row that fail',
+    survives: 'as for never-gives-way: a promise two epochs ahead needs two failed discoveries in a row',
   },
   {
     id: 'renewed-uncommitted',
-    title: 'the next epoch begins before everything of the last one is committed',
+    title: 'a new epoch starts before all txns of the previous one are committed',
     origin: 'decision 6',
     level: 'zab',
     rule: 24,
@@ -262,7 +264,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
           "    peer.setStatus({ state: 'LEADING', leader: peer.sid, epoch: state.epoch, serving: false });\n    state.stage = 'DRAINING';\n    this.drain();\n",
       },
     ],
-    survives: 'the application has to propose more in the very turn in which the counter ends: rare',
+    survives: 'rare: the application must propose more in the same turn in which the counter runs out',
   },
   {
     id: 'renewed-promises-kept',
@@ -289,7 +291,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'handover-early',
-    title: 'a leader hands over to one that has not acknowledged everything',
+    title: 'a leader hands over to a learner that has not acknowledged everything',
     origin: 'decision 8',
     level: 'zab',
     rule: 27,
@@ -297,13 +299,12 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'handover-to-blank',
-    title: 'a leader hands over to one that has no vote',
+    title: 'a leader hands over to a learner that has no vote',
     origin: 'decision 8',
     level: 'zab',
     rule: 27,
     edits: [{ file: SUCCESSION, find: 'return serves && counts && mayLead', replace: 'void counts;\n    return serves && mayLead' }],
-    survives:
-      'a leader has to be told to hand over to a voter that has lost its store, in the moment before it has its vote again: rare, and it ends in an election',
+    survives: 'rare, and it ends in an election: the target must have lost its store and not yet regained its vote',
   },
   // Bulk
   {
@@ -315,11 +316,11 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       { file: HISTORY_SENDER, find: 'const PIECE_BYTES_MAX = 64 * 1024;', replace: 'const PIECE_BYTES_MAX = Number.MAX_SAFE_INTEGER;' },
     ],
-    survives: 'no run has a log of more than one piece in memory; the simulator’s channels do not become slower by what is on them',
+    survives: 'no run has a log of more than one piece in memory, and simulated channels do not slow down under load',
   },
   {
     id: 'room-not-asked',
-    title: 'after the first piece of a snapshot or a log nothing follows',
+    title: 'only the first piece of a snapshot or log is sent',
     origin: 'decision 9',
     level: 'zab',
     rule: 28,
@@ -334,7 +335,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'diff-below-memory',
-    title: 'a learner that is behind the log in memory gets DIFF from where that begins',
+    title: 'a learner that is behind the in-memory log gets a DIFF from the base of that log',
     origin: 'ZOOKEEPER-2418, 4925',
     level: 'zab',
     rule: 16,
@@ -344,7 +345,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'piece-lost',
-    title: 'a learner takes a snapshot of which the last piece has not come',
+    title: 'a learner accepts a snapshot whose last piece is missing',
     origin: 'ZOOKEEPER-2872',
     level: 'zab',
     rule: 15,
@@ -365,7 +366,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'other-ensemble',
     title: 'a server follows a leader of another ensemble',
-    origin: 'reliability.md 4; decision 7',
+    origin: 'decision 7',
     level: 'zab',
     rule: 29,
     edits: [{ file: FOUNDING_PLAN, find: "return a !== '' && b !== '' && a !== b;", replace: "return a === '' && b === a && a !== b;" }],
@@ -408,7 +409,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Frames
   {
     id: 'frame-sequence',
-    title: 'a frame is taken whatever its number is',
+    title: 'the sequence number of a frame is not checked',
     origin: 'decision 11',
     level: 'zab',
     edits: [
@@ -426,7 +427,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'frame-nonce',
-    title: 'a frame is taken for whichever connection it is meant',
+    title: 'a frame that belongs to another connection is accepted',
     origin: 'decision 11',
     level: 'zab',
     edits: [
@@ -436,18 +437,18 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: 'if (view.getUint32(NONCE_AT) === this.#nonce.high && due < 0)',
       },
     ],
-    survives: 'a frame that strays onto another channel has to have the number that is due there: rare; `violations.test.ts` has it',
+    survives: 'rare: the stray frame must have the sequence number that is due; `violations.test.ts` covers it',
   },
   {
     id: 'frame-body-checksum',
-    title: 'a frame is taken whatever the checksum of its body',
+    title: 'the checksum of a frame’s body is not checked',
     origin: 'decision 11',
     level: 'zab',
     edits: [{ file: FRAME, find: 'if (crc32(body) !== this.#bodyCrc) {', replace: 'if (crc32(body) < this.#bodyCrc - this.#bodyCrc) {' }],
   },
   {
     id: 'bytes-after-close',
-    title: 'bytes that come after a close are taken',
+    title: 'bytes that arrive after a close are accepted',
     origin: 'decision 11',
     level: 'zab',
     edits: [
@@ -457,6 +458,6 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: "    if (this.#stage === 'CLOSED' && bytes.length === 0) {\n      this.#report({",
       },
     ],
-    survives: 'what comes after a close meets a role that has left the channel; `violations.test.ts` has it',
+    survives: 'the role has already left the channel; `violations.test.ts` covers it',
   },
 ];

@@ -1,6 +1,6 @@
 /**
- * The generator of histories. A new operation is one more line in `REQUESTS` (or in `OPS` where a multi may hold it) with its weight; one that this
- * repository has no record for can be tried as bytes.
+ * Generates random histories. To add an operation, add a weighted line to `REQUESTS`, and to `OPS`
+ * if a multi may contain it. An operation that has no record type here can be sent as raw bytes.
  */
 import {
   AddWatchMode,
@@ -39,7 +39,10 @@ function weighted<T>(weight: number, arbitrary: Arbitrary<T>): Weighted<T> {
 
 const PROOFS = ['alice:1', 'bob:2', 'carol:3:4'] as const;
 
-/** Few, so that requests of different sessions meet; the first ones are what a counter-example is shrunk to. */
+/**
+ * Few paths, so that the requests of different sessions collide. Counter-examples shrink towards
+ * the first ones.
+ */
 const znode = fc.oneof(
   weighted(3, fc.constantFrom('~/a', '~/b', '~/a/x')),
   weighted(2, fc.constantFrom('~/a/y', '~/b/x', '~/c', '~/a/x/deep', '~/a/s0000000000', '~/b/e0000000001', '~')),
@@ -88,11 +91,11 @@ const version = fc.oneof(
   weighted(1, fc.constantFrom(-2, 7, 0x7fff_ffff, -0x8000_0000)),
 );
 
-/** A number of any magnitude from 4 to 2 ** `bitsMax`: as many are from 8 to 15 as from 2,048 to 4,095. */
+/** Generates a number from 4 to 2 ** `bitsMax`. All magnitudes are equally likely. */
 const magnitude = (bitsMax: number): Arbitrary<number> =>
   fc.integer({ min: 3, max: bitsMax }).chain((bits) => fc.integer({ min: 1 << (bits - 1), max: 1 << bits }));
 
-/** Up to 64 KiB, so that a multi of them has room in a frame. */
+/** Data of up to 64 KiB, so that a multi still fits in a frame. */
 const longData = magnitude(16).map((length) => new Uint8Array(length).fill(7));
 const longPath = magnitude(16).map((length) => `~/a/${'n'.repeat(length)}`);
 
@@ -155,7 +158,7 @@ const flags = fc.oneof(
   ),
 );
 
-/** Sequential znodes get names that other requests know. */
+/** Paths for creates. The prefixes give sequential znodes names that other requests use. */
 const createPath = fc.oneof(
   weighted(40, path),
   weighted(10, fc.constantFrom('~/a/s', '~/b/e', '~/s', '~/a/', '~/b//')),
@@ -167,7 +170,7 @@ const createContainer = fc.record({
   type: fc.constant(OpCode.createContainer),
   ...{ path: createPath, data, acl, flags: fc.constant(CreateMode.CONTAINER) },
 });
-/** No time ends within a history. */
+/** The TTLs are long enough not to expire during a history. */
 const createTtl = fc.record({
   type: fc.constant(OpCode.createTTL),
   ...{ path: createPath, data, acl },
@@ -176,14 +179,14 @@ const createTtl = fc.record({
 });
 const remove = fc.record({ type: fc.constant(OpCode.delete), path, version });
 const setData = fc.record({ type: fc.constant(OpCode.setData), path, data, version });
-/** Not of a znode that all histories share. */
+/** A setACL never targets a znode that all histories share. */
 const setAcl = fc
   .record({ type: fc.constant(OpCode.setACL), path, acl, version })
   .map((request) => (request.path.startsWith('/') ? { ...request, path: '~' } : request));
 const check = fc.record({ type: fc.constant(OpCode.check), path, version });
 const read = (type: ReadRequest['type'], watch: Arbitrary<boolean> = fc.boolean()) => fc.record({ type: fc.constant(type), path, watch });
 
-/** What a multi may hold. */
+/** The operations that a multi may contain. */
 const OPS: readonly Weighted<MultiOp>[] = [
   weighted(5, create),
   weighted(1, createContainer),
@@ -225,7 +228,7 @@ const auth = fc.record({
   auth: proof.map((text) => new TextEncoder().encode(text)),
 });
 
-/** Some that are none, too. */
+/** A checkWatches or removeWatches, sometimes with an invalid watcher type. */
 const watcherRequest = fc.record({
   type: fc.constantFrom(OpCode.checkWatches, OpCode.removeWatches),
   path,
@@ -269,7 +272,8 @@ const setWatches = fc.record({ slot: slotArbitrary(), ...lists }).map(({ slot, s
 });
 
 /**
- * Most of the watches that stay are of one mode for each slot, because 3.8 has one for each path: the first has none, the second persistent ones, the third recursive ones.
+ * ZooKeeper 3.8 keeps one watch mode per client and path, so each slot mostly uses one mode:
+ * one-shot in slot 0, persistent in slot 1, recursive in slot 2.
  */
 const addWatch = fc
   .tuple(fc.oneof(weighted(6, fc.constantFrom(1, 2)), weighted(1, fc.constant(0))), path, fc.constantFrom(0, 0, 0, 0, 0, 0, 1, 1, 2, -1))
@@ -295,7 +299,10 @@ function slotArbitrary(): Arbitrary<number> {
 const requestStep = (request: Arbitrary<Request>): Arbitrary<RequestStep> =>
   fc.record({ kind: fc.constant('request'), slot: slotArbitrary(), request });
 
-/** What both answer in its order. It leaves no watches: where they meet others of the same path, rows of docs/compatibility.md are about what comes next. */
+/**
+ * Requests that both servers answer in order, so they can be pipelined. They set no watches,
+ * because several watches on one path lead to known differences (docs/compatibility.md).
+ */
 const together = fc.oneof(
   weighted(4, create),
   weighted(3, remove),
@@ -315,17 +322,17 @@ const pipelineStep: Arbitrary<PipelineStep> = fc
     requests: fc.array(together, { minLength: 2, maxLength: 12 }),
     last: fc.oneof(weighted(9, fc.constant([])), weighted(1, fc.constant([{ type: OpCode.closeSession }]))),
   })
-  .map(({ slot, requests, last }) => ({ kind: 'pipeline', slot, requests: [...requests.filter(isOfOneMind), ...last] }));
+  .map(({ slot, requests, last }) => ({ kind: 'pipeline', slot, requests: [...requests.filter(hasComparableReply), ...last] }));
 
-/** Whether no row of docs/compatibility.md is about it that takes its whole answer out. */
-function isOfOneMind(request: Request): boolean {
+/** Returns false if a known difference would remove the whole reply from the comparison. */
+function hasComparableReply(request: Request): boolean {
   const ops = request.type === OpCode.multi ? request.ops : [request];
   return ops.every((op) => !('path' in op && op.path === '') && !('flags' in op && (op.flags === 5 || op.flags === 6)));
 }
 
 const READ_BYTES = Uint8Array.of(0, 0, 0, 1, 0x2f);
 
-/** Opcodes that nobody knows, or that no client may send; bodies that end too early. */
+/** Unknown opcodes, opcodes that clients must not send, and truncated bodies. */
 const bytesStep: Arbitrary<BytesStep> = fc.record({
   kind: fc.constant('bytes'),
   slot: slotArbitrary(),
@@ -343,7 +350,10 @@ const bytesStep: Arbitrary<BytesStep> = fc.record({
   body: fc.oneof(fc.constant(new Uint8Array(0)), fc.constant(READ_BYTES), fc.uint8Array({ maxLength: 3 })),
 });
 
-/** A ping under an xid of its own; a createSession that cannot be read, because theirs takes one that can be for a handshake and changes the session. */
+/**
+ * A ping with an ordinary xid, or a malformed createSession. Apache would treat a well-formed
+ * createSession as a handshake and switch the session.
+ */
 const strangeStep: Arbitrary<BytesStep> = fc
   .tuple(slotArbitrary(), fc.constantFrom({ type: OpCode.ping, xid: 77 }, { type: OpCode.createSession }))
   .map(([slot, request]) => ({ kind: 'bytes', slot, body: new Uint8Array(0), ...request }));
@@ -368,7 +378,7 @@ const connectStep: Arbitrary<ConnectStep> = fc.record({
   withReadOnly: fc.boolean(),
 });
 
-/** On the next connection, many watches on znodes that are not there. */
+/** A setWatches with many watches on missing znodes, as after a reconnect. */
 const manyWatches = magnitude(11).map((length): Request => {
   const existWatches = Array.from({ length }, (_, index) => `~/a/none-${index}`);
   return { type: OpCode.setWatches, relativeZxid: NO_ZXID, dataWatches: [], existWatches, childWatches: [] };
@@ -392,7 +402,7 @@ const step: Arbitrary<Step> = fc.oneof(
   weighted(6, strangeStep),
 );
 
-/** Histories of up to so many steps; a scene counts as one. */
+/** Generates histories of up to `stepsMax` steps. A scene counts as one step. */
 export function histories(stepsMax: number): Arbitrary<Step[]> {
   const some = fc.oneof(
     weighted(

@@ -1,4 +1,4 @@
-/** A difference as text: every step of the history, and what theirs and ours have answered in two columns. */
+/** Prints a difference: every step of the history, with the two servers' answers side by side. */
 import type { Request } from '@quorate/protocol';
 import { type Step, stepName } from './history.ts';
 import type { Message, Observation } from './observation.ts';
@@ -6,7 +6,7 @@ import type { Lap } from './run-history.ts';
 
 const COLUMN = 78;
 
-/** The laps of a history that differs in its last; `theirs` is who was compared with Quorate. */
+/** Formats a history whose last lap differs. `theirs` is the heading of the left column. */
 export function columns(laps: readonly Lap[], theirs = 'Apache ZooKeeper'): string[] {
   const lines = [row(theirs, 'Quorate'), row('', '').replaceAll(' ', '-')];
   for (const [index, lap] of laps.entries()) {
@@ -51,7 +51,7 @@ function row(left: string, right: string): string {
   return `${left.padEnd(COLUMN)} | ${right}`;
 }
 
-/** A step in one line. */
+/** Describes a step in one line. */
 export function describeStep(step: Step): string {
   const who = `slot ${step.slot}`;
   if (step.kind === 'pipeline') return `${who}, together: ${step.requests.map((request) => describeRequest(request)).join('; ')}`;

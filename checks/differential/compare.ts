@@ -1,7 +1,7 @@
-/** Whether two observations are the same, zxids by their order alone. */
+/** Compares two observations. Zxids are compared by their order only. */
 import { type Observation, type Plain, ZXID_FIELDS } from './observation.ts';
 
-/** A place where the two differ; undefined where one has nothing there. */
+/** A field that differs. A value is undefined if that side lacks the field. */
 export interface Difference {
   readonly where: string;
   readonly theirs: Plain | undefined;
@@ -9,14 +9,14 @@ export interface Difference {
 }
 
 /**
- * The zxids of two servers that have stood in the same place. Invariant: the order of one's is the order of the other's, equality included.
- * 0 and −1 are no txns: they stand for themselves.
+ * The pairs of zxids that the two servers have sent in the same field. Invariant: both sides order
+ * the pairs the same way, equality included. 0 and −1 are not txns, and must match exactly.
  */
 export class ZxidPairs {
   readonly #theirs: number[] = [];
   readonly #ours: number[] = [];
 
-  /** Notes a pair; false where it contradicts an earlier one. */
+  /** Records a pair. Returns false if it contradicts an earlier pair. */
   add(theirs: number, ours: number): boolean {
     if (theirs <= 0 || ours <= 0) return theirs === ours;
     let at = this.#theirs.length;
@@ -30,7 +30,7 @@ export class ZxidPairs {
   }
 }
 
-/** Every difference between two observations of the same step. */
+/** Returns every difference between two observations of the same step. */
 export function compare(theirs: Observation, ours: Observation, zxids: ZxidPairs): Difference[] {
   const differences: Difference[] = [];
   walk(theirs as unknown as Plain, ours as unknown as Plain, '', differences, zxids);

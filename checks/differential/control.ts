@@ -1,4 +1,7 @@
-/** A client of a run's own that may do everything: it makes the folder of the run and looks at what its sessions may not. */
+/**
+ * A superuser client. It creates the folder of a history, and reads what the history's own sessions
+ * may not.
+ */
 import {
   AddWatchMode,
   EventType,
@@ -16,7 +19,7 @@ import { RawConnection, type Received } from '../harness/raw-connection.ts';
 import { SESSION_TIMEOUT_MAX_MS, SUPER_PROOF } from '../harness/settings.ts';
 import type { Way } from '../harness/way.ts';
 
-/** Long enough for a machine that is busy with much else. */
+/** Long enough for a busy machine. */
 const TIMEOUT_MS = 30_000;
 const NO_DATA = new Uint8Array(0);
 
@@ -37,12 +40,15 @@ export class Control {
     return control;
   }
 
-  /** Of the last reply. */
+  /** The highest zxid in a reply so far. */
   get lastZxid(): Zxid {
     return this.#lastZxid;
   }
 
-  /** Creates the folder, within one of its own as well, a few znodes that every history begins with, and where their quotas would be; gives the zxid of that. */
+  /**
+   * Creates the folder, its parent, the znodes that every history starts with, and their quota
+   * paths. Returns the zxid of that txn.
+   */
   async create(folder: string): Promise<Zxid> {
     const parent = folder.slice(0, folder.lastIndexOf('/'));
     const paths = [parent, folder, `${folder}/a`, `${folder}/b`, `${folder}/a/x`];
@@ -55,7 +61,7 @@ export class Control {
     return zxid;
   }
 
-  /** A txn that changes nothing which a history looks at: a znode beside its folder comes and goes. */
+  /** Commits a txn that changes nothing: a delete of a znode that does not exist. */
   async write(folder: string): Promise<void> {
     const path = '/zookeeper/quorate-differential-none';
     await this.#call({ type: OpCode.delete, path: `${path}${folder}`, version: 0 });
@@ -74,17 +80,17 @@ export class Control {
     return found;
   }
 
-  /** Brings the server up to what was committed before. */
+  /** Waits until the server has applied everything committed so far. */
   async sync(): Promise<void> {
     await this.#call({ type: OpCode.sync, path: '/' });
   }
 
-  /** Looks at a path from now on, for `gone`. */
+  /** Starts to watch a path, for `gone`. */
   async watch(path: string): Promise<void> {
     await this.#call({ type: OpCode.addWatch, path, mode: AddWatchMode.persistent });
   }
 
-  /** Waits until the znode of a path that is looked at was deleted; false where it was not. */
+  /** Waits until a watched znode is deleted. Returns false on timeout. */
   async gone(path: string, timeoutMs: number): Promise<boolean> {
     const connection = this.#connection;
     const isGone = (message: Received): boolean =>
@@ -111,7 +117,7 @@ export class Control {
   }
 }
 
-/** A connection whose handshake is answered. A server that has just been elected may end the first ones. */
+/** Opens a session. Retries, because a server may close connections just after an election. */
 export async function connected(way: Way): Promise<RawConnection> {
   const session = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: SESSION_TIMEOUT_MAX_MS };
   const request = { kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session } as const;
@@ -122,5 +128,5 @@ export async function connected(way: Way): Promise<RawConnection> {
     if (await connection.until(() => connection.received.length > 0, TIMEOUT_MS)) return connection;
     connection.destroy();
   } while (way.clock.now() < giveUpAt);
-  throw new Error('a server gives no session');
+  throw new Error('a server does not grant a session');
 }

@@ -1,4 +1,4 @@
-/** Many histories against two servers or ensembles, the first that differs made small. */
+/** Runs many histories against two servers or ensembles, and shrinks the first that differs. */
 import fc from 'fast-check';
 import type { Way } from '../harness/way.ts';
 import { histories } from './arbitrary.ts';
@@ -11,26 +11,26 @@ import { Side } from './side.ts';
 import { Tally } from './tally.ts';
 
 export interface DifferentialOptions {
-  /** The ways to the servers of each, as many to one as to the other; the first lead. */
+  /** The servers of each side, leader first. Both lists have the same length. */
   readonly theirs: readonly Way[];
   readonly ours: readonly Way[];
-  /** What may differ. */
+  /** The differences that are allowed. */
   readonly known: readonly KnownDifference[];
   readonly runs: number;
   readonly stepsMax: number;
   readonly seed?: number | undefined;
-  /** Where fast-check has found a counter-example. */
+  /** The path to a counter-example that fast-check found earlier. */
   readonly path?: string | undefined;
-  /** How many histories may be run to make the one that differs smaller. */
+  /** The most histories to run while shrinking. */
   readonly shrinksMax: number;
   readonly onHistory?: ((tally: Tally) => void) | undefined;
 }
 
 export interface Result {
   readonly seed: number;
-  /** Only histories without a difference, and none of those of shrinking. */
+  /** The counts up to the first difference. Shrinking is not counted. */
   readonly tally: Tally;
-  /** The smallest history that differs, as it went then and when it was run once more; undefined where none differs. */
+  /** The smallest history that differs, if any, with its outcome and that of one more run. */
   readonly found:
     | { readonly steps: readonly Step[]; readonly path: string; readonly outcome: Outcome; readonly again: Outcome }
     | undefined;
@@ -39,14 +39,15 @@ export interface Result {
 export async function differential(options: DifferentialOptions): Promise<Result> {
   const { theirs, ours, known, runs, stepsMax, seed, path, shrinksMax, onHistory } = options;
   const tally = new Tally();
-  /** Of the last history that differed. */
+  /** The outcome of the last history that differed. */
   let outcome: Outcome | undefined;
-  /** Why no further history can be run: there is nothing to be made smaller. */
+  /** The error that stops the run. It is not a difference, so nothing is shrunk. */
   let broken = undefined as Error | undefined;
   let shrinks = 0;
   let count = 0;
   const run = async (steps: readonly Step[]): Promise<Outcome> => {
-    // In another folder, so that the number of a sequential znode beside it does not depend on the histories before.
+    // Each folder gets its own parent, so that the number of a sequential znode next to the folder
+    // does not depend on earlier histories.
     const folder = `/h${String(++count).padStart(6, '0')}/t`;
     const sides = { theirs: await Side.open(theirs, folder), ours: await Side.open(ours, folder) };
     const went = await runHistory(steps, sides, { known, tally: outcome === undefined ? tally : new Tally() });

@@ -1,9 +1,10 @@
 /**
- * A client that does nothing but ping.
+ * A client that only pings.
  *
- * A server of an Apache ensemble can fall asleep over a request that has just come: `CommitProcessor` of 3.8.0 looks whether there is something to do, and only then takes
- * the lock under which it would be woken, so that what comes in between lies there until the next request of any client or the next commit. Where there are
- * other clients nobody notices. In a history nobody else says anything, so this client does.
+ * A server in an Apache 3.8.0 ensemble can miss a wake-up: `CommitProcessor` checks for work before
+ * it takes the lock on which it waits. A request that arrives in between stays queued until the
+ * next request or commit. Other clients normally hide this. A history has no other clients, so this
+ * one supplies the traffic.
  */
 import { encodeClientMessage, OpCode, Xid } from '@quorate/protocol';
 import type { Way } from '../harness/way.ts';

@@ -1,52 +1,64 @@
 /**
- * What a history is made of: steps, as data, that name sessions by slot and everything else that differs between two servers by a word.
+ * The steps of a history, as data. Steps refer to sessions by slot, and to other server-specific
+ * values by symbolic names.
  *
- * A path that begins with `~` lies in the folder that a run has for itself, so that trees begin equal; one that begins with `/zookeeper/quota~` where the
- * quotas of that folder are.
+ * Each history runs in its own folder, so that both trees start equal. In a path, `~` stands for
+ * that folder, and `/zookeeper/quota~` for its quotas.
  */
 import { type MultiOp, OpCode, opCodeName, type Request } from '@quorate/protocol';
 
 /** How many sessions a history has at a time: slots 0, 1, 2. */
 export const SLOTS = 3;
 
-/** A request. A slot without a connection connects first, with its own session where it has one. */
+/** A request. A disconnected slot connects first, and resumes its session if it has one. */
 export interface RequestStep {
   readonly kind: 'request';
   readonly slot: number;
-  /** The `relativeZxid` of a setWatches or setWatches2 stands for nothing; `since` says what is sent. */
+  /** For setWatches and setWatches2, `since` replaces the request's `relativeZxid`. */
   readonly request: Request;
   readonly since?: Since;
 }
 
-/** Of a setWatches: nothing was seen, what was seen before the history, all that was seen until now, more than there is. */
+/**
+ * The last zxid that a client claims to have seen: none, the one before the history, its real one,
+ * or one that does not exist yet.
+ */
 export type Since = 'nothing' | 'start' | 'now' | 'future';
 
-/** Several requests that are under way together. */
+/** Several requests that are in flight together. */
 export interface PipelineStep {
   readonly kind: 'pipeline';
   readonly slot: number;
   readonly requests: readonly Request[];
 }
 
-/** A header and bytes that are no request of that type, or one that this code has no record for. */
+/** A header and raw bytes: a malformed request, or one that has no record type here. */
 export interface BytesStep {
   readonly kind: 'bytes';
   readonly slot: number;
   readonly type: number;
   readonly body: Uint8Array;
-  /** Instead of the slot's next xid. */
+  /** The xid to use instead of the slot's next one. */
   readonly xid?: number;
 }
 
-/** A handshake on a new connection, which is the slot's from then on; the old one stays open where the server leaves it open. */
+/**
+ * A handshake on a new connection, which becomes the slot's connection. The client leaves the old
+ * one open during the step.
+ */
 export interface ConnectStep {
   readonly kind: 'connect';
   readonly slot: number;
-  /** The server, as one of as many as there are. */
+  /** The index of the server, modulo the number of servers. */
   readonly server: number;
   /**
-   * new: a session is made. own: the slot's, again. other: that of the next slot. stranger: the slot's, with a wrong password.
-   * closed: one that was ended. unknown: an id that was never given out.
+   * The session to ask for:
+   * - new: a new session.
+   * - own: the slot's session.
+   * - other: the next slot's session.
+   * - stranger: the slot's session, with a wrong password.
+   * - closed: a session that has ended.
+   * - unknown: an id that was never issued.
    */
   readonly session: 'new' | 'own' | 'other' | 'stranger' | 'closed' | 'unknown';
   readonly timeOut: number;
@@ -54,54 +66,60 @@ export interface ConnectStep {
   readonly withReadOnly: boolean;
 }
 
-/** The client's side of a connection goes away without a word. */
+/** The client drops its connection without closing the session. */
 export interface DropStep {
   readonly kind: 'drop';
   readonly slot: number;
 }
 
-/** The slot's client connects once more, asks for the shortest timeout and is never heard again; until its session has expired nothing else happens. */
+/**
+ * The client reconnects with the shortest timeout and goes silent. The history continues when the
+ * session has expired.
+ */
 export interface ExpireStep {
   readonly kind: 'expire';
   readonly slot: number;
-  /** Less than the shortest timeout. */
+  /** The requested timeout, which is below the server's minimum. */
   readonly timeOut: number;
 }
 
 export type Step = RequestStep | PipelineStep | BytesStep | ConnectStep | DropStep | ExpireStep;
 
-/** What a step is, in one word: an operation by ZooKeeper's name, else its kind. */
+/** Returns ZooKeeper's name for the step's operation, or else the kind of the step. */
 export function stepName(step: Step): string {
   if (step.kind === 'request') return opCodeName(step.request.type) ?? String(step.request.type);
   if (step.kind === 'bytes') return opCodeName(step.type) === undefined ? 'unknown opcode' : `${opCodeName(step.type)}, raw bytes`;
   return step.kind === 'connect' ? `connect (${step.session})` : step.kind;
 }
 
-/** The requests of a step, in the order of their replies. */
+/** Returns the requests of a step, in the order of their replies. */
 export function requestsOf(step: Step): readonly Request[] {
   if (step.kind === 'request') return [step.request];
   return step.kind === 'pipeline' ? step.requests : [];
 }
 
-/** The same, with the operations of a multi in its place. */
+/** Returns the requests of a step, with each multi replaced by its operations. */
 export function operationsOf(step: Step): readonly (Request | MultiOp)[] {
   return requestsOf(step).flatMap((request): readonly (Request | MultiOp)[] => (request.type === OpCode.multi ? request.ops : [request]));
 }
 
-/** True where ZooKeeper 3.8 answers nothing at all, so that nobody should wait for it. */
+/** Returns true if ZooKeeper 3.8 never answers this step. */
 export function isSilent(step: Step): boolean {
   if (step.kind === 'request') return step.request.type === OpCode.check;
   return step.kind === 'bytes' && step.type === OpCode.check;
 }
 
-/** True of what only one server of theirs can be asked: an ensemble does not get over it, or has another znode there (docs/compatibility.md). */
+/**
+ * Returns true if the step needs a standalone Apache server. An Apache ensemble does not recover
+ * from it, or has different content in that znode (docs/compatibility.md).
+ */
 export function isForOneServer(step: Step): boolean {
   if (step.kind === 'bytes') return step.type === OpCode.check || step.type === OpCode.reconfig;
   if (step.kind === 'request' && step.request.type === OpCode.check) return true;
   return operationsOf(step).some((op) => 'path' in op && op.path === '/zookeeper/config');
 }
 
-/** The path that a request is about, where it is about one. */
+/** Returns the path of the step's request, if it has one. */
 export function pathOf(step: Step): string | undefined {
   return step.kind === 'request' && 'path' in step.request ? step.request.path : undefined;
 }

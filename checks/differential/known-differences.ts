@@ -1,8 +1,9 @@
 /**
- * The differences that docs/compatibility.md lists, as data: how each is recognised, and what the two answers are without it.
+ * The differences that docs/compatibility.md lists, each with code that recognises and removes it.
  *
- * An entry explains as little as it can: it takes out of both observations what its row is about, and everything else is compared all the same. Entries are
- * asked in their order: those that take messages out come before those that look at messages in the same place. `checks/repository/differential.test.ts` holds them against the document, row by row.
+ * An entry removes only what its row describes; the rest is still compared. Entries are applied in
+ * order: those that remove messages come before those that pair messages by position.
+ * `checks/repository/differential.test.ts` checks that the entries match the rows of the document.
  */
 import { CreateMode, OpCode, WatcherType } from '@quorate/protocol';
 import { operationsOf, pathOf, requestsOf, type Step } from './history.ts';
@@ -32,22 +33,24 @@ export interface KnownContext {
   readonly had: readonly StandingWatch[];
   /** All watches after the step. */
   readonly watches: StandingWatches;
-  /** Whether a connection could read a znode before the step and can still: what events are filtered by. */
+  /** Returns true if a connection may read a znode both before and after the step. */
   mayRead(connection: string, path: string): boolean;
 }
 
 /**
- * What has to be done so that the rest of a history can be compared, besides cutting at both what only one has ended. write: both get a txn of no
- * interest, because one had it already, and the slot's client counts as having seen it, because it may have seen more of one than of the other. reset: the
- * same, and the slot's connection is cut at both, because only one has a watch for it. end: nothing, the trees differ.
+ * The action that brings both sides back in step after a known difference. In every case, a
+ * connection that only one side has closed is closed on both.
+ * - write: only one side may have committed a txn. Both commit an empty txn, and the slot's client
+ *   counts as having seen it.
+ * - reset: as for write, and the slot's connection is closed, because only one side has a watch.
  */
-export type Aftermath = 'none' | 'reset' | 'write' | 'end';
+export type Aftermath = 'none' | 'reset' | 'write';
 
 export interface KnownDifference {
   /** The first cell of its row in docs/compatibility.md. */
   readonly row: string;
   readonly after: Aftermath;
-  /** The two sides without this difference; undefined where it is not there. */
+  /** Returns both sides without this difference, or undefined if it does not occur. */
   explain(pair: Pair, context: KnownContext): Pair | undefined;
 }
 
@@ -201,7 +204,7 @@ export const KNOWN: readonly KnownDifference[] = [
       const without = (observation: Observation): Observation =>
         withoutSilent(
           mapSeen(observation, (seen, connection) =>
-            // What theirs hears there of the step itself comes behind what ours has heard.
+            // Apache may send further messages about this step on the old connection.
             cut.includes(connection) ? { messages: seen.messages.slice(0, heard(ours, connection)), ended: false } : seen,
           ),
         );
@@ -327,25 +330,25 @@ export const KNOWN: readonly KnownDifference[] = [
   },
 ];
 
-const NOT_TOGETHER = 'what is sent together is what both answer in its order';
-const NOT_AT_THREE = 'it is asked of one server of theirs alone, which is as ours';
+const NOT_TOGETHER = 'only requests that both servers answer in order are pipelined';
+const NOT_AT_THREE = 'it is sent only to a standalone Apache server, which answers as we do';
 const NOT_CUT_OFF = 'a history has neither local sessions nor a server that has lost the others';
 
-/** Rows that no history can meet, and why. */
+/** The rows that no generated history can reach, each with the reason. */
 export const NOT_GENERATED: ReadonlyMap<string, string> = new Map([
   ['a server that has lost its leader', 'no server is lost while a history is played'],
-  ['createContainer with the flag of another mode', 'a generated createContainer has its own'],
-  ['createTTL, within a multi, with a flag without TTL', 'a generated createTTL has one of its own'],
-  ['createTTL where `zookeeper.extendedTypesEnabled` is not set', 'theirs is started with it'],
+  ['createContainer with the flag of another mode', 'a generated createContainer has the flag CONTAINER'],
+  ['createTTL, within a multi, with a flag without TTL', 'a generated createTTL has a flag with TTL'],
+  ['createTTL where `zookeeper.extendedTypesEnabled` is not set', 'Apache is started with it'],
   ['a multiRead of nothing but a write', 'a generated multiRead holds reads'],
   [
     'a multi, or requests under way at once, below a hard limit',
     'one operation is in flight, and a generated multi has one change where limits are',
   ],
   ['limits that cannot be read (`zookeeper_limits`)', 'generated limits can be read'],
-  ['stats that cannot be read (`zookeeper_stats`), when what they count changes', 'their server would die of it'],
-  ['a znode `zookeeper_limits` directly below `/zookeeper/quota`', 'their server would die of it'],
-  ['stats after a restart', 'servers run through'],
+  ['stats that cannot be read (`zookeeper_stats`), when what they count changes', 'the Apache server would crash'],
+  ['a znode `zookeeper_limits` directly below `/zookeeper/quota`', 'the Apache server would crash'],
+  ['stats after a restart', 'no server is restarted'],
   ['the scheme `x509` in an ACL', 'histories name ids of the other schemes'],
   ['a request of more than 1,048,575 bytes (`jute.maxbuffer`)', 'generated requests are shorter'],
   ['a txn that is larger than its request, because the ACL `auth` stands for many ids', 'a generated client has proved few ids'],
@@ -375,7 +378,10 @@ export const NOT_GENERATED: ReadonlyMap<string, string> = new Map([
   ['a string that is null, but for the id of an ACL', 'generated requests hold what their records can hold'],
   ['a list of ACLs whose count is below −1', 'generated requests hold what their records can hold'],
   ['a string that is not UTF-8', 'generated requests hold what their records can hold'],
-  ["a character above U+FFFF in an answer (the path of sync, an event of setWatches, an ACL's id)", 'what they answer cannot be read'],
+  [
+    "a character above U+FFFF in an answer (the path of sync, an event of setWatches, an ACL's id)",
+    'the answer of Apache cannot be decoded',
+  ],
 ]);
 
 function typeOf(step: Step): number | undefined {
@@ -395,7 +401,7 @@ function watcherTypeOf(step: Step): number | undefined {
   return step.kind === 'request' && 'watcherType' in step.request ? step.request.watcherType : undefined;
 }
 
-/** Theirs has found a watch where the client has none of that kind. */
+/** Returns true if only Apache has found a watch. */
 function isTakenForOne(theirs: Message, ours: Message): boolean {
   return theirs['err'] === 'OK' && ours['err'] === 'NO_WATCHER';
 }

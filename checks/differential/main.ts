@@ -1,17 +1,19 @@
 /**
- * `npm run test:differential`: random histories of several sessions against Apache ZooKeeper 3.8 and against Quorate, over TCP and through the same bytes.
- * Whatever docs/compatibility.md does not list must be the same: replies, events and their order, how connections end. At the end our tree takes all that
- * theirs has logged, and must have the digest of theirs after each txn.
+ * `npm run test:differential` sends the same random histories of several sessions to Apache
+ * ZooKeeper 3.8 and to Quorate over TCP. Replies, events, their order and closed connections must
+ * match, except as docs/compatibility.md lists. Finally Apache's log is replayed on our tree, which
+ * must have the logged digest after each txn. Needs Debian's zookeeper and default-jre-headless.
  *
- *     npm run test:differential -- --runs 500                 needs Debian's zookeeper and default-jre-headless
- *     npm run test:differential -- --runs 500 --servers 3     three servers each; sessions begin at all of them and move
- *     npm run test:differential -- --runs 500 --servers 3 --alone    the same against one of theirs
- *     npm run test:differential -- --runs 500 --model         against a model in Apache's place, without Java, ports or real time
- *     npm run test:differential -- --seed N [--path P]        a run again; with the path, only what it has found
+ *     --runs 100            the number of histories
+ *     --servers 3           three servers on each side; sessions move between them
+ *     --servers 3 --alone   three Quorate servers against one Apache server
+ *     --model               a model instead of Apache: no Java, ports or real time
+ *     --seed N [--path P]   repeats a run, or with the path only its counter-example
+ *     --steps 60            the most steps in a history
+ *     --shrinks 500         the most runs for shrinking a history that differs
  *
- * A history has up to so many steps (`--steps 60`), and one that differs is made smaller by so many further runs at most (`--shrinks 500`).
- *
- * Exit status 1 where something differs, or where a run of 500 and more leaves a cell of the table empty that matters; 2 for a command line that makes no sense.
+ * Exits with 1 if a history differs, or if 500 or more runs miss a required outcome. Exits with 2
+ * if the command line is invalid.
  */
 import { parseArgs } from 'node:util';
 import { VirtualClock } from 'quorate';
@@ -28,12 +30,12 @@ import { startModel } from './model.ts';
 import { startOurs, startVirtual } from './ours.ts';
 import { emptyCells, report } from './report.ts';
 
-/** So many histories must fill every cell that matters. */
+/** A run with this many histories must reach every required outcome. */
 const RUNS_FOR_ALL_CELLS = 500;
 
 interface Options extends Pick<DifferentialOptions, 'runs' | 'stepsMax' | 'shrinksMax' | 'seed' | 'path'> {
   readonly servers: number;
-  /** Theirs is one server, whatever ours is. */
+  /** True if Apache runs standalone, however many servers Quorate has. */
   readonly alone: boolean;
   readonly model: boolean;
 }
@@ -66,7 +68,7 @@ function readOptions(): Options {
 interface Contestants {
   readonly theirs: Started;
   readonly ours: Started;
-  /** Where theirs logs its txns, if it does. */
+  /** The folder of Apache's txn log. The model has none. */
   readonly logFolder?: string;
 }
 
@@ -80,7 +82,7 @@ async function start({ servers, alone, model }: Options): Promise<Contestants> {
   return { theirs: startModel(servers, clock), ours: await startVirtual(servers, clock) };
 }
 
-/** So many of theirs, kept awake where they are more than one. */
+/** Starts Apache servers. In an ensemble each gets a heartbeat (see heartbeat.ts). */
 async function startAwake(servers: number): Promise<StartedApache> {
   const apache = await startApache(servers);
   if (servers === 1) return apache;
@@ -101,7 +103,7 @@ async function run(options: Options): Promise<boolean> {
   try {
     const { seed, tally, found } = await differential({
       ...{ ...options, theirs: theirs.ways, ours: ours.ways },
-      // The model answers as we do.
+      // The model has no known differences.
       known: options.model ? [] : KNOWN,
       onHistory({ histories, steps }) {
         if (performance.now() < shown + 10_000) return;
@@ -117,7 +119,7 @@ async function run(options: Options): Promise<boolean> {
       return checkCells(emptyCells(tally), options.runs);
     }
     const again = `--steps ${options.stepsMax} --servers ${options.servers}${options.model ? ' --model' : ''}${options.alone ? ' --alone' : ''} --seed ${seed} --path ${found.path}`;
-    console.log(`\nA history differs; again: npm run test:differential -- ${again}\n`);
+    console.log(`\nA history differs. To repeat it: npm run test:differential -- ${again}\n`);
     if (!found.again.differs) console.log('It was run once more, and did not differ.');
     for (const line of columns(found.outcome.laps, options.model ? 'model' : undefined)) console.log(line);
     return false;
@@ -129,7 +131,7 @@ async function run(options: Options): Promise<boolean> {
 
 async function replayLog(folder: string): Promise<void> {
   const { compared } = replay(await readLogs(folder));
-  console.log(`applied to a tree of ours, ${compared} txns of their log came to the digests that stand behind them`);
+  console.log(`replayed ${compared} txns of Apache's log on our tree: all digests match`);
 }
 
 function checkCells(empty: readonly string[], runs: number): boolean {

@@ -1,9 +1,9 @@
 /**
- * ZooKeeper in one object, in the place of Apache's: what a client sends goes in, what it must get comes out at once. It follows the column "Quorate" of
- * docs/compatibility.md, so nothing that differs from it is explained by a row there.
+ * A model of ZooKeeper that can replace Apache in the test. It answers every request at once. It
+ * follows the "Quorate" column of docs/compatibility.md, so no row there excuses a difference.
  *
- * It shares with the servers the records and their bytes alone. There is one tree, an array of watches that is searched from end to end, and no replication, so that what is
- * right about it can be seen; and no speed.
+ * It shares only the records and their codec with the real server. It is meant to be obviously
+ * correct rather than fast: one tree, a linear list of watches, no replication.
  */
 
 import {
@@ -41,7 +41,7 @@ interface Port {
   close(): void;
   open: boolean;
   session: Session | undefined;
-  /** What it has proved. */
+  /** The identities that the connection has authenticated. */
   ids: Id[];
 }
 
@@ -50,9 +50,9 @@ interface Session {
   readonly password: Uint8Array;
   timeOut: number;
   port: Port | undefined;
-  /** The server at which the session was last. */
+  /** The server to which the session last connected. */
   server: number;
-  /** Ends the session, while it has no connection. */
+  /** The expiry timer, which runs while the session has no connection. */
   timer: Timer | undefined;
 }
 
@@ -64,7 +64,7 @@ interface Watch {
 
 class Model {
   readonly #clock: Clock;
-  /** Whether it stands for the only server of an ensemble. */
+  /** True if the model stands for a standalone server. */
   readonly #isAlone: boolean;
   readonly #tree = new DumbModel({ enforcesQuotas: true });
   readonly #sessions = new Map<bigint, Session>();
@@ -77,12 +77,12 @@ class Model {
     this.#isAlone = isAlone;
   }
 
-  /** Returns what takes the connections of one server. */
+  /** Returns the function that accepts the connections of one server. */
   acceptAt(server: number): Accept {
     return (link) => {
       const ids = link.address === undefined ? [] : [{ scheme: 'ip', id: link.address }];
       const port: Port = { server, send: (message) => link.send(message), close: () => link.close(), open: true, session: undefined, ids };
-      return { receive: (message) => this.#receive(port, message), heard() {}, closed: () => this.#gone(port) };
+      return { receive: (message) => this.#receive(port, message), heard() {}, closed: () => this.#onPortClosed(port) };
     };
   }
 
@@ -90,18 +90,18 @@ class Model {
     if (!port.open) return;
     if (port.session === undefined) {
       if (message.kind === 'connect') this.#connect(port, message);
-      else this.#end(port);
+      else this.#closePort(port);
     } else if (message.kind === 'request') {
       this.#answer(port, port.session, message.xid, message.request);
     } else if (message.kind === 'connect') {
-      this.#end(port);
+      this.#closePort(port);
     } else if (message.type === OpCode.sasl) {
-      // Without SASL a token is answered by none.
+      // Without SASL, the reply has a null token.
       if (message.error.code === 'UNKNOWN_OPCODE') this.#reply(port, message.xid, ErrorCode.OK, { type: OpCode.sasl, token: null });
-      else this.#end(port);
+      else this.#closePort(port);
     } else if (message.error.code === 'UNKNOWN_OPCODE' || message.type === OpCode.auth) {
       this.#reply(port, message.xid, message.type === OpCode.auth ? ErrorCode.AUTH_FAILED : ErrorCode.UNIMPLEMENTED);
-      this.#end(port);
+      this.#closePort(port);
     } else {
       this.#reply(port, message.xid, ErrorCode.MARSHALLING_ERROR);
     }
@@ -110,18 +110,18 @@ class Model {
   // Sessions
 
   #connect(port: Port, { lastZxidSeen, sessionId, passwd, timeOut }: ConnectRequest): void {
-    // The only server knows that a session is over; any other one may be behind.
+    // A standalone server knows that a session has ended. A member of an ensemble may just lag.
     const isOver = this.#isAlone && sessionId !== 0n && !this.#sessions.has(sessionId);
-    if (lastZxidSeen > this.#zxid && !isOver) return this.#end(port);
+    if (lastZxidSeen > this.#zxid && !isOver) return this.#closePort(port);
     const session = sessionId === 0n ? this.#newSession(port.server) : this.#sessions.get(sessionId);
     if (session === undefined || (sessionId !== 0n && passwd.some((byte, i) => byte !== session.password[i]))) {
       port.send({ kind: 'connected', protocolVersion: 0, timeOut: 0, sessionId: 0n, passwd: new Uint8Array(16), readOnly: false });
-      return this.#end(port);
+      return this.#closePort(port);
     }
-    // A session that moves to another server leaves a txn behind.
+    // Moving a session to another server takes a txn.
     if (session.server !== port.server) this.#zxid++;
     session.server = port.server;
-    if (session.port !== undefined) this.#end(session.port);
+    if (session.port !== undefined) this.#closePort(session.port);
     session.timer?.cancel();
     session.port = port;
     session.timeOut = Math.min(Math.max(timeOut, SESSION_TIMEOUT_MIN_MS), SESSION_TIMEOUT_MAX_MS);
@@ -145,12 +145,12 @@ class Model {
     this.#fireAll();
   }
 
-  #end(port: Port): void {
+  #closePort(port: Port): void {
     port.close();
-    this.#gone(port);
+    this.#onPortClosed(port);
   }
 
-  #gone(port: Port): void {
+  #onPortClosed(port: Port): void {
     port.open = false;
     this.#watches = this.#watches.filter((watch) => watch.port !== port);
     const { session } = port;
@@ -181,16 +181,16 @@ class Model {
       case OpCode.closeSession:
         this.#endSession(session);
         reply(ErrorCode.OK);
-        return this.#end(port);
+        return this.#closePort(port);
       case OpCode.auth: {
-        const isProved = this.#prove(port, request.scheme, new TextDecoder().decode(request.auth));
+        const isProved = this.#authenticate(port, request.scheme, new TextDecoder().decode(request.auth));
         reply(isProved ? ErrorCode.OK : ErrorCode.AUTH_FAILED);
-        return isProved ? undefined : this.#end(port);
+        return isProved ? undefined : this.#closePort(port);
       }
       case OpCode.getChildrenPage:
         // ZooKeeper has no such request.
         reply(ErrorCode.UNIMPLEMENTED);
-        return this.#end(port);
+        return this.#closePort(port);
       case OpCode.check:
         return reply(ErrorCode.UNIMPLEMENTED);
       case OpCode.exists:
@@ -199,7 +199,7 @@ class Model {
       case OpCode.getChildren2: {
         const read = this.#read(port, request);
         if (request.watch && (read.err === ErrorCode.OK || (request.type === OpCode.exists && read.err === ErrorCode.NO_NODE)))
-          this.#watch(port, request.type === OpCode.exists || request.type === OpCode.getData ? 'data' : 'child', request.path);
+          this.#addWatch(port, request.type === OpCode.exists || request.type === OpCode.getData ? 'data' : 'child', request.path);
         return reply(read.err, read.response);
       }
       case OpCode.multiRead: {
@@ -234,7 +234,7 @@ class Model {
         return reply(ErrorCode.OK);
       case OpCode.addWatch:
         if (request.mode !== 0 && request.mode !== 1) return reply(ErrorCode.MARSHALLING_ERROR);
-        this.#watch(port, request.mode === 0 ? 'persistent' : 'recursive', request.path);
+        this.#addWatch(port, request.mode === 0 ? 'persistent' : 'recursive', request.path);
         return reply(ErrorCode.OK, { type: request.type });
       case OpCode.checkWatches:
       case OpCode.removeWatches:
@@ -262,7 +262,7 @@ class Model {
     return { err: 0, response: type === OpCode.getChildren ? { type, children } : { type, children, stat } };
   }
 
-  #prove(port: Port, scheme: string, proof: string): boolean {
+  #authenticate(port: Port, scheme: string, proof: string): boolean {
     if (scheme === 'ip') return port.ids.some((own) => own.scheme === 'ip');
     if (scheme !== 'digest') return false;
     const id = digestOf(proof);
@@ -274,7 +274,7 @@ class Model {
 
   // Watches
 
-  #watch(port: Port, kind: Kind, path: string): void {
+  #addWatch(port: Port, kind: Kind, path: string): void {
     if (!this.#watches.some((watch) => watch.port === port && watch.kind === kind && watch.path === path))
       this.#watches.push({ kind, path, port });
   }
@@ -299,27 +299,27 @@ class Model {
     const find = (path: string) => this.#tree.nodes.get(path);
     for (const path of request.dataWatches) {
       const node = find(path);
-      if (node === undefined) this.#tell(port, EventType.nodeDeleted, path, this.#zxid);
-      else if (node.mzxid <= seen) this.#watch(port, 'data', path);
-      else if (may(node.acl, READ, port.ids)) this.#tell(port, EventType.nodeDataChanged, path, node.mzxid);
+      if (node === undefined) this.#sendEvent(port, EventType.nodeDeleted, path, this.#zxid);
+      else if (node.mzxid <= seen) this.#addWatch(port, 'data', path);
+      else if (may(node.acl, READ, port.ids)) this.#sendEvent(port, EventType.nodeDataChanged, path, node.mzxid);
     }
     for (const path of request.existWatches) {
       const node = find(path);
-      if (node === undefined) this.#watch(port, 'data', path);
-      else if (may(node.acl, READ, port.ids)) this.#tell(port, EventType.nodeCreated, path, node.czxid);
+      if (node === undefined) this.#addWatch(port, 'data', path);
+      else if (may(node.acl, READ, port.ids)) this.#sendEvent(port, EventType.nodeCreated, path, node.czxid);
     }
     for (const path of request.childWatches) {
       const node = find(path);
-      if (node === undefined) this.#tell(port, EventType.nodeDeleted, path, this.#zxid);
-      else if (node.pzxid <= seen) this.#watch(port, 'child', path);
-      else if (may(node.acl, READ, port.ids)) this.#tell(port, EventType.nodeChildrenChanged, path, node.pzxid);
+      if (node === undefined) this.#sendEvent(port, EventType.nodeDeleted, path, this.#zxid);
+      else if (node.pzxid <= seen) this.#addWatch(port, 'child', path);
+      else if (may(node.acl, READ, port.ids)) this.#sendEvent(port, EventType.nodeChildrenChanged, path, node.pzxid);
     }
     if (request.type === OpCode.setWatches) return;
-    for (const path of request.persistentWatches) this.#watch(port, 'persistent', path);
-    for (const path of request.persistentRecursiveWatches) this.#watch(port, 'recursive', path);
+    for (const path of request.persistentWatches) this.#addWatch(port, 'persistent', path);
+    for (const path of request.persistentRecursiveWatches) this.#addWatch(port, 'recursive', path);
   }
 
-  /** Everything that the last write has changed. */
+  /** Fires the watches for every change of the last write. */
   #fireAll(): void {
     for (const change of this.#tree.changes) this.#fireOne(change);
   }
@@ -340,21 +340,21 @@ class Model {
     }
   }
 
-  /** Each client is told once, and one-shot watches go, whether their client may hear of it or not. */
+  /** Notifies each client once. Removes one-shot watches even if the ACL suppresses their event. */
   #fire(type: EventType, path: string, acl: readonly Acl[], kinds: readonly Kind[]): void {
     const met = this.#watches.filter(
       (watch) => kinds.includes(watch.kind) && (watch.path === path || (watch.kind === 'recursive' && isBelow(path, watch.path))),
     );
     this.#watches = this.#watches.filter((watch) => !met.includes(watch) || watch.kind === 'persistent' || watch.kind === 'recursive');
-    for (const port of new Set(met.map((watch) => watch.port))) if (may(acl, READ, port.ids)) this.#tell(port, type, path, this.#zxid);
+    for (const port of new Set(met.map((watch) => watch.port))) if (may(acl, READ, port.ids)) this.#sendEvent(port, type, path, this.#zxid);
   }
 
-  #tell(port: Port, type: EventType, path: string, zxid: number): void {
+  #sendEvent(port: Port, type: EventType, path: string, zxid: number): void {
     port.send({ kind: 'event', type, state: KeeperState.syncConnected, path, zxid: zxid as Zxid });
   }
 }
 
-/** Starts the model in the place of so many servers. They share one tree. */
+/** Starts a model of `servers` servers, which share one tree. */
 export function startModel(servers: number, clock: VirtualClock, tamper = (accept: Accept): Accept => accept): Started {
   const model = new Model(clock, servers === 1);
   const ways = Array.from({ length: servers }, (_, server) => inProcessWay(tamper(model.acceptAt(server)), clock));
@@ -365,7 +365,7 @@ function isBelow(path: string, above: string): boolean {
   return above !== '' && path.startsWith(above === '/' ? '/' : `${above}/`);
 }
 
-/** Of a digest the user, and instead of the rest what hides it. */
+/** Replaces everything after the user name in a digest id. */
 function withoutSecret(id: Id, instead: string): Id {
   return id.scheme === 'digest' ? { ...id, id: `${id.id.split(':')[0]}${instead}` } : id;
 }

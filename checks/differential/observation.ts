@@ -1,4 +1,7 @@
-/** What was seen of a step, as plain data in which everything that must differ between two servers has a name instead of a value. */
+/**
+ * The observed result of a step, as plain data. Values that must differ between servers, such as
+ * session ids, are replaced by names.
+ */
 import { EventType, errorName, opCodeName, type Zxid } from '@quorate/protocol';
 import { hex, type Received } from '../harness/raw-connection.ts';
 
@@ -7,19 +10,22 @@ export type Plain = null | boolean | number | string | readonly Plain[] | { read
 /** A reply, an event or the answer to a handshake. */
 export type Message = { readonly [key: string]: Plain };
 
-/** What came on a connection, in its order, and whether the server has ended it. */
+/** The messages that arrived on a connection, in order, and whether the server closed it. */
 export interface Seen {
   readonly messages: readonly Message[];
   readonly ended: boolean;
 }
 
-/** By connection: `slot 0`, or `slot 0, before` for one that a handshake of this step has replaced. Connections on which nothing happened are left out. */
+/**
+ * The key is `slot 0`, or `slot 0, before` for a connection that this step replaced. Idle
+ * connections are left out.
+ */
 export type Observation = { readonly [connection: string]: Seen };
 
 /** Fields that hold a zxid: compared by their order alone. */
 export const ZXID_FIELDS: ReadonlySet<string> = new Set(['zxid', 'czxid', 'mzxid', 'pzxid']);
 
-/** How a server's own values are named. */
+/** The names for server-specific values. */
 export interface Names {
   /** The folder of the run. */
   readonly folder: string;
@@ -46,7 +52,6 @@ export function messageOf(received: Received, names: Names): Message {
   }
 }
 
-/** The event that a message is; undefined for any other message. */
 export function isEvent(message: Message): boolean {
   return message['kind'] === 'event';
 }
@@ -55,7 +60,7 @@ function errorText(err: number): string {
   return errorName(err) ?? String(err);
 }
 
-/** Any record of an answer, by what its fields are called: new operations need nothing here. */
+/** Normalises any response record by its field names, so new operations need no change here. */
 function plain(value: unknown, names: Names, field = ''): Plain {
   if (value === null || value === undefined) return null;
   if (typeof value === 'bigint') return names.session(value);
@@ -68,14 +73,17 @@ function plain(value: unknown, names: Names, field = ''): Plain {
   if (value instanceof Uint8Array) return `0x${hex(value)}`;
   if (Array.isArray(value)) {
     const items = value.map((item) => plain(item, names));
-    // A set by ZooKeeper's own rules: the reference gives its names in the order of a hash table.
+    // ZooKeeper defines no order for these lists. Apache returns them in hash table order.
     return field === 'children' || field === 'ephemerals' ? items.map(String).sort() : items;
   }
   const record = Object.entries(value).map(([key, item]) => [key, plain(item, names, key)] as const);
   return withTimes(Object.fromEntries(record), value);
 }
 
-/** Times are named by what must hold of them: a znode whose data was never changed has equal ones. */
+/**
+ * Replaces times by labels that show a broken rule: mtime is never before ctime, and equals it if
+ * the data has never changed.
+ */
 function withTimes(record: Message, value: object): Message {
   if (!('ctime' in value && 'mtime' in value && 'czxid' in value && 'mzxid' in value)) return record;
   const { ctime, mtime, czxid, mzxid } = value as { ctime: number; mtime: number; czxid: Zxid; mzxid: Zxid };

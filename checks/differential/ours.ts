@@ -1,4 +1,4 @@
-/** Quorate's side: an ensemble with what both sides are started with, over TCP or within the process. */
+/** Starts Quorate's side with the shared settings, over TCP or in process. */
 import { listen } from '@quorate/node';
 import { Ensemble, type EnsembleOptions, SeededRandom, type Sid, type VirtualClock } from 'quorate';
 import {
@@ -16,7 +16,7 @@ const OPTIONS: EnsembleOptions = {
   ...{ minSessionTimeoutMs: SESSION_TIMEOUT_MIN_MS, maxSessionTimeoutMs: SESSION_TIMEOUT_MAX_MS },
 };
 
-/** Servers behind ports of 127.0.0.1, one for each. */
+/** Starts servers that each listen on a port of 127.0.0.1. */
 export async function startOurs(servers: number): Promise<Started> {
   const ensemble = await Ensemble.start({ ...OPTIONS, servers });
   for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
@@ -32,7 +32,9 @@ export async function startOurs(servers: number): Promise<Started> {
   };
 }
 
-/** Servers within the process under a virtual clock: every run is the same. What they send goes through `tamper`. */
+/**
+ * Starts deterministic in-process servers on a virtual clock. Their messages pass through `tamper`.
+ */
 export async function startVirtual(servers: number, clock: VirtualClock, tamper = (accept: Accept): Accept => accept): Promise<Started> {
   const ensemble = await settled(clock, Ensemble.start({ ...OPTIONS, servers, clock, random: new SeededRandom(servers) }));
   for (const { sid } of ensemble.servers) await settled(clock, ensemble.ready({ server: sid }));
@@ -52,7 +54,7 @@ function leaderFirst(ensemble: Ensemble): readonly Sid[] {
   return sids.sort((left, right) => Number(right === ensemble.leader) - Number(left === ensemble.leader));
 }
 
-/** Moves virtual time until a promise is settled. Promises go on between two steps. */
+/** Advances virtual time until the promise settles. Microtasks run between the steps. */
 async function settled<T>(clock: VirtualClock, promise: Promise<T>): Promise<T> {
   let isSettled = false;
   const end = (): void => {
@@ -60,7 +62,7 @@ async function settled<T>(clock: VirtualClock, promise: Promise<T>): Promise<T> 
   };
   promise.then(end, end);
   while (!isSettled) {
-    // A step may wake a promise, and that another one.
+    // One step may resolve a chain of promises.
     for (let turn = 0; turn < 10 && !isSettled; turn++) await Promise.resolve();
     if (!isSettled && !clock.step()) throw new Error('nothing is left that could settle the promise');
   }

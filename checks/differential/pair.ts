@@ -1,4 +1,4 @@
-/** What the entries of `known-differences.ts` are made of: from both sides of a step to both sides without something. */
+/** The building blocks of known-differences.ts. They remove a detail from both sides of a step. */
 import { isEvent, type Message, type Observation, type Plain, type Seen, ZXID_FIELDS } from './observation.ts';
 
 /** Both sides of a step. */
@@ -12,9 +12,9 @@ export function byEvent(left: Message, right: Message): number {
   return (a as string) < (b as string) ? -1 : a === b ? 0 : 1;
 }
 
-/** Both messages with a field that says nothing any more. */
+/** Masks a field in both messages. Returns undefined if it needs no masking. */
 export function same(theirs: Message, ours: Message, field: string): readonly [Message, Message] | undefined {
-  // Two servers' zxids differ by what stands in the same place, and may be one number by chance.
+  // Zxids are compared by order, so even equal numbers can be a difference.
   if (theirs[field] === ours[field] && !ZXID_FIELDS.has(field)) return undefined;
   return [
     { ...theirs, [field]: 'listed' },
@@ -24,7 +24,10 @@ export function same(theirs: Message, ours: Message, field: string): readonly [M
 
 type Rewrite = (theirs: Message, ours: Message, connection: string) => readonly [Message, Message] | undefined;
 
-/** The pair with some messages rewritten, those in the same place of the same connection together; undefined where none is. */
+/**
+ * Rewrites pairs of messages that have the same position on the same connection. Returns undefined
+ * if nothing was rewritten.
+ */
 export function mapMessages({ theirs, ours }: Pair, rewrite: Rewrite): Pair | undefined {
   let changed = false;
   const [left, right] = [{ ...theirs }, { ...ours }];
@@ -45,7 +48,7 @@ export function mapMessages({ theirs, ours }: Pair, rewrite: Rewrite): Pair | un
   return changed ? { theirs: left, ours: right } : undefined;
 }
 
-/** The same for the results of multis. */
+/** Rewrites pairs of results within multis, as `mapMessages` does for messages. */
 export function mapResults(
   pair: Pair,
   rewrite: (theirs: Message, ours: Message) => readonly [Message, Message] | undefined,
@@ -68,16 +71,15 @@ export function mapResults(
   });
 }
 
-/** Takes the last reply of the actor out of both sides where the two are as the row says. */
+/** Removes the actor's replies from both sides if `applies` holds for the last pair. */
 export function wholeReply(pair: Pair, actor: string, applies: (theirs: Message, ours: Message) => boolean): Pair | undefined {
   const theirs = repliesOf(pair.theirs, actor).at(-1);
   const ours = repliesOf(pair.ours, actor).at(-1);
   if (theirs === undefined || ours === undefined || !applies(theirs, ours)) return undefined;
-  // Events of a write that only they have done go with its reply.
   return { theirs: withoutReplies(pair.theirs, actor), ours: withoutReplies(pair.ours, actor) };
 }
 
-/** Takes the actor's events about a path out of both sides; undefined where they are not different. */
+/** Removes the actor's events for a path from both sides. Returns undefined if they are equal. */
 export function withoutEventsOf(path: string, { theirs, ours }: Pair, actor: string): Pair | undefined {
   const isAbout = (message: Message): boolean => isEvent(message) && message['path'] === path;
   const typesOf = (observation: Observation): string =>
@@ -93,7 +95,10 @@ export function withoutEventsOf(path: string, { theirs, ours }: Pair, actor: str
   return { theirs: without(theirs), ours: without(ours) };
 }
 
-/** Ours refuses by UNIMPLEMENTED and ends the connection, theirs answers something and goes on. */
+/**
+ * Removes this difference: Quorate replies UNIMPLEMENTED and closes the connection, while Apache
+ * replies and keeps it open.
+ */
 export function refusedByEnd(pair: Pair, actor: string, applies: (theirs: Message) => boolean): Pair | undefined {
   const without = wholeReply(pair, actor, (theirs, ours) => applies(theirs) && ours['err'] === 'UNIMPLEMENTED');
   if (without === undefined || pair.ours[actor]?.ended !== true || pair.theirs[actor]?.ended === true) return undefined;
@@ -105,7 +110,7 @@ export function mapSeen(observation: Observation, map: (seen: Seen, connection: 
   return Object.fromEntries(Object.entries(observation).map(([connection, seen]) => [connection, map(seen, connection)]));
 }
 
-/** Without the connections on which nothing is left. */
+/** Removes the connections that have nothing left to compare. */
 export function withoutSilent(observation: Observation): Observation {
   return Object.fromEntries(Object.entries(observation).filter(([, { messages, ended }]) => messages.length > 0 || ended));
 }
@@ -136,7 +141,7 @@ function withResults(message: Message, results: readonly Message[]): Message {
   return { ...message, response: { ...responseOf(message), results } };
 }
 
-/** Theirs with a list of its answer in the order of ours, where the two hold the same in another one. */
+/** Reorders a list in Apache's response to match ours, if they differ only in order. */
 export function inOneOrder(theirs: Message, ours: Message, field: string): readonly [Message, Message] | undefined {
   const [left, right] = [responseOf(theirs)?.[field], responseOf(ours)?.[field]];
   if (!Array.isArray(left) || !Array.isArray(right) || sortedText(left) !== sortedText(right)) return undefined;

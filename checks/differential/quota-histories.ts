@@ -1,8 +1,10 @@
 /**
- * Histories about quotas: limits and stats come, change and go, above and below each other, while what they count is created, changed and deleted.
+ * Generates histories that create, change and delete nested quotas and the znodes that they count.
  *
- * Limits can always be read, because theirs refuses everything below those that cannot, and stats are never written by a client, because theirs can die of that.
- * A multi holds one change, because theirs checks each against what was there before the multi.
+ * They avoid three known differences:
+ * - Limits are always well-formed, because Apache rejects every write under malformed limits.
+ * - Clients never update stats, because that can crash Apache.
+ * - A multi has one change, because Apache checks each against the usage before the multi.
  */
 import { CreateMode, OPEN_ACL_UNSAFE, OpCode, type Request } from '@quorate/protocol';
 import fc, { type Arbitrary } from 'fast-check';
@@ -68,7 +70,7 @@ const request: Arbitrary<Request> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ type: OpCode.closeSession }) },
 );
 
-/** Histories of up to so many steps, the first of which make a quota. */
+/** Generates histories that create a quota and then take up to `stepsMax` steps. */
 export function quotaHistories(stepsMax: number): Arbitrary<Step[]> {
   const beginning = fc.tuple(quota, limits).map(([at, content]): Request[] => [
     { type: OpCode.create, path: limitsOf(at), data: content, ...made },

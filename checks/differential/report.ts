@@ -1,8 +1,11 @@
-/** The table at the end of a run, and what in it must not be empty. */
+/** The coverage table at the end of a run. */
 import { KNOWN } from './known-differences.ts';
 import type { Tally } from './tally.ts';
 
-/** Cells that a long run has to fill: every operation done and refused for each of its reasons, every kind of watch with each of its events. */
+/**
+ * The outcomes that a long run must reach: success and each error of every operation. `EVENTS`
+ * lists the same for watches.
+ */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   create: ['OK', 'NO_NODE', 'NODE_EXISTS', 'NO_AUTH', 'BAD_ARGUMENTS', 'INVALID_ACL', 'NO_CHILDREN_FOR_EPHEMERALS'],
   create2: ['OK', 'NO_NODE', 'NODE_EXISTS', 'NO_AUTH', 'BAD_ARGUMENTS', 'INVALID_ACL', 'NO_CHILDREN_FOR_EPHEMERALS', 'QUOTA_EXCEEDED'],
@@ -65,7 +68,7 @@ function setAgain(call: string): Readonly<Record<string, readonly string[]>> {
   };
 }
 
-/** The cells that are empty and should not be. */
+/** Returns the required outcomes that the run did not reach. */
 export function emptyCells(tally: Tally): string[] {
   const empty = (expected: typeof OUTCOMES, table: ReadonlyMap<string, ReadonlyMap<string, number>>): string[] =>
     Object.entries(expected).flatMap(([row, cells]) => cells.filter((cell) => !table.get(row)?.has(cell)).map((cell) => `${row}: ${cell}`));
@@ -74,9 +77,9 @@ export function emptyCells(tally: Tally): string[] {
 
 export function report(tally: Tally): string[] {
   return [
-    'operations and how they came out, at both (", end": the server has ended the connection):',
+    'operations and their outcomes on both sides (", end": the server closed the connection):',
     ...lines(tally.outcomes),
-    'watches, by the call that left them, and the events that they met, at both:',
+    'watches, by the call that set them, and their events on both sides:',
     ...lines(tally.events),
     'rows of docs/compatibility.md that were needed:',
     ...KNOWN.map(({ row }) => `  ${String(tally.rows.get(row) ?? 0).padStart(7)}  ${row}`),

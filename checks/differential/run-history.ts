@@ -1,4 +1,7 @@
-/** One history against both servers, step by step, until it ends or a step differs in what no row of docs/compatibility.md explains. */
+/**
+ * Runs one history against both sides, up to the first difference that docs/compatibility.md does
+ * not explain.
+ */
 
 import { digestOf, SUPER_PROOF } from '../harness/settings.ts';
 import { compare, type Difference, ZxidPairs } from './compare.ts';
@@ -10,16 +13,16 @@ import type { Side } from './side.ts';
 import { StandingWatches } from './standing-watches.ts';
 import type { Tally } from './tally.ts';
 
-/** A step and what both have made of it. */
+/** A step and its result on both sides. */
 export interface Lap {
   readonly step: Step;
   readonly theirs: Observation;
   readonly ours: Observation;
-  /** What is left when the listed differences are taken out. */
+  /** The differences that remain after the known ones are removed. */
   readonly differences: readonly Difference[];
 }
 
-/** The laps up to and with the first difference, which is the last; all of them where there is none. */
+/** The laps that were run. If the history differs, the last lap has the difference. */
 export interface Outcome {
   readonly laps: readonly Lap[];
   readonly differs: boolean;
@@ -31,11 +34,11 @@ export interface Sides {
 }
 
 const READ = 1;
-/** Where nobody has set any other ACL, everybody may read everything. */
+/** The default ACL, which allows everything. */
 const OPEN = '31 world:anyone';
 
 export interface RunOptions {
-  /** What may differ. */
+  /** The differences that are allowed. */
   readonly known: readonly KnownDifference[];
   readonly tally: Tally;
 }
@@ -49,10 +52,10 @@ export async function runHistory(steps: readonly Step[], sides: Sides, { known, 
   tally.histories++;
   for (const step of steps) {
     const [left, right] = await Promise.all([theirs.run(step), ours.run(step)]);
-    if (known.length > 0) await acls.look(step, left);
+    if (known.length > 0) await acls.refresh(step, left);
     const actor = `slot ${step.slot}`;
     const had = watches.of(actor);
-    const met = watches.take(step, left);
+    const met = watches.applyStep(step, left);
     const context: KnownContext = {
       ...{ step, actor, had, watches },
       mayRead: (connection, path) => acls.mayRead(path, theirs.proved(Number(/\d+/.exec(connection)?.[0]))),
@@ -63,10 +66,9 @@ export async function runHistory(steps: readonly Step[], sides: Sides, { known, 
     if (differences.length > 0) return { laps, differs: true };
     const rows = explained.map(({ row }) => row);
     tally.add(step, left, met, rows);
-    // Where a session goes on, ours may be one txn further (docs/compatibility.md).
+    // After a session resumes, Quorate may be one txn ahead (docs/compatibility.md).
     const goesOn = left[actor]?.messages[0]?.['kind'] === 'connected';
     if (explained.length === 0 && !goesOn) continue;
-    if (explained.some(({ after }) => after === 'end')) break;
     const slots = slotsToCut(left, right);
     if (explained.some(({ after }) => after === 'reset')) slots.push(step.slot);
     for (const slot of slots) {
@@ -91,7 +93,7 @@ function explain(pair: Pair, known: readonly KnownDifference[], context: KnownCo
   return { pair: left, explained };
 }
 
-/** The slots whose connection only one of the two has ended. */
+/** Returns the slots whose connection only one side has closed. */
 function slotsToCut(theirs: Observation, ours: Observation): number[] {
   return Object.keys({ ...theirs, ...ours }).flatMap((connection) =>
     /^slot \d+$/.test(connection) && (theirs[connection]?.ended === true) !== (ours[connection]?.ended === true)
@@ -100,11 +102,11 @@ function slotsToCut(theirs: Observation, ours: Observation): number[] {
   );
 }
 
-/** The ACLs before and after a step, as the reference has them: what its later releases would have filtered by. */
+/** Apache's ACLs before and after a step. Its later releases filter events by them. */
 class Acls {
   readonly #side: Side;
   readonly #paths = new Set<string>(['~', '~/a', '~/b', '~/a/x']);
-  #interesting = false;
+  #hasRestrictedAcl = false;
   #before: ReadonlyMap<string, readonly string[]> = new Map();
   #after: ReadonlyMap<string, readonly string[]> = new Map();
 
@@ -112,17 +114,20 @@ class Acls {
     this.#side = side;
   }
 
-  async look(step: Step, seen: Observation): Promise<void> {
+  async refresh(step: Step, seen: Observation): Promise<void> {
     collectPaths(requestsOf(step) as unknown as Plain, this.#paths);
     collectPaths(seen as unknown as Plain, this.#paths);
-    this.#interesting ||= setsAcl(step);
+    this.#hasRestrictedAcl ||= setsAcl(step);
     this.#before = this.#after;
-    if (this.#interesting) this.#after = await this.#side.acls([...this.#paths]);
+    if (this.#hasRestrictedAcl) this.#after = await this.#side.acls([...this.#paths]);
   }
 
-  /** False also where it could not either before or after the step, and where the znode came and went within it. */
+  /**
+   * Returns false if the ACL forbids reading before or after the step, or if the znode existed at
+   * neither time.
+   */
   mayRead(path: string, proofs: readonly string[]): boolean {
-    if (!this.#interesting) return true;
+    if (!this.#hasRestrictedAcl) return true;
     const lists = [this.#before.get(path), this.#after.get(path)].filter((list) => list !== undefined);
     return lists.length > 0 && lists.every((list) => permitsRead(list, proofs));
   }
@@ -137,12 +142,12 @@ function permitsRead(acl: readonly string[], proofs: readonly string[]): boolean
   });
 }
 
-/** Whether a step asks for an ACL that is not open. */
+/** Returns true if the step sets an ACL other than the open one. */
 function setsAcl(step: Step): boolean {
   return operationsOf(step).some((op) => 'acl' in op && op.acl.some(({ perms, id }) => `${perms} ${id.scheme}:${id.id}` !== OPEN));
 }
 
-/** Every path in the folder of the run, wherever it stands. */
+/** Collects every path under the history's folder from a nested value. */
 function collectPaths(value: Plain, found: Set<string>): void {
   if (typeof value === 'string') {
     if (value.startsWith('~')) found.add(value);

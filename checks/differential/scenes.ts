@@ -1,4 +1,4 @@
-/** Steps that seldom come together by chance: each scene gives all of them in their order, or some. */
+/** Sequences of steps that seldom occur by chance. A history gets some or all steps, in order. */
 import {
   type Acl,
   AddWatchMode,
@@ -16,7 +16,7 @@ import { SLOTS, type Step } from './history.ts';
 
 const NO_DATA = new Uint8Array(0);
 
-/** Whether the first slot of a scene does it, or the next one. */
+/** A step of a scene. `who` is 0 for the scene's first slot and 1 for the next. */
 type Line = readonly [who: 0 | 1, request: Request | 'drop' | 'expire'];
 
 const create = (path: string, flags: CreateMode, acl: readonly Acl[] = OPEN_ACL_UNSAFE): Request => ({
@@ -39,7 +39,7 @@ const mine: readonly Acl[] = [{ perms: 31, id: { scheme: 'auth', id: '' } }];
 const alices: readonly Acl[] = [{ perms: 31, id: { scheme: 'digest', id: digestOf('alice:1') } }];
 
 const SCENES: readonly (readonly Line[])[] = [
-  // A session goes, and with it what others watch.
+  // A session closes while another watches its ephemerals.
   [
     [0, create('~/b/x', CreateMode.EPHEMERAL)],
     [0, create('~/a/y', CreateMode.EPHEMERAL)],
@@ -52,7 +52,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [0, { type: OpCode.create2, path: '~/c/kid', data: NO_DATA, acl: OPEN_ACL_UNSAFE, flags: CreateMode.PERSISTENT_SEQUENTIAL }],
     [0, { type: OpCode.closeSession }],
   ],
-  // A znode of somebody who has proved more than one thing.
+  // A client with several identities creates a znode.
   [
     [0, prove('alice:1')],
     [0, prove('bob:2')],
@@ -64,7 +64,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [1, { type: OpCode.getACL, path: '~/c' }],
     [1, create('~/c/kid', CreateMode.PERSISTENT)],
   ],
-  // A watch on what may not be read any more.
+  // A watched znode becomes unreadable.
   [
     [1, watch(OpCode.getData, '~/b')],
     [1, watch(OpCode.getChildren, '~/b')],
@@ -79,7 +79,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [1, { type: OpCode.getChildren2, path: '~/b', watch: true }],
     [0, remove('~/b/x')],
   ],
-  // Watches that a client brings along, and what they meet.
+  // A client restores its watches, and they fire.
   [
     [0, remove('~/c')],
     [
@@ -96,7 +96,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [1, watch(OpCode.getChildren2, '~/b/x')],
     [0, remove('~/b/x')],
   ],
-  // A session expires, and with it what others watch in every way.
+  // A session expires while another has every kind of watch on its ephemerals.
   [
     [0, create('~/b/x', CreateMode.EPHEMERAL)],
     [0, create('~/c', CreateMode.EPHEMERAL)],
@@ -106,7 +106,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [0, 'expire'],
     [0, { type: OpCode.getEphemerals, prefixPath: '~' }],
   ],
-  // Watches that stay, through whatever may become of a znode.
+  // Persistent watches see the whole life of a znode.
   [
     [1, addWatch('~/c', AddWatchMode.persistent)],
     [0, create('~/c', CreateMode.PERSISTENT)],
@@ -129,7 +129,7 @@ const SCENES: readonly (readonly Line[])[] = [
     [0, remove('~/c/kid')],
     [0, remove('~/c')],
   ],
-  // The same, left again by a client that was away.
+  // A client restores its persistent watches after a reconnect.
   ...[AddWatchMode.persistent, AddWatchMode.persistentRecursive].map((mode): readonly Line[] => [
     [1, addWatch('~/c', mode)],
     [1, 'drop'],

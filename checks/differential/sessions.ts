@@ -1,9 +1,9 @@
-/** The sessions of a history at one server, by the names that both servers' have in common: in the order in which they were made. */
+/** Names the sessions of a history by their order of creation, which is the same on both sides. */
 
 export interface Session {
   readonly id: bigint;
   readonly password: Uint8Array;
-  /** It was ended by a closeSession. */
+  /** True if the session has ended. */
   closed: boolean;
 }
 
@@ -14,7 +14,7 @@ export class Sessions {
     return this.#all.filter(({ closed }) => !closed);
   }
 
-  /** The session of a handshake's answer: one that is known, or a new one. */
+  /** Returns the session from a handshake's reply, and records it if it is new. */
   learn(id: bigint, password: Uint8Array): Session {
     const known = this.#all.find((session) => session.id === id);
     if (known !== undefined) return known;
@@ -26,10 +26,13 @@ export class Sessions {
   nameOf(id: bigint): string {
     if (id === 0n) return 'none';
     const index = this.#all.findIndex((session) => session.id === id);
-    return index === -1 ? 'one of nobody here' : `session ${index}`;
+    return index === -1 ? 'an unknown session' : `session ${index}`;
   }
 
-  /** Whether a password is the one that its session was given first. Sessions of several servers may share one: it depends on 48 bits of the id. */
+  /**
+   * Describes whether a password is the one that its session first got. Sessions of different
+   * servers may share a password, because it depends on only 48 bits of the id.
+   */
   nameOfPassword(id: bigint, password: Uint8Array): string {
     const session = this.#all.find((one) => one.id === id);
     const own = session !== undefined && session.password.every((byte, at) => byte === password[at]);

@@ -1,4 +1,7 @@
-/** One of the two that a history runs against, a server or an ensemble: its slots, their sessions and connections, and what is seen of each step. */
+/**
+ * One side of the comparison, a server or an ensemble. Runs the steps on the connections of its
+ * slots, and records the results.
+ */
 import {
   CreateMode,
   ErrorCode,
@@ -21,39 +24,39 @@ import { type BytesStep, type ConnectStep, type ExpireStep, isSilent, type Reque
 import { type Message, messageOf, type Names, type Observation, type Seen } from './observation.ts';
 import { type Session, Sessions } from './sessions.ts';
 
-/** After so long without an answer there is none. */
+/** An answer that takes longer counts as missing. */
 const ANSWER_TIMEOUT_MS = 15_000;
-/** Above the xids of steps: of what is sent to be sure that nothing is under way. */
+/** The xid of the sync that drains a connection. It is above the xids of all steps. */
 const QUIESCE_XID = 1_000_000;
-/** How far a client is ahead that has seen the future. */
+/** The number of txns by which a zxid from the 'future' is ahead. */
 const FUTURE = 0x10_0000;
-/** After so long a session has expired that asked for the shortest timeout, unless another one is counted. */
+/** How long to wait for an expiry before requesting the shortest timeout again. */
 const EXPIRY_PATIENCE_MS = 1_000;
 const EXPIRY_TRIES_MAX = 30;
-/** Under it a client leaves the ephemeral by whose end the end of its session is known. */
+/** The xid that creates the marker: an ephemeral whose deletion shows that its session expired. */
 const MARK_XID = QUIESCE_XID + 1;
 
-/** A history has a folder here as well. */
+/** The root of the quotas. Each history also has a folder here. */
 const QUOTA = '/zookeeper/quota';
 
 interface Slot {
-  /** Where it connects. */
+  /** The index of the server that the slot connects to. */
   server: number;
   connection: RawConnection | undefined;
   session: Session | undefined;
-  /** The one that it ended last. */
+  /** The slot's most recently ended session. */
   closed: Session | undefined;
   xid: number;
-  /** The greatest zxid in the header of a reply that its client has got. */
+  /** The highest zxid that the client has seen in a reply header. */
   seen: Zxid;
-  /** What its connection has proved, as ids of the scheme digest. */
+  /** The digest credentials that the connection has sent. */
   proved: string[];
 }
 
 export class Side {
   readonly #ways: readonly Way[];
   readonly #folder: string;
-  /** One for each server. The first does what is to be done. */
+  /** One control client per server. The first does all writes. */
   readonly #controls: readonly Control[];
   readonly #control: Control;
   readonly #sessions = new Sessions();
@@ -73,9 +76,9 @@ export class Side {
     for (let server = 0; server < SLOTS; server++) this.#slots.push(emptySlot(server));
   }
 
-  /** A side with an empty folder of its own, which must not be there yet. */
+  /** Opens a side and creates its folder, which must not exist yet. */
   static async open(ways: readonly Way[], folder: string): Promise<Side> {
-    // One after the other, so that their sessions are made by txns of the same order at both sides.
+    // Open them in sequence, so that both sides create the sessions in the same order.
     const controls: Control[] = [];
     for (const way of ways) controls.push(await Control.open(way));
     const start = await (controls[0] as Control).create(folder);
@@ -83,7 +86,7 @@ export class Side {
     return new Side(ways, folder, controls, start);
   }
 
-  /** Does a step, waits until nothing is under way, and tells what was seen. */
+  /** Runs a step, waits until nothing is in flight, and returns what was observed. */
   async run(step: Step): Promise<Observation> {
     const slot = this.#slot(step.slot);
     let before: RawConnection | undefined;
@@ -103,7 +106,7 @@ export class Side {
         break;
       case 'pipeline': {
         taken.push(...(await this.#ensureConnected(slot)));
-        await this.#ask(
+        await this.#sendRequests(
           slot,
           step.requests.map((request) => ({ kind: 'request', slot: step.slot, request })),
         );
@@ -111,31 +114,34 @@ export class Side {
       }
       default:
         taken.push(...(await this.#ensureConnected(slot)));
-        await this.#ask(slot, [step]);
+        await this.#sendRequests(slot, [step]);
     }
     return this.#observe(step, before, taken);
   }
 
-  /** Cuts the connection of a slot from this side; its session lives on. */
+  /** Drops the connection of a slot. Its session stays alive. */
   reset(number: number): void {
     const slot = this.#slot(number);
     slot.connection?.destroy();
     slot.connection = undefined;
   }
 
-  /** A txn of no interest, which the slot's client counts as seen: so a step that was a txn, or an answer, of one server only leaves no trace. */
+  /**
+   * Commits an empty txn and marks it as seen by the slot's client. This hides a txn or a reply
+   * that only one side had.
+   */
   async catchUp(number: number): Promise<void> {
     await this.#control.write(this.#folder);
     this.#slot(number).seen = this.#control.lastZxid;
     await this.#syncAll();
   }
 
-  /** The ACLs of these paths, as far as there are such znodes: a list of `perms scheme:id` for each. */
+  /** Returns the ACL of each path that exists, as a list of `perms scheme:id`. */
   acls(paths: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
-    return this.#control.acls(paths, (path) => this.#placed(path));
+    return this.#control.acls(paths, (path) => this.#expandPath(path));
   }
 
-  /** What the connection of a slot has proved. */
+  /** Returns the digest credentials that the slot's connection has sent. */
   proved(number: number): readonly string[] {
     return this.#slot(number).proved;
   }
@@ -146,13 +152,13 @@ export class Side {
     for (const session of this.#sessions.open) {
       const slot: Slot = { ...emptySlot(0), session };
       await this.#connect(slot, { ...CONNECT_OWN, server: 0 });
-      await this.#ask(slot, [{ kind: 'request', slot: 0, request: { type: OpCode.closeSession } }]);
+      await this.#sendRequests(slot, [{ kind: 'request', slot: 0, request: { type: OpCode.closeSession } }]);
       slot.connection?.destroy();
     }
     for (const control of this.#controls) await control.close();
   }
 
-  /** Every server has what was committed until now. With one, the connections of the slots see to it. */
+  /** Waits until every server has caught up. With one server, draining the slots does that. */
   async #syncAll(): Promise<void> {
     if (this.#controls.length > 1) await Promise.all(this.#controls.map((control) => control.sync()));
   }
@@ -163,7 +169,7 @@ export class Side {
     return slot;
   }
 
-  /** Connects a slot that has no connection; what came on the way is part of the step. */
+  /** Connects a disconnected slot. Returns the messages of a failed attempt to resume. */
   async #ensureConnected(slot: Slot): Promise<Received[]> {
     if (slot.connection !== undefined && !slot.connection.ended) return [];
     const received: Received[] = [];
@@ -224,8 +230,8 @@ export class Side {
   }
 
   /**
-   * Lets the slot's session expire, and gives what its last connection got. An ephemeral of the session's own, beside the folder, is deleted with it: that both have
-   * done that is how both are known to be at the same place.
+   * Lets the slot's session expire, and returns what its last connection received. The session
+   * first creates an ephemeral next to the folder, whose deletion signals the expiry.
    */
   async #expire(slot: Slot, { timeOut }: ExpireStep): Promise<Received[]> {
     const { connection, session } = slot;
@@ -236,12 +242,12 @@ export class Side {
     connection.send(encodeClientMessage({ kind: 'request', xid: MARK_XID, request: mark }), MARK_XID, mark.type);
     await connection.until(() => connection.has(MARK_XID), ANSWER_TIMEOUT_MS);
     if (connection.pick(MARK_XID)?.err !== ErrorCode.OK) return [];
-    const received = await this.#leave(slot, timeOut);
-    // A follower of theirs may yet tell its leader of the timeout that the session had before. Then it is asked for once more.
+    const received = await this.#abandonSession(slot, timeOut);
+    // An Apache follower may still report the session's old timeout to its leader. If so, retry.
     for (let tries = 1; !(await this.#control.gone(path, EXPIRY_PATIENCE_MS)); tries++) {
       if (tries === EXPIRY_TRIES_MAX) throw new Error(`a server has never deleted ${path}`);
       slot.session = session;
-      await this.#leave(slot, timeOut);
+      await this.#abandonSession(slot, timeOut);
     }
     session.closed = true;
     slot.closed = session;
@@ -249,21 +255,22 @@ export class Side {
     return received;
   }
 
-  /** The slot's client asks for a timeout, sees it at work, and is never heard again; gives the answer to its handshake. */
-  async #leave(slot: Slot, timeOut: number): Promise<Received[]> {
+  /** Reconnects with the given timeout and goes silent. Returns the reply to the handshake. */
+  async #abandonSession(slot: Slot, timeOut: number): Promise<Received[]> {
     await this.#connect(slot, { ...CONNECT_OWN, timeOut, server: slot.server });
     const { connection } = slot;
     if (connection === undefined) return [];
     const received = connection.take();
-    // A follower of theirs tells its leader the timeout of the connection on which a session was heard last, not of its last handshake.
+    // An Apache follower reports the timeout of the connection that last carried a request, not
+    // that of the last handshake. So send a request.
     await quiesce(connection);
     connection.destroy();
     slot.connection = undefined;
     return received;
   }
 
-  /** Sends requests together and waits for their replies; none but the last changes what a slot is. */
-  async #ask(slot: Slot, steps: readonly (RequestStep | BytesStep)[]): Promise<void> {
+  /** Pipelines requests and waits for the replies. Only the last may change the slot's state. */
+  async #sendRequests(slot: Slot, steps: readonly (RequestStep | BytesStep)[]): Promise<void> {
     const { connection } = slot;
     const last = steps.at(-1);
     if (connection === undefined || connection.ended || last === undefined) return;
@@ -299,19 +306,19 @@ export class Side {
   }
 
   #requestOf({ request, since = 'now' }: RequestStep, slot: Slot): Request {
-    const placed = this.#placeAll(request);
+    const placed = this.#expandPaths(request);
     return 'relativeZxid' in placed ? { ...placed, relativeZxid: this.#zxidFor(since, slot) } : placed;
   }
 
-  #placed(path: string): string {
+  #expandPath(path: string): string {
     if (path.startsWith('~')) return this.#folder + path.slice(1);
     return path.startsWith(`${QUOTA}~`) ? QUOTA + this.#folder + path.slice(QUOTA.length + 1) : path;
   }
 
-  /** The request with every path of the folder put into it, whatever its fields are called. */
-  #placeAll<T extends Request | MultiOp>(request: T): T {
+  /** Expands `~` in every string of the request. */
+  #expandPaths<T extends Request | MultiOp>(request: T): T {
     const place = (value: unknown): unknown => {
-      if (typeof value === 'string') return this.#placed(value);
+      if (typeof value === 'string') return this.#expandPath(value);
       if (Array.isArray(value)) return value.map(place);
       if (value === null || typeof value !== 'object' || value instanceof Uint8Array) return value;
       return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, place(item)]));
@@ -338,7 +345,7 @@ export class Side {
       entries.push([`slot ${step.slot}`, { messages: taken.map((message) => this.#messageOf(message)), ended: false }]);
     for (const [index, slot] of this.#slots.entries()) {
       const seen = entries.find(([name]) => name === `slot ${index}`)?.[1].messages ?? [];
-      // Replies that two servers may give another zxid (docs/compatibility.md) count for neither.
+      // Skip replies whose zxid may differ between the sides (docs/compatibility.md).
       for (const { kind, xid, err, zxid } of seen)
         if (kind === 'reply' && err === 'OK' && Number(xid) > 0 && Number(zxid) > slot.seen) slot.seen = Number(zxid) as Zxid;
       if (slot.connection?.ended === true) slot.connection = undefined;
@@ -362,7 +369,7 @@ function typeOf(step: RequestStep | BytesStep): number {
   return step.kind === 'request' ? step.request.type : step.type;
 }
 
-/** The xid of a step that has one of its own; undefined for one that gets the next. */
+/** Returns the fixed xid of a step, or undefined if it takes the slot's next xid. */
 function xidOf(step: RequestStep | BytesStep): number | undefined {
   if (step.kind === 'bytes' && step.xid !== undefined) return step.xid;
   const type = typeOf(step);
@@ -371,7 +378,7 @@ function xidOf(step: RequestStep | BytesStep): number | undefined {
   return type === OpCode.setWatches || type === OpCode.setWatches2 ? Xid.setWatches : undefined;
 }
 
-/** Waits until the server has done everything that concerns this connection: behind a sync and a ping nothing is under way. */
+/** Drains a connection: after the replies to a sync and a ping, nothing is in flight. */
 async function quiesce(connection: RawConnection): Promise<Received[]> {
   const received = connection.take();
   if (!connection.ended) {

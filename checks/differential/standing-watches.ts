@@ -1,6 +1,6 @@
 /**
- * The watches that the connections of a history have, as the reference's answers and events tell: for the table at the end of a run, and for the
- * differences that depend on a watch.
+ * Tracks the watches of each connection from Apache's replies and events. The coverage table and
+ * some known differences depend on them.
  */
 import {
   AddWatchMode,
@@ -16,23 +16,23 @@ import { isEvent, type Message, type Observation } from './observation.ts';
 
 type Mode = 'one-shot' | 'persistent' | 'recursive';
 
-/** A watch: by which call it was left, and for what. */
+/** A watch. `by` is the call that set it. */
 export interface StandingWatch {
   readonly by: string;
   readonly path: string;
   readonly mode: Mode;
 }
 
-/** An event that a watch has met, or that setWatches has told at once. */
+/** An event that a watch fired, or that setWatches sent at once. */
 export interface Met {
   readonly by: string;
   readonly event: string;
 }
 
-/** What the events are that a call's watch can meet. */
+/** The calls that set a child watch. */
 const CHILD_CALLS = /^(getChildren2?|setWatches2?, child)$/;
 
-/** What setWatches tells at once, by list. */
+/** The events that setWatches can send at once, for each of its lists. */
 const AT_ONCE = {
   data: ['nodeDataChanged', 'nodeDeleted'],
   exist: ['nodeCreated'],
@@ -40,37 +40,37 @@ const AT_ONCE = {
 } as const satisfies Record<string, readonly string[]>;
 
 export class StandingWatches {
-  /** By connection. */
-  readonly #left = new Map<string, readonly StandingWatch[]>();
+  /** The watches of each connection. */
+  readonly #watches = new Map<string, readonly StandingWatch[]>();
 
   of(connection: string): readonly StandingWatch[] {
-    return this.#left.get(connection) ?? [];
+    return this.#watches.get(connection) ?? [];
   }
 
-  /** Whether a connection other than this has a watch at a path, or of everything below one above it. */
+  /** Returns true if another connection watches the path, directly or recursively. */
   isElsewhere(connection: string, path: string): boolean {
-    return [...this.#left].some(
+    return [...this.#watches].some(
       ([other, watches]) => other !== connection && watches.some((watch) => watch.path === path || covers(watch, path)),
     );
   }
 
-  /** Whether the reference cannot keep what the connection has: there is one mode for each path. */
+  /** Returns true if the connection has several modes on one path, which Apache cannot store. */
   isMixed(connection: string): boolean {
     const watches = this.of(connection);
     return watches.some((watch) => watches.some(({ path, mode }) => path === watch.path && mode !== watch.mode));
   }
 
-  /** The connection is gone. */
+  /** Forgets the watches of a closed connection. */
   drop(connection: string): void {
-    this.#left.delete(connection);
+    this.#watches.delete(connection);
   }
 
-  /** A step has been done: gives what watches have met, and keeps what is left. */
-  take(step: Step, seen: Observation): Met[] {
+  /** Updates the watches after a step, and returns the events that they fired. */
+  applyStep(step: Step, seen: Observation): Met[] {
     const actor = `slot ${step.slot}`;
     const messages = seen[actor]?.messages ?? [];
     if (step.kind === 'connect' || step.kind === 'drop' || messages.some(({ kind }) => kind === 'connected')) this.drop(actor);
-    // What setWatches tells at once is no change, and leaves watches where they are.
+    // Events that setWatches sends at once do not consume existing watches.
     const tells = step.kind === 'request' && 'relativeZxid' in step.request;
     const met = Object.entries(seen).flatMap(([connection, { messages: all }]) =>
       tells && connection === actor ? [] : all.filter(isEvent).flatMap((event) => this.#onEvent(connection, event)),
@@ -90,15 +90,15 @@ export class StandingWatches {
     const isDone = err === errorName(ErrorCode.OK);
     const by = stepName({ kind: 'request', slot: 0, request });
     if ('watch' in request && request.watch && (isDone || (request.type === OpCode.exists && err === errorName(ErrorCode.NO_NODE))))
-      this.#leave(actor, { by, path: request.path, mode: 'one-shot' });
+      this.#addWatch(actor, { by, path: request.path, mode: 'one-shot' });
     if (!isDone) return [];
     if (request.type === OpCode.addWatch) {
       const mode = request.mode === AddWatchMode.persistent ? 'persistent' : 'recursive';
-      this.#leave(actor, { by: `addWatch, ${mode}`, path: request.path, mode });
+      this.#addWatch(actor, { by: `addWatch, ${mode}`, path: request.path, mode });
     } else if (request.type === OpCode.removeWatches) {
-      // Whatever was meant: to know of too few is what must not be.
+      // Handle only the type ANY. Tracking too many watches is safe; tracking too few is not.
       if (request.watcherType === 3)
-        this.#left.set(
+        this.#watches.set(
           actor,
           this.of(actor).filter(({ path }) => path !== request.path),
         );
@@ -108,29 +108,29 @@ export class StandingWatches {
     return [];
   }
 
-  /** What was told at once has left no watch, and counts as its event. */
+  /** Records the restored watches. A path that got an event at once has no watch. */
   #onSetWatches(actor: string, request: SetWatchesRequest | SetWatches2Request, by: string, told: readonly Message[]): Met[] {
     const met: Met[] = [];
     const lists = { data: request.dataWatches, exist: request.existWatches, child: request.childWatches };
     for (const name of ['data', 'exist', 'child'] as const)
       for (const path of lists[name]) {
         const event = told.find(({ type, path: about }) => about === path && AT_ONCE[name].some((expected) => expected === type));
-        if (event === undefined) this.#leave(actor, { by: `${by}, ${name}`, path, mode: 'one-shot' });
+        if (event === undefined) this.#addWatch(actor, { by: `${by}, ${name}`, path, mode: 'one-shot' });
         else met.push({ by: `${by}, ${name}, at once`, event: String(event['type']) });
       }
     if (request.type === OpCode.setWatches) return met;
-    for (const path of request.persistentWatches) this.#leave(actor, { by: `${by}, persistent`, path, mode: 'persistent' });
-    for (const path of request.persistentRecursiveWatches) this.#leave(actor, { by: `${by}, recursive`, path, mode: 'recursive' });
+    for (const path of request.persistentWatches) this.#addWatch(actor, { by: `${by}, persistent`, path, mode: 'persistent' });
+    for (const path of request.persistentRecursiveWatches) this.#addWatch(actor, { by: `${by}, recursive`, path, mode: 'recursive' });
     return met;
   }
 
-  #leave(connection: string, watch: StandingWatch): void {
-    this.#left.set(connection, [...this.of(connection), watch]);
+  #addWatch(connection: string, watch: StandingWatch): void {
+    this.#watches.set(connection, [...this.of(connection), watch]);
   }
 
   #onEvent(connection: string, event: Message): Met[] {
     const met = this.of(connection).filter((watch) => meets(watch, String(event['type']), String(event['path'])));
-    this.#left.set(
+    this.#watches.set(
       connection,
       this.of(connection).filter((watch) => watch.mode !== 'one-shot' || !met.includes(watch)),
     );

@@ -1,4 +1,4 @@
-/** What was exercised: operations and how they came out, watches and the events that they have met, rows of docs/compatibility.md that were needed. */
+/** Counts what a run has covered: outcomes of operations, watch events and known differences. */
 import { requestsOf, type Step, stepName } from './history.ts';
 import type { Message, Observation } from './observation.ts';
 import type { Met } from './standing-watches.ts';
@@ -10,7 +10,7 @@ export class Tally {
   readonly events = new Map<string, Map<string, number>>();
   readonly rows = new Map<string, number>();
 
-  /** A step was the same at both, but for the rows. */
+  /** Counts a step that matched, apart from the known differences in `rows`. */
   add(step: Step, seen: Observation, met: readonly Met[], rows: readonly string[]): void {
     this.steps++;
     for (const row of rows) this.rows.set(row, (this.rows.get(row) ?? 0) + 1);
@@ -37,7 +37,7 @@ function outcomeOf(step: Step, messages: readonly Message[]): string {
   return resultOf(answer);
 }
 
-/** Of a multi that failed, the error of the operation that did. */
+/** Returns the error name of a reply. For a failed multi, that of the failing operation. */
 function resultOf(answer: Message): string {
   const response = answer['response'];
   if (answer['err'] !== 'OK' || typeof response !== 'object' || response === null || !('results' in response)) return String(answer['err']);

@@ -1,4 +1,4 @@
-/** The log of an Apache ZooKeeper: what its files of txns say, in order (`FileTxnLog`, zookeeper.md 1.18). */
+/** Reads the txn log of Apache ZooKeeper, as its class `FileTxnLog` writes it. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type DecodedTxn, decodeTxn } from '@quorate/protocol';
@@ -8,7 +8,7 @@ const HEADER_BYTES = 16;
 const CHECKSUM_BYTES = 8;
 const END_OF_RECORD = 0x42;
 
-/** All txns in the logs of a folder `version-2`. */
+/** Returns all txns in the logs of a `version-2` folder, in order. */
 export async function readLogs(folder: string): Promise<DecodedTxn[]> {
   const names = (await readdir(folder)).filter((name) => name.startsWith('log.'));
   names.sort((one, other) => Number.parseInt(one.slice(4), 16) - Number.parseInt(other.slice(4), 16));
@@ -16,7 +16,10 @@ export async function readLogs(folder: string): Promise<DecodedTxn[]> {
   return logs.flatMap((log) => [...recordsOf(log)].map(decodeTxn));
 }
 
-/** The records of one file: a checksum, a length, that many bytes and a B. What is not written yet is zero. */
+/**
+ * Yields the records of a file. Each has a checksum, a length, a body and the letter B. The
+ * unwritten rest of the file is zero.
+ */
 function* recordsOf(log: Buffer): Generator<Uint8Array> {
   if (log.readInt32BE(0) !== MAGIC) throw new Error('a log begins with ZKLG');
   let at = HEADER_BYTES;

@@ -1,4 +1,7 @@
-/** Apache ZooKeeper as Debian packages it (`zookeeper`, 3.8.0): one server or an ensemble, on ports of 127.0.0.1, with their files in a folder of their own. */
+/**
+ * Runs Debian's Apache ZooKeeper (`zookeeper`, 3.8.0), standalone or as an ensemble, on 127.0.0.1
+ * and in a temporary folder.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -6,37 +9,42 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from './free-ports.ts';
-import { CONTAINER_CHECK_INTERVAL_MS, SESSION_TIMEOUT_MAX_MS, SESSION_TIMEOUT_MIN_MS, SUPER_DIGEST, TICK_TIME_MS } from './settings.ts';
+import {
+  CONTAINER_CHECK_INTERVAL_MS,
+  PEER_LIMIT_TICKS,
+  SESSION_TIMEOUT_MAX_MS,
+  SESSION_TIMEOUT_MIN_MS,
+  SUPER_DIGEST,
+  TICK_TIME_MS,
+} from './settings.ts';
 import { type Started, tcpWay } from './way.ts';
 
-/** Where Debian keeps it; its manifest names the libraries that it needs. */
+/** Debian's jar. Its manifest names the libraries that it needs. */
 export const JAR = '/usr/share/java/zookeeper.jar';
 const START_TIMEOUT_MS = 60_000;
 const WORD_TIMEOUT_MS = 500;
 const STOP_TIMEOUT_MS = 5_000;
-/** Ticks. A busy machine must not end an ensemble. */
-const LIMIT = 200;
 
 export interface ApacheOptions {
-  /** The folder that its own is made in. */
+  /** The parent of the temporary folder. */
   readonly under: string;
   /** Options of the JVM. */
   readonly java: readonly string[];
-  /** Lines of zoo.cfg, beside the ports and the folder. */
+  /** Extra lines for zoo.cfg. */
   readonly settings: readonly string[];
-  /** Told of the client ports when the processes have been started. */
+  /** Called with the client ports once the processes are spawned. */
   readonly onLaunched?: ((ports: readonly number[]) => void) | undefined;
 }
 
-/** Servers, while they run. */
+/** Running Apache servers. */
 export interface StartedApache extends Started {
-  /** In the order of `ways`. */
+  /** The servers, in the order of `ways`. */
   readonly servers: readonly { readonly port: number; readonly pid: number }[];
-  /** Where the leader has its log. */
+  /** The folder of the leader's txn log. */
   readonly logFolder: string;
 }
 
-/** As the differential test needs it. */
+/** The options for the differential test. */
 export const COMPARABLE: ApacheOptions = {
   under: tmpdir(),
   java: [
@@ -45,9 +53,9 @@ export const COMPARABLE: ApacheOptions = {
     '-Dzookeeper.enforceQuota=true',
     `-Dznode.container.checkIntervalMs=${CONTAINER_CHECK_INTERVAL_MS}`,
     '-Dzookeeper.forceSync=no',
-    // A server that finds the others not yet there asks again after twice as long each time, up to a minute.
+    // By default a server that finds no peers doubles its retry interval, up to a minute.
     '-Dzookeeper.fastleader.maxNotificationInterval=400',
-    // It runs for a minute or a few, on a machine that is busy with three of them.
+    // Tuned for runs of a few minutes, with three JVMs on one machine.
     ...['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
   ],
   settings: [
@@ -107,7 +115,7 @@ export async function startApache(
 
 export function launch(command: readonly string[]): ChildProcess {
   const process = spawn('java', command, { stdio: 'ignore' });
-  // That it does not run is seen by its exit.
+  // Report a failure to spawn as an exit.
   process.on('error', () => process.emit('exit'));
   return process;
 }
@@ -120,7 +128,7 @@ function configuration(home: string, { clientPort }: Member, members: readonly M
     'clientPortAddress=127.0.0.1',
     'maxClientCnxns=0',
     'admin.enableServer=false',
-    ...(members.length > 1 ? [`initLimit=${LIMIT}`, `syncLimit=${LIMIT}`, ...ensemble] : []),
+    ...(members.length > 1 ? [`initLimit=${PEER_LIMIT_TICKS}`, `syncLimit=${PEER_LIMIT_TICKS}`, ...ensemble] : []),
   ];
 }
 
@@ -133,7 +141,7 @@ export async function stop(process: ChildProcess): Promise<void> {
   clearTimeout(timer);
 }
 
-/** Waits until a server serves, and gives what it then is: standalone, leader or follower. */
+/** Waits until a server serves, and returns its mode: standalone, leader or follower. */
 async function modeOf(port: number, process: ChildProcess): Promise<string> {
   const giveUpAt = performance.now() + START_TIMEOUT_MS;
   while (process.pid !== undefined && process.exitCode === null && performance.now() < giveUpAt) {
@@ -143,7 +151,7 @@ async function modeOf(port: number, process: ChildProcess): Promise<string> {
   throw new Error('Apache ZooKeeper does not start');
 }
 
-/** What a server says to the word `srvr`; nothing where it does not serve yet. */
+/** Returns a server's answer to `srvr`, or an empty string if it does not answer. */
 export function srvr(port: number): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
@@ -151,7 +159,7 @@ export function srvr(port: number): Promise<string> {
     socket.on('data', (chunk) => {
       text += chunk.toString();
     });
-    // A server that is just starting may take the connection and never answer on it.
+    // A starting server may accept the connection and never answer.
     socket.setTimeout(WORD_TIMEOUT_MS, () => socket.destroy());
     socket.on('error', () => {});
     socket.on('close', () => setTimeout(() => resolve(text), text.includes('Mode:') ? 0 : 50));

@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 
-/** Sends `text` as a client's first bytes and gives all that comes until the connection ends. */
+/** Sends `text` on a new connection, and returns everything received until it closes. */
 export function ask(address: string, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const { hostname, port } = new URL(`tcp://${address}`);

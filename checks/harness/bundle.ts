@@ -1,4 +1,7 @@
-/** A program over the sources of the packages as one file: it runs faster than from source, and a bug can be put in for which the source has no switch. */
+/**
+ * Bundles a program and the package sources into one file. A bundle runs faster than the sources,
+ * and can contain a mutant.
+ */
 import { rmSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,18 +12,18 @@ import type { Mutant } from './mutant.ts';
 import { patchedFiles, StaleMutants } from './patch.ts';
 
 export interface BundleOptions {
-  /** Where the file goes. */
+  /** The output folder. */
   readonly folder: string;
-  /** What is put in. */
+  /** The bug to inject. */
   readonly mutant?: Mutant | undefined;
 }
 
 const RETRIES = 5;
 
-/** Gives the task a folder that is gone when it is done, or when this process ends before that. */
+/** Runs a task with a temporary folder, which is removed when the task or this process ends. */
 export async function inTemporaryFolder<T>(task: (folder: string) => Promise<T>): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
-  // Whoever was killed a moment ago may still have made a file in it.
+  // Retry, because a child that was just killed may still create a file.
   const removeAtOnce = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: RETRIES });
   process.on('exit', removeAtOnce);
   try {
@@ -31,7 +34,10 @@ export async function inTemporaryFolder<T>(task: (folder: string) => Promise<T>)
   }
 }
 
-/** Writes the bundle and gives its path. @throws StaleMutants where the mutant does not fit the source, or changes nothing of the program. */
+/**
+ * Writes the bundle and returns its path.
+ * @throws StaleMutants if the mutant does not match the source, or edits a file outside the bundle.
+ */
 export async function bundle(entry: URL, { folder, mutant }: BundleOptions): Promise<string> {
   const name = mutant?.id ?? 'unchanged';
   const outfile = join(folder, `${basename(fileURLToPath(entry), '.ts')}-${name}.mjs`);
@@ -47,15 +53,15 @@ export async function bundle(entry: URL, { folder, mutant }: BundleOptions): Pro
     conditions: ['@quorate/source'],
     sourcemap: 'inline',
     logLevel: 'silent',
-    // A library that is CommonJS asks for Node's modules by a function that modules do not have.
+    // CommonJS libraries call `require`, which an ES module does not have.
     banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
     plugins: [loading(texts, loaded)],
   });
-  for (const path of texts.keys()) if (!loaded.has(path)) throw new StaleMutants(`${name}: ${path} is no part of the program`);
+  for (const path of texts.keys()) if (!loaded.has(path)) throw new StaleMutants(`${name}: ${path} is not part of the program`);
   return outfile;
 }
 
-/** Gives the patched text in place of the file's. */
+/** Returns a plugin that loads the patched texts instead of the files. */
 function loading(texts: ReadonlyMap<string, string>, loaded: Set<string>): Plugin {
   return {
     name: 'mutant',

@@ -1,4 +1,4 @@
-/** An authority for tests, and certificates of servers. */
+/** A certificate authority for tests. */
 import 'reflect-metadata';
 import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
@@ -7,7 +7,7 @@ import type { PeerTls } from '@quorate/node';
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const DAY_MS = 86_400_000;
 
-// Its declaration asks for that of browsers, which is the same.
+// The library's types expect the browser's Web Crypto, which has the same API.
 x509.cryptoProvider.set(webcrypto as never);
 
 export class Authority {
@@ -32,7 +32,7 @@ export class Authority {
     return new Authority(keys, certificate);
   }
 
-  /** What a server of this name needs: its certificate names nobody else; without a name nobody at all. */
+  /** Issues a key and a certificate for one host. Without `host`, it is valid for no host. */
   async issue(host?: string): Promise<PeerTls> {
     const keys = await newKeys();
     const certificate = await x509.X509CertificateGenerator.create({

@@ -1,22 +1,23 @@
-/** What the commands here have in common: how they read numbers, and with which status they end. */
+/** Option parsing and exit statuses that all checks share. */
 
-/** @throws RangeError where the text is no whole number from `low` on. */
+/** Parses an option. @throws RangeError if it is not an integer of at least `low`. */
 export function whole(name: string, text: string, low: number): number {
   const number = Number(text);
-  if (!Number.isInteger(number) || number < low) throw new RangeError(`--${name} is a whole number from ${low}, not "${text}"`);
+  if (!Number.isInteger(number) || number < low) throw new RangeError(`--${name} must be a whole number of at least ${low}, not "${text}"`);
   return number;
 }
 
-/** Signals that end a command, and the status that says so. */
+/** The exit status for each signal that stops a command. */
 const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 
 /**
- * Runs a command. Exit status 0 where it gives true, 1 where it gives false, 2 for a command line that makes no sense.
+ * Runs a command. The exit status is 0 if it returns true, 1 if it returns false, and 2 if it
+ * throws a RangeError or TypeError, as for an invalid command line.
  *
- * @param refusals what a command throws besides, to say that it cannot begin.
+ * @param refusals further error classes that mean the command cannot start.
  */
 export async function command(main: () => Promise<boolean>, ...refusals: readonly (new (...args: never[]) => Error)[]): Promise<void> {
-  // By `exit`, so that whoever has begun something outside of this process can end it.
+  // Call `exit`, so that exit handlers can clean up child processes and files.
   for (const [signal, status] of Object.entries(SIGNALS)) process.once(signal, () => process.exit(status));
   try {
     process.exitCode = (await main()) ? 0 : 1;

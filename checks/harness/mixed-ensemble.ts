@@ -1,4 +1,4 @@
-/** The servers of a mixed ensemble: where each is, those of Apache's as processes, those of ours within this one. */
+/** A mixed ensemble: Apache servers as child processes, Quorate servers in this process. */
 import type { ChildProcess } from 'node:child_process';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ export interface Places {
   readonly servers: ReadonlyMap<Sid, Place>;
 }
 
-/** Where each server is; `observers` are among `ours`. */
+/** Chooses the ports of every server. `observers` is a subset of `ours`. */
 export async function choosePlaces(theirs: readonly Sid[], ours: readonly Sid[], observers: readonly Sid[]): Promise<Places> {
   const sids = [...theirs, ...ours];
   const ports = await freePorts(3 * sids.length);
@@ -39,7 +39,7 @@ export async function choosePlaces(theirs: readonly Sid[], ours: readonly Sid[],
   return { config: { version: 0, voters, observers }, theirs, servers };
 }
 
-/** One of Apache's. */
+/** An Apache server. */
 export class Theirs {
   readonly sid: Sid;
   readonly clientPort: number;
@@ -66,7 +66,7 @@ export class Theirs {
     return join(this.#home, 'data', 'version-2');
   }
 
-  /** @param properties of Java, beside the usual ones: `zookeeper.digest.enabled=false`. */
+  /** @param properties extra Java properties, such as `zookeeper.digest.enabled=false`. */
   static async install(places: Places, sid: Sid, folder: string, properties: readonly string[] = []): Promise<Theirs> {
     const home = join(folder, String(sid));
     const { clientPort } = places.servers.get(sid) as Place;
@@ -92,7 +92,7 @@ export class Theirs {
     this.#process = launch([...java, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(this.#home, 'zoo.cfg')]);
   }
 
-  /** leader, follower, or nothing where it does not serve. */
+  /** Returns leader or follower, or undefined if the server does not serve. */
   async mode(): Promise<string | undefined> {
     return /^Mode: (\w+)$/m.exec(await srvr(this.clientPort))?.[1];
   }
@@ -103,14 +103,14 @@ export class Theirs {
   }
 }
 
-/** One of ours. Its store outlives it. */
+/** A Quorate server. Its store survives restarts. */
 export class Ours {
   readonly sid: Sid;
   readonly store: MemoryStorage;
   readonly #places: Places;
   #server: Server | undefined;
   #listener: Listener | undefined;
-  /** What its leader has sent since it started, by type. */
+  /** The types of the messages from its leader since the last start. */
   heard: string[] = [];
   readonly violations: WireViolation[] = [];
   readonly failures: Error[] = [];
@@ -155,14 +155,14 @@ export class Ours {
     this.#server = undefined;
   }
 
-  /** Where it stands, for whoever looks into a failure. */
+  /** Describes the server's state, for a failure report. */
   describe(): string {
     const { status } = this.#server ?? {};
     return JSON.stringify({ status, heard: this.heard.slice(-20), violations: this.violations, failures: this.failures.map(String) });
   }
 }
 
-/** A folder for the files of Apache's servers, which goes when `run` has ended. */
+/** Calls `run` with a temporary folder for the files of the Apache servers. */
 export async function withFolder(run: (folder: string) => Promise<void>): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-mixed-'));
   try {

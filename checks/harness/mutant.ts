@@ -1,35 +1,38 @@
-/** A known bug as data: what to change in the shipped source to have it back. The source itself has no switch for it. */
+/** A mutant is a known bug, described as edits. The shipped source has no switch for it. */
 import type { Level } from '@quorate/testkit';
 
-/** What is run with a mutant: a simulation, or the scenario of a recipe on its stage. */
+/** The simulation level or recipe scenario that runs a mutant. */
 export type MutantLevel = Level | `recipe ${string}`;
 
 /** One change of one file. */
 export interface Edit {
-  /** From the root of the workspace. */
+  /** The path from the root of the workspace. */
   readonly file: string;
-  /** Stands in the file exactly once. */
+  /** The text to replace. It must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
 }
 
 export interface Mutant {
-  /** The ticket it comes from where there is one, and a word of its own: `ZK-4646`. */
+  /** A unique name, taken from the ticket if there is one: `ZK-4646`. */
   readonly id: string;
-  /** What the code does then. */
+  /** The behaviour of the mutated code. */
   readonly title: string;
-  /** A ticket, a paper, the protocol's specification, or this code, which invites the mistake. */
+  /** The source of the bug: a ticket, a paper, the specification, or "this code". */
   readonly origin: string;
   readonly level: MutantLevel;
-  /** The rule of `docs/zab.md` that it breaks: a test that bears the rule's number has to fail. */
+  /** The rule of `docs/zab.md` that the mutant breaks. A test with that number must fail. */
   readonly rule?: number;
-  /** A test that has to fail with it, where the simulator seldom meets what it breaks: `npm run check:rules` sees to it. */
+  /**
+   * A test that must fail, for a bug that the simulator seldom triggers. `npm run check:rules`
+   * verifies that it does.
+   */
   readonly test?: { readonly file: string; readonly name: string };
-  /** Usually one. A second one takes away the guard that stands behind the rule, where what is asked is whether a checker sees it too. */
+  /** Usually one edit. A second may remove a backup guard, to test that a checker sees the bug. */
   readonly edits: readonly Edit[];
-  /** The property that ought to fail; whichever fails first is recorded. */
+  /** The property that should fail. The report shows the one that fails first. */
   readonly expects?: string;
-  /** Why the simulator does not catch it, where that is known: it is run and reported, and is no failure of the run. */
+  /** The reason why the simulator misses the bug. If set, surviving does not fail the run. */
   readonly survives?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Runs the tasks in order, so many at a time. */
+/** Starts the tasks in order, with at most `jobs` running at a time. */
 export async function inParallel(jobs: number, tasks: readonly (() => Promise<void>)[]): Promise<void> {
   const waiting = [...tasks];
   const work = async (): Promise<void> => {

@@ -5,10 +5,10 @@ import type { Edit, Mutant } from './mutant.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
-/** Mutants that do not fit the source any more: they have to be written anew. */
+/** Thrown if mutants no longer match the source and must be updated. */
 export class StaleMutants extends Error {}
 
-/** By absolute path: the text of each file that the mutant changes, with the change made. */
+/** Returns the patched text of each file that the mutant edits, by absolute path. */
 export function patchedFiles(mutant: Mutant): Map<string, string> {
   const files = new Map<string, string>();
   for (const edit of mutant.edits) {
@@ -18,7 +18,7 @@ export function patchedFiles(mutant: Mutant): Map<string, string> {
   return files;
 }
 
-/** @throws StaleMutants where any of them does not fit. */
+/** @throws StaleMutants if any mutant does not match the source. */
 export function checkThatAllFit(mutants: readonly Mutant[]): void {
   const faults: string[] = [];
   for (const mutant of mutants) {
@@ -33,7 +33,10 @@ export function checkThatAllFit(mutants: readonly Mutant[]): void {
 
 function replaceOnce(text: string, { file, find, replace }: Edit, id: string): string {
   const times = text.split(find).length - 1;
-  if (times !== 1) throw new StaleMutants(`${id}: stands ${times} times in ${file}, and must stand there once:\n${find}\n`);
-  // A function, because a string would be read for $ patterns.
+  if (times !== 1)
+    throw new StaleMutants(
+      `Update the \`find\` text of the mutant '${id}' under checks/. It must occur once in ${file}, but occurs ${times} times:\n${find}\n`,
+    );
+  // Pass a function, because `$` is special in a replacement string.
   return text.replace(find, () => replace);
 }

@@ -1,4 +1,4 @@
-/** One connection to a server, as bytes: what is sent is framed and nothing more, what comes is decoded as far as it can be. */
+/** A low-level connection. It sends any frame, and decodes what it receives as far as it can. */
 import {
   type ConnectResponse,
   decodeConnectResponse,
@@ -13,7 +13,7 @@ import {
 } from '@quorate/protocol';
 import type { ByteLink, Way } from './way.ts';
 
-/** A reply whose body is not known, as its bytes. */
+/** A reply whose body cannot be decoded. The body is in hex. */
 export interface OpaqueMessage {
   readonly kind: 'opaque';
   readonly xid: number;
@@ -22,7 +22,7 @@ export interface OpaqueMessage {
   readonly body: string;
 }
 
-/** The first answer, with its length, by which one form of the handshake is told from the other. */
+/** The reply to the handshake. Its length distinguishes the two forms of the handshake. */
 export type HandshakeMessage = ConnectResponse & { readonly length: number };
 
 export type Received = HandshakeMessage | ReplyMessage | EventMessage | OpaqueMessage;
@@ -55,17 +55,17 @@ export class RawConnection {
     });
   }
 
-  /** The server, or this side, has ended it. */
+  /** True if either side has closed the connection. */
   get ended(): boolean {
     return this.#ended;
   }
 
-  /** What has come and was not taken yet, in its order. */
+  /** The messages that have arrived and were not taken yet, in order. */
   get received(): readonly Received[] {
     return this.#received;
   }
 
-  /** Sends a frame as it is; `type` is what an answer under `xid` is read by. */
+  /** Sends a frame unchanged. The reply to `xid` will be decoded as `type`. */
   send(bytes: Uint8Array, xid: number, type: number): void {
     this.#types.set(xid, type);
     if (!this.#ended) this.#link.write(bytes);
@@ -76,7 +76,7 @@ export class RawConnection {
     this.send(frame(body), xid, type);
   }
 
-  /** Resolves with true once `condition` holds, with false once the connection has ended without that, or after `timeoutMs`. */
+  /** Waits until `condition` holds. Returns false if the connection closes or time runs out. */
   async until(condition: () => boolean, timeoutMs: number): Promise<boolean> {
     await new Promise<void>((resolve) => {
       let isDone = false;
@@ -97,23 +97,23 @@ export class RawConnection {
     return condition();
   }
 
-  /** Whether the reply to `xid` has come. */
+  /** Returns true if the reply to `xid` has arrived. */
   has(xid: number): boolean {
     return this.#received.some((message) => message.kind === 'reply' && message.xid === xid);
   }
 
-  /** Takes the reply to `xid` out of what has come; undefined where there is none. */
+  /** Removes and returns the reply to `xid`, if it has arrived. */
   pick(xid: number): ReplyMessage | undefined {
     const at = this.#received.findIndex((message) => message.kind === 'reply' && message.xid === xid);
     return at === -1 ? undefined : (this.#received.splice(at, 1)[0] as ReplyMessage);
   }
 
-  /** Takes what has come. */
+  /** Removes and returns all received messages. */
   take(): Received[] {
     return this.#received.splice(0);
   }
 
-  /** Goes away without a word. */
+  /** Drops the connection without closing the session. */
   destroy(): void {
     this.#link.destroy();
   }

@@ -1,10 +1,10 @@
-/** A port in front of another that can be cut, and stalled in one direction, as a network does. */
+/** A TCP proxy that can cut its connections, or stall them in one direction. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
 export class Relay {
   readonly #server: Server;
-  /** Each with the one that it passes its bytes to. */
+  /** One entry for each direction of each connection. */
   readonly #ways: { readonly from: Socket; readonly to: Socket; readonly isAnswer: boolean }[] = [];
   #isOpen = true;
   #stalled: 'questions' | 'answers' | undefined;
@@ -32,13 +32,13 @@ export class Relay {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Ends every connection, and takes none until it is mended. */
+  /** Closes every connection, and refuses new ones until `mend`. */
   cut(): void {
     this.#isOpen = false;
     for (const { from } of [...this.#ways]) from.destroy();
   }
 
-  /** From now on nothing gets through in one direction, on no connection, and nobody is told. */
+  /** Silently stops forwarding in one direction, on all connections. */
   stall(direction: 'questions' | 'answers'): void {
     this.#stalled = direction;
     for (const { from, isAnswer } of this.#ways) if (isAnswer === (direction === 'answers')) from.pause();

@@ -1,22 +1,23 @@
-/** What an Apache ZooKeeper has logged, applied to a tree of ours: after each txn the tree has the digest that stands behind it, bit for bit. */
+/** Replays Apache ZooKeeper's log on our tree, and compares the digest after each txn. */
 import { CONTAINER_OWNER, type DecodedTxn, formatZxid, OpCode, type Txn, type TxnDigest } from '@quorate/protocol';
 import { DataTree, formatDigest, type NodeHandle, znodeDigest } from '@quorate/tree';
 
 export interface Replayed {
   readonly tree: DataTree;
-  /** Txns whose digest was compared: all but the errors. */
+  /** The number of txns whose digest was compared: all but the error txns. */
   readonly compared: number;
 }
 
-/** @throws Error for a txn that cannot be applied, has no digest though it should, or has another one. */
+/** @throws Error if a txn cannot be applied, or its digest is missing or different. */
 export function replay(log: readonly DecodedTxn[]): Replayed {
   const tree = new DataTree();
   let compared = 0;
-  /** What theirs has counted that is not so, in the order of the txns, and may still count in what it predicts of others. */
+  /** Apache's wrong predictions, in txn order, which may still affect its later digests. */
   let mistakes: readonly bigint[] = [];
   for (const { header, txn, digest } of log) {
     tree.apply(header, txn, () => {});
-    // Nearly all errors are logged without one, and a multi that they give up half-way with one that counts what is not done.
+    // Apache logs most errors without a digest. The digest of a multi that it abandons half-way
+    // includes changes that were never applied.
     if (txn.type === OpCode.error) continue;
     const ours = tree.digest as TxnDigest;
     const left =
@@ -32,8 +33,9 @@ export function replay(log: readonly DecodedTxn[]): Replayed {
 }
 
 /**
- * By what theirs is off when it predicts a create with the flag CONTAINER (docs/compatibility.md): it foresees a container, though its txn makes a plain znode. Its own servers count
- * that as a mismatch. Undefined for a txn of another kind.
+ * Returns the error in Apache's digest if this create had the flag CONTAINER, or undefined if the
+ * txn is not a create. Apache predicts a container although the txn creates a plain znode, and its
+ * own servers report a mismatch (docs/compatibility.md).
  */
 function containerMistake(tree: DataTree, txn: Txn): bigint | undefined {
   if (txn.type !== OpCode.create && txn.type !== OpCode.create2) return undefined;
@@ -42,7 +44,10 @@ function containerMistake(tree: DataTree, txn: Txn): bigint | undefined {
   return BigInt(container >>> 0) - BigInt(tree.digestOf(node) >>> 0);
 }
 
-/** Which mistakes are left where a digest is off by `difference`: theirs predicts from what it foresees, so it is off by those of txns that it had not applied. Undefined where they are not the reason. */
+/**
+ * Returns the most recent mistakes that add up to `difference`, or undefined if none do. Apache's
+ * prediction carries the mistakes of the txns that it had not yet applied.
+ */
 function explained(difference: bigint, earlier: readonly bigint[], own: bigint | undefined): readonly bigint[] | undefined {
   for (const mistakes of own === undefined ? [earlier] : [[...earlier, own], earlier])
     for (let from = 0; from <= mistakes.length; from++) {

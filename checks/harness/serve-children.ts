@@ -1,15 +1,18 @@
-/** Work for several processes, which ask for more as soon as they are done. */
+/** A pool of child processes. Each gets its next order as soon as it is done. */
 import { fork, type Serializable } from 'node:child_process';
 
 export interface Service<Order, Outcome> {
-  /** How many processes. */
+  /** The number of processes. */
   readonly jobs: number;
-  /** The next order; undefined where there is none any more. */
+  /** Returns the next order, or undefined if none is left. */
   readonly take: () => Order | undefined;
   readonly onOutcome: (outcome: Outcome) => void;
 }
 
-/** @param program what is sent orders, and sends any number of outcomes for each and then `'done'`. Resolves when all has been done; rejects where a process dies. */
+/**
+ * Runs all orders. Rejects if a process dies.
+ * @param program the child, which answers each order with any number of outcomes and then `'done'`.
+ */
 export async function serveChildren<Order extends Serializable, Outcome>(program: string, service: Service<Order, Outcome>): Promise<void> {
   await Promise.all(Array.from({ length: service.jobs }, () => serveChild(program, service)));
 }
@@ -27,7 +30,7 @@ function serveChild<Order extends Serializable, Outcome>(program: string, { take
       else onOutcome(message as Outcome);
     });
     child.on('error', reject);
-    child.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`a process that works ended with status ${code}`))));
+    child.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`a worker process exited with status ${code}`))));
     give();
   });
 }

@@ -1,4 +1,4 @@
-/** An ensemble as `quorate serve` runs it: a process for each server, with its files in a folder of its own, on ports of 127.0.0.1. */
+/** Runs an ensemble of `quorate serve` processes, each with its own folder and ports. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -7,32 +7,32 @@ import { formatStore, type PeerAddress, type PeerTls } from '@quorate/node';
 import type { Sid } from '@quorate/zab';
 import { freePorts } from './free-ports.ts';
 
-/** `quorate` as one file. */
+/** The entry point of the `quorate` command. */
 export const PROGRAM = new URL('../../packages/cli/src/bin.ts', import.meta.url);
 
 export interface EnsembleOptions {
-  /** The built `PROGRAM`. */
+  /** The path of the bundle of `PROGRAM`. */
   readonly program: string;
   readonly folder: string;
   readonly servers: number;
-  /** Lines of zoo.cfg, beside the ports and the folder. */
+  /** Extra lines for zoo.cfg. */
   readonly settings: readonly string[];
-  /** How many connections an address may have (`maxClientCnxns`); any number when absent. */
+  /** The most connections from one address (`maxClientCnxns`). Default: no limit. */
   readonly perAddressMax?: number | undefined;
-  /** What a server proves itself to its peers with; no TLS between them when absent. */
+  /** Returns a server's credentials for TLS between peers. Default: no TLS. */
   readonly tls?: ((sid: Sid) => Promise<PeerTls>) | undefined;
-  /** The address of a server; `127.0.0.1` when absent. */
+  /** Returns the address of a server. Default: `127.0.0.1`. */
   readonly hostOf?: ((sid: Sid) => string) | undefined;
-  /** Where the server `by` sees another, where that is not where it is. */
+  /** Returns the address at which server `by` reaches server `sid`, such as that of a relay. */
   readonly seen?: ((sid: Sid, address: PeerAddress, by: Sid) => Promise<PeerAddress>) | undefined;
-  /** What a process is started by, in place of node alone. */
+  /** Returns a command prefix for a server's process, such as a tracer. */
   readonly launcher?: ((sid: Sid) => readonly string[]) | undefined;
 }
 
-/** How a process has ended that nobody had ended. */
+/** Thrown if a server exits by itself or does not start in time. */
 export class ServerEnded extends Error {}
 
-/** What a server is, over all its processes. */
+/** One server, across restarts of its process. */
 export class ServeProcess {
   readonly sid: Sid;
   readonly host: string;
@@ -40,7 +40,7 @@ export class ServeProcess {
   readonly home: string;
   readonly #command: readonly string[];
   #process: ChildProcess | undefined;
-  #said = '';
+  #output = '';
 
   constructor({ sid, host, port, home }: Pick<ServeProcess, 'sid' | 'host' | 'port' | 'home'>, command: readonly string[]) {
     this.sid = sid;
@@ -50,7 +50,7 @@ export class ServeProcess {
     this.#command = command;
   }
 
-  /** For clients. */
+  /** The address for clients. */
   get address(): string {
     return `${this.host}:${this.port}`;
   }
@@ -59,33 +59,36 @@ export class ServeProcess {
     return this.#process?.pid;
   }
 
-  /** Resolves when it serves. @throws ServerEnded where it ends before that by itself, or does not serve within `withinMs`. */
+  /**
+   * Starts the process, and resolves when it serves.
+   * @throws ServerEnded if it exits by itself first, or does not serve within `withinMs`.
+   */
   start(withinMs: number): Promise<void> {
     const [file = '', ...args] = this.#command;
     const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
     this.#process = child;
-    this.#said = '';
+    this.#output = '';
     process.prependListener('exit', this.#killAtOnce);
     return new Promise((resolve, reject) => {
-      const end = (why: string): void => reject(new ServerEnded(`server ${this.sid} ${why}: ${this.#said}`));
+      const end = (why: string): void => reject(new ServerEnded(`server ${this.sid} ${why}: ${this.#output}`));
       const timer = setTimeout(() => end(`does not serve within ${withinMs} ms`), withinMs);
       child.once('exit', (code, signal) => {
         clearTimeout(timer);
-        // One that was killed before it served has done nothing wrong.
+        // It is not a failure if the test has killed the server before it served.
         if (this.#process === child) end(`has ended with ${code ?? signal}`);
         else resolve();
       });
       for (const stream of [child.stdout, child.stderr])
         stream.on('data', (chunk: Buffer) => {
-          this.#said += chunk.toString();
-          if (!this.#said.includes('serving as')) return;
+          this.#output += chunk.toString();
+          if (!this.#output.includes('serving as')) return;
           clearTimeout(timer);
           resolve();
         });
     });
   }
 
-  /** By SIGKILL: no goodbye. */
+  /** Kills the server with SIGKILL. */
   async kill(): Promise<void> {
     const child = this.#process;
     this.#process = undefined;
@@ -95,14 +98,14 @@ export class ServeProcess {
     await once(child, 'close');
   }
 
-  /** It is in a group of its own, and would outlive this process. */
+  /** Kills the server on exit. It has its own process group, so it would outlive this process. */
   readonly #killAtOnce = (): void => {
     const child = this.#process;
     if (child !== undefined && child.exitCode === null && child.signalCode === null) killGroup(child);
   };
 }
 
-/** Whatever has launched a server, and the server. */
+/** Kills a server together with its launcher. */
 function killGroup({ pid }: ChildProcess): void {
   process.kill(-(pid as number), 'SIGKILL');
 }
@@ -123,7 +126,7 @@ export async function foundEnsemble(options: EnsembleOptions): Promise<readonly 
       const lines = [`clientPort=${port}`, `clientPortAddress=${host}`, `maxClientCnxns=${perAddressMax}`, ...options.settings];
       for (const { sid: peer, own } of places)
         lines.push(serverLine(peer, peer === sid ? own : ((await options.seen?.(peer, own, sid)) ?? own)));
-      await furnishHome(home, sid, lines, await options.tls?.(sid));
+      await writeServerFiles(home, sid, lines, await options.tls?.(sid));
       return new ServeProcess(place, [...(launcher?.(sid) ?? []), process.execPath, program, 'serve', join(home, 'zoo.cfg')]);
     }),
   );
@@ -133,7 +136,7 @@ function serverLine(sid: Sid, { host, quorumPort, electionPort }: PeerAddress): 
   return `server.${sid}=${host}:${quorumPort}:${electionPort}`;
 }
 
-async function furnishHome(home: string, sid: Sid, settings: readonly string[], tls: PeerTls | undefined): Promise<void> {
+async function writeServerFiles(home: string, sid: Sid, settings: readonly string[], tls: PeerTls | undefined): Promise<void> {
   const dataDir = join(home, 'data');
   await mkdir(dataDir, { recursive: true });
   await formatStore(dataDir, 'crash');
@@ -148,7 +151,10 @@ async function furnishHome(home: string, sid: Sid, settings: readonly string[], 
   await writeFile(join(home, 'zoo.cfg'), `${lines.join('\n')}\n`);
 }
 
-/** Waits until all servers have applied the same. @throws where they do not within `withinMs`, or have different trees. */
+/**
+ * Waits until all servers have applied the same zxid.
+ * @throws if that takes longer than `withinMs`, or if their trees differ.
+ */
 export async function agreement(
   servers: readonly ServeProcess[],
   ask: (address: string) => Promise<string>,
@@ -164,7 +170,7 @@ export async function agreement(
       throw new Error(`the trees are not the same: ${hashes.map((hash) => hash.trim()).join('; ')}`);
     }
     if (performance.now() > giveUpAt)
-      throw new Error(`the servers do not come to the same txn: ${hashes.map((hash) => hash.trim()).join('; ')}`);
+      throw new Error(`the servers do not reach the same txn: ${hashes.map((hash) => hash.trim()).join('; ')}`);
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }

@@ -1,14 +1,14 @@
-/** Bugs put into the servers of a test that runs them as processes of their own: the test has to find each. */
+/** Injects bugs into server processes, to verify that a check finds each of them. */
 import { bundle } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
 import { PROGRAM } from './server-processes.ts';
 
-/** What came of a run: what was wrong, in words. */
+/** The result of a run: a description of each fault found. */
 export interface Faulty {
   readonly faults: readonly string[];
 }
 
-/** True where every bug was found. */
+/** Runs the check once per mutant. Returns true if it found every bug. */
 export async function tryMutants(folder: string, mutants: readonly Mutant[], run: (program: string) => Promise<Faulty>): Promise<boolean> {
   let found = 0;
   for (const mutant of mutants) {

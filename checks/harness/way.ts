@@ -1,4 +1,4 @@
-/** The way to one server, as bytes in both directions: over TCP, or within the process under a virtual clock. */
+/** A byte-level route to one server: over TCP, or in process on a virtual clock. */
 import { connect } from 'node:net';
 import {
   decodeClientMessage,
@@ -11,12 +11,12 @@ import {
 } from '@quorate/protocol';
 import { type Clock, type Ensemble, realClock, type VirtualClock } from 'quorate';
 
-/** Takes a connection for a server, as an ensemble does. */
+/** Accepts a connection for a server. */
 export type Accept = Ensemble['accept'];
 
 export interface ByteLink {
   write(frame: Uint8Array): void;
-  /** Goes away without a word. */
+  /** Drops the connection. */
   destroy(): void;
 }
 
@@ -28,7 +28,7 @@ export interface Receiver {
 export interface Way {
   readonly clock: Clock;
   dial(receiver: Receiver): ByteLink;
-  /** Lets time pass until something holds, where time does not pass by itself. */
+  /** Advances a virtual clock until `isDone`. Does nothing on the real clock. */
   drive(isDone: () => boolean): void;
 }
 
@@ -39,7 +39,7 @@ export function tcpWay(port: number): Way {
     dial(receiver) {
       const socket = connect({ port, host: '127.0.0.1', noDelay: true });
       socket.on('data', (chunk) => receiver.onBytes(chunk));
-      // What went wrong is no news: 'close' follows.
+      // Ignore the error, because 'close' follows.
       socket.on('error', () => {});
       socket.on('close', () => receiver.onEnd());
       return { write: (frame) => socket.write(frame), destroy: () => socket.destroy() };
@@ -47,7 +47,10 @@ export function tcpWay(port: number): Way {
   };
 }
 
-/** Clients have the address of this machine, as over TCP. Bytes arrive in a later turn than that in which they were sent. */
+/**
+ * Connects in process. As over TCP, clients have the address 127.0.0.1, and bytes arrive in a later
+ * turn.
+ */
 export function inProcessWay(accept: Accept, clock: VirtualClock): Way {
   return {
     clock,
@@ -77,7 +80,7 @@ class InProcessLink implements ByteLink {
   write(frame: Uint8Array): void {
     this.#clock.defer(() => {
       this.#splitter.push(frame);
-      for (let body = this.#splitter.next(); body !== undefined && !this.#closed; body = this.#splitter.next()) this.#take(body);
+      for (let body = this.#splitter.next(); body !== undefined && !this.#closed; body = this.#splitter.next()) this.#receiveFrame(body);
     });
   }
 
@@ -86,7 +89,7 @@ class InProcessLink implements ByteLink {
     this.#clock.defer(() => this.#port?.closed());
   }
 
-  #take(body: Uint8Array): void {
+  #receiveFrame(body: Uint8Array): void {
     try {
       if (this.#port !== undefined) return this.#port.receive(decodeClientMessage(body));
       const { hasReadOnly, ...request } = decodeConnectRequest(body);
@@ -108,7 +111,7 @@ class InProcessLink implements ByteLink {
     });
   }
 
-  /** The server ends it; what it has sent before still arrives. */
+  /** Closes from the server's side. Messages that were already sent still arrive. */
   #close(): void {
     this.#clock.defer(() => {
       if (this.#closed) return;
@@ -118,9 +121,9 @@ class InProcessLink implements ByteLink {
   }
 }
 
-/** One side's servers, while they run. */
+/** The running servers of one side. */
 export interface Started {
-  /** The leader's first. */
+  /** The routes to the servers, leader first. */
   readonly ways: readonly Way[];
   close(): Promise<void>;
 }

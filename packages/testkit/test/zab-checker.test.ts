@@ -187,6 +187,15 @@ describe('the checkers of Zab', () => {
       script.flush(1, proposed);
       script.append(2, proposed);
       script.deliver(1, proposed);
+      expect(script.verdict.violation?.message).toBe(
+        'server 1 committed transaction 0x100000001 too early, so a crash could lose it: it was on disk at only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 18 in docs/zab.md)',
+      );
+    });
+    it('a majority of servers is not enough if their weight is too low', () => {
+      script = new ZabScript({ groups: [{ weights: new Map([1, 2, 3].map((sid) => [sid, sid])) }] });
+      script.establish(1, 1, 2, 3);
+      script.commit(1, 2, run(1, 1));
+      expect(script.verdict.violation?.message).toContain('(servers 1, 2), with a weight of 3 of 6; a quorum needs a weight of 4');
     });
     afterEachExpect(() => script, 'QuorumDurability');
   });
@@ -374,6 +383,7 @@ describe('the checkers of Zab', () => {
       script.says(1, 'LOOKING', 1, 2);
       script.hears(1, 2, 'LOOKING', 3, 2);
       script.follows(1, 1);
+      expect(script.verdict.violation?.message).toContain('only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 1 ');
     });
     it('the leader of others has said that it leads', () => {
       script.looks(1);

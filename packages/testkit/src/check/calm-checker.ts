@@ -1,9 +1,9 @@
 /**
- * What must come about while all is well (reliability.md 2.3): requests are answered, sessions of silent clients end, and no server keeps watches for
- * clients that are gone.
+ * Checks what must happen during a calm, which is a period without faults. Requests are answered,
+ * sessions of silent clients expire, and no server keeps watches for clients that are gone.
  *
- * Whoever calls sees to it that all is well from `begin` to the last question: links, disks and clocks are good, nothing is left that was slow before, and no server stops
- * serving.
+ * The caller guarantees the calm from `begin` to the last check: links, disks and clocks are
+ * healthy, no delayed work is left over, and no server stops serving.
  */
 import { OpCode, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
@@ -12,24 +12,29 @@ import type { Entry } from './witness.js';
 import type { Znode } from './znode-history.js';
 
 /**
- * By when everything is answered. Six hops, of a sixteenth of a tick at most, and two flushes on each of two servers, of a quarter, are less than two ticks; the
- * client gives up no earlier than after two thirds of eight.
+ * The deadline for a reply. Six hops (at most a sixteenth of a tick each) and two flushes on each
+ * of two servers (a quarter of a tick each) take less than two ticks. A client waits at least two
+ * thirds of eight ticks before it gives up.
  */
 export const TICKS_TO_ANSWER = 4;
 
 /**
- * How much longer than its timeout a session may live whose client is silent: a tick until the leader has heard of its last word, one by which its time is rounded up, one
- * until the leader looks again, and two until the end is committed.
+ * The time by which the session of a silent client may outlive its timeout. It takes a tick for the
+ * last request to be reported to the leader, one to round up the expiry time, one until the
+ * leader's next check, and two to commit the closeSession txn.
  */
 export const TICKS_TO_EXPIRE = 6;
 
-/** How much longer than the interval of the looks something may live whose time has come: a look, and two until its end is committed. */
+/**
+ * The time by which an expired container or TTL znode may outlive the sweep interval. It covers the
+ * sweep itself and two ticks to commit the deletion.
+ */
 export const TICKS_TO_SWEEP = 4;
 
-/** What a server has at its end. */
+/** A server's own view of its connections, watches and last txn. */
 export interface ServerAccount {
   readonly sid: Sid;
-  /** The connections that are open there and on which something was heard. */
+  /** The connections that are open at the server and have delivered a message to it. */
   readonly connections: Iterable<WireConnection>;
   readonly watchCount: number;
   readonly lastZxid: Zxid;
@@ -37,31 +42,31 @@ export interface ServerAccount {
 
 export class CalmChecker {
   readonly #history: ClientHistory;
-  /** The youngest of those that were unanswered at the beginning. */
+  /** The newest unanswered request of each connection when the calm began. */
   readonly #due = new Map<WireConnection, SentRequest>();
-  /** Sessions that have existed since the beginning and were not heard. */
+  /** The sessions that existed when the calm began and have been silent since. */
   readonly #silent = new Set<SessionHistory>();
-  /** Those on which a session was open and nothing was asked that ends it. */
+  /** The connections that had a session when the calm began, and no request that closes them. */
   readonly #open = new Set<WireConnection>();
-  /** Sessions that somebody comes for, and the connection on which each was. */
+  /** The sessions that another client may take over, each with its previous connection. */
   readonly #taken = new Map<SessionHistory, WireConnection>();
-  /** What was over at the beginning. */
-  #over: readonly (readonly [path: string, znode: Znode])[] = [];
-  /** How far G was at the beginning. */
+  /** The containers and TTL znodes that had expired when the calm began. */
+  #expired: readonly (readonly [path: string, znode: Znode])[] = [];
+  /** The last index of the committed log when the calm began. */
   #committed = 0;
 
   constructor(history: ClientHistory) {
     this.#history = history;
   }
 
-  /** All servers that serve. */
+  /** Begins a calm. `servers` are all servers that serve. */
   begin(servers: Iterable<ServerAccount>): void {
     this.#due.clear();
     this.#silent.clear();
     this.#open.clear();
     const { witness, znodes, txns } = this.#history;
     this.#committed = witness.committed.length - 1;
-    this.#over = znodes.overBy(txns[this.#committed]?.header.time ?? 0);
+    this.#expired = znodes.overBy(txns[this.#committed]?.header.time ?? 0);
     for (const { connections } of servers) {
       for (const connection of connections) {
         if (connection.session !== undefined && connection.isOpen && !isEnding(connection)) this.#open.add(connection);
@@ -77,75 +82,85 @@ export class CalmChecker {
     this.#silent.delete(session);
   }
 
-  /** After TICKS_TO_ANSWER: a connection that is whole owes its client nothing, and none has ended. */
+  /** Checks, after TICKS_TO_ANSWER, that connections stayed open and requests were answered. */
   checkAnswered(servers: Iterable<ServerAccount>): void {
     for (const { server, session, isOpen } of this.#open)
-      if (!isOpen) this.#fail('Undisturbed', `server ${server} ends the connection of ${nameOf(session)}, and all is well`);
+      if (!isOpen) this.#fail('Undisturbed', `server ${server} closed the connection of ${nameOf(session)} although there was no fault`);
     const { committed } = this.#history.witness;
     for (const { sid, lastZxid } of servers)
       if (lastZxid < (committed[this.#committed] as Entry).zxid)
-        this.#fail('Timeliness', `server ${sid} serves what was ${TICKS_TO_ANSWER} ticks ago, and all is well`);
+        this.#fail(
+          'Timeliness',
+          `server ${sid} lacks a transaction that was committed ${TICKS_TO_ANSWER} ticks ago, although there was no fault`,
+        );
     for (const [connection, { reply, xid }] of this.#due) {
       if (!connection.isOpen || connection.serverEnd?.isOpen !== true) continue;
       this.#history.sometimes.note('answered while all is well');
       if (reply === undefined)
         this.#fail(
           'Answered',
-          `request ${xid} of ${nameOf(connection.session)} has no answer of server ${connection.server}, and all is well`,
+          `server ${connection.server} did not answer request ${xid} of ${nameOf(connection.session)} within ${TICKS_TO_ANSWER} ticks, although there was no fault`,
         );
     }
   }
 
-  /** After the timeout and TICKS_TO_EXPIRE: no session is left whose client was never heard. */
+  /** Checks, after the session timeout and TICKS_TO_EXPIRE, that silent sessions have expired. */
   checkExpired(): void {
     for (const session of this.#silent) {
       if (session.closedIndex !== -1) this.#history.sometimes.note('expired while all is well');
-      else this.#fail('Expiry', `nobody has heard the client of ${nameOf(session)} for longer than its timeout, and it goes on`);
+      else this.#fail('Expiry', `${nameOf(session)} did not expire although its client was silent for longer than the session timeout`);
     }
   }
 
-  /** Somebody comes for a session, with its password. */
+  /** Records each session's connection before another client takes a session over. */
   beginTakeover(): void {
     this.#taken.clear();
     for (const { session, isOpen, ordinal } of this.#open)
       if (isOpen && session?.established?.ordinal === ordinal) this.#taken.set(session, session.established);
   }
 
-  /** After TICKS_TO_ANSWER: whoever has a session has it on another connection than before. */
+  /** Forgets, after TICKS_TO_ANSWER, the sessions that have not moved to a new connection. */
   noteTaken(): void {
     for (const [session, connection] of this.#taken) if (session.established === connection) this.#taken.delete(session);
   }
 
-  /** After as long again: the connection on which a session was is closed. */
+  /** Checks, after another TICKS_TO_ANSWER, that the old connections are closed. */
   checkTaken(): void {
     for (const [session, { server, isOpen }] of this.#taken) {
       this.#history.sometimes.note('taken over while all is well');
       if (isOpen)
-        this.#fail('SessionExclusivity', `${nameOf(session)} has gone on elsewhere, and its connection to server ${server} stays open`);
+        this.#fail(
+          'SessionExclusivity',
+          `${nameOf(session)} moved to a new connection, but its old connection to server ${server} is still open`,
+        );
     }
   }
 
-  /** After the interval of the looks and TICKS_TO_SWEEP: what was over has gone, unless something has happened to it. */
+  /**
+   * Checks, after the sweep interval and TICKS_TO_SWEEP, that every expired znode was deleted or
+   * has changed.
+   */
   checkSwept(): void {
     const { znodes, witness, sometimes } = this.#history;
-    for (const [path, znode] of this.#over) {
+    for (const [path, znode] of this.#expired) {
       sometimes.note('over while all is well');
-      if (znodes.at(path, witness.committed.length) === znode) this.#fail('Sweep', `${path} has been over for long, and stays`);
+      if (znodes.at(path, witness.committed.length) === znode)
+        this.#fail('Sweep', `${path} is an expired container or TTL znode, but was not deleted in time`);
     }
   }
 
-  /** A server has no more watches than the clients that it is connected to can have there: those that they know of, and those that they have asked for. */
+  /** Checks that a server has no more watches than its connected clients hold or have requested. */
   checkWatches({ sid, connections, watchCount }: ServerAccount, known: (session: SessionHistory) => number): void {
     let max = 0;
     for (const { isOpen, session, unanswered } of connections) {
-      // Its client is gone, and the server has not been told yet.
+      // The client is gone, but the server does not know that yet.
       if (!isOpen) return;
       if (session === undefined) continue;
       max += known(session);
       for (const { request } of unanswered) if (request.type === OpCode.addWatch || ('watch' in request && request.watch)) max++;
     }
     this.#history.sometimes.note('watches counted');
-    if (watchCount > max) this.#fail('WatchLeak', `server ${sid} keeps ${watchCount} watches; its clients know of ${max}`);
+    if (watchCount > max) this.#fail('WatchLeak', `server ${sid} keeps ${watchCount} watches, but its clients have at most ${max}`);
   }
 
   #fail(property: string, message: string): void {
@@ -153,7 +168,7 @@ export class CalmChecker {
   }
 }
 
-/** Whether its client has asked for what ends the connection. */
+/** Returns true if a pending request may close the connection. */
 function isEnding({ unanswered }: WireConnection): boolean {
   return unanswered.some(({ request }) => request.type === OpCode.closeSession || request.type === OpCode.auth);
 }

@@ -1,19 +1,21 @@
 /**
- * What a server may deliver: the next entry of G, or, where it is the first to deliver, an entry that may become the next one. These are
- * Integrity, Total order and Agreement of the Zab paper, on every server, at O(1) per txn, and the durability that makes a commit one.
+ * Checks deliveries. A server must deliver the next entry of the committed log. The first server to
+ * deliver an entry extends that log, so the entry must be durable on a quorum by then. This covers
+ * Integrity, Total order and Agreement from the Zab paper, at O(1) per txn.
  *
- * Each entry is chained to the one before it in its proposer's history, so that a hole inside an epoch cannot be delivered without a hole in
- * the chain; that a primary leaves none itself is the primary checker's affair.
+ * Each entry points to its predecessor in the proposer's history, so a skipped entry shows as a
+ * break in that chain. `PrimaryChecker` checks that the proposer itself leaves no gap.
  */
 import { epochOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { hasQuorum, lastZxidOf, type Run, type Sid, type Snapshot } from '@quorate/zab';
-import { at, type Entry, holds, type ServerView, sameBytes, type Witness } from './witness.js';
+import { describeQuorum } from './describe-quorum.js';
+import { type Entry, holds, nameTxn, type ServerView, sameBytes, type Witness } from './witness.js';
 
 export class DeliveryChecker {
   readonly #witness: Witness;
   readonly #onCommitted: ((entry: Entry) => void) | undefined;
 
-  /** @param onCommitted is told of each txn when it is delivered for the first time anywhere. */
+  /** @param onCommitted called for each txn when the first server delivers it. */
   constructor(witness: Witness, onCommitted?: (entry: Entry) => void) {
     this.#witness = witness;
     this.#onCommitted = onCommitted;
@@ -24,16 +26,16 @@ export class DeliveryChecker {
     const { committed } = this.#witness;
     const before = committed.length;
     for (let i = 0; i < run.payloads.length; i++) {
-      const entry = this.#next(view, (run.zxid + i) as Zxid, run.payloads[i] as Uint8Array);
+      const entry = this.#checkNextEntry(view, (run.zxid + i) as Zxid, run.payloads[i] as Uint8Array);
       if (entry === undefined) return;
       const index = view.delivered.committedIndex + 1;
       if (index < committed.length) {
         if (committed[index] !== entry) {
           const instead = formatZxid((committed[index] as Entry).zxid);
-          this.#fail('Agreement', `${at(sid, entry.zxid)} delivers it where others have delivered ${instead}`);
+          this.#fail('Agreement', `server ${sid} applied ${nameTxn(entry.zxid)}, but other servers applied ${instead} at that position`);
           return;
         }
-      } else if (!this.#mayFollow(sid, entry)) {
+      } else if (!this.#mayCommit(sid, entry)) {
         return;
       } else {
         this.#witness.commit(entry);
@@ -42,53 +44,62 @@ export class DeliveryChecker {
     }
     this.#checkAppliedDurable(view, lastZxidOf(run));
     if (committed.length === before) return;
-    this.#checkQuorumDurable(view.delivered);
+    this.#checkQuorumDurable(sid, view.delivered);
     for (let i = before; i < committed.length; i++) this.#onCommitted?.(committed[i] as Entry);
   }
 
-  /** The whole state is replaced by that of a snapshot. */
+  /** Checks a snapshot that replaces the server's whole state. */
   onRestore(sid: Sid, snapshot: Snapshot): void {
     const view = this.#witness.server(sid);
     const entry = this.#witness.find(snapshot.zxid);
     if (entry === undefined || entry.committedIndex < 0) {
-      this.#fail('CommitConsistency', `${at(sid, snapshot.zxid)} restores a state that was never committed`);
+      this.#fail('CommitConsistency', `server ${sid} restored a snapshot with ${nameTxn(snapshot.zxid)}, which was never committed`);
       return;
     }
     if (view.serving && entry.committedIndex < view.delivered.committedIndex)
-      this.#fail('Integrity', `${at(sid, snapshot.zxid)} goes back from ${formatZxid(view.delivered.zxid)} while it serves`);
+      this.#fail(
+        'Integrity',
+        `server ${sid} went back from ${nameTxn(view.delivered.zxid)} to ${formatZxid(snapshot.zxid)} while serving clients`,
+      );
     view.delivered = entry;
     this.#checkAppliedDurable(view, snapshot.zxid);
   }
 
-  #next(view: ServerView, zxid: Zxid, payload: Uint8Array): Entry | undefined {
+  #checkNextEntry(view: ServerView, zxid: Zxid, payload: Uint8Array): Entry | undefined {
     const entry = this.#witness.find(zxid);
     if (entry === undefined || !sameBytes(entry.payload, payload)) {
-      this.#fail('Integrity', `${at(view.sid, zxid)} delivers what nobody has proposed`);
+      this.#fail('Integrity', `server ${view.sid} applied ${nameTxn(zxid)} with content that no leader proposed`);
       return undefined;
     }
     if (zxid <= view.delivered.zxid) {
       const again = entry.committedIndex >= 0 && entry.committedIndex <= view.delivered.committedIndex;
       const property = again ? 'Integrity' : 'GlobalPrimaryOrder';
-      this.#fail(property, `${at(view.sid, zxid)} delivers it after ${formatZxid(view.delivered.zxid)}`);
+      this.#fail(
+        property,
+        `server ${view.sid} applied ${nameTxn(zxid)} ${again ? 'a second time' : 'out of order'}, after ${formatZxid(view.delivered.zxid)}`,
+      );
       return undefined;
     }
     if (entry.prev !== view.delivered) {
-      this.#fail('PrefixConsistency', `${at(view.sid, zxid)} delivers it with a hole behind ${formatZxid(view.delivered.zxid)}`);
+      this.#fail(
+        'PrefixConsistency',
+        `server ${view.sid} applied ${nameTxn(zxid)} right after ${formatZxid(view.delivered.zxid)}, which is not its predecessor`,
+      );
       return undefined;
     }
     return entry;
   }
 
-  /** Whether an entry may be the next of G. */
-  #mayFollow(sid: Sid, entry: Entry): boolean {
+  /** Returns true if the entry may be appended to the committed log. */
+  #mayCommit(sid: Sid, entry: Entry): boolean {
     const epoch = epochOf(entry.zxid);
-    // Whatever is committed of an earlier epoch was in the history with which each later leader began.
+    // A committed txn must be in the initial history of every later leader.
     for (let later = this.#witness.newestEpoch; later > epoch; later--) {
       const establishment = this.#witness.established.get(later);
       if (establishment === undefined || holds(establishment.initial, entry)) continue;
       this.#fail(
         'InitialHistoryIntegrity',
-        `${at(sid, entry.zxid)} is committed, but the leader of epoch ${later}, server ${establishment.leader}, began without it`,
+        `server ${sid} committed ${nameTxn(entry.zxid)}, but a later leader (server ${establishment.leader}, epoch ${later}) started without it`,
       );
       return false;
     }
@@ -97,19 +108,31 @@ export class DeliveryChecker {
 
   #checkAppliedDurable(view: ServerView, zxid: Zxid): void {
     if (holds(view.flushed, view.delivered)) return;
-    this.#fail('AppliedDurable', `${at(view.sid, zxid)} applies it while its disk has only ${formatZxid(view.flushed.zxid)}`);
+    this.#fail(
+      'AppliedDurable',
+      `server ${view.sid} applied ${nameTxn(zxid)} before it was on its own disk, which ends at ${formatZxid(view.flushed.zxid)}`,
+      19,
+    );
   }
 
-  #checkQuorumDurable(entry: Entry): void {
-    const { config, servers } = this.#witness;
-    const holders = new Set<Sid>();
-    // What was on a disk when it was acknowledged, and was lost afterwards, does not make the commit wrong: such a server has no vote.
-    for (const view of servers.values()) if ([view.flushed, ...view.lost].some((tip) => holds(tip, entry))) holders.add(view.sid);
-    if (hasQuorum(config, (sid) => holders.has(sid))) return;
-    this.#fail('QuorumDurability', `${formatZxid(entry.zxid)} is delivered while only servers [${[...holders].join(' ')}] hold it on disk`);
+  #checkQuorumDurable(sid: Sid, entry: Entry): void {
+    const { config } = this.#witness;
+    // A disk that was lost after the acknowledgement still counts. The commit is safe because that
+    // server has lost its vote too.
+    const isHolder = (voter: Sid): boolean => {
+      const { flushed, lost } = this.#witness.server(voter);
+      return holds(flushed, entry) || lost.some((tip) => holds(tip, entry));
+    };
+    if (hasQuorum(config, isHolder)) return;
+    const holders = describeQuorum(config, config.voters.filter(isHolder));
+    this.#fail(
+      'QuorumDurability',
+      `server ${sid} committed ${nameTxn(entry.zxid)} too early, so a crash could lose it: it was on disk at ${holders}`,
+      18,
+    );
   }
 
-  #fail(property: string, message: string): void {
-    this.#witness.verdict.fail(property, message);
+  #fail(property: string, message: string, rule?: number): void {
+    this.#witness.verdict.fail(property, message, rule);
   }
 }

@@ -1,46 +1,49 @@
 /**
- * What an election may come to (class `FastLeaderElection`; docs/zab.md, rules 1 and 3): who stops looking has heard a quorum. It costs no safety where one has
- * not, because discovery brings it out; it costs a discovery that fails.
+ * Checks elections (ZooKeeper's `FastLeaderElection`; docs/zab.md, rules 1 and 3).
  *
- * VoteHonesty: who votes has a store that is whole and marked, on its disk.
+ * - ElectionQuorum: a server settles on a leader only after hearing from a quorum. A violation is
+ *   not unsafe, because discovery then fails, but it wastes an election.
+ * - VoteHonesty: a server votes only if the store on its disk is undamaged and marked.
  */
 import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab';
+import { describeQuorum } from './describe-quorum.js';
 import type { Witness } from './witness.js';
 
-/** What a server that is looking has said and heard. */
+/** The notifications that a LOOKING server has sent and received. */
 class Election {
-  /** By round: the last word of each server in it. */
+  /** The latest notification from each server, by round. */
   readonly heard = new Map<number, Map<Sid, Notification>>();
-  /** The last word of each server that follows or leads. */
+  /** The latest notification from each server that follows or leads. */
   readonly decided = new Map<Sid, Notification>();
-  /** Servers that follow this one already, by their channels. */
+  /** The servers that already follow this server, by channel. */
   readonly followers = new Map<ChannelId, Sid>();
-  /** What it has said last. */
+  /** The latest notification that this server sent. */
   said: Notification | undefined;
-  /** It waits for something better, and has changed its mind since it began to. */
-  waitsInVain = false;
+  /** True if this server changed its vote after its finalizeWait began. */
+  voteChanged = false;
 }
 
 export class ElectionChecker {
   readonly #witness: Witness;
   readonly #elections = new Map<Sid, Election>();
-  /** By server that has decided: the rounds in which it can have done so. */
+  /** The rounds in which each server may have made its decision. */
   readonly #rounds = new Map<Sid, ReadonlySet<number>>();
 
   constructor(witness: Witness) {
     this.#witness = witness;
   }
 
-  onNotification(sid: Sid, from: Sid, word: Notification): void {
+  onNotification(sid: Sid, from: Sid, notification: Notification): void {
     const election = this.#elections.get(sid);
-    const { leader, peerEpoch } = word.vote;
-    if (election === undefined || !this.#witness.config.voters.includes(from) || peerEpoch < 0 || word.state === 'OBSERVING') return;
-    // Of one that has lost its store nobody can say that it leads.
+    const { leader, peerEpoch } = notification.vote;
+    if (election === undefined || !this.#witness.config.voters.includes(from) || peerEpoch < 0 || notification.state === 'OBSERVING')
+      return;
+    // A vote for this server does not count if this server has lost its store.
     if (leader === sid && !this.#witness.votes(sid)) return;
-    const round = election.heard.get(word.electionEpoch) ?? new Map<Sid, Notification>();
-    election.heard.set(word.electionEpoch, round.set(from, word));
-    if (word.state === 'LOOKING') election.decided.delete(from);
-    else election.decided.set(from, word);
+    const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
+    election.heard.set(notification.electionEpoch, round.set(from, notification));
+    if (notification.state === 'LOOKING') election.decided.delete(from);
+    else election.decided.set(from, notification);
   }
 
   onFollower(sid: Sid, channel: ChannelId, follower: Sid): void {
@@ -51,29 +54,33 @@ export class ElectionChecker {
     this.#elections.get(sid)?.followers.delete(channel);
   }
 
-  onSaid(sid: Sid, word: Notification): void {
+  onSaid(sid: Sid, notification: Notification): void {
     const election = this.#elections.get(sid);
-    if (word.state === 'FOLLOWING' || word.state === 'LEADING') this.#checkRound(sid, word.electionEpoch);
-    if (election === undefined || word.state !== 'LOOKING') return;
+    if (notification.state === 'FOLLOWING' || notification.state === 'LEADING') this.#checkRound(sid, notification.electionEpoch);
+    if (election === undefined || notification.state !== 'LOOKING') return;
     const { said } = election;
-    const counts = word.vote.peerEpoch >= 0;
+    const counts = notification.vote.peerEpoch >= 0;
     if (counts && !this.#witness.votes(sid))
-      this.#witness.verdict.fail('VoteHonesty', `server ${sid} votes, and what is on its disk has no vote`);
-    if (counts && said !== undefined && (said.electionEpoch !== word.electionEpoch || said.vote.leader !== word.vote.leader))
-      election.waitsInVain = true;
-    election.said = word;
+      this.#witness.verdict.fail('VoteHonesty', `server ${sid} voted in an election although its store is new, wiped or damaged`, 25);
+    if (
+      counts &&
+      said !== undefined &&
+      (said.electionEpoch !== notification.electionEpoch || said.vote.leader !== notification.vote.leader)
+    )
+      election.voteChanged = true;
+    election.said = notification;
   }
 
-  /** A quorum agrees, and something better is waited for. */
+  /** Notes that finalizeWait begins: a quorum agrees, but a better vote may still arrive. */
   onWaits(sid: Sid): void {
     const election = this.#elections.get(sid);
-    if (election !== undefined) election.waitsInVain = false;
+    if (election !== undefined) election.voteChanged = false;
   }
 
-  /** The wait is over. */
+  /** Checks that the vote did not change during the finalizeWait that has just ended. */
   onWaited(sid: Sid): void {
-    if (this.#elections.get(sid)?.waitsInVain === true)
-      this.#fail(`server ${sid} has changed its vote within finalizeWait, and does not wait again`);
+    if (this.#elections.get(sid)?.voteChanged === true)
+      this.#fail(`server ${sid} changed its vote while waiting for late votes (finalizeWait), but did not restart the wait`, 1);
   }
 
   onStatus(sid: Sid, { state, leader, votes }: Status): void {
@@ -88,7 +95,7 @@ export class ElectionChecker {
       const joined = this.#isJoined(election, sid, leader as Sid, votes);
       if (votes)
         this.#rounds.set(sid, new Set([...(elected ? saidRound(election) : []), ...(joined ? roundsWith(election, leader as Sid) : [])]));
-      if (!elected && !joined) this.#fail(`server ${sid} takes server ${leader} for the leader, and no quorum has told it so`);
+      if (!elected && !joined) this.#reportMissingQuorum(election, sid, leader as Sid);
     }
   }
 
@@ -97,31 +104,48 @@ export class ElectionChecker {
     this.#rounds.delete(sid);
   }
 
-  /** Who has decided tells of the round in which it did, or others cannot count it with those of that round. */
+  #reportMissingQuorum({ heard, decided, said }: Election, sid: Sid, leader: Sid): void {
+    const { config } = this.#witness;
+    const joins = [...decided.values()].some(({ vote }) => vote.leader === leader);
+    const latest = new Map(joins ? decided : heard.get(said?.electionEpoch ?? -1));
+    if (said !== undefined) latest.set(sid, said);
+    const supports = (voter: Sid): boolean => latest.get(voter)?.vote.leader === leader;
+    const how = hasQuorum(config, supports)
+      ? 'on votes that do not count: they differ in round or epoch, or that server never said that it leads'
+      : `with the votes of ${describeQuorum(config, config.voters.filter(supports))}`;
+    this.#fail(`server ${sid} accepted server ${leader} as the leader ${how}`, joins ? 3 : 1);
+  }
+
+  /** Checks that a server announces the round of its decision, since votes count by round. */
   #checkRound(sid: Sid, round: number): void {
     const rounds = this.#rounds.get(sid);
     if (rounds?.has(round) === false)
-      this.#fail(`server ${sid} says that it has decided in round ${round}; it did in ${[...rounds].join(' or ')}`);
+      this.#fail(
+        `server ${sid} announced that it chose its leader in election round ${round}, but it did so in round ${[...rounds].join(' or ')}`,
+      );
   }
 
-  /** Whether a quorum has decided for this server and waits for it, in whatever rounds that was. */
+  /** Returns true if a quorum already follows this server, whatever rounds it decided in. */
   #isFollowed({ followers }: Election, sid: Sid): boolean {
     const all = new Set([sid, ...followers.values()]);
     return hasQuorum(this.#witness.config, (voter) => all.has(voter));
   }
 
-  /** Whether a quorum of one round wants this leader; a voter is in the round that it has said. */
+  /**
+   * Returns true if a quorum votes for the leader in one round. For a voter, that must be the round
+   * that it announced last.
+   */
   #isElected({ heard, said }: Election, sid: Sid, leader: Sid, votes: boolean): boolean {
-    for (const [round, words] of heard) {
+    for (const [round, notifications] of heard) {
       if (votes && said?.electionEpoch !== round) continue;
       const supports = (voter: Sid): boolean =>
-        voter === sid ? votes && said?.vote.leader === leader : words.get(voter)?.vote.leader === leader;
+        voter === sid ? votes && said?.vote.leader === leader : notifications.get(voter)?.vote.leader === leader;
       if (hasQuorum(this.#witness.config, supports)) return true;
     }
     return false;
   }
 
-  /** Whether a quorum follows this leader, and the leader itself says that it leads. */
+  /** Returns true if a quorum follows the leader, and the leader itself says that it leads. */
   #isJoined({ decided, said }: Election, sid: Sid, leader: Sid, votes: boolean): boolean {
     if (leader !== sid && decided.get(leader)?.state !== 'LEADING') return false;
     for (const { vote, electionEpoch } of decided.values()) {
@@ -129,29 +153,29 @@ export class ElectionChecker {
       const isInRound = votes && said?.electionEpoch === electionEpoch;
       if (leader === sid && !isInRound) continue;
       const supports = (voter: Sid): boolean => {
-        // In the pause after a failed try, a server has not announced its round yet.
+        // While it backs off after a failed attempt, a server has not announced its round yet.
         if (voter === sid && said === undefined) return votes;
-        // A vote that this server would take for its own in this round counts as its own.
+        // This server counts too if it would adopt the vote in this round.
         if (voter === sid) return isInRound && (said.vote.leader === leader || compareVotes(vote, said.vote) > 0);
-        const word = decided.get(voter);
-        return word?.vote.leader === leader && word.vote.peerEpoch === vote.peerEpoch;
+        const notification = decided.get(voter);
+        return notification?.vote.leader === leader && notification.vote.peerEpoch === vote.peerEpoch;
       };
       if (hasQuorum(this.#witness.config, supports)) return true;
     }
     return false;
   }
 
-  #fail(message: string): void {
-    this.#witness.verdict.fail('ElectionQuorum', message);
+  #fail(message: string, rule?: number): void {
+    this.#witness.verdict.fail('ElectionQuorum', message, rule);
   }
 }
 
-/** The round that a server has said last. */
+/** Returns the round that the server announced last, if any. */
 function saidRound({ said }: Election): number[] {
   return said === undefined ? [] : [said.electionEpoch];
 }
 
-/** The rounds of those of whom it has heard that they are with this leader. */
+/** Returns the rounds of the servers that have decided for this leader. */
 function roundsWith({ decided }: Election, leader: Sid): number[] {
   return [...decided.values()].filter(({ vote }) => vote.leader === leader).map(({ electionEpoch }) => electionEpoch);
 }

@@ -1,13 +1,14 @@
 /**
- * HistoryConsistency: whatever a server orders to be stored is a txn that was proposed, as it was proposed, behind the very history that stood
- * before it at its proposer. Then two histories that share a zxid share all below it, on disk and on the way there.
+ * Checks HistoryConsistency: a server stores only txns that were proposed, unchanged, and after the
+ * same history as their proposer. So two histories that share a zxid also share everything before
+ * it, whether flushed or not.
  *
- * It also keeps the two ends of each server's history: what is ordered and what is flushed.
+ * This checker also maintains `ordered` and `flushed` in each `ServerView`.
  */
 import { formatZxid, type Zxid } from '@quorate/protocol';
 import type { Run, Sid, Snapshot, StoredImage } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
-import { at, cutAt, type Entry, holds, lastCommittedOf, sameBytes, type Witness } from './witness.js';
+import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, sameBytes, type Witness } from './witness.js';
 
 export class HistoryChecker {
   readonly #witness: Witness;
@@ -16,10 +17,10 @@ export class HistoryChecker {
     this.#witness = witness;
   }
 
-  /** A server orders a run that another has proposed. */
+  /** Checks an append of txns that were proposed earlier. */
   onAppend(sid: Sid, run: Run): void {
     const view = this.#witness.server(sid);
-    view.ordered = this.#extended(sid, view.ordered, run) ?? view.ordered;
+    view.ordered = this.#extendHistory(sid, view.ordered, run) ?? view.ordered;
   }
 
   onMend(sid: Sid, runs: readonly Run[]): void {
@@ -28,7 +29,7 @@ export class HistoryChecker {
 
   onTruncate(sid: Sid, zxid: Zxid): void {
     const view = this.#witness.server(sid);
-    view.ordered = this.#cut(sid, view.ordered, zxid);
+    view.ordered = this.#truncateHistory(sid, view.ordered, zxid);
   }
 
   onInstall(sid: Sid, snapshot: Snapshot, runs: readonly Run[]): void {
@@ -36,29 +37,32 @@ export class HistoryChecker {
     view.ordered = this.#endOf(sid, snapshot, runs) ?? view.ordered;
   }
 
-  /** Called after the persistence checker has seen the order. */
+  /** Moves the flushed end of the history. `PersistenceChecker` must see the order first. */
   onFlushed(sid: Sid, order: DiskOrder): void {
     const view = this.#witness.server(sid);
-    if (order.type === 'append') view.flushed = this.#extended(sid, view.flushed, order.run) ?? view.flushed;
-    else if (order.type === 'truncate') view.flushed = this.#cut(sid, view.flushed, order.zxid);
+    if (order.type === 'append') view.flushed = this.#extendHistory(sid, view.flushed, order.run) ?? view.flushed;
+    else if (order.type === 'truncate') view.flushed = this.#truncateHistory(sid, view.flushed, order.zxid);
     else if (order.type === 'installSnapshot') view.flushed = this.#endOf(sid, order.snapshot, order.runs) ?? view.flushed;
     else if (order.type === 'mend') this.#onMended(sid, order.runs);
-    // Without its mark a store is not mended any more.
+    // A store that has lost its mark can no longer be mended.
     if (order.type === 'truncate' || order.type === 'installSnapshot' || order.type === 'saveMark') view.beforeDamage = undefined;
   }
 
-  /** MendedWhole: a store that is made whole has nothing but what it had, and of that all that is committed: what nobody else has may be gone from its end. */
+  /**
+   * Checks MendedWhole: a mended store has only txns that it had before, including all committed
+   * ones. It may lack a tail that no other server has.
+   */
   #onMended(sid: Sid, runs: readonly Run[]): void {
     const view = this.#witness.server(sid);
-    for (const run of runs) view.flushed = this.#extended(sid, view.flushed, run) ?? view.flushed;
+    for (const run of runs) view.flushed = this.#extendHistory(sid, view.flushed, run) ?? view.flushed;
     const before = view.beforeDamage ?? view.flushed;
     view.beforeDamage = undefined;
     if (holds(before, view.flushed) && holds(view.flushed, lastCommittedOf(before))) return;
-    const ends = `ends at ${formatZxid(view.flushed.zxid)} and ended at ${formatZxid(before.zxid)}`;
-    this.#witness.verdict.fail('MendedWhole', `server ${sid} has mended its store, which ${ends}`);
+    const ends = `ends at ${nameTxn(view.flushed.zxid)}, but ended at ${formatZxid(before.zxid)} before the damage`;
+    this.#witness.verdict.fail('MendedWhole', `server ${sid} repaired its damaged log wrongly: the log ${ends}`, 31);
   }
 
-  /** The disk of a server that is down is not what it was. */
+  /** Notes that the disk of a stopped server was wiped, damaged or rolled back. */
   onStoreLost(sid: Sid, image: StoredImage): void {
     const view = this.#witness.server(sid);
     view.lost.push(view.flushed);
@@ -69,7 +73,7 @@ export class HistoryChecker {
     view.marked = image.mark !== undefined && image.damage === undefined;
   }
 
-  /** What a new life reads is what was flushed: no less, and no other. */
+  /** Checks that a restarted server reads exactly the history that was flushed. */
   onRecovered(sid: Sid, image: StoredImage): void {
     const view = this.#witness.server(sid);
     view.delivered = this.#snapshotEnd(sid, image.snapshot?.zxid ?? (0 as Zxid)) ?? view.delivered;
@@ -78,37 +82,38 @@ export class HistoryChecker {
     if (end !== view.flushed)
       this.#witness.verdict.fail(
         'DurableHistory',
-        `server ${sid} has read a history that ends at ${formatZxid(end.zxid)}, but ${formatZxid(view.flushed.zxid)} was flushed`,
+        `server ${sid} restarted with a log that ends at ${nameTxn(end.zxid)}, but the log that it had flushed ended at ${formatZxid(view.flushed.zxid)}`,
       );
     view.ordered = end;
   }
 
-  /** The end of a history that is a snapshot and the runs above it. */
+  /** Returns the last entry of the history that consists of a snapshot and the runs after it. */
   #endOf(sid: Sid, snapshot: Snapshot | undefined, runs: readonly Run[]): Entry | undefined {
     let end = this.#snapshotEnd(sid, snapshot?.zxid ?? (0 as Zxid));
-    for (const run of runs) end = end === undefined ? undefined : this.#extended(sid, end, run);
+    for (const run of runs) end = end === undefined ? undefined : this.#extendHistory(sid, end, run);
     return end;
   }
 
-  #extended(sid: Sid, end: Entry, run: Run): Entry | undefined {
+  #extendHistory(sid: Sid, end: Entry, run: Run): Entry | undefined {
     const { verdict } = this.#witness;
     let last = end;
     for (let i = 0; i < run.payloads.length; i++) {
       const zxid = (run.zxid + i) as Zxid;
       const entry = this.#witness.find(zxid);
       if (entry === undefined) {
-        verdict.fail('Integrity', `${at(sid, zxid)} stores a txn that nobody has proposed`);
+        verdict.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)}, which no leader proposed`);
         return undefined;
       }
       if (!sameBytes(entry.payload, run.payloads[i] as Uint8Array)) {
-        verdict.fail('Integrity', `${at(sid, zxid)} stores other bytes than were proposed`);
+        verdict.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)} with different content than the leader proposed`);
         return undefined;
       }
       if (entry.prev !== last) {
         const before = formatZxid(entry.prev?.zxid ?? (0 as Zxid));
         verdict.fail(
           'HistoryConsistency',
-          `${at(sid, zxid)} stores it behind ${formatZxid(last.zxid)}, but its proposer had ${before} before it`,
+          `server ${sid} stored ${nameTxn(zxid)} right after ${formatZxid(last.zxid)}, but in the leader's log it follows ${before}`,
+          17,
         );
         return undefined;
       }
@@ -117,17 +122,17 @@ export class HistoryChecker {
     return last;
   }
 
-  #cut(sid: Sid, end: Entry, zxid: Zxid): Entry {
+  #truncateHistory(sid: Sid, end: Entry, zxid: Zxid): Entry {
     const result = cutAt(end, zxid);
     if (result.zxid !== zxid)
-      this.#witness.verdict.fail('HistoryConsistency', `${at(sid, zxid)} cuts its history at a place that is not in it`);
+      this.#witness.verdict.fail('HistoryConsistency', `server ${sid} truncated its log to ${nameTxn(zxid)}, which is not in that log`, 16);
     return result;
   }
 
   #snapshotEnd(sid: Sid, zxid: Zxid): Entry | undefined {
     const entry = this.#witness.find(zxid);
     if (entry !== undefined && entry.committedIndex >= 0) return entry;
-    this.#witness.verdict.fail('CommitConsistency', `${at(sid, zxid)} has a snapshot of a state that was never committed`);
+    this.#witness.verdict.fail('CommitConsistency', `server ${sid} has a snapshot with ${nameTxn(zxid)}, which was never committed`);
     return undefined;
   }
 }

@@ -1,19 +1,19 @@
 /**
- * Who the clients of a simulation can be: what they send to prove it, and the id that comes of it by the scheme `digest`, worked out elsewhere, so that the
- * server's own SHA-1 is held against something.
+ * The identities of simulated clients: credentials and the resulting ids in the `digest` scheme.
+ * The ids are precomputed, so they also test the server's own SHA-1.
  */
 import { encodeUtf8 } from '@quorate/protocol';
 
 export interface Identity {
   readonly auth: Uint8Array;
-  /** As an ACL names it: the user, and the digest of user and password. */
+  /** The id in an ACL: the user name and the digest of user name and password. */
   readonly id: string;
 }
 
 export const ANN: Identity = { auth: encodeUtf8('ann:apple'), id: 'ann:6q+u+bEVJTdGGyG40XXuyaDlxCA=' };
 export const BOB: Identity = { auth: encodeUtf8('bob:banana'), id: 'bob:cBHW8xFZgaomwGzSgkNnXKZzh3A=' };
 
-/** The ids that a connection has proved, in the order of their proofs. */
+/** The ids that a connection has authenticated as, in order. */
 export type ProvedIds = readonly string[];
 
 export const NOBODY: ProvedIds = [];

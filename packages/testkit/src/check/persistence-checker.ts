@@ -1,33 +1,37 @@
 /**
- * What a server may promise: only what is on its disk, never two promises that exclude each other, and never less than before. What the disk
- * has is told by the disk itself, so that a completion which came too early is seen through.
+ * Checks promises and acknowledgements. They must be durable before they are sent, must not
+ * contradict each other, and must never go backwards. The disk itself reports what is durable, so
+ * the checker also detects a storage that signals completion too early.
  */
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { lastZxidOf, type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
-import { at, cutAt, type Entry, holds, lastCommittedOf, type Witness } from './witness.js';
+import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, type Witness } from './witness.js';
 
 export class PersistenceChecker {
   readonly #witness: Witness;
-  /** By server and epoch: to whom ACK(NEWLEADER) went. For ever, restarts included. */
+  /** The leader that was sent ACK(NEWLEADER), by server and epoch. Kept across restarts. */
   readonly #acknowledged = new Map<string, Sid>();
-  /** By server, and by epoch: to whom the promise went that counts. As long as its disk is what it was. */
+  /** The leader that was given a binding promise, by server and epoch. Lost with the disk. */
   readonly #promised = new Map<Sid, Map<number, Sid>>();
-  /** Leader and learner, where the learner has introduced itself last as one that observes; it may get its vote while it is synchronized. */
+  /**
+   * The pairs of leader and learner in which the learner last introduced itself as an observer.
+   * Such a learner may regain its vote during synchronization.
+   */
   readonly #observing = new Set<string>();
-  /** By leader, learner and epoch: the history that was sent before NEWLEADER. */
+  /** The history that was sent before NEWLEADER, by leader, learner and epoch. */
   readonly #sent = new Map<string, Entry>();
   readonly #sentFirst = new Map<string, Entry>();
-  /** By server and epoch: the history with which it has ordered currentEpoch. */
+  /** The history that must be durable before currentEpoch, by server and epoch. */
   readonly #historyOf = new Map<string, Entry>();
-  /** By server: the epoch that LEADERINFO named last, and who did. */
+  /** The epoch and sender of the last LEADERINFO that each server received. */
   readonly #invited = new Map<Sid, { readonly epoch: number; readonly leader: Sid }>();
 
   constructor(witness: Witness) {
     this.#witness = witness;
   }
 
-  /** The epoch that a learner was invited to last. */
+  /** Returns the epoch of the last LEADERINFO that the learner received. */
   invitedTo(sid: Sid): number {
     return this.#invited.get(sid)?.epoch ?? 0;
   }
@@ -36,51 +40,68 @@ export class PersistenceChecker {
     this.#invited.set(sid, { epoch, leader });
   }
 
-  /** A leader is told what a learner comes as. */
+  /** Notes that a leader received FOLLOWERINFO or OBSERVERINFO. */
   onIntroduced(leader: Sid, learner: Sid, observes: boolean): void {
     if (observes) this.#observing.add(`${leader} ${learner}`);
     else this.#observing.delete(`${leader} ${learner}`);
   }
 
-  /** A leader ends the history that it sends to a learner. */
+  /** Records the history that a leader has sent to a learner. */
   onNewLeaderSent(leader: Sid, learner: Sid, epoch: number): void {
     const { ordered, delivered, leads } = this.#witness.server(leader);
-    // An observer of an established leader is sent what is committed, of which the leader may have applied less.
+    // An established leader sends an observer only committed txns. The leader may not have applied
+    // all of them, so `delivered` is a lower bound.
     const key = `${leader} ${learner} ${epoch}`;
     const end = leads && this.#observing.has(`${leader} ${learner}`) ? delivered : ordered;
     this.#sent.set(key, end);
-    // One that comes again may still be writing what it was sent the first time, which is no longer than what it is sent now.
+    // A learner that reconnects may still be writing the first history that it was sent, which is a
+    // prefix of this one.
     if (!this.#sentFirst.has(key)) this.#sentFirst.set(key, end);
   }
 
-  /** A learner promises not to go back behind an epoch. */
+  /** Checks a learner's promise to follow no leader of an earlier epoch. */
   onPromise(sid: Sid, leader: Sid, message: Message & { readonly type: 'ACKEPOCH' }): void {
     const view = this.#witness.server(sid);
     const epoch = this.invitedTo(sid);
     if (this.#observes(sid) ? view.flushedAcceptedEpoch < epoch && view.marked : view.flushedAcceptedEpoch !== epoch) {
-      this.#fail('AckHonesty', `server ${sid} promises epoch ${epoch} while its disk says ${view.flushedAcceptedEpoch}`);
+      this.#fail(
+        'AckHonesty',
+        `server ${sid} promised to follow the leader of epoch ${epoch} before saving that promise: its disk has epoch ${view.flushedAcceptedEpoch}`,
+        6,
+      );
       return;
     }
     if (message.currentEpoch === -1 || this.#observes(sid)) return;
     const promised = this.#promised.get(sid) ?? new Map<number, Sid>();
     const other = promised.get(epoch);
     if (other !== undefined && other !== leader)
-      this.#fail('PromiseUniqueness', `server ${sid} promises epoch ${epoch} to server ${leader} after promising it to server ${other}`);
+      this.#fail(
+        'PromiseUniqueness',
+        `server ${sid} promised to follow two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
+        7,
+      );
     this.#promised.set(sid, promised.set(epoch, leader));
   }
 
-  /** What it has promised above this it may promise to another: a quorum of others, without which no disk is lost, is in those epochs already. */
+  /**
+   * Forgets the promises that were lost with the disk, so the server may give them to another
+   * leader. That is safe: a disk is lost only if a quorum of other servers has reached those
+   * epochs.
+   */
   onStoreLost(sid: Sid, { acceptedEpoch }: StoredImage): void {
     const promised = this.#promised.get(sid);
     for (const epoch of [...(promised?.keys() ?? [])]) if (epoch > acceptedEpoch) promised?.delete(epoch);
   }
 
-  /** A learner acknowledges. */
   onAck(sid: Sid, leader: Sid, zxid: Zxid): void {
     const view = this.#witness.server(sid);
     const epoch = epochOf(zxid);
     if (epoch < view.flushedAcceptedEpoch && !this.#observes(sid)) {
-      this.#fail('PersistMonotonicity', `${at(sid, zxid)} acknowledges an epoch below its promise, ${view.flushedAcceptedEpoch}`);
+      this.#fail(
+        'PersistMonotonicity',
+        `server ${sid} sent an acknowledgement to the leader of epoch ${epoch} after promising to follow the later epoch ${view.flushedAcceptedEpoch}`,
+        7,
+      );
       return;
     }
     if (counterOf(zxid) === 0) {
@@ -88,9 +109,18 @@ export class PersistenceChecker {
       return;
     }
     const entry = this.#witness.find(zxid);
-    if (!view.marked) this.#fail('AckHonesty', `${at(sid, zxid)} acknowledges it, and its store is not marked`);
+    if (!view.marked)
+      this.#fail(
+        'AckHonesty',
+        `server ${sid} acknowledged ${nameTxn(zxid)} although it has no vote: its store is not marked as complete`,
+        25,
+      );
     else if (entry === undefined || !holds(view.flushed, entry))
-      this.#fail('AckHonesty', `${at(sid, zxid)} acknowledges it while its disk has only ${formatZxid(view.flushed.zxid)}`);
+      this.#fail(
+        'AckHonesty',
+        `server ${sid} acknowledged ${nameTxn(zxid)} before it was on its disk, which ends at ${formatZxid(view.flushed.zxid)}`,
+        18,
+      );
   }
 
   #onNewLeaderAck(sid: Sid, leader: Sid, epoch: number): void {
@@ -100,35 +130,50 @@ export class PersistenceChecker {
     if (other !== undefined && other !== leader)
       this.#fail(
         'PrimaryUniqueness',
-        `server ${sid} acknowledges NEWLEADER of epoch ${epoch} to server ${leader} after doing so to ${other}`,
+        `server ${sid} accepted two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
+        7,
       );
     this.#acknowledged.set(key, leader);
     if (view.flushedCurrentEpoch !== epoch)
-      this.#fail('AckHonesty', `server ${sid} acknowledges NEWLEADER of epoch ${epoch} while its disk says ${view.flushedCurrentEpoch}`);
+      this.#fail(
+        'AckHonesty',
+        `server ${sid} confirmed the new leader of epoch ${epoch} before saving that epoch: its disk has epoch ${view.flushedCurrentEpoch}`,
+        10,
+      );
     const sent = this.#sent.get(`${leader} ${key}`);
     if (sent === undefined || !holds(view.flushed, sent))
       this.#fail(
         'AckHonesty',
-        `server ${sid} acknowledges NEWLEADER of epoch ${epoch} before the history that came with it is on its disk (ZOOKEEPER-4646)`,
+        `server ${sid} confirmed the new leader of epoch ${epoch} before that leader's log was on its disk, as in ZOOKEEPER-4646`,
+        10,
       );
   }
 
-  /** Called before the history checker moves the flushed end. */
+  /** Checks an order that became durable. Must run before `HistoryChecker.onFlushed`. */
   onFlushed(sid: Sid, order: DiskOrder): void {
     const view = this.#witness.server(sid);
     switch (order.type) {
       case 'saveAcceptedEpoch':
         if (order.epoch < view.flushedAcceptedEpoch)
-          this.#fail('PersistMonotonicity', `server ${sid} lowers acceptedEpoch from ${view.flushedAcceptedEpoch} to ${order.epoch}`);
+          this.#fail(
+            'PersistMonotonicity',
+            `server ${sid} took back a promise: it lowered acceptedEpoch from ${view.flushedAcceptedEpoch} to ${order.epoch}`,
+            7,
+          );
         view.flushedAcceptedEpoch = order.epoch;
         return;
       case 'saveCurrentEpoch':
         if (order.epoch < view.flushedCurrentEpoch)
-          this.#fail('PersistMonotonicity', `server ${sid} lowers currentEpoch from ${view.flushedCurrentEpoch} to ${order.epoch}`);
+          this.#fail(
+            'PersistMonotonicity',
+            `server ${sid} went back to an earlier leader: it lowered currentEpoch from ${view.flushedCurrentEpoch} to ${order.epoch}`,
+            7,
+          );
         if (order.epoch > view.flushedAcceptedEpoch && !this.#observes(sid))
           this.#fail(
             'PersistMonotonicity',
-            `server ${sid} has currentEpoch ${order.epoch} above acceptedEpoch ${view.flushedAcceptedEpoch}`,
+            `server ${sid} joined epoch ${order.epoch}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
+            6,
           );
         view.flushedCurrentEpoch = order.epoch;
         this.#checkHistory(sid, order.epoch);
@@ -141,7 +186,11 @@ export class PersistenceChecker {
         return;
       case 'append':
         if (epochOf(order.run.zxid) > view.flushedAcceptedEpoch && !this.#observes(sid))
-          this.#fail('PersistMonotonicity', `${at(sid, order.run.zxid)} stores a txn above its promise, ${view.flushedAcceptedEpoch}`);
+          this.#fail(
+            'PersistMonotonicity',
+            `server ${sid} stored ${nameTxn(order.run.zxid)} of epoch ${epochOf(order.run.zxid)}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
+            6,
+          );
         return;
       case 'truncate':
         this.#checkCut(sid, cutAt(view.flushed, order.zxid), 'TRUNC');
@@ -155,24 +204,29 @@ export class PersistenceChecker {
     }
   }
 
-  /** A server orders currentEpoch: with which history, is known now. */
+  /** Records the history that must be durable before this currentEpoch is. */
   onEpochOrdered(sid: Sid, epoch: number): void {
     const view = this.#witness.server(sid);
     const leader = this.#invited.get(sid)?.leader ?? 0;
     const sent = view.state === 'LEADING' ? view.ordered : this.#sentFirst.get(`${leader} ${sid} ${epoch}`);
     if (sent === undefined)
-      this.#fail('HistoryBeforeEpoch', `server ${sid} saves currentEpoch ${epoch} before its leader has sent the history of that epoch`);
+      this.#fail(
+        'HistoryBeforeEpoch',
+        `server ${sid} recorded that it has the log of epoch ${epoch} before the leader had sent that log`,
+        10,
+      );
     else this.#historyOf.set(`${sid} ${epoch}`, sent);
   }
 
-  /** HistoryBeforeEpoch: the history of an epoch is on the disk when its number is (ZOOKEEPER-4643, 4785). */
+  /** Checks that an epoch's history is durable before currentEpoch (ZOOKEEPER-4643, 4785). */
   #checkHistory(sid: Sid, epoch: number): void {
     const { flushed } = this.#witness.server(sid);
     const history = this.#historyOf.get(`${sid} ${epoch}`);
     if (history !== undefined && !holds(flushed, history))
       this.#fail(
         'HistoryBeforeEpoch',
-        `server ${sid} has currentEpoch ${epoch} on its disk before the history of that epoch: only ${formatZxid(flushed.zxid)} is there`,
+        `server ${sid} recorded that it has the log of epoch ${epoch} before that log was on its disk, which ends at ${formatZxid(flushed.zxid)}`,
+        10,
       );
   }
 
@@ -182,26 +236,28 @@ export class PersistenceChecker {
     if (entry === undefined || !holds(view.flushed, entry))
       this.#fail(
         'AppliedDurable',
-        `${at(sid, snapshot.zxid)} has saved a snapshot that is ahead of its log, ${formatZxid(view.flushed.zxid)}`,
+        `server ${sid} saved a snapshot with ${nameTxn(snapshot.zxid)}, but the log on its disk ends at ${formatZxid(view.flushed.zxid)}`,
+        19,
       );
   }
 
-  /** What is committed and was on this disk is still there, or in a snapshot. */
-  #checkCut(sid: Sid, end: Entry, how: string): void {
+  /** Checks that every committed txn on this disk survives, in the log or in a snapshot. */
+  #checkCut(sid: Sid, end: Entry, how: 'TRUNC' | 'SNAP'): void {
     const held = lastCommittedOf(this.#witness.server(sid).flushed);
     if (held.committedIndex <= lastCommittedOf(end).committedIndex) return;
     this.#fail(
       'CommittedLogDurability',
-      `server ${sid} held ${formatZxid(held.zxid)}, which is committed; ${how} to ${formatZxid(end.zxid)} takes it off its disk`,
+      `server ${sid} removed the committed ${nameTxn(held.zxid)} from its disk by ${how === 'SNAP' ? 'installing a snapshot' : 'truncating its log'}; it now ends at ${formatZxid(end.zxid)}`,
+      how === 'SNAP' ? 15 : 16,
     );
   }
 
-  /** The promise of a server without a vote binds nobody. */
+  /** Returns true if the server has no vote, so that its promises are not binding. */
   #observes(sid: Sid): boolean {
     return !this.#witness.votes(sid);
   }
 
-  #fail(property: string, message: string): void {
-    this.#witness.verdict.fail(property, message);
+  #fail(property: string, message: string, rule: number): void {
+    this.#witness.verdict.fail(property, message, rule);
   }
 }

@@ -1,47 +1,53 @@
 /**
- * What a primary may do: one per epoch, complete at its start, gapless in its proposals (Zab paper: Local primary order, Global primary order,
- * Primary integrity; ZooKeeper's TLA+ Leadership, LeaderLogCompleteness).
+ * Checks leaders. An epoch has one leader, which starts with all committed txns and leaves no gap
+ * in its proposals. These are Local primary order, Global primary order and Primary integrity in
+ * the Zab paper, and Leadership and LeaderLogCompleteness in ZooKeeper's TLA+ specification.
  */
 import { counterOf, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, type Run, type Sid } from '@quorate/zab';
-import { at, type Entry, holds, type Witness } from './witness.js';
+import { describeQuorum } from './describe-quorum.js';
+import { type Entry, holds, nameTxn, type Witness } from './witness.js';
 
-/** What an application may still propose after its leader has had all the txns that an epoch may have. */
+/** The number of txns that an application may still propose after its epoch is full. */
 const PROPOSED_MEANWHILE_MAX = 100;
 
 export class PrimaryChecker {
   readonly #witness: Witness;
   readonly #epochTxnsMax: number;
-  /** Who has sent ACK(NEWLEADER) for an epoch. */
+  /** The servers that have sent ACK(NEWLEADER), by epoch. */
   readonly #acknowledged = new Map<number, Set<Sid>>();
 
-  /** Who has promised an epoch to its leader, and been counted. */
+  /** The servers whose promise counts, by epoch. */
   readonly #promised = new Map<number, Set<Sid>>();
-  /** By leader: its latest epoch. */
+  /** The latest epoch that each leader established. */
   readonly #lastEpochOf = new Map<Sid, number>();
-  /** By leader: the epoch that it has invited learners to. */
+  /** The epoch of each leader's last LEADERINFO. */
   readonly #invitedTo = new Map<Sid, number>();
-  /** By server: the epoch in which it gets its vote. */
+  /** The epoch in which each server regains its vote. */
   readonly #regaining = new Map<Sid, number>();
 
-  /** @param epochTxnsMax how many txns an epoch may have, but for those that are proposed while the application is told to stop. */
+  /**
+   * @param epochTxnsMax the limit of txns per epoch, not counting those that the application
+   * proposes before it learns that it must pause.
+   */
   constructor(witness: Witness, epochTxnsMax = Number.POSITIVE_INFINITY) {
     this.#witness = witness;
     this.#epochTxnsMax = epochTxnsMax;
   }
 
-  /** A leader names its epoch to a learner. */
+  /** Checks a LEADERINFO that a leader sends. */
   onInvitation(leader: Sid, epoch: number): void {
     const { leads, ordered, delivered } = this.#witness.server(leader);
     if (leads && epoch > (this.#lastEpochOf.get(leader) ?? 0) && ordered !== delivered)
       this.#fail(
         'EpochEnds',
-        `server ${leader} goes on to epoch ${epoch} with ${formatZxid(ordered.zxid)} proposed and only ${formatZxid(delivered.zxid)} delivered`,
+        `leader ${leader} began epoch ${epoch} before finishing the previous one: it had proposed ${nameTxn(ordered.zxid)} but applied only up to ${formatZxid(delivered.zxid)}`,
+        24,
       );
     this.#invitedTo.set(leader, epoch);
   }
 
-  /** A leader tells a learner to lead. */
+  /** Checks that the leader has applied everything, and its successor has it all and can vote. */
   onHandOver(leader: Sid, successor: Sid): void {
     const { ordered, delivered } = this.#witness.server(leader);
     const { flushed } = this.#witness.server(successor);
@@ -50,23 +56,24 @@ export class PrimaryChecker {
     if (ordered !== delivered || !holds(flushed, ordered) || !counts)
       this.#fail(
         'HandOverComplete',
-        `server ${leader} at ${formatZxid(ordered.zxid)}, having delivered ${formatZxid(delivered.zxid)}, hands over to server ${successor}, whose disk has ${formatZxid(flushed.zxid)}`,
+        `leader ${leader} handed over to server ${successor}${counts ? '' : ', which has no vote,'} too early: it had proposed up to ${nameTxn(ordered.zxid)} and applied up to ${formatZxid(delivered.zxid)}, and the successor's disk ends at ${formatZxid(flushed.zxid)}`,
+        27,
       );
   }
 
-  /** A server without a vote goes with its leader into an epoch that begins after it came: in that epoch it gets its vote. */
+  /** Notes that a server without a vote follows its leader into a new epoch, and may vote in it. */
   onRegains(sid: Sid, epoch: number): void {
     this.#regaining.set(sid, epoch);
   }
 
-  /** A learner has promised an epoch for the first time. */
+  /** Notes that a learner has promised an epoch for the first time. */
   onPromised(sid: Sid, epoch: number): void {
     const promised = this.#promised.get(epoch) ?? new Set<Sid>();
     promised.add(sid);
     this.#promised.set(epoch, promised);
   }
 
-  /** A leader sends its history to a learner: DISCOVERY must have ended, so that no other history can have been the right one. */
+  /** Checks that a leader sends its history only after discovery has shown it to be the newest. */
   onSynchronize(leader: Sid): void {
     const epoch = this.#invitedTo.get(leader) ?? 0;
     const promised = new Set(this.#promised.get(epoch));
@@ -74,7 +81,8 @@ export class PrimaryChecker {
     if (hasQuorum(this.#witness.config, (sid) => promised.has(sid))) return;
     this.#fail(
       'QuorumPromise',
-      `server ${leader} sends its history in epoch ${epoch}, which only servers [${[...promised].join(' ')}] have promised`,
+      `server ${leader} began to send its log as the leader of epoch ${epoch} with promises from ${describeQuorum(this.#witness.config, promised)}`,
+      7,
     );
   }
 
@@ -84,34 +92,40 @@ export class PrimaryChecker {
     this.#acknowledged.set(epoch, acknowledged);
   }
 
-  /** A leader begins to serve. */
+  /** Checks a leader that begins to serve. */
   onEstablished(sid: Sid, epoch: number, at: { readonly nowMs: number; readonly renewed: boolean }): void {
     const { established, committed, config } = this.#witness;
     const view = this.#witness.server(sid);
     if (!isEligible(config, sid)) {
       this.#fail(
         'LeaderEligibility',
-        `server ${sid} is established in epoch ${epoch}, and must not lead: it observes, or its vote weighs nothing`,
+        `server ${sid} became the leader of epoch ${epoch} although it is an observer or its vote has no weight`,
+        9,
       );
       return;
     }
     const other = established.get(epoch);
     if (other !== undefined) {
-      this.#fail('PrimaryUniqueness', `server ${sid} is established in epoch ${epoch}, which had server ${other.leader} as its leader`);
+      this.#fail('PrimaryUniqueness', `epoch ${epoch} got a leader twice: first server ${other.leader}, then server ${sid}`, 7);
       return;
     }
     const last = lastBelowEpoch(committed, epoch);
     if (!holds(view.ordered, last)) {
       this.#fail(
         'LeaderCompleteness',
-        `server ${sid} is established in epoch ${epoch} without ${formatZxid(last.zxid)}, which is committed`,
+        `server ${sid} became the leader of epoch ${epoch} although it lacks the committed ${nameTxn(last.zxid)}`,
+        8,
       );
       return;
     }
     const supporters = new Set(this.#acknowledged.get(epoch));
     if (view.flushedCurrentEpoch >= epoch) supporters.add(sid);
     if (!hasQuorum(config, (voter) => supporters.has(voter)))
-      this.#fail('QuorumSynchronization', `server ${sid} is established in epoch ${epoch} by servers [${[...supporters].join(' ')}] alone`);
+      this.#fail(
+        'QuorumSynchronization',
+        `server ${sid} began to serve as the leader of epoch ${epoch} when its log was confirmed by ${describeQuorum(config, supporters)}`,
+        20,
+      );
     const previous = established.get(this.#lastEpochOf.get(sid) ?? 0);
     const termAtMs = at.renewed && previous !== undefined ? previous.termAtMs : at.nowMs;
     established.set(epoch, { epoch, leader: sid, initial: view.ordered, termAtMs });
@@ -119,27 +133,39 @@ export class PrimaryChecker {
     if (epoch > this.#witness.newestEpoch) this.#witness.newestEpoch = epoch;
   }
 
-  /** A leader proposes: its history grows by txns that did not exist before. */
+  /** Checks a proposal and records its txns. */
   onPropose(sid: Sid, run: Run, nowMs: number): void {
     const view = this.#witness.server(sid);
     const epoch = epochOf(run.zxid);
     const establishment = this.#witness.established.get(epoch);
     if (establishment === undefined || establishment.leader !== sid) {
-      this.#fail('PrimaryUniqueness', `${at(sid, run.zxid)} proposes in an epoch that it does not lead`);
+      this.#fail(
+        'PrimaryUniqueness',
+        `server ${sid} proposed ${nameTxn(run.zxid)} although it is not the established leader of epoch ${epoch}`,
+        20,
+      );
       return;
     }
     const before = view.ordered;
     if (run.zxid <= before.zxid) {
-      this.#fail('GlobalPrimaryOrder', `${at(sid, run.zxid)} proposes it behind ${formatZxid(before.zxid)}`);
+      this.#fail('GlobalPrimaryOrder', `leader ${sid} proposed ${nameTxn(run.zxid)} out of order, after ${formatZxid(before.zxid)}`);
       return;
     }
     const expected = epochOf(before.zxid) === epoch ? counterOf(before.zxid) + 1 : 1;
     if (counterOf(run.zxid) !== expected) {
-      this.#fail('LocalPrimaryOrder', `${at(sid, run.zxid)} proposes it behind ${formatZxid(before.zxid)}`);
+      this.#fail(
+        'LocalPrimaryOrder',
+        `leader ${sid} left a gap: it proposed ${nameTxn(run.zxid)} right after ${formatZxid(before.zxid)}`,
+        17,
+      );
       return;
     }
     if (counterOf(run.zxid) > this.#epochTxnsMax + PROPOSED_MEANWHILE_MAX) {
-      this.#fail('EpochEnds', `${at(sid, run.zxid)} goes on in an epoch that has had its ${this.#epochTxnsMax} txns (ZOOKEEPER-1277)`);
+      this.#fail(
+        'EpochEnds',
+        `leader ${sid} proposed ${nameTxn(run.zxid)} although an epoch must end after ${this.#epochTxnsMax} transactions, as in ZOOKEEPER-1277`,
+        23,
+      );
       return;
     }
     if (expected === 1) this.#checkPrimaryIntegrity(sid, epoch);
@@ -147,7 +173,7 @@ export class PrimaryChecker {
     for (let i = 0; i < run.payloads.length; i++) {
       const zxid = (run.zxid + i) as Zxid;
       if (this.#witness.find(zxid) !== undefined) {
-        this.#fail('Integrity', `${at(sid, zxid)} proposes under a zxid that is taken`);
+        this.#fail('Integrity', `leader ${sid} proposed a second transaction with the number ${formatZxid(zxid)}`);
         return;
       }
       last = this.#witness.propose({ proposer: sid, zxid, payload: run.payloads[i] as Uint8Array, prev: last, nowMs });
@@ -155,28 +181,29 @@ export class PrimaryChecker {
     view.ordered = last;
   }
 
-  /** Before its first proposal a primary has delivered all that any server has delivered of the epochs before. */
+  /** Checks that a leader has delivered all committed txns of earlier epochs before it proposes. */
   #checkPrimaryIntegrity(sid: Sid, epoch: number): void {
     const last = lastBelowEpoch(this.#witness.committed, epoch);
     const { delivered } = this.#witness.server(sid);
     if (delivered.committedIndex >= last.committedIndex) return;
     this.#fail(
       'PrimaryIntegrity',
-      `${at(sid, makeZxid(epoch, 1))} proposes, having delivered up to ${formatZxid(delivered.zxid)} only; others have delivered ${formatZxid(last.zxid)}`,
+      `leader ${sid} proposed ${nameTxn(makeZxid(epoch, 1))} from a stale state: it had applied up to ${formatZxid(delivered.zxid)}, other servers up to ${formatZxid(last.zxid)}`,
+      20,
     );
   }
 
-  #fail(property: string, message: string): void {
-    this.#witness.verdict.fail(property, message);
+  #fail(property: string, message: string, rule?: number): void {
+    this.#witness.verdict.fail(property, message, rule);
   }
 }
 
-/** Asked of the config itself, and not of the rules that are under test. */
+/** Returns true if the server may lead. Does not call `mayLead`, which is under test. */
 function isEligible({ voters, groups }: Config, sid: Sid): boolean {
   return voters.includes(sid) && (groups === undefined || groups.some(({ weights }) => (weights.get(sid) ?? 0) > 0));
 }
 
-/** The last entry of G that belongs to an earlier epoch. */
+/** Returns the last committed entry of an earlier epoch. */
 function lastBelowEpoch(committed: readonly Entry[], epoch: number): Entry {
   let index = committed.length - 1;
   while (epochOf((committed[index] as Entry).zxid) >= epoch && index > 0) index--;

@@ -1,4 +1,7 @@
-/** ReplicaDigest: at one zxid every server has the same state, byte for byte, whether it came there by txns or by a snapshot. */
+/**
+ * Checks ReplicaDigest: at a given zxid all servers have the same state, byte for byte, whether
+ * they applied txns or restored a snapshot.
+ */
 import { formatZxid, type Zxid } from '@quorate/protocol';
 import type { Sid, Snapshot } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
@@ -17,12 +20,12 @@ export class ReplicaDigestChecker {
     this.#verdict = verdict;
   }
 
-  /** A server shows its whole state. */
+  /** Compares a server's state with the first state that was seen at the same zxid. */
   onState(sid: Sid, { zxid, pieces }: Snapshot): void {
     const bytes = joined(pieces);
     const first = this.#seen.get(zxid);
     if (first === undefined) this.#seen.set(zxid, { sid, bytes });
     else if (!sameBytes(first.bytes, bytes))
-      this.#verdict.fail('ReplicaDigest', `servers ${first.sid} and ${sid} differ in their states at ${formatZxid(zxid)}`);
+      this.#verdict.fail('ReplicaDigest', `servers ${first.sid} and ${sid} have different data after transaction ${formatZxid(zxid)}`);
   }
 }

@@ -1,11 +1,12 @@
 /** A property that did not hold. */
 export interface Violation {
-  /** The property, as the papers and specifications name it. */
+  /** The name of the property, as in the papers and specifications. */
   readonly property: string;
+  /** A plain description. It ends with the rule of docs/zab.md that was broken, if one applies. */
   readonly message: string;
 }
 
-/** Where checkers report. The first violation counts: what comes after it may be its consequence. */
+/** The outcome of all checkers. It keeps only the first violation, which may cause the others. */
 export class Verdict {
   #violation: Violation | undefined;
 
@@ -17,7 +18,13 @@ export class Verdict {
     return this.#violation === undefined;
   }
 
-  fail(property: string, message: string): void {
-    this.#violation ??= { property, message };
+  /** @param rule the number of the broken rule in docs/zab.md. */
+  fail(property: string, message: string, rule?: number): void {
+    this.#violation ??= { property, message: citeRule(message, rule) };
   }
+}
+
+/** Appends the number of a rule in docs/zab.md to a message. */
+export function citeRule(message: string, rule: number | undefined): string {
+  return rule === undefined ? message : `${message} (rule ${rule} in docs/zab.md)`;
 }

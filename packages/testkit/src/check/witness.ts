@@ -1,25 +1,26 @@
 /**
- * The witness against which every server is held: all txns that were ever proposed, and the one global committed log G, which grows by the
- * first delivery of each txn anywhere (reliability.md 2.1).
+ * The global record that every server is checked against: all txns that were ever proposed, and the
+ * committed log. A txn joins the committed log when the first server delivers it.
  *
- * Every entry points to the one before it in its proposer's history. So a history is one pointer, equal pointers are equal histories,
- * and "is a prefix of" is a short walk: exact, where prefix hashes would only be probable.
+ * Every entry points to its predecessor in the proposer's history. So a history is one pointer,
+ * equal pointers mean equal histories, and a prefix test is a short walk. Unlike a comparison of
+ * hashes, this is exact.
  */
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, type ServerState, type Sid } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 
-/** One proposed txn, with all that stands before it. */
+/** A proposed txn, linked to the history before it. */
 export interface Entry {
   readonly zxid: Zxid;
   readonly payload: Uint8Array;
   readonly prev: Entry | undefined;
-  /** How many entries stand before it. */
+  /** The number of entries before this one. */
   readonly depth: number;
   readonly proposer: Sid;
-  /** By the clock of its proposer. */
+  /** The time of the proposal, on the proposer's clock. */
   readonly proposedAtMs: number;
-  /** Its place in G; −1 while nobody has delivered it. */
+  /** The index in the committed log, or −1 until a server delivers the txn. */
   committedIndex: number;
 }
 
@@ -29,37 +30,40 @@ export interface Establishment {
   readonly leader: Sid;
   /** The leader's history at that moment (I_e of the paper). */
   readonly initial: Entry;
-  /** When this leader began to serve, in this epoch or in an earlier one that this one follows without an election; by its clock. */
+  /**
+   * The time at which this leader first served after its election, on its own clock. That may have
+   * been in an earlier epoch.
+   */
   readonly termAtMs: number;
 }
 
-/** What is known of one server from its inputs, its effects and its disk. */
+/** The state of one server, as derived from its inputs, its effects and its disk. */
 export class ServerView {
   readonly sid: Sid;
-  /** The end of the history that it has ordered to be stored. */
+  /** The end of the history that the server has passed to its storage. */
   ordered: Entry;
   /** The end of the history that is on its disk. */
   flushed: Entry;
-  /** Ends of histories that were on its disk and that it has lost by no fault of its own. */
+  /** The ends of the flushed histories that the server lost to disk faults. */
   readonly lost: Entry[] = [];
-  /** The end of the history that was on its disk before some of it became unreadable, as long as that is so. */
+  /** The end of the flushed history before it was damaged. Set only while the damage lasts. */
   beforeDamage: Entry | undefined;
-  /** Whether its store, as it is on its disk, is one whose server counts. */
+  /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
-  /** The last txn that its application has. */
+  /** The last txn that was delivered to the application. */
   delivered: Entry;
   flushedAcceptedEpoch = 0;
   flushedCurrentEpoch = 0;
   serving = false;
-  /** Whether it has served as the leader in its present role, and may be making a pause. */
+  /** True if the server leads and has served. It may be pausing between two epochs. */
   leads = false;
   state: ServerState = 'LOOKING';
-  /** How often it has begun to look for a leader. */
+  /** The number of times that the server has entered LOOKING. */
   timesLooked = 0;
-  /** Whom each channel that it opened leads to, and who opened each of those that it accepted; by life. */
+  /** The peer of each channel that the server has opened or accepted since it last started. */
   readonly leaders = new Map<number, Sid>();
   readonly learners = new Map<number, Sid>();
-  /** Of these, channels whose far end has lost its store since: nothing that is sent on them arrives. */
+  /** The channels to learners that have since lost their store. Nothing sent on them arrives. */
   readonly dead = new Set<number>();
 
   constructor(sid: Sid, root: Entry, marked: boolean) {
@@ -83,12 +87,12 @@ export class Witness {
     proposedAtMs: 0,
     committedIndex: 0,
   };
-  /** G, with the empty history's end at index 0. */
+  /** The committed log. Index 0 is the root, which stands for the empty history. */
   readonly committed: Entry[] = [this.root];
   readonly established = new Map<number, Establishment>();
   readonly servers = new Map<Sid, ServerView>();
   newestEpoch = 0;
-  /** By epoch, then by counter − 1. */
+  /** All proposed entries, indexed by epoch and then by counter − 1. */
   readonly #proposed: Entry[][] = [];
 
   constructor(config: Config, verdict: Verdict) {
@@ -102,12 +106,12 @@ export class Witness {
     return this.servers.get(sid) as ServerView;
   }
 
-  /** Whether a server counts, as far as its disk says. */
+  /** Returns true if the server is a voter and its disk entitles it to vote. */
   votes(sid: Sid): boolean {
     return this.server(sid).marked && this.config.voters.includes(sid);
   }
 
-  /** What was proposed under this zxid; the root for 0. */
+  /** Returns the entry that was proposed with this zxid, or the root for 0. */
   find(zxid: Zxid): Entry | undefined {
     return zxid === 0 ? this.root : this.#proposed[epochOf(zxid)]?.[counterOf(zxid) - 1];
   }
@@ -138,21 +142,21 @@ export class Witness {
   }
 }
 
-/** Whether the history that ends with `tip` holds `entry`. */
+/** Returns true if the history that ends with `tip` contains `entry`. */
 export function holds(tip: Entry, entry: Entry): boolean {
   let at: Entry | undefined = tip;
   while (at !== undefined && at.depth > entry.depth) at = at.prev;
   return at === entry;
 }
 
-/** The last entry of a history that is not above `zxid`. */
+/** Returns the last entry of a history that is not above `zxid`. */
 export function cutAt(tip: Entry, zxid: Zxid): Entry {
   let at = tip;
   while (at.zxid > zxid && at.prev !== undefined) at = at.prev;
   return at;
 }
 
-/** The last entry of a history that is in G. */
+/** Returns the last committed entry of a history. */
 export function lastCommittedOf(tip: Entry): Entry {
   let at = tip;
   while (at.committedIndex < 0 && at.prev !== undefined) at = at.prev;
@@ -167,8 +171,8 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /**
- * Whether a quorum without this server has all that is on its disk, and has promised all that it has: then it may forget everything and nothing is lost,
- * also where nobody knows that it has.
+ * Returns true if a quorum of other servers has all of this server's txns and promises. The server
+ * can then lose its data without harm, even if the loss goes unnoticed.
  */
 export function isReplaceable({ config, servers, committed }: Witness, sid: Sid): boolean {
   const { flushed, flushedAcceptedEpoch } = servers.get(sid) as ServerView;
@@ -180,7 +184,7 @@ export function isReplaceable({ config, servers, committed }: Witness, sid: Sid)
   });
 }
 
-/** The pieces of a snapshot as one block. */
+/** Concatenates the pieces of a snapshot. */
 export function joined(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
   let at = 0;
@@ -191,7 +195,7 @@ export function joined(pieces: readonly Uint8Array[]): Uint8Array {
   return bytes;
 }
 
-/** A server and a zxid in words. */
-export function at(sid: Sid, zxid: Zxid): string {
-  return `server ${sid} at ${formatZxid(zxid)}`;
+/** Names a txn in the message of a violation. */
+export function nameTxn(zxid: Zxid): string {
+  return `transaction ${formatZxid(zxid)}`;
 }

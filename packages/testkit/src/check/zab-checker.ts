@@ -1,6 +1,6 @@
 /**
- * Holds an ensemble against the properties of Zab. It sees inputs, effects and what the disks say, in the order in which they happen, and
- * gives each to the checkers whose rule it touches.
+ * Checks an ensemble against the properties of Zab. It receives inputs, effects and disk events in
+ * the order in which they happen, and passes each to the checkers that need it.
  */
 import type { Config, Effect, Input, Message, Sid, Snapshot, StoredImage } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
@@ -16,11 +16,11 @@ import { type Entry, type ServerView, Witness } from './witness.js';
 export interface ZabCheckerOptions {
   readonly config: Config;
   readonly verdict: Verdict;
-  /** What the clock of a server shows: all that a server must do in some time, it does by its own. */
+  /** Returns the time on a server's own clock, which is the one that its deadlines use. */
   readonly clockOf: (sid: Sid) => number;
-  /** How many txns an epoch may have. */
+  /** The limit of txns per epoch. */
   readonly epochTxnsMax?: number | undefined;
-  /** Is told of each txn when it is delivered for the first time anywhere. */
+  /** Called for each txn when the first server delivers it. */
   readonly onCommitted?: (entry: Entry) => void;
 }
 
@@ -33,9 +33,9 @@ export class ZabChecker {
   readonly #persistence: PersistenceChecker;
   readonly #primary: PrimaryChecker;
   readonly #digest: ReplicaDigestChecker;
-  /** By leader and channel: what has been read of the snapshot that is being sent. */
+  /** The pieces read so far of each snapshot that is being sent, by leader and channel. */
   readonly #pieces = new Map<string, Uint8Array[]>();
-  /** What the application of a leader has just proposed: the append that follows is the proposal. */
+  /** The payloads of the current `propose` input. Their append is the proposal. */
   #proposing: { readonly sid: Sid; readonly payloads: readonly Uint8Array[] } | undefined;
 
   constructor(options: ZabCheckerOptions) {
@@ -194,7 +194,7 @@ export class ZabChecker {
     }
   }
 
-  // Facts of the disks
+  // Disk events
 
   onFlushed(sid: Sid, order: DiskOrder): void {
     this.#persistence.onFlushed(sid, order);
@@ -209,7 +209,7 @@ export class ZabChecker {
   onStoreLost(sid: Sid, image: StoredImage): void {
     this.#persistence.onStoreLost(sid, image);
     this.#history.onStoreLost(sid, image);
-    // A leader that stands still believes what this server has acknowledged, and does not know yet that it is gone.
+    // A paused leader does not know yet that this server is gone, and still trusts its ACKs.
     for (const { learners, dead } of this.witness.servers.values())
       for (const [channel, learner] of learners) if (learner === sid) dead.add(channel);
   }
@@ -219,7 +219,7 @@ export class ZabChecker {
     if (image.snapshot !== undefined) this.#digest.onState(sid, image.snapshot);
   }
 
-  /** A server is gone; what it had in memory is forgotten. */
+  /** Forgets the volatile state of a server that has stopped. */
   onDown(sid: Sid): void {
     const view = this.witness.server(sid);
     view.serving = false;

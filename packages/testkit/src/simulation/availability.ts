@@ -1,8 +1,8 @@
 /**
- * Measures how long the ensemble has no leader although it could have one: from the moment at which
- * a quorum of servers is healthy and mutually connected until a leader serves. Nothing that the
- * other servers do makes a longer time right. If a leader crashes, the time begins anew, even if it
- * was only elected: each silent crash takes syncLimit to detect, whatever the protocol.
+ * Measures avoidable outages. An outage lasts from the moment when a quorum is healthy and fully
+ * connected until a leader serves. The other servers must not prolong it, whatever they do. The
+ * measurement restarts if a leader crashes, even one that has not served yet, because any protocol
+ * needs syncLimit to detect a silent crash.
  */
 import type { VirtualClock } from '@quorate/ports';
 import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
@@ -13,8 +13,7 @@ import type { Machine, SimEnsemble } from './sim-ensemble.js';
 
 /** The longest outage that is allowed. */
 export const OUTAGE_TICKS_MAX = 10;
-/** How many looks a tick has. */
-const LOOKS_PER_TICK = 4;
+const SAMPLES_PER_TICK = 4;
 
 export class Availability {
   readonly #tickTimeMs: number;
@@ -22,16 +21,16 @@ export class Availability {
   readonly #network: SimNetwork;
   readonly #ensemble: SimEnsemble<Machine>;
   readonly #verdict: Verdict;
-  /** Every quorum that is none any more if one of its servers is taken away. */
+  /** The minimal quorums, from which no server can be removed. */
   readonly #quorums: readonly (readonly Sid[])[];
-  /** Since when the disk and the clock of each server have been as they should be, as far as was seen. */
+  /** The time of the first sample since which each server's disk and clock have been healthy. */
   readonly #soundSince = new Map<Sid, number>();
   #lastServedAt = 0;
   /** The process of each server that considers itself the leader. */
   readonly #elected = new Map<Sid, unknown>();
   #leaderCrashedAt = 0;
-  #isOut = false;
-  /** Since when the ensemble could serve; undefined if it could not at the last look. */
+  #inOutage = false;
+  /** The time since which the ensemble could have served, as of the last sample. */
   #couldServeSince: number | undefined;
   readonly #outages: number[] = [];
 
@@ -55,13 +54,13 @@ export class Availability {
     return this.#outages;
   }
 
-  /** Looks from now on, several times in each tick. */
+  /** Starts sampling the ensemble several times per tick. */
   start(): void {
-    this.#look();
-    this.#clock.setTimer(this.#tickTimeMs / LOOKS_PER_TICK, () => this.start());
+    this.#takeSample();
+    this.#clock.setTimer(this.#tickTimeMs / SAMPLES_PER_TICK, () => this.start());
   }
 
-  /** Notices a leader that begins to serve: the next look may come after its crash. */
+  /** Notices a leader that begins to serve, because it may crash before the next sample. */
   onEffect(sid: Sid, effect: Effect): void {
     if (effect.type !== 'status') return;
     this.#noteCrashedLeaders();
@@ -80,12 +79,12 @@ export class Availability {
 
   #noteService(): void {
     const now = this.#clock.now();
-    if (this.#isOut && this.#couldServeSince !== undefined) this.#outages.push((now - this.#couldServeSince) / this.#tickTimeMs);
-    this.#isOut = false;
+    if (this.#inOutage && this.#couldServeSince !== undefined) this.#outages.push((now - this.#couldServeSince) / this.#tickTimeMs);
+    this.#inOutage = false;
     this.#lastServedAt = now;
   }
 
-  #look(): void {
+  #takeSample(): void {
     const now = this.#clock.now();
     for (const sid of this.#ensemble.config.voters) {
       if (!this.#ensemble.isSound(sid)) this.#soundSince.delete(sid);
@@ -93,17 +92,20 @@ export class Availability {
     }
     this.#noteCrashedLeaders();
     if (this.#serves()) return this.#noteService();
-    this.#isOut = true;
+    this.#inOutage = true;
     const healthySince = Math.min(...this.#quorums.map((quorum) => this.#healthySince(quorum)));
     this.#couldServeSince =
       healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt, this.#leaderCrashedAt);
     if (this.#couldServeSince === undefined) return;
     const ticks = (now - this.#couldServeSince) / this.#tickTimeMs;
     if (ticks > OUTAGE_TICKS_MAX)
-      this.#verdict.fail('Availability', `a quorum is healthy and connected, and nobody has served for ${ticks.toFixed(1)} ticks`);
+      this.#verdict.fail(
+        'Availability',
+        `no leader has served for ${ticks.toFixed(1)} ticks although a quorum of servers is healthy and connected; the limit is ${OUTAGE_TICKS_MAX}`,
+      );
   }
 
-  /** Whether a leader serves with a quorum that it reaches. */
+  /** Returns true if a leader serves and is connected to a serving quorum. */
   #serves(): boolean {
     const { leader, config } = this.#ensemble;
     if (leader === undefined) return false;
@@ -119,7 +121,7 @@ export class Availability {
     return !this.#network.link(hostOf(from), hostOf(to)).isCut;
   }
 
-  /** Since when each of these servers has been healthy and has reached each other one; infinite if one is not, or does not. */
+  /** Returns since when these servers have been healthy and fully connected, or Infinity. */
   #healthySince(quorum: readonly Sid[]): number {
     let since = 0;
     for (const sid of quorum) {

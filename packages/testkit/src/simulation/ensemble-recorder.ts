@@ -1,4 +1,4 @@
-/** Passes on what the servers and their disks do: to the trace, to the checkers, and to the counters of what was seen. */
+/** Forwards the events of servers and disks to the trace, the checkers and the coverage counts. */
 import { InvariantError } from '@quorate/protocol';
 import type { Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
@@ -16,7 +16,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   readonly #sometimes: Sometimes;
   readonly #verdict: Verdict;
   readonly #onEffect: (sid: Sid, effect: Effect) => void;
-  /** Whether byte channels keep their contract, so that whatever is found on them is a false alarm. */
+  /** True if the byte channels keep their contract, so any reported violation is a false alarm. */
   readonly #channelsAreLegal: boolean;
   /** Learners between NEWLEADER and UPTODATE. */
   readonly #synchronizing = new Set<Sid>();
@@ -26,7 +26,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     readonly checker: ZabChecker;
     readonly sometimes: Sometimes;
     readonly verdict: Verdict;
-    /** Sees every effect after the checkers have. */
+    /** Called for every effect, after the checkers. */
     readonly onEffect: (sid: Sid, effect: Effect) => void;
     readonly channelsAreLegal: boolean;
   }) {
@@ -55,7 +55,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     this.#onEffect(sid, effect);
   }
 
-  /** Before the checkers have seen it. */
+  /** Counts the conditions that an effect shows. Must run before the checkers update the view. */
   #noteEffect(sid: Sid, effect: Effect): void {
     if (effect.type === 'sendToLearner') {
       const { type } = effect.message;
@@ -89,7 +89,7 @@ export class EnsembleRecorder implements EnsembleObserver {
       return;
     }
     const property = error instanceof InvariantError ? 'Invariant' : 'UnexpectedException';
-    this.#verdict.fail(property, `server ${sid} stopped by itself: ${error.stack ?? error.message}`);
+    this.#verdict.fail(property, `server ${sid} stopped with an error: ${error.stack ?? error.message}`);
   }
 
   // Byte channels
@@ -101,7 +101,8 @@ export class EnsembleRecorder implements EnsembleObserver {
 
   onViolation(sid: Sid, { rule, message, peer }: WireViolation): void {
     this.#trace.note(sid, peer ?? 0, () => `finds ${rule} on a channel with S${peer}: ${message}`);
-    if (this.#channelsAreLegal) this.#verdict.fail('NoFalseAlarm', `server ${sid} finds ${rule} on a legal channel: ${message}`);
+    if (this.#channelsAreLegal)
+      this.#verdict.fail('NoFalseAlarm', `server ${sid} reported ${rule} on a channel that worked correctly: ${message}`);
     else this.#sometimes.note(`found: ${rule}`);
   }
 

@@ -1,22 +1,22 @@
-/** What differs from seed to seed: sizes, times and rates, drawn small, so that rare paths are common. */
+/** The parameters that vary by seed. Sizes and limits are small, to make rare paths common. */
 import type { Config, Limits } from '@quorate/zab';
 import type { Climate } from '../world/link.js';
 import { between, chance, millis, pick, RandomStreams } from '../world/random-streams.js';
 
 export interface Knobs {
   readonly seed: number;
-  /** Servers that vote. */
+  /** The number of voters. */
   readonly servers: number;
-  /** Servers that only follow. */
+  /** The number of observers. */
   readonly observers: number;
-  /** What each vote weighs, in one group; undefined for a majority. */
+  /** The weight of each voter, all in one group. Undefined for a plain majority. */
   readonly weights: readonly number[] | undefined;
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** A snapshot after so many txns; undefined for the default, which no run reaches. */
+  /** The number of txns between snapshots. Undefined for the default, which no run reaches. */
   readonly snapshotEvery: number | undefined;
-  /** How many txns are kept in memory for learners, and how many an epoch may have. */
+  /** The limits of txns kept in memory for learners and of txns per epoch. */
   readonly limits: Partial<Limits>;
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
@@ -27,48 +27,48 @@ export interface Knobs {
   readonly flushMinMs: number;
   readonly flushMaxMs: number;
   readonly flushSpikePermille: number;
-  /** Whether the disks have the shipped store on them, with its recovery, instead of a model of one. */
+  /** True if the servers use the real `LogStorage`, including its recovery, instead of a model. */
   readonly logDisks: boolean;
-  /** How long faults and work last, before the time in which all has to come right again. */
+  /** The length of the phase with faults and load. The liveness phase follows it. */
   readonly runMs: number;
   /** The mean time between two faults. */
   readonly faultEveryMs: number;
-  /** Whether disks are lost only while a quorum of others can bring back what was on them. */
+  /** True if a disk is lost only while a quorum of other servers can restore its contents. */
   readonly spreads: boolean;
-  /** Whether in the end only a quorum is well, and all others are broken for ever. */
+  /** True if only a quorum recovers in the liveness phase, and the other servers stay broken. */
   readonly coreOnly: boolean;
   readonly clients: number;
   /** The mean pause of a client between two operations. */
   readonly thinkMs: number;
   readonly sessionTimeoutTicks: number;
-  /** Who knows new sessions: all servers; their own alone; or their own alone until they create an ephemeral. */
+  /** The kind of new sessions: global, local, or local until they create an ephemeral znode. */
   readonly sessions: 'ensemble' | 'local' | 'upgrading';
-  /** Whether servers without a leader answer reads; some clients put up with it. */
+  /** True if servers without a leader answer reads. Only some clients accept such a server. */
   readonly readOnlyMode: boolean;
-  /** Whether clients set quotas, and whether servers keep them or only tell of them. */
+  /** The use of quotas: none are set, servers only warn ('told'), or they enforce ('kept'). */
   readonly quotas: 'none' | 'told' | 'kept';
-  /** How often a leader looks for containers and TTLs whose time has come, and how long a TTL is at least. */
+  /** The interval at which the leader deletes expired containers and TTL znodes. */
   readonly sweepEveryTicks: number;
   readonly ttlTicksMin: number;
-  /** Whether what clients and servers say passes through the shipped codecs. */
+  /** True if messages between clients and servers pass through the real codecs. */
   readonly codecs: boolean;
-  /** Whether what servers say to each other passes through `framed` over byte channels. */
+  /** True if messages between servers pass through `framed` over byte channels. */
   readonly framed: boolean;
-  /** How many of a thousand chunks of these channels meet a fault that no channel may have. */
+  /** The share of chunks for which a byte channel breaks its contract, per thousand. */
   readonly spoilPermille: number;
 }
 
-/** With these a majority of servers need not be a quorum; of five, one can never lead. */
+/** Weights under which a majority may be no quorum. The fourth server can never lead. */
 const WEIGHTS = [2, 1, 2, 0, 2];
 
-/** Who votes and who follows, by the knobs. */
+/** Returns the voters, observers and weights that the knobs describe. */
 export function configOf({ servers, observers, weights }: Pick<Knobs, 'servers' | 'observers' | 'weights'>): Config {
   const sids = Array.from({ length: servers + observers }, (_, i) => i + 1);
   const config = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
   return weights === undefined ? config : { ...config, groups: [{ weights: new Map(weights.map((weight, i) => [i + 1, weight])) }] };
 }
 
-/** What the network of a simulation is like. */
+/** Returns the network parameters among the knobs. */
 export function climateOf(knobs: Knobs): Climate {
   return {
     latencyMinMs: knobs.latencyMinMs,
@@ -80,7 +80,10 @@ export function climateOf(knobs: Knobs): Climate {
   };
 }
 
-/** The knobs of a seed. Each concern has its own stream, so a new knob leaves the others as they were. */
+/**
+ * Draws the knobs of a seed. Each topic has its own random stream, so adding a knob does not change
+ * the others.
+ */
 export function drawKnobs(seed: number, given: { readonly servers?: number | undefined } = {}): Knobs {
   const streams = new RandomStreams(seed);
   const time = streams.stream('knobs: time');
@@ -90,10 +93,10 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
   const limits = streams.stream('knobs: limits');
   const wire = streams.stream('knobs: wire');
   const keep = streams.stream('knobs: keep');
-  // So little is kept that whoever is away for a moment is sent a snapshot.
+  // Some seeds keep so few txns that a learner needs a snapshot after even a short absence.
   const stingy = chance(keep, 200);
   const tickTimeMs = pick(time, [50, 100, 100, 100, 100, 100, 100, 100]);
-  // What a correct ensemble has to bear is slow disks and links, not ones that are too slow for its tick.
+  // An ensemble must tolerate slow disks and links, but only within the limits of its tick.
   const latencyMaxMs = Math.min(pick(network, [1, 2, 2, 5]), tickTimeMs / 16);
   const flushMaxMs = Math.min(pick(disk, [0.5, 2, 10, 40]), tickTimeMs / 4);
   const clients = between(load, 2, 5);
@@ -127,7 +130,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
     spreads: !chance(streams.stream('knobs: spread'), 120),
     coreOnly: chance(streams.stream('knobs: core'), 500),
     clients,
-    // At least 25 operations per second over all clients, while they are connected: some come in bursts.
+    // Together, connected clients issue at least 25 operations per second, some in bursts.
     thinkMs: millis(load, clients * 35, clients * 55),
     sessionTimeoutTicks: chance(load, 250) ? between(load, 25, 45) : between(load, 8, 20),
     sessions: pick(streams.stream('knobs: sessions'), ['ensemble', 'ensemble', 'ensemble', 'ensemble', 'ensemble', 'local', 'upgrading']),

@@ -1,7 +1,12 @@
 /**
- * The second phase of a run: the weather has cleared for good for a core, a quorum at least, and the core has to come right by itself within a bound: a
- * leader serves, a new write is acknowledged, every server of the core serves, has the last txn, and has the same state; nobody looks for a leader
- * again, whatever those do who stay broken. Where so many disks are lost that no quorum counts any more, the right answer is to stay down.
+ * The liveness phase of a run. Faults end for a set of servers, the core, which is at least a
+ * quorum. The core must then recover unaided within a time limit:
+ *
+ * - A leader serves, and a new write is acknowledged.
+ * - Every server of the core serves, with the same last txn and the same state.
+ * - No server of the core starts another election, whatever the broken servers do.
+ *
+ * If too many disks are lost for a quorum to vote, the ensemble must stay down instead.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
 import { formatZxid } from '@quorate/protocol';
@@ -15,31 +20,35 @@ import type { Pace } from './pace.js';
 import type { Machine, SimEnsemble } from './sim-ensemble.js';
 import type { Sometimes } from './sometimes.js';
 
-/** How long each step may take: discovery and synchronization, an election after each failed try, and the silence of a peer that is gone. */
+/**
+ * Returns the time limit for each step of the recovery. It allows for discovery, synchronization,
+ * an election after each failed attempt, and detecting a silent peer.
+ */
 export function livenessBoundMs(knobs: Knobs): number {
   return (2 * knobs.initLimit + 2 * knobs.syncLimit + 20) * knobs.tickTimeMs;
 }
 
-/** How often servers are lost in good weather. */
+/** The number of fail-overs that are tested after the recovery. */
 const FAIL_OVERS = 4;
 
 /**
- * How long the loss of servers may be felt where all else is well: until their silence is noticed, and an election that has split the servers once, so that some wait for a
- * leader in vain.
+ * Returns the time limit for a fail-over in a healthy ensemble. It allows for detecting the crash,
+ * and for one split election after which some servers wait for the wrong leader.
  */
 function failOverBoundMs(knobs: Knobs): number {
   return (knobs.initLimit + knobs.syncLimit + 8) * knobs.tickTimeMs;
 }
 
 /**
- * Where all is to be well: everywhere, or, with a stream of chance, at a quorum of servers that count. Undefined where there is no such quorum: then all
- * servers are down, and what is on their disks is final.
+ * Chooses the core: a random quorum of servers that can vote, or all servers if `random` is
+ * undefined. Returns undefined if no quorum can vote. In that case it has crashed all servers, so
+ * the contents of their disks are final.
  */
 export function chooseCore(ensemble: SimEnsemble<Machine>, random: Random | undefined): readonly Sid[] | undefined {
   const { config, sids } = ensemble;
   const count = (): Sid[] => config.voters.filter((sid) => ensemble.disk(sid).counts);
   if (!hasQuorum(config, (sid) => count().includes(sid))) {
-    // Of what is on its way to a disk nobody knows whether it survives until it has.
+    // Only a crash decides which of the pending writes survive.
     for (const sid of sids) ensemble.crash(sid);
     if (!hasQuorum(config, (sid) => count().includes(sid))) return undefined;
   }
@@ -66,18 +75,18 @@ export class Liveness {
   #probed = false;
 
   constructor(options: {
-    /** For the failures that are not the weather's. */
+    /** The random stream for the fail-overs. */
     readonly random: Random;
     readonly knobs: Knobs;
     readonly clock: VirtualClock;
     readonly pace: Pace;
     readonly ensemble: SimEnsemble<Machine>;
-    /** The servers where all is to be well. */
+    /** The servers that must recover. */
     readonly core: readonly Sid[];
     readonly load: Load;
     readonly verdict: Verdict;
     readonly sometimes: Sometimes;
-    /** How often a server has begun to look for a leader. */
+    /** Returns how often a server has entered LOOKING. */
     readonly timesLooked: (sid: Sid) => number;
   }) {
     this.#random = options.random;
@@ -92,7 +101,11 @@ export class Liveness {
     this.#timesLooked = options.timesLooked;
   }
 
-  /** Too many disks are lost: nobody may lead, and whoever has lost its disk says that it has no vote; unless they can be mended by what is on the others. */
+  /**
+   * Checks an ensemble that has lost too many disks. No server may lead, and a server that lost its
+   * disk must report that it has no vote. If the servers mend enough stores from each other, the
+   * normal checks apply instead.
+   */
   stayDown(): void {
     const { config } = this.#ensemble;
     this.#load.settle();
@@ -102,33 +115,34 @@ export class Liveness {
     for (const sid of this.#core) {
       const status = this.#ensemble.machine(sid)?.status;
       if (status?.serving === true || status?.state === 'LEADING')
-        this.#fail(`server ${sid} serves, and no quorum has its disk: ${this.#standing()}`);
+        this.#fail(`server ${sid} serves or leads although too few disks are intact for a quorum: ${this.#describeServers()}`, 25);
       if (status !== undefined && status.votes !== (this.#ensemble.disk(sid).counts && config.voters.includes(sid)))
-        this.#fail(`server ${sid} says that it ${status.votes ? 'has' : 'has no'} vote, and its disk says otherwise`);
+        this.#fail(`server ${sid} reports that it has ${status.votes ? 'a' : 'no'} vote, which contradicts its disk`, 25);
     }
   }
 
-  /** Runs until all is well, or fails. */
+  /** Runs until the core has recovered or a check fails. */
   run(): void {
     const boundMs = livenessBoundMs(this.#knobs);
     this.#load.settle();
     if (!this.#runUntil(() => this.#allServe(), boundMs))
-      return this.#fail(`after ${boundMs} ms not all servers serve: ${this.#standing()}`);
+      return this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault: ${this.#describeServers()}`);
     this.#load.probe(() => {
       this.#probed = true;
     });
     if (!this.#runUntil(() => this.#probed, boundMs))
-      return this.#fail(`a new write is not acknowledged within ${boundMs} ms: ${this.#standing()}`);
-    if (!this.#runUntil(() => this.#allServe() && this.#isLedFromWithin(), boundMs))
-      return this.#fail(`after ${boundMs} ms more the leader is none that is well: ${this.#standing()}`);
-    if (!this.#runUntil(() => this.#sameZxid(), boundMs)) return this.#fail(`the servers do not come to one last txn: ${this.#standing()}`);
+      return this.#fail(`a write after the last fault was not acknowledged within ${boundMs} ms: ${this.#describeServers()}`);
+    if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), boundMs))
+      return this.#fail(`the healthy servers did not settle on a healthy leader within ${boundMs} ms: ${this.#describeServers()}`);
+    if (!this.#runUntil(() => this.#sameZxid(), boundMs))
+      return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms: ${this.#describeServers()}`);
     this.#compareStates();
-    this.#stayQuiet();
-    if (this.#core.length === this.#ensemble.sids.length) this.#failOver();
+    this.#checkLeaderIsStable();
+    if (this.#core.length === this.#ensemble.sids.length) this.#checkFailOvers();
   }
 
-  /** Where all is well, the loss of one or more servers costs one election. */
-  #failOver(): void {
+  /** Checks that a healthy ensemble needs only one election after some servers crash. */
+  #checkFailOvers(): void {
     for (let i = 0; i < FAIL_OVERS && this.#verdict.isClean; i++) {
       const { leader, sids } = this.#ensemble;
       const lost = chance(this.#random, 300) ? sids : sids.filter((sid) => sid === leader || chance(this.#random, 200));
@@ -139,33 +153,33 @@ export class Liveness {
       this.#sometimes.note('servers lost in good weather');
       const boundMs = failOverBoundMs(this.#knobs);
       if (!this.#runUntil(() => this.#allServe(), boundMs))
-        this.#fail(`servers ${lost} were lost, led by server ${leader}; after ${boundMs} ms not all serve: ${this.#standing()}`);
+        this.#fail(`not all servers serve ${boundMs} ms after servers ${lost} crashed under leader ${leader}: ${this.#describeServers()}`);
     }
   }
 
-  /** What serves goes on serving: nobody looks for another leader while the one that there is is well (reliability.md 2.3, L5). */
-  #stayQuiet(): void {
+  /** Checks that no server of the core starts an election while the leader is healthy. */
+  #checkLeaderIsStable(): void {
     const { syncLimit, tickTimeMs } = this.#knobs;
-    // What had become of a channel in bad weather is noticed by then.
+    // Give the servers time to notice channels that earlier faults have broken.
     this.#pace.runUntil(this.#clock.now() + (syncLimit + 1) * tickTimeMs);
-    if (!this.#runUntil(() => this.#allServe() && this.#isLedFromWithin(), livenessBoundMs(this.#knobs)))
-      return this.#fail(`not all servers serve under a leader that is well: ${this.#standing()}`);
+    if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), livenessBoundMs(this.#knobs)))
+      return this.#fail(`not all healthy servers serve under a healthy leader: ${this.#describeServers()}`);
     const { leader } = this.#ensemble;
     const before = this.#core.map(this.#timesLooked);
     this.#pace.runUntil(this.#clock.now() + 3 * syncLimit * tickTimeMs);
     if (!this.#verdict.isClean) return;
     const restless = this.#core.filter((sid, i) => this.#timesLooked(sid) !== before[i]);
     if (restless.length > 0)
-      this.#fail(`servers ${restless} were well under server ${leader} and have looked for a leader again: ${this.#standing()}`);
+      this.#fail(`servers ${restless} started an election although they and leader ${leader} were healthy: ${this.#describeServers()}`);
   }
 
-  /** One that is not well may lead as long as nothing is asked of it, and no longer. */
-  #isLedFromWithin(): boolean {
+  /** Returns true if the leader is in the core. A broken server can lead only while it is idle. */
+  #isLeaderInCore(): boolean {
     const { leader } = this.#ensemble;
     return leader !== undefined && this.#core.includes(leader);
   }
 
-  /** A leader serves, and so does every server of the core, in its epoch; and every voter of it counts. */
+  /** Returns true if the whole core serves in the leader's epoch, and all its voters can vote. */
   #allServe(): boolean {
     const { leader, config } = this.#ensemble;
     if (leader === undefined) return false;
@@ -186,7 +200,7 @@ export class Liveness {
     for (let i = 1; i < states.length; i++) {
       if (sameBytes(states[0] as Uint8Array, states[i] as Uint8Array)) continue;
       const which = `${this.#core[0]} and ${this.#core[i]}`;
-      this.#verdict.fail('ReplicaDigest', `at the end servers ${which} have the same last txn and different states`);
+      this.#verdict.fail('ReplicaDigest', `servers ${which} ended with the same last transaction but different data`);
     }
   }
 
@@ -196,8 +210,7 @@ export class Liveness {
     return !this.#verdict.isClean || condition();
   }
 
-  /** Where every server stands, and how far it is. */
-  #standing(): string {
+  #describeServers(): string {
     const words = this.#core.map((sid) => {
       const machine = this.#ensemble.machine(sid);
       if (machine === undefined) return `S${sid} down`;
@@ -207,7 +220,7 @@ export class Liveness {
     return words.join('; ');
   }
 
-  #fail(message: string): void {
-    this.#verdict.fail('Liveness', message);
+  #fail(message: string, rule?: number): void {
+    this.#verdict.fail('Liveness', message, rule);
   }
 }

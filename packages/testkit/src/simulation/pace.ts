@@ -1,10 +1,10 @@
 import type { VirtualClock } from '@quorate/ports';
 import type { Verdict } from '../check/verdict.js';
 
-/** Tasks that may run at one instant. Real work at one instant is a few dozen; more than this is a loop that never ends. */
+/** The number of tasks at one instant that indicates an endless loop. A few dozen are normal. */
 const TASKS_AT_ONE_INSTANT_MAX = 100_000;
 
-/** Moves the virtual clock, counts what it runs, and sees when time stands still. */
+/** Advances the virtual clock, counts its tasks, and detects loops in which no time passes. */
 export class Pace {
   readonly #clock: VirtualClock;
   readonly #verdict: Verdict;
@@ -17,12 +17,12 @@ export class Pace {
     this.#verdict = verdict;
   }
 
-  /** Tasks that have run. */
+  /** The number of tasks that have run. */
   get events(): number {
     return this.#events;
   }
 
-  /** Runs everything that is due by `untilMs`, as long as `goOn` says so and no property has failed. */
+  /** Runs the tasks that are due by `untilMs`, until `goOn` returns false or a property fails. */
   runUntil(untilMs: number, goOn: () => boolean = always): void {
     while (this.#verdict.isClean && goOn() && this.#clock.step(untilMs)) {
       this.#events++;
@@ -31,7 +31,7 @@ export class Pace {
         this.#instant = now;
         this.#tasksAtInstant = 0;
       } else if (++this.#tasksAtInstant > TASKS_AT_ONE_INSTANT_MAX) {
-        this.#verdict.fail('Progress', `more than ${TASKS_AT_ONE_INSTANT_MAX} tasks run at one instant: something goes round for ever`);
+        this.#verdict.fail('Progress', `endless loop: more than ${TASKS_AT_ONE_INSTANT_MAX} tasks ran without any time passing`);
       }
     }
   }

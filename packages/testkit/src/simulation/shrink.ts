@@ -1,25 +1,26 @@
 /**
- * Makes a failure small: the same seed with fewer faults, fewer clients and a shorter run, as long as the same property fails. What is left out changes nothing in what
- * the rest draws, so that a failure mostly survives (delta debugging, Zeller and Hildebrandt 2002).
+ * Shrinks a failure by delta debugging (Zeller and Hildebrandt, 2002). It reruns the seed with
+ * fewer faults, fewer clients and less time, as long as the same property fails. Removing a fault
+ * or client does not change the random numbers of the others, so the failure usually survives.
  */
 import { type SimulationOptions, type SimulationResult, simulate } from './simulation.js';
 
 export interface Shrunk {
-  /** What fails still. */
+  /** The smallest options found that still fail. */
   readonly options: SimulationOptions;
   readonly result: SimulationResult;
-  /** How many runs it took. */
+  /** The number of runs that shrinking took. */
   readonly runs: number;
 }
 
 export interface ShrinkOptions {
-  /** How many runs may be made. */
+  /** The maximum number of runs. */
   readonly runsMax: number;
   /** Called after every run. */
   readonly onRun?: (runs: number, faults: number) => void;
 }
 
-/** A run in which a property fails; `first` is what came of it. */
+/** Shrinks a failing run. `first` is the result of `simulate(options)`. */
 export function shrink(options: SimulationOptions, first: SimulationResult, limits: ShrinkOptions): Shrunk {
   return new Shrinker(options, first, limits).run();
 }
@@ -46,8 +47,8 @@ class Shrinker {
     return { options: this.#best, result: this.#result, runs: this.#runs };
   }
 
-  /** Whether the same property fails; then that is the best so far. */
-  #fails(change: Partial<SimulationOptions>): boolean {
+  /** Tries a change. If the same property still fails, keeps the change and returns true. */
+  #tryChange(change: Partial<SimulationOptions>): boolean {
     if (this.#runs >= this.#limits.runsMax) return false;
     this.#runs++;
     const options = { ...this.#best, ...change };
@@ -59,13 +60,13 @@ class Shrinker {
     return true;
   }
 
-  /** Ends the time of the faults right where the failure is seen. */
+  /** Ends the fault phase at the time of the violation. */
   #shortenRun(): void {
     const { virtualMs } = this.#result;
-    this.#fails({ knobs: { ...this.#best.knobs, runMs: Math.ceil(virtualMs) } });
+    this.#tryChange({ knobs: { ...this.#best.knobs, runMs: Math.ceil(virtualMs) } });
   }
 
-  /** Leaves out ever smaller parts of the faults. */
+  /** Removes faults in smaller and smaller groups. */
   #dropFaults(): void {
     let parts = 2;
     for (;;) {
@@ -84,14 +85,14 @@ class Shrinker {
   #dropOne(faults: readonly number[], size: number): boolean {
     for (let at = 0; at < faults.length; at += size) {
       const kept = faults.filter((_, i) => i < at || i >= at + size);
-      if (this.#fails({ onlyFaults: new Set(kept) })) return true;
+      if (this.#tryChange({ onlyFaults: new Set(kept) })) return true;
     }
     return false;
   }
 
   #dropClients(): void {
     for (let clients = 1; clients < this.#result.clients; clients++) {
-      if (this.#fails({ knobs: { ...this.#best.knobs, clients } })) return;
+      if (this.#tryChange({ knobs: { ...this.#best.knobs, clients } })) return;
     }
   }
 }

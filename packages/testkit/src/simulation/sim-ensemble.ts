@@ -1,4 +1,4 @@
-/** The servers of a simulation: unchanged machines over simulated ports, with crash, restart, pause and resume. */
+/** The servers of a simulation: real code on simulated ports. They can crash, restart and pause. */
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Config, Effect, Input, Mark, Sid, Status, Storage, Transport, WireViolation } from '@quorate/zab';
@@ -13,20 +13,20 @@ import { SimTransport, type TransportDirectory } from '../world/sim-transport.js
 import type { Spoil, SpoilFault } from '../world/spoil.js';
 import { configOf, type Knobs } from './knobs.js';
 
-/** One life of a server, whatever it is made of. */
+/** One incarnation of a server, from its start to its crash: Zab alone or a whole server. */
 export interface Machine {
   readonly status: Status;
-  /** The last txn that its state machine has. */
+  /** The last txn that the state machine has applied. */
   readonly lastZxid: Zxid;
   start(): void;
   stop(): void;
-  /** The whole replicated state, byte for byte. */
+  /** Returns the whole replicated state as bytes. */
   state(): Uint8Array;
   /** Asks a leader to hand over. */
   handOver(to: Sid | undefined): void;
 }
 
-/** What a machine is given. */
+/** The ports, settings and callbacks of a machine. */
 export interface MachineContext {
   readonly sid: Sid;
   readonly config: Config;
@@ -43,17 +43,17 @@ export interface MachineContext {
 export interface EnsembleObserver extends DiskObserver {
   onInput(sid: Sid, input: Input): void;
   onEffect(sid: Sid, effect: Effect): void;
-  /** A life has ended. */
+  /** Called when a server has crashed or stopped. */
   onDown(sid: Sid): void;
-  /** A server has stopped by itself. */
+  /** Called when a server stops because of an error. */
   onFailure(sid: Sid, error: Error): void;
-  /** A byte channel did what it must not. */
+  /** Called when a byte channel breaks its contract. */
   onSpoilt(sid: Sid, fault: SpoilFault): void;
-  /** A server has found that. */
+  /** Called when a server detects that a byte channel broke its contract. */
   onViolation(sid: Sid, violation: WireViolation): void;
 }
 
-/** With which every voter of a simulation begins: its ensemble has been founded. */
+/** The initial mark of every voter's store: a simulated ensemble is already founded. */
 const MARK: Mark = { ensembleId: 'simulated' };
 
 export interface SimEnsembleOptions<M extends Machine> {
@@ -63,7 +63,7 @@ export interface SimEnsembleOptions<M extends Machine> {
   readonly network: SimNetwork;
   readonly observer: EnsembleObserver;
   readonly createMachine: (context: MachineContext) => M;
-  /** Puts something between a machine and its ports: for tests of the checkers. */
+  /** Wraps a machine's ports, for tests of the checkers. */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
 }
@@ -112,7 +112,7 @@ export class SimEnsemble<M extends Machine> {
     }
   }
 
-  /** The machine of a server that is up. */
+  /** Returns the machine of a server, or undefined if the server is down. */
   machine(sid: Sid): M | undefined {
     return this.#seats.get(sid)?.machine;
   }
@@ -129,7 +129,7 @@ export class SimEnsemble<M extends Machine> {
     return this.process(sid)?.isPaused === true;
   }
 
-  /** The serving leader, of the highest epoch where two believe that they are. */
+  /** The serving leader. If several servers claim to be it, the one with the highest epoch. */
   get leader(): Sid | undefined {
     let best: Sid | undefined;
     let epoch = -1;
@@ -168,7 +168,7 @@ export class SimEnsemble<M extends Machine> {
     seat.machine.start();
   }
 
-  /** Ends a server without a goodbye, between two of its turns or between two effects of one. */
+  /** Stops a server abruptly, between two turns or between two effects of one turn. */
   crash(sid: Sid): void {
     const seat = this.#seats.get(sid) as Seat<M>;
     if (seat.machine === undefined) return;
@@ -196,19 +196,19 @@ export class SimEnsemble<M extends Machine> {
     (this.#seats.get(sid) as Seat<M>).clock.wallSkewMs += byMs;
   }
 
-  /** What the monotonic clock of a server's machine shows. */
+  /** Returns the time on the monotonic clock of a server's host. */
   clockOf(sid: Sid): number {
     return (this.#seats.get(sid) as Seat<M>).clock.now();
   }
 
-  /** Whether the disk, the clocks and the channels of a server are as they should be, and its disk lets it vote. */
+  /** Returns true if a server's disk, clock and channels are healthy, and its disk lets it vote. */
   isSound(sid: Sid): boolean {
     const { disk, clock } = this.#seats.get(sid) as Seat<M>;
     const channelsAreLegal = !this.#options.knobs.framed || this.#spoil.permille === 0;
     return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
   }
 
-  /** From now on the disk and the clocks of a server are as good as they should be, and it does not stand still. */
+  /** Ends the disk and clock faults of a server, and resumes it if it is paused. */
   calm(sid: Sid): void {
     const { disk, clock, process } = this.#seats.get(sid) as Seat<M>;
     disk.calm();
@@ -216,7 +216,7 @@ export class SimEnsemble<M extends Machine> {
     process?.resume();
   }
 
-  /** From now on byte channels do what they must. */
+  /** Makes the byte channels keep their contract from now on. */
   calmChannels(): void {
     this.#spoil.permille = 0;
   }

@@ -1,4 +1,4 @@
-/** One seed from its beginning to its end: a world, an ensemble, its work, its weather, and what the checkers say. */
+/** Runs one seed: sets up the ensemble, the load, the faults and the checkers. */
 import { VirtualClock } from '@quorate/ports';
 import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
@@ -27,7 +27,7 @@ import { Pace } from './pace.js';
 import { type Machine, type MachineContext, SimEnsemble } from './sim-ensemble.js';
 import { Sometimes } from './sometimes.js';
 
-/** What is simulated: Zab alone under a ledger, or whole servers and their clients. */
+/** The system under test: Zab alone with a ledger as its application, or servers and clients. */
 export type Level = 'zab' | 'server';
 
 export interface SimulationOptions {
@@ -36,18 +36,18 @@ export interface SimulationOptions {
   readonly servers?: number | undefined;
   /** 'server' when absent. */
   readonly level?: Level | undefined;
-  /** Knobs to be set by hand, over those that are drawn. */
+  /** Overrides for the knobs that are drawn from the seed. */
   readonly knobs?: Partial<Knobs> | undefined;
-  /** The only faults that strike, by number; all when absent. Those that are left out change nothing in the others. */
+  /** The numbers of the faults to inject; all if absent. Omitting one does not change the rest. */
   readonly onlyFaults?: ReadonlySet<number> | undefined;
-  /** How many of the last events `lastEvents` can tell; 4,096 when absent. */
+  /** The number of events that are kept for `lastEvents`; 4,096 if absent. */
   readonly eventsKept?: number | undefined;
   /** True to record the run for `story` and `picture`; false if absent. */
   readonly record?: boolean | undefined;
-  /** Puts something between every server and its storage, or its transport: for tests of the checkers. */
+  /** Wraps the storage or the transport of every server, for tests of the checkers. */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
-  /** Called when the weather clears for good: from now on all has to come right. */
+  /** Called when the faults end and the ensemble must begin to recover. */
   readonly onLiveness?: (() => void) | undefined;
 }
 
@@ -55,23 +55,23 @@ export interface SimulationResult {
   readonly seed: number;
   /** The first property that did not hold. */
   readonly violation: Violation | undefined;
-  /** All inputs and effects, folded: equal for equal seeds. */
+  /** The hash of all inputs and effects. The same seed always gives the same hash. */
   readonly traceHash: string;
   readonly virtualMs: number;
-  /** Tasks that the virtual clock has run. */
+  /** The number of tasks that the virtual clock ran. */
   readonly events: number;
-  /** Inputs that state machines were given. */
+  /** The number of inputs to the state machines. */
   readonly inputs: number;
   readonly committed: number;
   readonly faults: number;
   /** The numbers of the faults, for `onlyFaults`. */
   readonly struck: readonly number[];
-  /** How many clients there were. */
+  /** The number of clients. */
   readonly clients: number;
-  /** How long nobody served each time although a quorum was healthy and connected, in ticks. */
+  /** The length in ticks of each outage during which a quorum was healthy and connected. */
   readonly outages: readonly number[];
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
-  /** The last events as a readable message sequence; made when asked for, because it takes long to write. */
+  /** Formats the last events as a message sequence. This is slow, so it is done on demand. */
   readonly lastEvents: (count: number, options?: { readonly all?: boolean }) => string[];
   /** The record of the run, if the option `record` was set. */
   readonly record?: RunRecord | undefined;
@@ -160,7 +160,7 @@ class Simulation {
     return this.#result();
   }
 
-  /** Work under bad weather. */
+  /** Runs the load while faults are injected. */
   #safetyPhase(): void {
     for (const sid of this.#ensemble.sids) this.#ensemble.start(sid);
     this.#load.start();
@@ -169,7 +169,7 @@ class Simulation {
     this.#pace.runUntil(this.#knobs.runMs);
   }
 
-  /** The weather clears for good. */
+  /** Ends the faults and checks that the ensemble recovers. */
   #livenessPhase(): void {
     this.#onLiveness?.();
     const core = chooseCore(this.#ensemble, this.#knobs.coreOnly ? this.#streams.stream('core') : undefined);

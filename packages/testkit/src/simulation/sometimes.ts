@@ -1,4 +1,7 @@
-/** What ought to happen somewhere among many seeds. A condition that never occurs is one that no checker has looked at. */
+/**
+ * Coverage conditions: situations that should occur in at least one of many seeds. If a condition
+ * never occurs, the checkers have never tested it.
+ */
 
 import type { WireRule } from '@quorate/zab';
 import type { SpoilFault } from '../world/spoil.js';
@@ -51,7 +54,7 @@ const ENSEMBLE_CONDITIONS = [
   'stays down, for too many disks are lost',
 ] as const;
 
-/** What byte channels must not do, and what `framed` says of it. */
+/** The ways in which byte channels break their contract, and the findings of `framed`. */
 const WIRE_CONDITIONS: readonly (`bytes ${SpoilFault}` | `found: ${WireRule}`)[] = [
   'bytes lost',
   'bytes doubled',
@@ -133,19 +136,19 @@ const CLIENT_CONDITIONS = [
   'taken over while all is well',
 ] as const;
 
-/** Something that ought to happen somewhere. */
+/** A situation that should occur in at least one of many seeds. */
 export type Condition =
   | (typeof ENSEMBLE_CONDITIONS)[number]
   | (typeof WIRE_CONDITIONS)[number]
   | (typeof LEDGER_CONDITIONS)[number]
   | (typeof CLIENT_CONDITIONS)[number];
 
-/** Every condition that a level of the simulator can bring about. */
+/** Returns all conditions that can occur at a level of the simulator. */
 export function conditionsOf(level: 'zab' | 'server'): readonly Condition[] {
   return [...ENSEMBLE_CONDITIONS, ...WIRE_CONDITIONS, ...(level === 'zab' ? LEDGER_CONDITIONS : CLIENT_CONDITIONS)];
 }
 
-/** How often each condition held. */
+/** Counts how often each condition occurred. */
 export class Sometimes {
   readonly #counts = new Map<string, number>();
 
@@ -157,7 +160,7 @@ export class Sometimes {
     return this.#counts.get(condition) ?? 0;
   }
 
-  /** Plain data, for another thread. */
+  /** Returns the counts as plain data that can be sent to another process. */
   entries(): [condition: string, count: number][] {
     return [...this.#counts];
   }

@@ -1,4 +1,4 @@
-/** What of a client's messages goes into the trace hash. */
+/** Adds the messages between clients and servers to the trace hash. */
 import type { ClientMessage, ServerMessage } from '@quorate/protocol';
 import type { TraceHash } from './trace-hash.js';
 

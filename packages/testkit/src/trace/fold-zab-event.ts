@@ -1,4 +1,4 @@
-/** What of an input or an effect goes into the trace hash: its kind and all that can differ between two runs. */
+/** Adds inputs and effects to the trace hash: the type, and the fields that vary between runs. */
 import type { Effect, Input, Message } from '@quorate/zab';
 import type { TraceHash } from './trace-hash.js';
 

@@ -1,9 +1,12 @@
-/** A 64-bit hash of everything that happens, in two lanes of 32 bits: the same seed gives the same hash, or something is not deterministic. */
+/**
+ * A 64-bit hash of all events of a run, kept as two 32-bit halves. If one seed gives two hashes,
+ * some code is not deterministic.
+ */
 export class TraceHash {
   #low = 0x243f6a88;
   #high = 0x85a308d3;
 
-  /** Folds one whole number below 2^53 in; a fraction is cut off. */
+  /** Adds a number below 2^53 to the hash, ignoring its fraction. */
   fold(value: number): void {
     const low = value | 0;
     const high = Math.floor(value / 0x1_0000_0000) | 0;
@@ -24,7 +27,7 @@ export class TraceHash {
     this.fold(sum >>> 0);
   }
 
-  /** Sixteen hexadecimal digits. */
+  /** Returns the hash as sixteen hexadecimal digits. */
   toString(): string {
     return (this.#high >>> 0).toString(16).padStart(8, '0') + (this.#low >>> 0).toString(16).padStart(8, '0');
   }

@@ -1,12 +1,13 @@
 /**
- * Crashes at the moments that matter: before a server performs an effect, right after the turn in which it did, or shortly after, so that the order, or what
- * follows it, is on its way. Chance alone hits the few milliseconds between two steps of a synchronization too rarely.
+ * Crashes a server at a critical step of the protocol: just before an effect, right after that
+ * turn, or a little later while the write or message is in flight. Random crashes rarely hit the
+ * few milliseconds between two steps of a synchronization.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 
-/** The steps between which a crash must do no harm. */
+/** The critical steps, at which a crash must do no harm. */
 const STEPS: readonly ((effect: Effect) => boolean)[] = [
   (effect) => effect.type === 'append',
   (effect) => effect.type === 'truncate' || effect.type === 'installSnapshot',
@@ -26,7 +27,7 @@ const STEPS: readonly ((effect: Effect) => boolean)[] = [
   (effect) => effect.type === 'deliver',
 ];
 
-/** Is told of the server that is to crash now. */
+/** Called with the server that must crash now. */
 export type OnCaught = (sid: Sid, between: 'effects' | 'turns') => void;
 
 interface Trap {
@@ -45,18 +46,18 @@ export class Ambush {
     this.#clock = clock;
   }
 
-  /** Waits for one of the steps to be taken, by whichever server. A later ambush takes the place of an earlier one. */
+  /** Picks a step and waits for any server to take it. Replaces the previous ambush. */
   lay(random: Random, onCaught: OnCaught): void {
     this.#trap = { random, onCaught, step: pick(random, STEPS), left: between(random, 1, 4) };
   }
 
-  /** For good: nobody crashes any more, also nobody who was caught already. */
+  /** Ends all ambushes permanently, including crashes that are already scheduled. */
   lift(): void {
     this.#trap = undefined;
     this.#lifted = true;
   }
 
-  /** A server is about to perform this. */
+  /** Checks an effect that a server is about to perform against the current ambush. */
   onEffect(sid: Sid, effect: Effect): void {
     const trap = this.#trap;
     if (trap === undefined || !trap.step(effect) || --trap.left > 0) return;

@@ -1,19 +1,19 @@
-/** What happens to disks (reliability.md 1.3): they fail, fill up, become slow, and lose what they had. */
+/** Disk faults: disks fail, fill up, slow down and lose data. */
 
 import type { Sid } from '@quorate/zab';
 import type { Part } from '../world/disk-content.js';
 import { between, chance, millis, pick, shuffled } from '../world/random-streams.js';
 import type { Scene } from './scene.js';
 
-/** A flush fails once. The server stops and says so; what it finds when it comes back is what a crash leaves. */
+/** Fails one flush. The server stops with an error, and its disk is left as after a crash. */
 export function failFlush(scene: Scene): void {
   const sid = scene.victim();
   scene.note(`the next flush of S${sid} fails`);
   scene.ensemble.disk(sid).failOnce('EIO: i/o error, fsync');
-  restartWhereStopped(scene, sid, scene.outageMs());
+  restartIfStopped(scene, sid, scene.outageMs());
 }
 
-/** No space is left for a while: the server stops at its next write, and at every try to come back that writes. */
+/** Fills a disk for a while. The server stops at every write, including after a restart. */
 export function fillUp(scene: Scene): void {
   const sid = scene.victim();
   const disk = scene.ensemble.disk(sid);
@@ -25,12 +25,12 @@ export function fillUp(scene: Scene): void {
   scene.later(forMs, () => {
     scene.note(`the disk of S${sid} has room again`);
     disk.isFull = false;
-    restartWhereStopped(scene, sid, 0);
+    restartIfStopped(scene, sid, 0);
   });
 }
 
-function restartWhereStopped(scene: Scene, sid: number, afterMs: number): void {
-  // It stops by itself with its next flush; a little later at most it is asked to come back.
+function restartIfStopped(scene: Scene, sid: number, afterMs: number): void {
+  // The server does not stop until its next flush, so allow some time for that.
   scene.later(afterMs + millis(scene.random, 50, 500), () => scene.restart(sid));
 }
 
@@ -47,7 +47,7 @@ export function slowDisk(scene: Scene): void {
   });
 }
 
-/** A server comes back without what it had stored. */
+/** Restarts a server with an empty disk. */
 export function wipe(scene: Scene): void {
   const sid = scene.victim();
   if (!scene.canLose(sid)) return;
@@ -61,7 +61,7 @@ export function wipe(scene: Scene): void {
   });
 }
 
-/** Several disks are lost at once, perhaps more than can be borne: what is right then is to stay down. */
+/** Wipes several disks at once. If that leaves no quorum, the ensemble must stay down. */
 export function wipeMany(scene: Scene): void {
   const { random, ensemble, sids } = scene;
   const victims = shuffled(random, sids).slice(0, between(random, 2, sids.length));
@@ -75,7 +75,7 @@ export function wipeMany(scene: Scene): void {
   });
 }
 
-/** Something on a disk can no longer be read; the server finds out when it comes back. */
+/** Makes part of a disk unreadable. The server finds out when it restarts. */
 export function rot(scene: Scene): void {
   const { random, ensemble } = scene;
   const sid = scene.victim();
@@ -96,8 +96,9 @@ export function rot(scene: Scene): void {
 }
 
 /**
- * Entries of several disks can no longer be read, often the last, perhaps of all disks, and a few disks come back empty: what is left on one of them may make the others whole. They
- * come back one after the other, so that some have nobody to ask for a while and no leader to end it, and some crash while they are mended.
+ * Makes log entries unreadable on several or all disks, often the last entry, and wipes a few
+ * disks. The servers may be able to mend their logs from each other. They restart at different
+ * times, so some have neither a peer nor a leader for a while. Some crash during the mending.
  */
 export function rotMany(scene: Scene): void {
   const { random, sids } = scene;
@@ -119,7 +120,7 @@ export function rotMany(scene: Scene): void {
   });
 }
 
-/** One or two stretches of a log, mostly short, or everything. */
+/** Damages one or two short ranges of a log, or occasionally wipes the disk. */
 function rotLog({ random, ensemble }: Scene, sid: Sid): void {
   const disk = ensemble.disk(sid);
   if (chance(random, 100)) return disk.wipe();
@@ -130,7 +131,10 @@ function rotLog({ random, ensemble }: Scene, sid: Sid): void {
   }
 }
 
-/** A server comes back with what it had stored earlier, as from a backup. Nobody can tell; so it is done only where a quorum of others has all of it. */
+/**
+ * Restarts a server with an earlier state of its disk, as if from a backup. That is undetectable,
+ * so it happens only if a quorum of other servers has everything that is lost.
+ */
 export function goBack(scene: Scene): void {
   const { random, ensemble } = scene;
   const sid = scene.victim();

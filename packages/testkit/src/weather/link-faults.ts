@@ -1,4 +1,4 @@
-/** What happens between servers (reliability.md 1.1). */
+/** Network faults between servers. */
 import type { Sid } from '@quorate/zab';
 import { between, chance, millis, pick, shuffled } from '../world/random-streams.js';
 import { hostOf } from '../world/sim-transport.js';
@@ -9,55 +9,58 @@ export function partition(scene: Scene): void {
   const order = shuffled(random, sids);
   const alone = order.slice(0, between(random, 1, Math.floor(order.length / 2)));
   const { leader } = ensemble;
-  // The leader's being in the minority is what tests most.
+  // A leader in the minority is the most demanding case.
   if (leader !== undefined && chance(random, 500) && !alone.includes(leader)) alone[0] = leader;
   const rest = sids.filter((sid) => !alone.includes(sid));
   if (leader !== undefined && alone.includes(leader)) scene.seen('partition with the leader in the minority');
   scene.seen('partition');
   scene.cut(bothWays(alone, rest), `servers ${alone} are cut off`);
-  // Those on one side may see it at once while the others still believe that all is well.
-  if (chance(random, 400)) scene.later(millis(random, 0, 30), () => giveUp(scene, rest, alone));
+  // One side may notice the partition at once while the other side does not.
+  if (chance(random, 400)) scene.later(millis(random, 0, 30), () => resetBetween(scene, rest, alone));
 }
 
-function giveUp(scene: Scene, some: readonly Sid[], others: readonly Sid[]): void {
+function resetBetween(scene: Scene, some: readonly Sid[], others: readonly Sid[]): void {
   for (const a of some) for (const b of others) scene.network.reset(hostOf(a), hostOf(b));
 }
 
-/** Most know at once that the leader, and perhaps another with it, is cut off, and its own clock is slow: they have another one, and it still believes that it leads. */
+/**
+ * Cuts off the leader, possibly with a minority, and slows its clock. The majority notices at once
+ * and elects a new leader while the old one still believes that it leads.
+ */
 export function depose(scene: Scene): void {
   const { random, ensemble } = scene;
   const { leader } = ensemble;
   if (leader === undefined) return;
   const others = shuffled(random, scene.othersThan(leader));
-  const withIt = others.slice(0, chance(random, 500) ? Math.floor((others.length - 1) / 2) : 0);
-  const rest = others.slice(withIt.length);
+  const withLeader = others.slice(0, chance(random, 500) ? Math.floor((others.length - 1) / 2) : 0);
+  const rest = others.slice(withLeader.length);
   const forMs = scene.outageMs() + 500;
   scene.seen('leader cut off with a slow clock');
   ensemble.setClockRate(leader, 0.5);
   scene.later(forMs, () => ensemble.setClockRate(leader, 1));
   scene.cut(
-    bothWays([leader, ...withIt], rest),
-    `S${leader}, which leads, is cut off with ${withIt.length} others, and its clock is slow`,
+    bothWays([leader, ...withLeader], rest),
+    `S${leader}, which leads, is cut off with ${withLeader.length} others, and its clock is slow`,
     forMs,
   );
-  giveUp(scene, rest, [leader, ...withIt]);
+  resetBetween(scene, rest, [leader, ...withLeader]);
 }
 
 /**
- * One that follows is cut off, knows it at once, and is back before its clients have given it up: what it has missed comes as a snapshot where the others keep
- * few txns.
+ * Cuts off a follower, which notices at once and is back before its clients leave. If the other
+ * servers keep few txns, it catches up from a snapshot.
  */
 export function leaveBehind(scene: Scene): void {
   const sid = follower(scene);
   const others = scene.othersThan(sid);
   scene.seen('follower left behind for a moment');
   scene.cut(bothWays([sid], others), `S${sid} is left behind`, millis(scene.random, 100, 800));
-  giveUp(scene, [sid], others);
+  resetBetween(scene, [sid], others);
 }
 
 /**
- * One that follows is cut off, and keeps the connections of its clients. When it is back the leader is gone, and with it what nobody else was told of those who have
- * gone on elsewhere meanwhile.
+ * Cuts off a follower, which keeps its client connections, and crashes the leader just before the
+ * follower returns. Anything that only the leader knew about moved sessions is lost.
  */
 export function relieve(scene: Scene): void {
   const { random, ensemble } = scene;
@@ -66,7 +69,7 @@ export function relieve(scene: Scene): void {
   const forMs = millis(random, 150, 900);
   scene.seen('follower back when the leader is gone');
   scene.cut(bothWays([sid], others), `S${sid} is cut off until the leader is gone`, forMs);
-  giveUp(scene, [sid], others);
+  resetBetween(scene, [sid], others);
   scene.later(Math.max(0, forMs - millis(random, 0, 100)), () => {
     const { leader } = ensemble;
     if (leader === undefined) return;
@@ -75,7 +78,7 @@ export function relieve(scene: Scene): void {
   });
 }
 
-/** Any server that does not lead. */
+/** Picks a server other than the leader. */
 function follower({ random, ensemble, sids }: Scene): Sid {
   return pick(
     random,
@@ -83,7 +86,7 @@ function follower({ random, ensemble, sids }: Scene): Sid {
   );
 }
 
-/** A server that is heard but does not hear, or the other way round. */
+/** Cuts a server's links in one direction: it can send but not receive, or the reverse. */
 export function cutOneWay(scene: Scene): void {
   const { random } = scene;
   const sid = scene.victim();
@@ -94,13 +97,13 @@ export function cutOneWay(scene: Scene): void {
   else scene.cut(pairs(some, [sid]), `nothing of ${some} reaches S${sid}`);
 }
 
-/** Two servers do not see each other; all others see both. */
+/** Cuts the link between two servers. All other servers still reach both. */
 export function cutBetweenTwo(scene: Scene): void {
   const [a, b] = shuffled(scene.random, scene.sids) as [Sid, Sid];
   scene.cut(bothWays([a], [b]), `S${a} and S${b} do not reach each other`);
 }
 
-/** One server reaches all others, which fall into two halves that do not reach each other. */
+/** Splits the ensemble into two halves, except for one server that reaches both. */
 export function leaveBridge(scene: Scene): void {
   const [bridge, ...others] = shuffled(scene.random, scene.sids) as [Sid, ...Sid[]];
   const half = others.slice(0, Math.floor(others.length / 2));
@@ -109,7 +112,7 @@ export function leaveBridge(scene: Scene): void {
   scene.cut(bothWays(half, rest), `${half} and ${rest} reach each other by way of S${bridge} only`);
 }
 
-/** Links stop one by one, in any order, and come back one by one in another. */
+/** Cuts links one by one in a random order, and restores them in a different order. */
 export function swizzle(scene: Scene): void {
   const { random, sids } = scene;
   const all = sids.flatMap((a) => sids.filter((b) => b !== a).map((b) => [hostOf(a), hostOf(b)] as const));

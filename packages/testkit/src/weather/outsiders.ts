@@ -1,12 +1,12 @@
 /**
- * Servers that are broken for ever, in the second phase of a run: those outside a core that is well must not keep the core from coming right, whatever
- * state they are in (reliability.md 2.3).
+ * Permanent faults for the servers outside the core in the liveness phase. The core must recover
+ * whatever state these servers are in.
  */
 import type { Sid } from '@quorate/zab';
 import { millis, pick } from '../world/random-streams.js';
 import { pairs, type Scene } from './scene.js';
 
-/** The deaf one is drawn more often: it wins elections. */
+/** The permanent faults. A deaf server is twice as likely, because it can win elections. */
 const STATES = ['dead', 'deaf', 'deaf', 'mute', 'isolated', 'restarting', 'full', 'still'] as const;
 
 export function breakForEver(scene: Scene, sid: Sid, core: readonly Sid[]): void {
@@ -45,7 +45,10 @@ export function breakForEver(scene: Scene, sid: Sid, core: readonly Sid[]): void
   }
 }
 
-/** It stays away so long that the core has a leader of its own by then: nothing excludes one that is back within the election, and wins it. */
+/**
+ * Crashes and restarts a server forever. It stays down until the core has its own leader, because a
+ * server that returns during the election may legitimately win it.
+ */
 function restartForEver(scene: Scene, sid: Sid): void {
   scene.crash(sid);
   scene.later(millis(scene.random, 1500, 4000), () => {

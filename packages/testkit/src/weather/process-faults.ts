@@ -1,4 +1,4 @@
-/** What happens to processes and their clocks (reliability.md 1.2). */
+/** Faults of processes and their clocks. */
 import type { Sid } from '@quorate/zab';
 import { between, chance, millis, pick, shuffled } from '../world/random-streams.js';
 import type { Ambush } from './ambush.js';
@@ -11,7 +11,7 @@ export function crashOne(scene: Scene): void {
   scene.later(scene.outageMs(), () => scene.restart(sid));
 }
 
-/** Power is lost on most or all servers at one instant. */
+/** Cuts the power of several or all servers at the same instant. */
 export function losePower(scene: Scene): void {
   const { random, sids } = scene;
   const count = chance(random, 600) ? sids.length : between(random, 2, sids.length);
@@ -23,7 +23,7 @@ export function losePower(scene: Scene): void {
   }
 }
 
-/** A server that does not live long, again and again, also in the middle of its recovery. */
+/** Crashes a server repeatedly, sometimes in the middle of its recovery. */
 export function crashLoop(scene: Scene): void {
   const { random } = scene;
   const sid = scene.victim();
@@ -38,7 +38,7 @@ export function crashLoop(scene: Scene): void {
   round();
 }
 
-/** The next servers that take a certain step crash in it, before it, or soon after; what comes first is often an election. */
+/** Sets an ambush for one or two servers. Often crashes the leader too, to cause an election. */
 export function layAmbush(scene: Scene, ambush: Ambush): void {
   const { random, ensemble } = scene;
   let again = chance(random, 500) ? 1 : 0;
@@ -76,7 +76,10 @@ function pauseFor(scene: Scene, sid: Sid, forMs: number): void {
   });
 }
 
-/** The leader stands still for longer than many sessions may be silent; or all servers do, as guests of one machine that is suspended. */
+/**
+ * Pauses the leader for longer than many session timeouts. Sometimes pauses all servers, like
+ * virtual machines on a suspended host.
+ */
 export function suspend(scene: Scene): void {
   const { ensemble, random } = scene;
   const { leader } = ensemble;
@@ -87,7 +90,7 @@ export function suspend(scene: Scene): void {
   for (const sid of sids) pauseFor(scene, sid, forMs);
 }
 
-/** A clock runs too fast or too slowly. It may cost liveness, never safety. */
+/** Makes a clock run fast or slow. That may affect liveness, but never safety. */
 export function drift(scene: Scene): void {
   const sid = scene.victim();
   const rate = pick(scene.random, [0.5, 0.75, 1.25, 1.5, 2]);
@@ -97,7 +100,7 @@ export function drift(scene: Scene): void {
   scene.later(scene.outageMs() * 2, () => scene.ensemble.setClockRate(sid, 1));
 }
 
-/** A wall clock jumps, in either direction. It decides nothing. */
+/** Moves a wall clock forward or back. The protocol must not depend on it. */
 export function jumpWallClock(scene: Scene): void {
   const sid = scene.victim();
   const byMs = between(scene.random, -86_400_000, 86_400_000);
@@ -106,14 +109,14 @@ export function jumpWallClock(scene: Scene): void {
   scene.ensemble.jumpWallClock(sid, byMs);
 }
 
-/** No fault, but what an operator does: the leader shall hand over. */
+/** Asks the leader to hand over, as an operator would. */
 export function askToHandOver(scene: Scene): void {
   const { ensemble, random } = scene;
   const { leader } = ensemble;
   if (leader === undefined) return;
-  // To one without a vote it must not.
+  // The leader must refuse a successor that has no vote.
   const blank = scene.sids.find((sid) => ensemble.machine(sid)?.status.votes === false);
   const to = chance(random, 500) ? pick(random, scene.sids) : chance(random, 500) ? blank : undefined;
-  scene.note(`S${leader} shall hand over to ${to === undefined ? 'anybody' : `S${to}`}`);
+  scene.note(`S${leader} is asked to hand over to ${to === undefined ? 'any server' : `S${to}`}`);
   ensemble.machine(leader)?.handOver(to);
 }

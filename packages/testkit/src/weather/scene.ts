@@ -1,6 +1,6 @@
 /**
- * What a fault acts on: servers, links, disks and clocks. Each fault has a scene of its own with its own stream of chance, so that leaving one fault out
- * changes nothing in what the others draw: that is how a failure is shrunk.
+ * The context of one fault: its access to servers, links, disks and clocks. Each fault has its own
+ * random stream, so shrinking can remove a fault without changing the others.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
 import { hasQuorum, type Sid } from '@quorate/zab';
@@ -19,11 +19,11 @@ export interface SceneOptions {
   readonly ensemble: SimEnsemble<Machine>;
   readonly trace: Trace;
   readonly sometimes: Sometimes;
-  /** Whether disks are lost only while a quorum of the others can bring back what was on them. */
+  /** True if a disk is lost only while a quorum of other servers can restore its contents. */
   readonly spreads: boolean;
   /** The hosts of clients. */
   readonly clients: readonly string[];
-  /** Whether everything that this server has stored and promised is stored and promised by a quorum of others as well. */
+  /** Returns true if a quorum of other servers has all of this server's txns and promises. */
   readonly isReplaceable: (sid: Sid) => boolean;
 }
 
@@ -32,9 +32,9 @@ export class Scene {
   readonly network: SimNetwork;
   readonly ensemble: SimEnsemble<Machine>;
   readonly #options: SceneOptions;
-  /** Numbers the fault, in notes. */
+  /** The number of the fault, as shown in the trace. */
   readonly #number: number;
-  /** Whether the weather has cleared: then what was still to come of this fault does not. */
+  /** Returns true once the fault phase has ended, which cancels this fault's remaining steps. */
   readonly #isOver: () => boolean;
 
   constructor(options: SceneOptions, fault: { readonly random: Random; readonly number: number; readonly isOver: () => boolean }) {
@@ -50,7 +50,7 @@ export class Scene {
     return this.ensemble.sids;
   }
 
-  /** Any server; the leader more often than its share. */
+  /** Picks a server, with a bias towards the leader. */
   victim(): Sid {
     const { leader } = this.ensemble;
     return leader !== undefined && chance(this.random, 300) ? leader : pick(this.random, this.sids);
@@ -60,7 +60,7 @@ export class Scene {
     return this.sids.filter((other) => other !== sid);
   }
 
-  /** Short ones are common, long ones happen. */
+  /** Draws the length of an outage, which is usually short. */
   outageMs(): number {
     return chance(this.random, 600) ? millis(this.random, 20, 800) : millis(this.random, 500, 6000);
   }
@@ -79,7 +79,7 @@ export class Scene {
     this.ensemble.start(sid);
   }
 
-  /** Takes directions away for a while. */
+  /** Cuts links in the given directions for a while. */
   cut(directions: Hosts, text: string, forMs = this.outageMs()): void {
     this.note(text);
     const mend = this.network.cut(directions, this.random);
@@ -89,7 +89,7 @@ export class Scene {
     });
   }
 
-  /** No client reaches this server any more. */
+  /** Cuts all clients off from a server permanently. */
   shutOffClients(sid: Sid): void {
     const { clients, network } = this.#options;
     for (const client of clients) {
@@ -101,7 +101,7 @@ export class Scene {
     }
   }
 
-  /** Whether what is on a disk may be lost: a quorum of servers that count is left. */
+  /** Returns true if this disk may be lost, which normally needs a quorum of other intact disks. */
   canLose(sid: Sid): boolean {
     const { config } = this.ensemble;
     return !this.#options.spreads || hasQuorum(config, (other) => other !== sid && this.ensemble.disk(other).counts);

@@ -1,8 +1,9 @@
 /**
- * What goes wrong, and when: one fault after the other and on top of one another. Weather knows the servers, the network and the disks; it does not know
- * the work.
+ * The weather is the random fault injector. It starts faults one after another, and they may
+ * overlap. It acts on servers, links and disks, and is independent of the load.
  *
- * Each seed has its own choice of kinds (swarm testing), and each fault its own number and its own stream of chance.
+ * Each seed enables its own subset of the kinds of faults (swarm testing). Each fault has its own
+ * number and random stream.
  */
 import type { Random } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
@@ -28,15 +29,15 @@ import { Scene, type SceneOptions } from './scene.js';
 export interface WeatherOptions extends SceneOptions {
   readonly streams: RandomStreams;
   readonly faultEveryMs: number;
-  /** Whether clocks are right and disks good, so that sessions end no earlier than they must; false when absent. */
+  /** True to spare clocks and disks, so that no session expires early; false if absent. */
   readonly gentle?: boolean | undefined;
-  /** The only faults that strike, by number; all when absent. */
+  /** The numbers of the faults to inject; all if absent. */
   readonly only?: ReadonlySet<number> | undefined;
 }
 
 type Fault = (scene: Scene, ambush: Ambush) => void;
 
-/** Every kind, with how often it is drawn among those of a seed. */
+/** All kinds of faults, with their relative frequencies. */
 const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
   [crashOne, 16],
   [losePower, 6],
@@ -65,26 +66,26 @@ const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
   [goBack, 4],
 ];
 
-/** What leaves clocks and disks as they are. */
+/** The faults that do not affect clocks or disks. */
 const GENTLE: ReadonlySet<Fault> = new Set([
   ...[crashOne, losePower, crashLoop, layAmbush, pauseOne, suspend, askToHandOver],
   ...[partition, leaveBehind, relieve, cutOneWay, cutBetweenTwo, leaveBridge, swizzle, slowDown, resetChannels],
 ]);
 
-/** What is added where disks may be lost without regard to what is left. */
-const REGARDLESS: readonly (readonly [fault: Fault, weight: number])[] = [
+/** The additional faults for seeds that may lose more disks than the ensemble can tolerate. */
+const DISASTERS: readonly (readonly [fault: Fault, weight: number])[] = [
   [wipeMany, 15],
   [rotMany, 30],
 ];
 
-/** How many of a thousand kinds a seed has. */
+/** The probability that a seed enables a kind of fault, per thousand. */
 const KIND_PERMILLE = 600;
 
 export class Weather {
   readonly #options: WeatherOptions;
   readonly #random: Random;
   readonly #ambush: Ambush;
-  /** Each kind of this seed as often as its weight says. */
+  /** The enabled kinds, each repeated according to its weight. */
   readonly #kinds: readonly Fault[];
   #over = false;
   #drawn = 0;
@@ -97,11 +98,11 @@ export class Weather {
     const swarm = options.streams.stream('weather: kinds');
     const all = options.gentle === true ? KINDS.filter(([fault]) => GENTLE.has(fault)) : KINDS;
     const some = all.filter(() => chance(swarm, KIND_PERMILLE));
-    const kinds = [...(some.length > 0 ? some : all), ...(options.spreads ? [] : REGARDLESS)];
+    const kinds = [...(some.length > 0 ? some : all), ...(options.spreads ? [] : DISASTERS)];
     this.#kinds = kinds.flatMap(([fault, weight]) => new Array<Fault>(weight).fill(fault));
   }
 
-  /** The numbers of the faults that have struck. */
+  /** The numbers of the faults that were injected. */
   get faults(): readonly number[] {
     return this.#struck;
   }
@@ -110,17 +111,17 @@ export class Weather {
     const { faultEveryMs, clock } = this.#options;
     clock.setTimer(millis(this.#random, faultEveryMs / 8, (faultEveryMs * 15) / 8), () => {
       if (this.#over) return;
-      this.#strike(++this.#drawn);
+      this.#injectFault(++this.#drawn);
       this.start();
     });
   }
 
-  /** What a server is about to do, so that a crash can come at the worst moment. */
+  /** Receives each effect before it is performed, so that an ambush can crash the server. */
   onEffect(sid: Sid, effect: Effect): void {
     if (!this.#over) this.#ambush.onEffect(sid, effect);
   }
 
-  #strike(number: number): void {
+  #injectFault(number: number): void {
     const { only, streams } = this.#options;
     if (only?.has(number) === false) return;
     this.#struck.push(number);
@@ -129,9 +130,8 @@ export class Weather {
   }
 
   /**
-   * The weather clears for good for a core: its servers run, its links carry, its disks and clocks are good. All others stay broken, each in its way.
-   *
-   * @param core every server where all is to be well.
+   * Ends all faults for the servers in `core`: they run, with healthy links, disks and clocks.
+   * Every other server gets a permanent fault.
    */
   clear(core: readonly Sid[]): void {
     this.#over = true;

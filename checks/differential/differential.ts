@@ -10,6 +10,9 @@ import { type Outcome, runHistory } from './run-history.ts';
 import { Side } from './side.ts';
 import { Tally } from './tally.ts';
 
+/** The most runs of a history that differs after a late answer. */
+const ATTEMPTS_MAX = 5;
+
 export interface DifferentialOptions {
   /** The servers of each side, leader first. Both lists have the same length. */
   readonly theirs: readonly Way[];
@@ -45,27 +48,31 @@ export async function differential(options: DifferentialOptions): Promise<Result
   let broken = undefined as Error | undefined;
   let shrinks = 0;
   let count = 0;
-  const run = async (steps: readonly Step[]): Promise<Outcome> => {
+  const run = async (steps: readonly Step[], attempt = 1): Promise<Outcome> => {
     // Each folder gets its own parent, so that the number of a sequential znode next to the folder
     // does not depend on earlier histories.
     const folder = `/h${String(++count).padStart(6, '0')}/t`;
     const sides = { theirs: await Side.open(theirs, folder), ours: await Side.open(ours, folder) };
-    const went = await runHistory(steps, sides, { known, tally: outcome === undefined ? tally : new Tally() });
+    const result = await runHistory(steps, sides, { known, tally: outcome === undefined && attempt === 1 ? tally : new Tally() });
+    const wasLate = sides.theirs.wasLate || sides.ours.wasLate;
     await Promise.all([sides.theirs.close(), sides.ours.close()]);
-    return went;
+    // A busy machine may have caused the difference. Without a late answer, it counts at once.
+    if (result.differs && wasLate && attempt < ATTEMPTS_MAX) return run(steps, attempt + 1);
+    if (!result.differs && attempt > 1 && outcome === undefined) tally.lateHistories++;
+    return result;
   };
   const mixed = fc.oneof({ weight: 7, arbitrary: histories(stepsMax) }, { weight: 1, arbitrary: quotaHistories(stepsMax) });
   const arbitrary = new Set(theirs).size === 1 ? mixed : mixed.map((steps) => steps.filter((step) => !isForOneServer(step)));
   const property = fc.asyncProperty(arbitrary, async (steps) => {
     if (outcome !== undefined && shrinks++ >= shrinksMax) return true;
     if (broken !== undefined) return true;
-    const went = await run(steps).catch((error: unknown) => {
+    const result = await run(steps).catch((error: unknown) => {
       const why = error instanceof Error ? error.message : String(error);
       broken = new Error(`${why}, in the history\n${steps.map(describeStep).join('\n')}`, { cause: error });
     });
-    if (went?.differs === true) outcome = went;
+    if (result?.differs === true) outcome = result;
     if (outcome === undefined) onHistory?.(tally);
-    return went?.differs !== true;
+    return result?.differs !== true;
   });
   const details = await fc.check(property, { numRuns: runs, ...(seed !== undefined && { seed }), ...(path !== undefined && { path }) });
   const { counterexample, counterexamplePath } = details;

@@ -113,6 +113,7 @@ async function run(options: Options): Promise<boolean> {
     });
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
     console.log(`seed ${seed}: ${tally.histories} histories, ${tally.steps} steps in ${seconds} s`);
+    if (tally.lateHistories > 0) console.log(`${tally.lateHistories} histories differed after a late answer, and matched when repeated`);
     for (const line of report(tally)) console.log(line);
     if (found === undefined) {
       if (logFolder !== undefined) await replayLog(logFolder);

@@ -3,6 +3,7 @@ import { listen } from '@quorate/node';
 import { Ensemble, type EnsembleOptions, SeededRandom, type Sid, type VirtualClock } from 'quorate';
 import {
   CONTAINER_CHECK_INTERVAL_MS,
+  PEER_LIMIT_TICKS,
   SESSION_TIMEOUT_MAX_MS,
   SESSION_TIMEOUT_MIN_MS,
   SUPER_DIGEST,
@@ -18,7 +19,7 @@ const OPTIONS: EnsembleOptions = {
 
 /** Starts servers that each listen on a port of 127.0.0.1. */
 export async function startOurs(servers: number): Promise<Started> {
-  const ensemble = await Ensemble.start({ ...OPTIONS, servers });
+  const ensemble = await Ensemble.start({ ...OPTIONS, servers, initLimit: PEER_LIMIT_TICKS, syncLimit: PEER_LIMIT_TICKS });
   for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
   const listeners = await Promise.all(
     leaderFirst(ensemble).map((sid) => listen({ accept: (link) => ensemble.accept(link, sid) }, { port: 0 })),

@@ -17,7 +17,7 @@ import {
   type Zxid,
 } from '@quorate/protocol';
 import { RawConnection, type Received } from '../harness/raw-connection.ts';
-import { SESSION_TIMEOUT_MAX_MS } from '../harness/settings.ts';
+import { SESSION_TIMEOUT_MAX_MS, SESSION_TIMEOUT_MIN_MS } from '../harness/settings.ts';
 import type { Way } from '../harness/way.ts';
 import { Control } from './control.ts';
 import { type BytesStep, type ConnectStep, type ExpireStep, isSilent, type RequestStep, type Since, SLOTS, type Step } from './history.ts';
@@ -26,6 +26,9 @@ import { type Session, Sessions } from './sessions.ts';
 
 /** An answer that takes longer counts as missing. */
 const ANSWER_TIMEOUT_MS = 15_000;
+
+/** An answer that takes this long can change a result: a short session may expire meanwhile. */
+const LATE_MS = SESSION_TIMEOUT_MIN_MS / 2;
 /** The xid of the sync that drains a connection. It is above the xids of all steps. */
 const QUIESCE_XID = 1_000_000;
 /** The number of txns by which a zxid from the 'future' is ahead. */
@@ -61,6 +64,8 @@ export class Side {
   readonly #control: Control;
   readonly #sessions = new Sessions();
   readonly #slots: Slot[] = [];
+  /** Every connection that a slot has had. */
+  readonly #connections: RawConnection[] = [];
   readonly #names: Names;
   /** The zxid before the first step. */
   readonly #start: Zxid;
@@ -84,6 +89,11 @@ export class Side {
     const start = await (controls[0] as Control).create(folder);
     await Promise.all(controls.map((control) => control.sync()));
     return new Side(ways, folder, controls, start);
+  }
+
+  /** True if an answer to a slot was late or missing. */
+  get wasLate(): boolean {
+    return this.#connections.some(({ longestWaitMs }) => longestWaitMs >= LATE_MS);
   }
 
   /** Runs a step, waits until nothing is in flight, and returns what was observed. */
@@ -186,6 +196,7 @@ export class Side {
     const { session: which, timeOut, seen, withReadOnly, slot: number, server } = step;
     const session = this.#sessionFor(which, slot, number);
     const connection = new RawConnection(this.#ways[server % this.#ways.length] as Way);
+    this.#connections.push(connection);
     slot.server = server;
     slot.connection = connection;
     slot.xid = 0;

@@ -6,6 +6,8 @@ import type { Met } from './standing-watches.ts';
 export class Tally {
   histories = 0;
   steps = 0;
+  /** The histories that differed after a late answer, and matched when they were repeated. */
+  lateHistories = 0;
   readonly outcomes = new Map<string, Map<string, number>>();
   readonly events = new Map<string, Map<string, number>>();
   readonly rows = new Map<string, number>();

@@ -38,6 +38,7 @@ export class RawConnection {
   readonly #received: Received[] = [];
   #first = true;
   #ended = false;
+  #longestWaitMs = 0;
   readonly #watchers = new Set<() => void>();
 
   constructor(way: Way) {
@@ -60,6 +61,11 @@ export class RawConnection {
     return this.#ended;
   }
 
+  /** The longest time that a call of `until` has waited. */
+  get longestWaitMs(): number {
+    return this.#longestWaitMs;
+  }
+
   /** The messages that have arrived and were not taken yet, in order. */
   get received(): readonly Received[] {
     return this.#received;
@@ -78,6 +84,7 @@ export class RawConnection {
 
   /** Waits until `condition` holds. Returns false if the connection closes or time runs out. */
   async until(condition: () => boolean, timeoutMs: number): Promise<boolean> {
+    const startedAt = this.#way.clock.now();
     await new Promise<void>((resolve) => {
       let isDone = false;
       const look = (): void => {
@@ -85,6 +92,7 @@ export class RawConnection {
       };
       const end = (): void => {
         isDone = true;
+        this.#longestWaitMs = Math.max(this.#longestWaitMs, this.#way.clock.now() - startedAt);
         timer.cancel();
         this.#watchers.delete(look);
         resolve();

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 export const TICK_TIME_MS = 50;
 
 /** The initLimit and syncLimit. A busy machine must not make an ensemble lose its leader. */
-export const PEER_LIMIT_TICKS = 1_200;
+export const PEER_LIMIT_TICKS = 200;
 
 /** The timeout of a session that a step lets expire. Other sessions get far longer timeouts. */
 export const SESSION_TIMEOUT_MIN_MS = 200;

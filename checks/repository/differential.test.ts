@@ -14,7 +14,8 @@ import { KNOWN, NOT_GENERATED } from '../differential/known-differences.ts';
 import { startVirtual } from '../differential/ours.ts';
 import type { Accept } from '../harness/way.ts';
 
-type Tamper = (message: ServerMessage) => ServerMessage;
+/** Returns the message to send instead, or undefined to withhold it. */
+type Tamper = (message: ServerMessage) => ServerMessage | undefined;
 
 const untouched: Tamper = (message) => message;
 
@@ -23,12 +24,19 @@ function tampered(tamper: Tamper): (accept: Accept) => Accept {
   return (accept) => (link) =>
     accept({
       ...(link.address !== undefined && { address: link.address }),
-      send: (message) => link.send(tamper(message)),
+      send(message) {
+        const sent = tamper(message);
+        if (sent !== undefined) link.send(sent);
+      },
       close: () => link.close(),
     });
 }
 
-async function between(theirs: Tamper, ours: Tamper, options: { readonly runs: number; readonly stepsMax: number }): Promise<Result> {
+async function between(
+  theirs: Tamper,
+  ours: Tamper,
+  options: { readonly runs: number; readonly stepsMax: number; readonly shrinksMax?: number },
+): Promise<Result> {
   const clock = new VirtualClock();
   const sides = [await startVirtual(1, clock, tampered(theirs)), await startVirtual(1, clock, tampered(ours))] as const;
   try {
@@ -87,6 +95,20 @@ describe('a run', () => {
     const { found } = await between(untouched, deaf(untouched), { runs: 50, stepsMax: 40 });
     expect(found?.steps.length).toBeLessThanOrEqual(5);
     expect(columns(found?.again.laps ?? []).join('\n')).toContain('theirs "nodeDeleted", ours "nodeDataChanged"');
+  });
+
+  test.each([
+    { title: 'repeats a history whose answer times out once', times: 1, isWithheld: true, differs: false },
+    { title: 'reports an answer that times out in every run', times: Infinity, isWithheld: true, differs: true },
+    { title: 'reports a wrong answer that is on time, even if it occurs only once', times: 1, isWithheld: false, differs: true },
+  ])('$title', async ({ times, isWithheld, differs }) => {
+    let left = times;
+    const faulty: Tamper = (message) => {
+      if (message.kind !== 'reply' || message.err !== -110 || left-- <= 0) return message;
+      return isWithheld ? undefined : { ...message, err: -111 };
+    };
+    const { found, tally } = await between(untouched, faulty, { runs: 5, stepsMax: 20, shrinksMax: 0 });
+    expect([found !== undefined, tally.lateHistories]).toEqual([differs, differs ? 0 : 1]);
   });
 
   test('stops without shrinking if a server does not answer', async () => {

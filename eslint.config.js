@@ -5,7 +5,7 @@ import { plainComments } from './.config/plain-comments.js';
 
 const inject = 'Take it from an injected port (Clock, Random) or leave it to packages/ports/src/platform and packages/node.';
 
-/** What no deterministic file may name: time, chance, scheduling and the platform. */
+/** The globals that deterministic code must not use: time, randomness, scheduling and I/O. */
 const platformGlobals = [
   ...['Date', 'performance', 'crypto', 'globalThis', 'window', 'self', 'global', 'process', 'console', 'Buffer', 'fetch'],
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate', 'queueMicrotask'],
@@ -40,11 +40,11 @@ const coreSyntax = [
   { selector: 'ForOfStatement[await=true]', message: asynchrony },
   { selector: 'Identifier[name="Promise"]', message: asynchrony },
   { selector: 'MemberExpression > Identifier.property[name=/^(localeCompare|toLocale.*)$/]', message: locale },
-  { selector: 'BinaryExpression[operator="**"][left.value!=2]', message: 'Engines agree on powers of two alone.' },
+  { selector: 'BinaryExpression[operator="**"][left.value!=2]', message: 'Only powers of two give the same result in every engine.' },
 ];
 
 /**
- * The source folders of all packages of the given kinds.
+ * Returns the source folders of all packages of the given kinds.
  * @param {string[]} kinds
  */
 const sources = (...kinds) =>
@@ -55,7 +55,7 @@ const platformFolders = Object.entries(packages).flatMap(([folder, { platform }]
 );
 
 /**
- * What one package may import, as a rule.
+ * Returns the rule that restricts the imports of one package.
  * @param {string} folder
  * @param {import('./.config/architecture.js').PackageRules} rules
  * @returns {import('eslint').Linter.Config}
@@ -85,7 +85,9 @@ function importsOf(folder, { kind, imports, libraries = [] }) {
   };
 }
 
-/** The folders of packages/ whose comments keep the rules below. Add one here once its comments do. */
+/**
+ * The folders of packages/ whose comments keep the rules below. Add one here once its comments do.
+ */
 const plainlyCommented = [
   ...['ports/src', 'recipes/src', 'recipes/test', 'session/src'],
   ...['testkit/src/recipes', 'testkit/src/scenario'],

@@ -1,9 +1,13 @@
 /**
- * The import table: what each folder of packages/ is, and which packages of this workspace its source may import.
- * ARCHITECTURE.md explains it, eslint.config.js enforces it, checks/repository/architecture.test.ts keeps the two and every package.json in step.
+ * The import table: the kind of each package, and the packages that its source may import.
+ * ARCHITECTURE.md explains it and eslint.config.js enforces it.
+ * checks/repository/architecture.test.ts compares it with that page and every package.json.
  *
- * Kinds: `core` knows neither time, chance nor promises; `web` runs wherever JavaScript does and awaits only what it was given;
- * `node` touches the operating system. `platform` names the one folder of a package that wraps the platform for all the others.
+ * - `core` has no access to time, randomness or promises.
+ * - `web` runs wherever JavaScript does, and awaits only injected ports.
+ * - `node` uses the operating system.
+ *
+ * `platform` names the one folder that wraps the platform for all other packages.
  *
  * @typedef {{
  *   readonly kind: 'core' | 'web' | 'node',

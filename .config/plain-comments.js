@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 const root = join(import.meta.dirname, '..');
 
 /**
- * The rules for comments that a program can check: short lines, a beginning that says what a thing
- * is or does, and no reference to a file that a reader cannot open. A file is named by its path in
- * the repository, or by its path from the folder of the comment.
+ * Checks the rules for comments that a program can check: short lines, a first word that is not a
+ * pronoun, and no reference to a missing file. A path is relative to the repository's root or to
+ * the comment's folder.
  * @type {import('eslint').Rule.RuleModule}
  */
 export const plainComments = {
@@ -16,7 +16,7 @@ export const plainComments = {
       for (const { loc, value } of context.sourceCode.getAllComments()) {
         if (!loc) continue;
         const report = (/** @type {string} */ message) => context.report({ loc, message });
-        // A comment behind code is left out: such a line may be longer.
+        // A line with a trailing comment may be longer.
         const own = lines.slice(loc.start.line - 1, loc.end.line).filter((line) => /^\s*(\/\/|\/?\*)/.test(line));
         const long = own.find((line) => line.length > 100);
         if (long !== undefined) report(`A line of a comment has at most 100 columns, not ${long.length}.`);

@@ -1,5 +1,6 @@
-// What packages of kind web may know of the platform: the part of the abort interfaces that they use, and that there may be a WebSocket.
-// Browsers, Node, Bun and Deno all have the former; Node has the latter from version 22. Published declarations name AbortSignal, which every consumer's own library declares.
+// The platform APIs that web packages may use. Browsers, Node, Bun and Deno all have the abort
+// interfaces. Node has WebSocket from version 22. Published declarations refer to AbortSignal,
+// which the user's own type library declares.
 
 interface AbortSignal {
   readonly aborted: boolean;

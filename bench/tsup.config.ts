@@ -1,6 +1,6 @@
 import { defineConfig } from 'tsup';
 
-/** One file from the sources of all packages, and one for each process that is measured beside them: what is measured is what users install, and no loader stands in between. */
+/** Bundles each process of the benchmarks, so that they measure built code without a loader. */
 export default defineConfig({
   entry: {
     main: 'bench/src/main.ts',
@@ -15,7 +15,7 @@ export default defineConfig({
   format: ['esm'],
   target: 'es2022',
   noExternal: [/.*/],
-  // A library that is CommonJS asks for Node's modules by a function that modules do not have.
+  // CommonJS libraries call `require`, which an ES module does not have.
   banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
   esbuildOptions(options) {
     options.conditions = ['@quorate/source'];

@@ -1,6 +1,7 @@
 /**
- * Builds the package `quorate` that this repository is for `npm install git+…`: every package of the workspace in one,
- * `quorate` itself at its root and the others below it (`quorate/node`). `prepare` runs it.
+ * Builds the root package for `npm install git+…`; the `prepare` script runs this. It combines all
+ * packages of the workspace: `quorate` is the main export, and the others are subpaths such as
+ * `quorate/node`.
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -9,9 +10,9 @@ import { filesIn, folders, run, sources, withImports, writeDeclarations } from '
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
-// Whoever works on the workspace runs it from its sources; `install.mjs` says so.
+// Development runs from source and needs no build. `install.mjs` sets this variable.
 if (process.env.QUORATE_WORKSPACE !== undefined) process.exit(0);
-// A folder that is installed by its path comes without the tools.
+// If npm installs a local folder, it does not install the build tools.
 if (!existsSync('node_modules/esbuild') || !existsSync('node_modules/typescript')) run('scripts/install.mjs');
 
 rmSync('dist', { recursive: true, force: true });
@@ -44,7 +45,7 @@ async function buildCode() {
   }
 }
 
-/** Writes the declarations once for each way to import them, because TypeScript takes their kind from the folder. */
+/** Writes the declarations twice, because TypeScript infers ESM or CommonJS from the folder. */
 function buildTypes() {
   const types = 'dist/esm/types';
   writeDeclarations(types);

@@ -1,4 +1,4 @@
-/** Builds every package for its users: `packages/NAME/dist` gets ES modules, CommonJS and the declarations of both. */
+/** Builds ES modules, CommonJS and declarations for every package, into `packages/NAME/dist`. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,7 +22,7 @@ async function buildPackage(folder) {
     bundle: true,
     platform: 'node',
     target: 'es2022',
-    // What is only needed to build the package becomes part of it.
+    // Development dependencies are bundled.
     external: Object.keys(dependencies),
     outdir: join(home, 'dist'),
   };
@@ -38,7 +38,11 @@ async function buildPackage(folder) {
   copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'));
 }
 
-/** Copies the declarations that users can reach, for ES modules and for CommonJS. @param {string} from @param {string} to */
+/**
+ * Copies the declarations that index imports, directly or not, as ESM and as CommonJS.
+ * @param {string} from
+ * @param {string} to
+ */
 function copyDeclarations(from, to) {
   const reached = new Set([join(from, 'index.d.ts')]);
   for (const file of reached) {

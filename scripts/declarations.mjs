@@ -1,18 +1,19 @@
-/** The declarations of all packages, by one run of the compiler: thirteen runs take ten times as long. */
+/** Emits all declarations in one compiler run. One run per package takes ten times as long. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Every package that programs import, by its folder. */
+/** The folder names of all packages. */
 export const folders = readdirSync(new URL('../packages', import.meta.url)).sort();
 
-/** The source of every package, by its npm name. */
+/** The entry point of every package, by npm name. */
 export const sources = Object.fromEntries(
   folders.map((folder) => [folder === 'quorate' ? folder : `@quorate/${folder}`, `./packages/${folder}/src/index.ts`]),
 );
 
 /**
- * Writes `OUT_DIR/FOLDER/src/….d.ts` for every package. Types are not checked: `npm run typecheck` does that.
+ * Writes the declarations of every package to `OUT_DIR/FOLDER/src`. It does not check types; `npm
+ * run typecheck` does.
  * @param {string} outDir
  */
 export function writeDeclarations(outDir) {
@@ -39,7 +40,7 @@ export function writeDeclarations(outDir) {
   }
   for (const file of filesIn(outDir)) {
     const text = readFileSync(file, 'utf8');
-    // Compilers know these names only if they are told to.
+    // These names are not in the default library of a user's compiler.
     if (/AsyncDisposable|asyncDispose/.test(text)) writeFileSync(file, `/// <reference lib="esnext.disposable" />\n${text}`);
   }
 }
@@ -53,7 +54,7 @@ export function filesIn(folder) {
 }
 
 /**
- * Returns the text of a declaration with its relative and its package imports changed.
+ * Returns the text of a declaration file with every import specifier rewritten.
  * @param {string} file @param {(specifier: string) => string} change
  */
 export function withImports(file, change) {
@@ -64,7 +65,7 @@ export function withImports(file, change) {
   );
 }
 
-/** Runs a program of Node. @param {readonly string[]} command @throws if it fails */
+/** Runs a Node program. @param {readonly string[]} command @throws if it fails */
 export function run(...command) {
   const { status } = spawnSync(process.execPath, command, { stdio: 'inherit' });
   if (status !== 0) throw new Error(`${command[0]} has failed`);

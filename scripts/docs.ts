@@ -1,6 +1,6 @@
 /**
- * `npm run docs`: writes the guides and the reference of every package as one site into `docs/dist`. It
- * ends with 1 if anything in them causes a warning.
+ * `npm run docs` builds the guides and the API reference as one site in `docs/dist`. Exits with 1
+ * on any warning.
  */
 import { cpSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ const application = await Application.bootstrapWithPlugins({
   name: 'Quorate',
   entryPoints: packages.map((name) => `packages/${name}/src/index.ts`),
   tsconfig: 'tsconfig.json',
-  // `npm run typecheck` does it, with the settings of each package.
+  // `npm run typecheck` checks the types, with the settings of each package.
   skipErrorChecking: true,
   readme: 'README.md',
   projectDocuments: ['docs/**/*.md', 'packages/*/README.md', 'packages/*/docs/*.md', 'examples/**/README.md', '*.md'],
@@ -25,7 +25,7 @@ const application = await Application.bootstrapWithPlugins({
   out: SITE,
   disableSources: true,
   githubPages: false,
-  // `checks/repository/links.test.ts` does it, and links may lead to folders.
+  // `checks/repository/links.test.ts` checks the links, which may point to folders.
   validation: { invalidPath: false },
 });
 
@@ -41,7 +41,7 @@ application.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) =
   }
 });
 
-/** Copies what links lead to, if it is a folder, with a page that lists its files. TypeDoc copies files alone. */
+/** Copies each linked folder and adds an index page. TypeDoc copies only linked files. */
 function copyFolders({ files }: ProjectReflection): void {
   for (const [name, source] of files.getNameToAbsoluteMap()) {
     if (statSync(source, { throwIfNoEntry: false })?.isDirectory() !== true) continue;

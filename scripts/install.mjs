@@ -1,4 +1,4 @@
-// Makes the workspace ready with nothing but Node and npm, and says nothing when it already is.
+// Installs the workspace with only Node and npm. Prints nothing if it is already installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exit(1);
 }
 
-// A digest of what was installed, because the file times of a fresh clone say nothing.
+// Compare by digest, because file times mean nothing in a fresh clone.
 const hash = createHash('sha256').update(packageManager + process.platform + process.arch);
 for (const file of ['pnpm-lock.yaml', 'pnpm-workspace.yaml']) hash.update(readFileSync(root + file));
 const stamp = hash.digest('hex');
@@ -49,8 +49,8 @@ function installedStamp() {
 }
 
 /**
- * Inside `npm test` npm hands its own settings down as npm_config_*. Only where packages come from matters to another
- * package manager; the rest would be read as pnpm's settings.
+ * Removes the npm_config_* variables that npm passes to scripts, because pnpm would read them as
+ * its own settings. Keeps those that say how to reach the registry.
  * @param {NodeJS.ProcessEnv} env
  */
 function withoutNpmSettings(env) {

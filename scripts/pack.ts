@@ -6,10 +6,10 @@ import { run } from './run.ts';
 const root = join(import.meta.dirname, '..');
 const NEEDED = ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.cjs', 'dist/index.d.ts', 'dist/index.d.cts'];
 
-/** The packed file of every package, by npm name, as `dependencies` and `overrides` take it. */
+/** The `file:` specifier of each tarball by npm name, for `dependencies` and `overrides`. */
 export type Packed = Readonly<Record<string, string>>;
 
-/** Packs every package, and checks what its users get by publint and attw. */
+/** Packs every package, and checks each tarball with publint and attw. */
 export async function packAll(folder: string): Promise<Packed> {
   const packed: Record<string, string> = {};
   const homes = readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name));

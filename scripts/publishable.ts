@@ -1,18 +1,18 @@
-/** What a package says only when it is published: where its source is, and links that work away from there. */
+/** Prepares packages for publishing: adds the repository, and makes README links absolute. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Packed } from './pack.ts';
 import { run } from './run.ts';
 
 interface Release {
-  /** Where the packages are unpacked. */
+  /** The folder to unpack the packages into. */
   readonly folder: string;
-  /** Of the repository: `https://example.com/quorate`. */
+  /** The URL of the repository: `https://example.com/quorate`. */
   readonly address: string;
   readonly version: string;
 }
 
-/** Unpacks the packages and completes them. Returns their folders, from which `npm publish` takes them. */
+/** Unpacks and completes the packages. Returns the folders for `npm publish`. */
 export async function publishable(packed: Packed, release: Release): Promise<readonly string[]> {
   const folders = [];
   for (const [name, file] of Object.entries(packed).sort()) {

@@ -1,7 +1,8 @@
 /**
- * Makes a release: moves the version and CHANGELOG.md by the changesets, commits and tags that, and publishes every package.
+ * Makes a release: updates the version and CHANGELOG.md from the changesets, commits, tags, and
+ * publishes every package.
  *
- * `--dry-run` does all but the publishing, and leaves the repository as it was.
+ * `--dry-run` only builds and checks the packages, and leaves the repository unchanged.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +28,7 @@ try {
   const folders = await publishable(await packAll(work), { folder: work, address, version });
   for (const folder of folders) {
     const said = await run(folder, 'npm', 'publish', '--access', 'public', '--dry-run');
-    // npm drops what it takes for an error, like the command of a package, and publishes the rest.
+    // npm drops fields that it considers invalid, such as `bin`, and publishes anyway.
     if (said.includes('auto-corrected')) throw new Error(said);
     console.log(`can be published: ${folder.slice(work.length + 1)} ${version}`);
   }
@@ -44,7 +45,7 @@ async function publish(folders: readonly string[], version: string): Promise<voi
   console.log(`Published ${version}. Now push the commit and its tag: git push origin HEAD v${version}`);
 }
 
-/** Moves the version of all packages, and what the changesets say to CHANGELOG.md. Returns the new version. */
+/** Bumps all versions and moves the changesets into CHANGELOG.md. Returns the new version. */
 async function moveVersion(): Promise<string> {
   const folder = join(root, '.changeset');
   const names = readdirSync(folder).filter((name) => name.endsWith('.md') && name !== 'README.md');

@@ -1,4 +1,5 @@
-// Runs every example as a program of its own: each has to end by itself, in time and with status 0. With `--one NAME …` it runs that one, with the arguments behind the name.
+// Runs every example in its own process. Each must exit by itself, in time and with status 0.
+// `--one NAME ARGS…` runs a single example.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -6,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const EXAMPLE_MS_MAX = 180_000;
 
-/** @type {Record<string, readonly string[]>} what an example is told; most need nothing */
+/** @type {Record<string, readonly string[]>} the arguments of the examples that need any */
 const argumentsOf = { tour: ['--exit', '--port', '0'] };
 
 const examples = readdirSync(`${root}examples/src`)
@@ -16,8 +17,8 @@ const examples = readdirSync(`${root}examples/src`)
 /**
  * @param {string} name
  * @param {readonly string[]} args
- * @param {number} [timeout] in milliseconds; none when absent
- * @returns how it has ended, where that was not well
+ * @param {number} [timeout] in milliseconds; none by default
+ * @returns the signal or exit status if the example failed
  */
 function run(name, args, timeout) {
   const flags = ['--conditions=@quorate/source', '--import', 'tsx', `examples/src/${name}.ts`, ...args];

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 
 export interface Ended {
   readonly status: number | null;
-  /** What it has printed, errors included. */
+  /** The output, stdout and stderr combined. */
   readonly text: string;
 }
 
-/** Runs a program until it ends, or for `timeoutMs`; then its status is null. */
+/** Runs a program to its end. After `timeoutMs` it is killed, and its status is null. */
 export async function runToEnd(cwd: string, command: readonly string[], timeoutMs = 300_000): Promise<Ended> {
   const [file = '', ...args] = command;
   const child = spawn(file, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32', timeout: timeoutMs });

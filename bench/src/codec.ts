@@ -1,4 +1,4 @@
-/** The codec of the client protocol, by tinybench: what one message costs. The same message as JSON is the baseline. */
+/** Measures the client protocol's codec per message, with JSON as the baseline. */
 import {
   decodeClientMessage,
   decodeServerMessage,
@@ -45,7 +45,7 @@ const reply: ReplyMessage = {
 };
 
 export async function benchCodec(timeMs: number, report: Report): Promise<void> {
-  // As a connection does, one writer for all of its messages.
+  // Reuse one writer, as a connection does.
   const writer = new JuteWriter();
   const bench = new Bench({ time: timeMs, warmupTime: timeMs / 4 });
   const requestBody = encodeClientMessage(request).subarray(4);

@@ -1,18 +1,18 @@
 /**
- * `npm run bench:compare`: Apache ZooKeeper and Quorate under the same load in turns: a server of each without a disk, or three of each with their files on the disk, and a process for each server.
+ * `npm run bench:compare` puts Apache ZooKeeper and Quorate under the same load, in alternating
+ * rounds. Each server is a process. By default each side has one server and uses no disk. Needs
+ * Debian's zookeeper and default-jre-headless.
  *
- *     npm run bench:compare -- --quick            a look, 8 sessions with 100 requests outstanding each
- *     npm run bench:compare -- read create        only these works, of read, write, create and mixed
- *     npm run bench:compare -- --durable          three servers of each; also how soon they write after their start, and after the loss of their leader
- *     npm run bench:compare -- --load 8x16 --load 1x1 --rounds 9 --seconds 3 --json FILE
- *
- * Needs Debian's zookeeper and default-jre-headless.
+ *     --quick       a short run: 8 sessions with 100 outstanding requests each
+ *     read create   only these workloads, out of read, write, create and mixed
+ *     --durable     three servers on disk; also measures start-up and failover
+ *     --load 8x16 --load 1x1 --rounds 9 --seconds 3 --json FILE
  */
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
 import {
   type Contestant,
-  furnish,
+  createZnodes,
   LoadGenerator,
   startApache,
   startDurableApache,
@@ -25,7 +25,7 @@ import { type Cost, median, Report } from './report.js';
 
 const ALL_LOADS = ['8x100', '8x16', '1x1'];
 
-/** Each server gets this much of the first load before anything is measured: Java's compiler takes seconds. */
+/** The warm-up before the first round. Java's JIT compiler takes seconds. */
 const FIRST_WARMUP_MS = 5_000;
 const FIRST_WARMUP_QUICK_MS = 1_000;
 
@@ -37,7 +37,7 @@ interface Options {
   readonly timeMs: number;
   readonly firstWarmupMs: number;
   readonly json: string | undefined;
-  /** Three servers of each, with their files on the disk. */
+  /** True for three servers on each side, with their files on disk. */
   readonly durable: boolean;
 }
 
@@ -57,7 +57,7 @@ function readOptions(): Options {
   const timeMs = values.seconds === undefined ? (quick ? 500 : 2_000) : whole('seconds', values.seconds, 1) * 1_000;
   const all = Object.keys(works) as Work[];
   const unknown = positionals.find((name) => !all.includes(name as Work));
-  if (unknown !== undefined) throw new RangeError(`there is no work '${unknown}'; there are ${all.join(', ')}`);
+  if (unknown !== undefined) throw new RangeError(`unknown workload '${unknown}'; choose from ${all.join(', ')}`);
   return {
     works: positionals.length === 0 ? all : (positionals as Work[]),
     loads: load.map(readLoad),
@@ -82,9 +82,9 @@ async function compare(options: Options): Promise<boolean> {
   try {
     for (const start of options.durable ? [startDurableApache, startDurableOurs] : [startApache, startOurs])
       contestants.push(await start());
-    for (const contestant of contestants) await furnish(contestant);
+    for (const contestant of contestants) await createZnodes(contestant);
     console.log(
-      `Node ${process.versions.node}. Rates are medians of ${options.rounds} rounds in turns; only ratios within a run mean something.`,
+      `Node ${process.versions.node}. Rates are medians of ${options.rounds} alternating rounds; compare them only within one run.`,
     );
     const report = new Report();
     for (const load of options.loads)
@@ -106,7 +106,7 @@ interface Measurement {
   readonly report: Report;
 }
 
-/** A B A B, so that whatever else the machine does falls on both. */
+/** Alternates between the contestants, so that other load on the machine affects both. */
 async function measure({ work, load, options, contestants, generator, report }: Measurement): Promise<void> {
   const { rounds, warmupMs, timeMs, firstWarmupMs } = options;
   const results: LoadResult[][] = contestants.map(() => []);

@@ -1,10 +1,10 @@
-/** What a user of an ensemble in the process gets: client → server → commit → reply, and the time from nothing to the first write. */
+/** Measures an in-process ensemble end to end, and the time from its start to the first write. */
 import { type Client, Ensemble } from 'quorate';
 import { type Baseline, measure, type Report } from './report.js';
 
 export async function benchEnsemble(timeMs: number, report: Report): Promise<void> {
   const data = new Uint8Array(100);
-  // What any promise API costs at the least: a promise that is resolved in a later turn.
+  // The minimum cost of any promise API: a promise that a microtask resolves.
   const bare = await measure(timeMs / 2, 10_000, async () => {
     for (let i = 0; i < 10_000; i++) await new Promise<void>((resolve) => queueMicrotask(resolve));
   });
@@ -51,7 +51,7 @@ async function pipelined(count: number, client: Client, path: string, data: Uint
   }
 }
 
-/** From `Ensemble.start` to the answer of the first write. The first start of a process also compiles the code. */
+/** Times `Ensemble.start` plus one write. The first start in a process also compiles the code. */
 export async function benchBoot(rounds: number): Promise<void> {
   const boot = async (): Promise<number> => {
     const start = performance.now();

@@ -1,4 +1,4 @@
-/** The store on files: appends that wait for the disk, beside what the disk can do by itself, and the start from a long log. */
+/** Measures the file store: durable appends against the raw disk, and recovery of a long log. */
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { type Baseline, measure, type Report } from './report.js';
 
 export interface LogBench {
   readonly timeMs: number;
-  /** In the log that is recovered. */
+  /** The number of txns in the log to recover. */
   readonly txns: number;
 }
 
@@ -38,7 +38,7 @@ export async function benchLog({ timeMs, txns }: LogBench, report: Report): Prom
   }
 }
 
-/** Into a file that has been written before, as a segment has. */
+/** Measures flushed writes to a file that is preallocated, as a segment is. */
 async function rateOfDisk(folder: string, timeMs: number): Promise<number> {
   const file = await open(join(folder, 'baseline'), 'w');
   try {
@@ -79,7 +79,7 @@ class Store {
     this.storage = storage;
   }
 
-  /** Tries until the directory is free: it is given back by `close`, a little later. */
+  /** Retries while the directory is locked, because `close` releases it asynchronously. */
   static async open(directory: string): Promise<Store> {
     for (;;) {
       const storage = new LogStorage({ disk: FileDisk.open(directory), clock: realClock });
@@ -90,13 +90,13 @@ class Store {
     }
   }
 
-  /** So many, each as soon as one of those before has completed. */
+  /** Appends `count` txns, with `outstanding` of them in flight. */
   append(count: number, outstanding: number): Promise<void> {
     return new Promise((resolve, reject) => {
       let [begun, done] = [0, 0];
       const one = (): void => {
         begun++;
-        this.storage.append(this.take([PAYLOAD]), (error) => {
+        this.storage.append(this.nextRun([PAYLOAD]), (error) => {
           if (error !== undefined) reject(error);
           else if (++done === count) resolve();
           else if (begun < count) one();
@@ -108,7 +108,7 @@ class Store {
 
   appendRun(payloads: readonly Uint8Array[]): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.storage.append(this.take(payloads), (error) => (error === undefined ? resolve() : reject(error)));
+      this.storage.append(this.nextRun(payloads), (error) => (error === undefined ? resolve() : reject(error)));
     });
   }
 
@@ -116,7 +116,7 @@ class Store {
     this.storage.close();
   }
 
-  private take(payloads: readonly Uint8Array[]): { readonly zxid: Zxid; readonly payloads: readonly Uint8Array[] } {
+  private nextRun(payloads: readonly Uint8Array[]): { readonly zxid: Zxid; readonly payloads: readonly Uint8Array[] } {
     const zxid = this.next;
     this.next = (zxid + payloads.length) as Zxid;
     return { zxid, payloads };

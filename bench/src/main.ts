@@ -1,6 +1,9 @@
 /**
- * `npm run bench`: all of it, or the parts that are named after `--`; `--quick` for a look, `--json FILE` to keep the figures.
- * `--peers` measures other makers' consensus beside `zab`: see bench/peers/README.md.
+ * `npm run bench` runs all benchmarks, or those named after `--`.
+ *
+ *     --quick       a short run
+ *     --json FILE   saves the figures
+ *     --peers       also measures other consensus libraries (bench/peers/README.md)
  */
 import { parseArgs } from 'node:util';
 import { benchCodec } from './codec.js';
@@ -42,9 +45,9 @@ const parts: Record<string, () => Promise<void>> = {
 
 const unknown = positionals.find((name) => !(name in parts));
 if (unknown !== undefined) {
-  console.error(`there is no bench '${unknown}'; there are ${Object.keys(parts).join(', ')}`);
+  console.error(`unknown benchmark '${unknown}'; choose from ${Object.keys(parts).join(', ')}`);
   process.exit(1);
 }
-console.log(`Node ${process.versions.node}. Rates are medians; only ratios within a run mean something.`);
+console.log(`Node ${process.versions.node}. Rates are medians; compare them only within one run.`);
 for (const [name, part] of Object.entries(parts)) if (positionals.length === 0 || positionals.includes(name)) await part();
 if (values.json !== undefined) report.save(values.json);

@@ -1,4 +1,7 @@
-/** Other makers' consensus, each in a process of its own. What is missing is fetched where that takes npm alone, else named and left out. */
+/**
+ * Runs other consensus libraries, each in its own process. Missing npm packages are installed. Any
+ * other missing library is reported and skipped.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -11,7 +14,7 @@ const built = fileURLToPath(new URL('./', import.meta.url));
 
 const packages = ['@coaty/consensus.raft@1.0.0', 'skiff-algorithm@0.8.2'];
 
-/** All that can be had here; says what cannot, and how to get it. */
+/** Starts the available peers, and prints how to get the others. */
 export async function findPeers(): Promise<Contestant[]> {
   const commands: string[][] = [];
   if (buildEtcdRaft()) for (const variant of ['plain', 'encoded', 'batched']) commands.push([`${built}etcd-raft`, variant]);
@@ -20,7 +23,7 @@ export async function findPeers(): Promise<Contestant[]> {
   return peers.filter((peer) => peer !== undefined);
 }
 
-/** The sources are those of Debian's package, under the old kind of GOPATH: nothing is downloaded. */
+/** Builds from the sources of Debian's package in GOPATH mode, so nothing is downloaded. */
 function buildEtcdRaft(): boolean {
   const go = spawnSync('go', ['build', '-o', `${built}etcd-raft`, '.'], {
     cwd: `${sources}etcd-raft`,
@@ -44,7 +47,10 @@ function installPackages(): boolean {
   return false;
 }
 
-/** A process that says its name, and answers each line "BYTES OUTSTANDING MS" by a rate. Where it ends of itself, it has said why. */
+/**
+ * Starts a process that prints its name, and answers each line "BYTES OUTSTANDING MS" with a rate.
+ * If it exits early, it prints the reason itself.
+ */
 async function startPeer(command: string, args: readonly string[]): Promise<Contestant | undefined> {
   const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   child.stdin.on('error', () => {});

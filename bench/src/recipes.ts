@@ -1,15 +1,15 @@
 /**
- * Recipes on an ensemble of three servers in the process: locks that change hands, double barriers in the shape of the table of the ZooKeeper paper (Hunt et al., USENIX ATC 2010,
- * table 3), and items through a queue. The baseline is what all of them are made of: one write after the other.
+ * Measures recipes on three in-process servers: lock hand-overs, a queue, and double barriers as in
+ * the ZooKeeper paper (Hunt et al., USENIX ATC 2010, table 3). The baseline is sequential writes.
  */
 import { type Client, DoubleBarrier, Ensemble, Lock, Queue } from 'quorate';
 import { type Baseline, measure, type Report } from './report.js';
 
 export interface RecipesOptions {
   readonly timeMs: number;
-  /** How many clients meet, in each shape. */
+  /** The barrier sizes to measure. */
   readonly members: readonly number[];
-  /** Of each shape. */
+  /** The number of barriers of each size. */
   readonly barriers: number;
   readonly items: number;
 }

@@ -1,4 +1,7 @@
-/** What every benchmark prints: a rate, and its ratio to something simple measured in the same run, because machines differ and are noisy. */
+/**
+ * Prints each rate with its ratio to a simple baseline from the same run, because machines differ
+ * and are noisy.
+ */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 
@@ -8,20 +11,20 @@ export interface Baseline {
   readonly cost?: Cost;
 }
 
-/** What one operation took: time, and of the server's processors. */
+/** The latency and server CPU time of one operation. */
 export interface Cost {
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly cpuUs: number;
 }
 
-/** What is measured in rounds, each beside the baseline. */
+/** The spread of a measurement whose rounds alternate with those of the baseline. */
 export interface Rounds {
   readonly low: number;
   readonly high: number;
-  /** The median of the rounds' own ratios: what slows the whole machine for a while does not count. */
+  /** The median of the per-round ratios, which cancels temporary slowdowns of the machine. */
   readonly timesBaseline: number;
-  /** The least and the greatest of these. */
+  /** The lowest and highest ratio. */
   readonly times?: { readonly low: number; readonly high: number };
   readonly cost?: Cost;
 }
@@ -66,7 +69,7 @@ export class Report {
     this.#figures.push({ title: this.#title, name, perSecond, timesBaseline, ...spread });
   }
 
-  /** What is no rate, and has no baseline. */
+  /** Reports a figure that is not a rate and has no baseline. */
   amount(name: string, amount: number, unit: string): void {
     console.log(`  ${name.padEnd(58)} ${grouped(amount).padStart(12)} ${unit}`);
     this.#amounts.push({ title: this.#title, name, amount, unit });
@@ -91,14 +94,17 @@ function factor(times: number): string {
   return times.toPrecision(2);
 }
 
-/** A whole number for people to read. */
+/** Formats a number with thousands separators. */
 export function grouped(amount: number): string {
   return Math.round(amount).toLocaleString('en');
 }
 
-/** Runs `batch`, which does `size` operations, until the time is up and at least three times; gives the median rate of operations. */
+/**
+ * Repeats a batch of `size` operations for `timeMs`, and at least three times. Returns the median
+ * number of operations per second.
+ */
 export async function measure(timeMs: number, size: number, batch: () => void | Promise<void>): Promise<number> {
-  // The first runs are the compiler's.
+  // Warm up the JIT compiler.
   await batch();
   await batch();
   const rates: number[] = [];

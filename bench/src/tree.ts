@@ -8,7 +8,7 @@ import { type Baseline, measure, type Report } from './report.js';
 
 export interface TreeBench {
   readonly timeMs: number;
-  /** Znodes, in thousands. */
+  /** The number of directories, each with 1,000 znodes. */
   readonly directories: number;
 }
 
@@ -119,7 +119,10 @@ class FilledTree {
   }
 }
 
-/** A string that has been put together keeps its parts until it is first read, and what is freed then would count for the tree. */
+/**
+ * Flattens a string. V8 keeps the parts of a concatenation until it is first read, and freeing them
+ * later would distort the memory figures.
+ */
 function flat(text: string): string {
   return Buffer.from(text).toString();
 }
@@ -131,13 +134,13 @@ function fillMap(paths: readonly string[]): void {
   for (const path of paths) map.set(path, { data: DATA.slice(), version: 0 });
 }
 
-/** What the process holds after a collection, in bytes. */
+/** Returns the memory in use after a garbage collection, in bytes. */
 function memory(): { readonly held: number; readonly resident: number } {
   setFlagsFromString('--expose_gc');
   const collect = runInNewContext('gc') as () => void;
   collect();
   collect();
-  // External memory holds the array buffers.
+  // `external` includes array buffers.
   const { heapUsed, external, rss } = process.memoryUsage();
   return { held: heapUsed + external, resident: rss };
 }

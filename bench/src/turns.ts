@@ -1,6 +1,6 @@
 /**
- * The longest turn of the event loop while a server in the process does something large, with its client beside it: for so long nobody else in the
- * process is served. docs/decisions/0016-limits.md says what is cut into pieces, and what cannot be.
+ * Measures how long large operations of an in-process server and its client block the event loop.
+ * docs/decisions/0016-limits.md says which work is split into pieces and which cannot be.
  */
 import { type Client, CreateMode, Ensemble } from 'quorate';
 import { grouped, median, type Report } from './report.js';
@@ -23,7 +23,7 @@ export async function benchTurns({ rounds, children }: TurnsOptions, report: Rep
   const measured = async (name: string, task: (round: number) => Promise<unknown>): Promise<void> => {
     const turns: number[] = [];
     for (let round = 0; round < rounds; round++) {
-      // What the caller does in its own turn is not the server's.
+      // Start measuring after the caller's synchronous work.
       const done = task(round);
       const longestTurn = watchTurns();
       await done;
@@ -61,7 +61,10 @@ async function fill(client: Client, round: number, count: number): Promise<void>
   }
 }
 
-/** Looks at the time in every turn of the event loop; what it gives tells the longest of them, in milliseconds. */
+/**
+ * Starts timing the turns of the event loop. The returned function stops that, and returns the
+ * longest turn in milliseconds.
+ */
 export function watchTurns(): () => Promise<number> {
   let longest = 0;
   let last = performance.now();

@@ -1,8 +1,9 @@
 /**
- * Watches: setting and firing them in a table of a million, what one of them costs in memory, and one change that 10,000 sessions watch.
+ * Measures setting and firing a million watches, the memory per watch, and one change that 10,000
+ * sessions watch.
  *
- * The baseline is the same pairs of path and watcher in a `Map<string, Set>`, which can tell who watches a path and nothing else: it does not know the paths
- * of a watcher that leaves.
+ * The baseline is a `Map<string, Set>` from path to watchers. It does less: it cannot find the
+ * paths of a watcher that disconnects.
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -11,7 +12,7 @@ import { Ensemble } from 'quorate';
 import { type Baseline, grouped, median, type Report } from './report.js';
 import { watchTurns } from './turns.js';
 
-/** So many paths, each with so many watchers. */
+/** A distribution of watchers over paths. */
 interface Shape {
   readonly name: string;
   readonly paths: readonly string[];
@@ -33,7 +34,7 @@ export async function benchWatches({ rounds, count, sessions }: WatchesOptions, 
   await benchFanOut(rounds, sessions, report);
 }
 
-/** One change that all sessions of a server watch: from the write to the last event, in the process. */
+/** Times one change that all sessions watch, from the write to the last event. */
 async function benchFanOut(rounds: number, sessions: number, report: Report): Promise<void> {
   const ensemble = await Ensemble.start({ servers: 1 });
   const writer = await ensemble.connect();
@@ -157,7 +158,7 @@ function seconds(task: () => void): number {
   return (performance.now() - start) / 1000;
 }
 
-/** Bytes on the heap that something refers to. */
+/** Returns the live bytes after a garbage collection. */
 function usedBytes(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();

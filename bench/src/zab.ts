@@ -1,23 +1,23 @@
-/** Three state machines joined in memory: what the protocol itself costs, without clients, disk and network. */
+/** Measures Zab alone: three replicas in memory, without clients, disk or network. */
 import { VirtualClock } from '@quorate/ports';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run } from '@quorate/zab';
 import { findPeers } from './peers.js';
 import { type Baseline, median, type Report } from './report.js';
 
-/** Who commits txns on three nodes. */
+/** A consensus implementation under measurement. */
 export interface Contestant {
   readonly name: string;
   /**
-   * Commits txns of so many bytes on three new nodes, so many at once, for that time or somewhat longer.
+   * Commits txns of `bytes` on three new nodes, `outstanding` at a time, for at least `timeMs`.
    *
-   * @returns commits per second; undefined where it cannot.
+   * @returns commits per second, or undefined if the contestant has failed.
    */
   measure(bytes: number, outstanding: number, timeMs: number): Promise<number | undefined> | number | undefined;
   close(): void;
 }
 
 interface ZabBenchOptions {
-  /** For each contestant and case, over all rounds. */
+  /** The total time of all rounds, per contestant and case. */
   readonly timeMs: number;
   readonly rounds: number;
   readonly peers: boolean;
@@ -25,12 +25,13 @@ interface ZabBenchOptions {
 
 export async function benchZab({ timeMs, rounds, peers }: ZabBenchOptions, report: Report): Promise<void> {
   const contestants = [toy, zab, ...(peers ? await findPeers() : [])];
-  // The first seconds are the compilers'.
+  // Warm up the JIT compilers.
   for (const contestant of contestants) for (const outstanding of [1, 1_000, 1]) await contestant.measure(100, outstanding, 500);
   for (const bytes of [100, 1_000]) {
     for (const outstanding of [1, 256, 1_000]) {
       const results = contestants.map(({ name }): Result => ({ name, rates: [], ratios: [] }));
-      // In turns, so that whatever else the machine does falls on all of them. The first round of a case is not counted.
+      // Alternate, so that other load on the machine affects all contestants. The first round of a
+      // case is not counted.
       for (let round = 0; round <= rounds; round++) {
         let toyRate = 0;
         for (const [index, contestant] of contestants.entries()) {
@@ -63,7 +64,7 @@ interface Result {
   readonly ratios: number[];
 }
 
-/** Runs `batch`, which gives how many txns it has committed, until the time is up. */
+/** Repeats `batch` for `timeMs`. `batch` returns the number of txns that it committed. */
 function commitsPerSecond(timeMs: number, batch: () => number): number {
   const start = performance.now();
   let committed = 0;
@@ -84,7 +85,10 @@ const toy: Contestant = {
   close: () => {},
 };
 
-/** The ceiling of one message a txn: a proposal, its two copies, two acknowledgements and two commits as objects in three arrays; nothing is checked. */
+/**
+ * Gives an upper bound for a protocol without batching. It only allocates the proposal, log
+ * entries, acknowledgements and commits of each txn, and checks nothing.
+ */
 function toyCommits(count: number, payload: Uint8Array): number {
   const logs: { zxid: number; payload: Uint8Array }[][] = [[], [], []];
   let delivered = 0;

@@ -1,9 +1,9 @@
 /**
- * One program for every place: the connection string alone says where its ensemble is. It begins within the process, in a test or on a laptop, and moves to servers over TCP, ours or Apache ZooKeeper's,
- * without a changed line.
+ * One program that runs unchanged against any ensemble. The connection string selects in-process
+ * servers, or Quorate or Apache ZooKeeper servers over TCP.
  *
- *     npm run example anywhere                                     three servers in this process
- *     npm run example anywhere -- 127.0.0.1:2181,127.0.0.1:2182/app    servers that run already
+ *     npm run example anywhere                                        three in-process servers
+ *     npm run example anywhere -- 127.0.0.1:2181,127.0.0.1:2182/app   running servers
  */
 import { openEnsemble } from '@quorate/node';
 import { Lock } from '@quorate/recipes';
@@ -13,7 +13,7 @@ const at = process.argv[2] ?? 'memory:3/app';
 await using place = await openEnsemble(at);
 const [writer, reader] = [await place.connect(), await place.connect()];
 
-// A configuration that is followed.
+// Follow the changes of a znode.
 const { path } = await writer.create('/colour-', 'blue', { mode: CreateMode.PERSISTENT_SEQUENTIAL });
 await reader.sync();
 const colours: string[] = [];
@@ -26,7 +26,7 @@ for await (const seen of reader.watchData(path)) {
 }
 console.log(`the colour was ${colours.join(', then ')}`);
 
-// A lock that one of ten has at a time.
+// Ten tasks take turns holding a lock.
 let holders = 0;
 let most = 0;
 const tokens: number[] = [];
@@ -43,7 +43,7 @@ await Promise.all(through);
 const ascend = tokens.every((token, index) => index === 0 || token > (tokens[index - 1] as number));
 console.log(`${tokens.length} went through the door, ${most} at a time; the tokens ${ascend ? 'ascend' : 'DO NOT ascend'}`);
 
-// All or nothing.
+// A transaction applies all of its operations or none.
 const { path: stock } = await writer.create('/stock-', '1', { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
 const order = writer.transaction().check(stock, 0).setData(stock, '0').create('/order-', 'one', { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
 await order.commit();

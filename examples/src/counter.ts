@@ -1,7 +1,8 @@
 /**
- * Atomic broadcast alone: a counter replicated on three servers with `@quorate/zab` and nothing else, through the crash of the leader.
+ * Replicates a counter on three servers with only `@quorate/zab`, and crashes the leader.
  *
- * An application says what a payload means (here: a number to add), how its whole state is written down, and that is all.
+ * An application defines what a payload means (here, a number to add) and how to save and restore
+ * its state.
  */
 import { realClock } from '@quorate/ports';
 import { type Application, type Config, MemoryNetwork, MemoryStorage, Replica, type Run, type Status } from '@quorate/zab';
@@ -37,7 +38,8 @@ const network = new MemoryNetwork({ clock });
 const config: Config = { version: 0, voters: [1, 2, 3] };
 const servers = config.voters.map((sid) => {
   const counter = new Counter(`server ${sid}`);
-  // The ensemble is founded, once: a store without this mark would wait for a leader that gives it its vote.
+  // Format each store once, to found the ensemble. A server with an unformatted store cannot vote
+  // until a leader admits it.
   const storage = new MemoryStorage({ clock }).format({ ensembleId: 'counter' });
   const replica = new Replica({ sid, config, transport: network.transport(sid), storage, clock, application: counter, tickTimeMs: 50 });
   replica.start();

@@ -1,4 +1,4 @@
-/** A job that runs every second on exactly one of three instances, by node-cron and an ensemble. */
+/** Runs a node-cron job every second on exactly one of three instances. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import cron from 'node-cron';
@@ -10,7 +10,10 @@ const SECONDS = 3;
 const ensemble = await Ensemble.start();
 const runs: string[] = [];
 
-/** Runs the job for some seconds. Each instance would be a process of its own, with a client by `connect('zk1:2181,zk2:2181,zk3:2181')`. */
+/**
+ * Runs the job for a few seconds. In production each instance is a separate process that calls
+ * `connect('zk1:2181,zk2:2181,zk3:2181')`.
+ */
 async function runInstance(instance: string): Promise<void> {
   const client = await ensemble.connect();
   const report = ({ date }: { date: Date }): void => {

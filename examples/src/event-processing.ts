@@ -1,8 +1,10 @@
 /**
- * Distributed event processing: sensors put readings into a queue, workers add them up, and each reading counts once, although workers and servers fail on the way.
+ * Sensors put readings into a queue, and workers add them up. Each reading counts exactly once,
+ * even though workers and servers fail.
  *
- * A reading is delivered at least once. It counts once because the new total is written in the same txn that takes it off the queue. Everything runs in this process; with `connect` of `@quorate/node` in
- * place of `ensemble.connect` each worker is a process of its own.
+ * The queue delivers a reading at least once. It counts only once because one txn both updates the
+ * total and removes the reading. Everything runs in this process. To run workers as separate
+ * processes, use `connect` from `@quorate/node` instead of `ensemble.connect`.
  */
 import { AckQueue, type Delivery, DoubleBarrier, persevere } from '@quorate/recipes';
 import { type Client, Ensemble, isRecipeError, isZooKeeperError } from 'quorate';
@@ -35,7 +37,7 @@ async function measure(sensor: string): Promise<void> {
   await client.close();
 }
 
-/** Takes a reading off the queue and adds it to the total of its sensor, both or neither. */
+/** Atomically removes a reading from the queue and adds it to its sensor's total. */
 async function count(client: Client, delivery: Delivery): Promise<void> {
   const { sensor, value } = JSON.parse(new TextDecoder().decode(delivery.data)) as Reading;
   const path = `/totals/${sensor}`;
@@ -46,7 +48,7 @@ async function count(client: Client, delivery: Delivery): Promise<void> {
     try {
       return await delivery.ack([{ op: 'setData', path, data: total, version: stat.version }]);
     } catch (error) {
-      // Another worker has added to the same total in between: the reading is still this one's, and the sum is done again.
+      // Another worker has changed the total. This worker still holds the reading, so it retries.
       if (!isZooKeeperError(error, 'BAD_VERSION')) throw error;
     }
   }
@@ -57,7 +59,7 @@ let sessionsLost = 0;
 const allCounted = new AbortController();
 const workers = new Map<string, Client>();
 
-/** A worker, over all its sessions: one that is lost is followed by another, and what it held is delivered to somebody else. */
+/** Runs a worker. If its session expires, it opens a new one, and its reading is redelivered. */
 async function work(name: string): Promise<void> {
   while (!allCounted.signal.aborted) {
     const client = await ensemble.connect({ sessionTimeoutMs: 1_000 });
@@ -80,7 +82,7 @@ async function workOn(client: Client): Promise<void> {
       deliveries++;
       await count(client, delivery);
     } catch (error) {
-      // The claim went with a session that was about to end; or there is nothing left to do.
+      // Ignore a claim that was lost with an expiring session, and the abort at the end.
       if (!isRecipeError(error, 'LOST') && !allCounted.signal.aborted) throw error;
     }
   }
@@ -102,7 +104,7 @@ async function untilCounted(readings: number): Promise<void> {
 
 const all = SENSORS.length * READINGS_PER_SENSOR;
 const measuring = Promise.all(SENSORS.map(measure));
-// All workers begin together, however long one of them takes to come.
+// A barrier makes all workers start together.
 const starts = Array.from({ length: WORKERS }, async (_, index) => {
   const client = await ensemble.connect();
   await new DoubleBarrier(client, '/start', { members: WORKERS }).enter();
@@ -113,7 +115,7 @@ const starts = Array.from({ length: WORKERS }, async (_, index) => {
 await untilCounted(all / 4);
 const victim = workers.get('worker-1') as Client;
 ensemble.expireSession(victim);
-console.log('the session of worker-1 has ended, with a reading in its hands');
+console.log('the session of worker-1 expired while it held a reading');
 
 await untilCounted(all / 2);
 const leader = ensemble.leader as number;

@@ -1,8 +1,9 @@
 /**
- * A lock holder that is stopped beyond its session and goes on: what tells it that it holds nothing any more, and what protects the data where it does not look.
+ * Shows what happens if a lock holder pauses for longer than its session timeout and then resumes.
  *
- * The holder is a process of its own, which is stopped by SIGSTOP, as a long garbage collection or a suspended machine would. The store is the one who knows best: it
- * remembers the greatest fencing token that it has seen, and refuses every write with a smaller one.
+ * The holder is a child process. SIGSTOP pauses it, as a long garbage collection or a suspended
+ * machine would. Afterwards its signal says that the lock is lost. Even if it ignores the signal,
+ * the data is safe: the store rejects any fencing token lower than the highest that it has seen.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +13,7 @@ import { Client, Ensemble, Lock } from 'quorate';
 
 const SESSION_TIMEOUT_MS = 600;
 
-/** What is protected. A write carries the token of the lock under which it is made. */
+/** The protected resource. Each write carries the fencing token of the writer's lock. */
 class Store {
   value = '';
   #greatest = 0;
@@ -25,7 +26,7 @@ class Store {
   }
 }
 
-/** What the holder tells: it writes all the time, and says whether it believes to be safe. */
+/** A write from the holder. `isSafe` is true if the holder believes that it still has the lock. */
 interface Write {
   readonly token: number;
   readonly isSafe: boolean;
@@ -34,7 +35,7 @@ interface Write {
 async function hold(hosts: string): Promise<void> {
   const client = await Client.connect({ connector: tcpConnector(hosts), sessionTimeoutMs: SESSION_TIMEOUT_MS });
   const held = await new Lock(client, '/locks/store').acquire();
-  // A careful program would stop here where `held.signal.aborted`. This one writes anyway.
+  // A careful program would stop once `held.signal.aborted` is true. This one writes anyway.
   setInterval(() => process.send?.({ token: held.fencingToken, isSafe: !held.signal.aborted } satisfies Write), 20);
 }
 
@@ -43,33 +44,33 @@ async function main(): Promise<void> {
   const listener = await listen(ensemble, { port: 0, host: '127.0.0.1' });
   const child: ChildProcess = fork(fileURLToPath(import.meta.url), ['hold', `127.0.0.1:${listener.port}`]);
   try {
-    await tell(ensemble, child);
+    await pauseAndResumeHolder(ensemble, child);
   } finally {
     child.kill('SIGKILL');
     await listener.close();
   }
 }
 
-async function tell(ensemble: Ensemble, child: ChildProcess): Promise<void> {
+async function pauseAndResumeHolder(ensemble: Ensemble, child: ChildProcess): Promise<void> {
   const store = new Store();
   const [first] = (await once(child, 'message')) as [Write];
   console.log(
-    `the holder writes: ${store.write('of the holder', first.token) ? 'done' : 'refused'}; it is ${first.isSafe ? 'safe' : 'not safe'}`,
+    `the holder writes: ${store.write('the first holder', first.token) ? 'done' : 'refused'}; it is ${first.isSafe ? 'safe' : 'not safe'}`,
   );
 
   child.kill('SIGSTOP');
-  console.log('the holder stands still');
+  console.log('the holder is paused');
   const client = await ensemble.connect();
   const held = await new Lock(client, '/locks/store').acquire();
-  console.log(`somebody else has the lock, and writes: ${store.write('of the next holder', held.fencingToken) ? 'done' : 'refused'}`);
+  console.log(`another client takes the lock and writes: ${store.write('the next holder', held.fencingToken) ? 'done' : 'refused'}`);
 
-  // What it had sent before it was stopped is not what is looked for.
+  // Skip the writes that the holder sent before the pause.
   const late = new Promise<Write>((resolve) => child.on('message', (write: Write) => !write.isSafe && resolve(write)));
   child.kill('SIGCONT');
   const write = await late;
-  const isDone = store.write('too late', write.token);
-  console.log(`the holder goes on, knows that it is not safe, and writes all the same: ${isDone ? 'done' : 'refused'}`);
-  console.log(`the store has what is ${store.value}`);
+  const isDone = store.write('the stale holder', write.token);
+  console.log(`the holder resumes, sees that it has lost the lock, and writes anyway: ${isDone ? 'done' : 'refused'}`);
+  console.log(`the store has the value of ${store.value}`);
   if (isDone) process.exitCode = 1;
   await client.close();
 }

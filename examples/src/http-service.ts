@@ -1,6 +1,10 @@
 /**
- * An HTTP service of several processes on three servers of `quorate serve`: they are found by callers, take a change of their configuration without a restart, and run a scheduled job on one of them only. Then
- * processes are killed by kill -9, one at a time, instances of the service and servers, the leading one among them, while callers go on: every call has to be answered within three tries.
+ * An HTTP service of several processes, coordinated by three `quorate serve` servers. Callers
+ * discover the instances. The instances reload their configuration without a restart, and only one
+ * of them runs a scheduled job.
+ *
+ * The example then kills instances and servers with SIGKILL, one at a time and including the
+ * leader. Every call must still succeed within three tries.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
@@ -22,11 +26,11 @@ import { ServedEnsemble } from './processes/served-ensemble.ts';
 
 const NAMES = ['ada', 'ben', 'cleo'] as const;
 
-/** For how long callers go on after each change, in milliseconds. */
+/** How long a killed process stays down while the calls continue. */
 const SETTLE_MS = 500;
 const GIVE_UP_MS = 30_000;
 
-// The other processes end with this one.
+// Call `exit`, so that the exit handlers kill the child processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
 
 await using ensemble = await ServedEnsemble.start(3);
@@ -59,7 +63,7 @@ async function changeConfiguration(load: Load): Promise<void> {
   await until('all instances have the new configuration', () => [...load.versions.values()].every((seen) => seen === version));
   const after = [...instances.values()].map(({ pid }) => pid);
   const isSame = before.every((pid, index) => pid === after[index]);
-  console.log(`all answer by version ${version} of the configuration, ${isSame ? 'by the same processes' : 'AFTER A RESTART'}`);
+  console.log(`all instances use version ${version} of the configuration, ${isSame ? 'without a restart' : 'AFTER A RESTART'}`);
 }
 
 async function killInstance(name: string, load: Load): Promise<void> {
@@ -77,7 +81,7 @@ async function killServers(load: Load): Promise<void> {
   for (const role of ['leader', 'follower'] as const) {
     const server = await ensemble.find(role);
     await server.kill();
-    // A write shows that a leader is there.
+    // A successful write proves that there is a leader.
     await configuration.publish({ greeting: `Hello without ${server.name}` });
     await sleep(SETTLE_MS);
     await server.start();
@@ -104,7 +108,7 @@ async function report(load: Load): Promise<boolean> {
 async function until(what: string, condition: () => boolean): Promise<void> {
   const giveUpAt = performance.now() + GIVE_UP_MS;
   while (!condition()) {
-    if (performance.now() > giveUpAt) throw new Error(`it took too long until ${what}`);
+    if (performance.now() > giveUpAt) throw new Error(`timed out waiting until ${what}`);
     await sleep(10);
   }
 }

@@ -9,7 +9,7 @@ const first = await client.create('/jobs/job-', 'mow the lawn', { mode: CreateMo
 const { data, stat } = await client.getData(first.path);
 console.log(`${first.path}: ${new TextDecoder().decode(data)}, version ${stat.version}`);
 
-// Optimistic locking: a write names the version that it was made from.
+// Optimistic locking: a write succeeds only if the znode still has the given version.
 await client.setData(first.path, 'mow the lawn twice', { version: stat.version });
 try {
   await client.setData(first.path, 'do not mow', { version: stat.version });
@@ -18,7 +18,7 @@ try {
   console.log('somebody else was faster: BAD_VERSION');
 }
 
-// All or nothing.
+// A multi applies all of its operations or none.
 await client.multi([
   { op: 'check', path: first.path, version: 1 },
   { op: 'create', path: '/done' },

@@ -1,12 +1,14 @@
 /**
- * Messaging on top of coordination: producers whose failure is seen, a topic whose settings change while it is used, and a group of consumers, each in a process of its own, of which one is killed on the way.
- * The messages are carried by znodes (2,000 of them), and then by NATS JetStream (100,000). In the end all that was handled is compared with all that was published.
+ * Builds messaging on coordination. Producers fail, the topic's settings change while it is in use,
+ * and one process of a consumer group is killed. First znodes carry 2,000 messages, then NATS
+ * JetStream carries 100,000. Finally the handled messages are compared with the published ones.
  *
  *     npm run example messaging
  *     npm run example messaging -- --nats 1000000
  *     npm run example messaging -- --embedded 0
  *
- * NATS needs `nats-server` on the PATH. Where it is not, its part is left out, unless it is asked for or this is CI.
+ * The NATS part is skipped if `nats-server` is not on the PATH. With `--nats` or in CI, that is an
+ * error instead.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -29,15 +31,16 @@ import { deadLettersOf, pathOf, Topics } from './messaging/topics.ts';
 import { Child } from './processes/child.ts';
 
 const GROUP = 'billing';
-/** How long nothing may be handled before the example gives up, in milliseconds. */
+/** The example gives up if no message is handled for this long. */
 const STANDSTILL_MS = 20_000;
 
 const { values } = parseArgs({ options: { embedded: { type: 'string', default: '2000' }, nats: { type: 'string' } } });
 const embeddedMessages = Number(values.embedded);
 const natsMessages = Number(values.nats ?? 100_000);
-// The other processes end with this one.
+// Call `exit`, so that the exit handlers kill the child processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
-// A process that does so much besides looks after its servers less often than by itself: a stall of two ticks gives every session its time anew.
+// Use a long tick, because this process is busy. A stall of two ticks restarts the timeout of every
+// session.
 const ensemble = await Ensemble.start({ servers: 3, tickTimeMs: 500 });
 const listener = await listen(ensemble, { host: '127.0.0.1', port: 0 });
 let wrong = 0;
@@ -129,19 +132,19 @@ function sayWhoProduces(view: GroupView): void {
   view.onChange(() => console.log(`producers: ${view.members.map(({ id }) => id).join(', ') || 'none'}`));
 }
 
-/** Looks until everything was handled, or nothing more is. */
+/** Polls until all messages are handled or progress stops. */
 async function untilAllHandled(ledgers: string, published: ReadonlyMap<string, number>, messages: number): Promise<Audit> {
   const auditor = new Auditor(ledgers);
   let handled = 0;
   for (let since = performance.now(); handled < messages && performance.now() - since < STANDSTILL_MS; await sleep(200)) {
-    const now = auditor.look();
+    const now = auditor.poll();
     if (now > handled) since = performance.now();
     handled = now;
   }
   return auditor.finish(published);
 }
 
-/** How many different messages could not be handled. */
+/** Counts the distinct dead letters. */
 async function deadLetters(broker: Broker, topic: string): Promise<number> {
   const ids = new Set<string>();
   for await (const { message } of broker.read({ topic: deadLettersOf(topic), index: 0 }, 0, { signal: AbortSignal.timeout(STANDSTILL_MS) }))

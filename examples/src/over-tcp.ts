@@ -1,6 +1,6 @@
 /**
- * A client over TCP: the same one, whether the servers are these or Apache ZooKeeper's. `node … over-tcp.ts HOST:PORT` speaks to a server
- * that runs already.
+ * A client over TCP. It works the same with Quorate and Apache ZooKeeper servers. `node …
+ * over-tcp.ts HOST:PORT` connects to a running server.
  */
 import { connect, listen } from '@quorate/node';
 import { CreateMode, Ensemble } from 'quorate';
@@ -15,7 +15,7 @@ const { path } = await client.create('/hello-', 'over TCP', { mode: CreateMode.E
 const { data, stat } = await client.getData(path);
 console.log(`${path} holds "${new TextDecoder().decode(data)}" as long as this session lives (ephemeral: ${stat.ephemeralOwner !== 0n})`);
 
-// The server that holds this connection dies; the session goes on at another.
+// Crash each server in turn. The session moves to another server.
 if (ensemble !== undefined) {
   const before = client.sessionId;
   for (const { sid } of ensemble.servers) {

@@ -1,5 +1,6 @@
 /**
- * `npm start`: three ZooKeeper servers in this process, a tour of what they do, and a port for the clients of any language.
+ * `npm start` runs three ZooKeeper servers in this process, shows what they do, and then serves
+ * clients of any language.
  *
  * Every line that the tour prints is the result of a real call.
  */
@@ -60,7 +61,7 @@ await guest.close();
 await one.sync('/members');
 say(`members after its end: ${await members()}`);
 
-// A crash of the leader, while writes go on.
+// Crash the leader during writes.
 const acknowledged: string[] = [];
 let unknown = 0;
 let writing = true;
@@ -109,7 +110,7 @@ if (exit) {
   say(`ZooKeeper clients of any language can connect to ${HOST}:${listener.port} now, for example`);
   say(`  zkCli.sh -server ${HOST}:${listener.port}`);
   say(`  /usr/lib/zookeeper/bin/cli_mt -h ${HOST}:${listener.port}`);
-  say('Ctrl-C ends it; everything is in memory and goes with it.');
+  say('Press Ctrl-C to stop. All data is in memory and will be lost.');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void end());
 }
 

@@ -1,11 +1,11 @@
-/** Watches: a configuration that follows its writer, through the crash of the server that the reader is connected to. */
+/** A reader follows a znode with watches, even when its server crashes. */
 import { type Client, Ensemble } from 'quorate';
 
 const ensemble = await Ensemble.start({ servers: 3 });
 const writer = await ensemble.connect({ server: 1 });
 const reader = await ensemble.connect({ server: 2 });
 
-/** Reads, and reads again on every change. A watch fires once, so each read leaves the next. */
+/** Reads a znode now and after every change. A watch fires once, so each read sets a new one. */
 async function follow(client: Client, path: string, onValue: (value: string) => void): Promise<void> {
   const read = async (): Promise<void> => {
     const { data } = await client.getData(path, { watch: () => void read() });
@@ -31,7 +31,7 @@ const until = (value: string) =>
 await writer.setData('/colour', 'green');
 await until('green');
 
-// The reader's server goes. Its client goes on at another one and sets its watches there again.
+// Crash the reader's server. The client moves to another server and restores its watches.
 ensemble.crash(2);
 await writer.setData('/colour', 'blue');
 await until('blue');

@@ -1,4 +1,4 @@
-/** The servers that are measured, and the load generator: a process each, all ended by `close`. */
+/** Starts the measured servers and the load generator, each as a process that `close` ends. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -11,13 +11,13 @@ import { startApache as launchApache } from '../../../checks/harness/apache.ts';
 import { foundEnsemble } from '../../../checks/harness/server-processes.ts';
 import { createFolder, DATA_BYTES, FOLDER, type LoadOrder, type LoadResult, ZNODES, znode } from './order.js';
 
-/** Where Linux keeps files in memory. */
+/** The tmpfs of Linux. */
 const MEMORY_FOLDER = '/dev/shm';
 const SESSIONS_MAX = 64;
 export const DURABLE_SERVERS = 3;
-/** Within this a server of ours serves, in milliseconds. */
+/** The start-up timeout of a Quorate server. */
 export const START_MS_MAX = 30_000;
-/** This file is run from bench/dist. */
+/** The bundled `quorate` command. The path is relative to bench/dist. */
 export const QUORATE = fileURLToPath(new URL('compare/quorate.js', import.meta.url));
 
 export interface Contestant {
@@ -27,7 +27,10 @@ export interface Contestant {
   close(): Promise<void>;
 }
 
-/** Apache ZooKeeper as it comes: default flags of the JVM, every txn flushed; but its files are in memory, so that a flush costs it next to nothing. */
+/**
+ * Starts Apache ZooKeeper with default JVM flags. It flushes every txn, but its files are in
+ * memory, so a flush is almost free.
+ */
 export async function startApache(): Promise<Contestant> {
   const inMemory = existsSync(MEMORY_FOLDER);
   const { servers, close } = await launchApache(1, { under: inMemory ? MEMORY_FOLDER : tmpdir(), java: [], settings: ['tickTime=2000'] });
@@ -39,14 +42,14 @@ export async function startApache(): Promise<Contestant> {
   };
 }
 
-/** Three of Apache's, as they come, with their files on the disk: every txn is flushed. */
+/** Starts three Apache servers with default settings, which flush every txn to disk. */
 export async function startDurableApache(): Promise<Contestant> {
   const { servers, close } = await launchApache(DURABLE_SERVERS, { under: tmpdir(), java: [], settings: ['tickTime=2000'] });
   const ports = servers.map(({ port }) => port);
   return { name: 'Apache ZooKeeper 3.8.0, three servers, on disk', ports, pids: servers.map(({ pid }) => pid), close };
 }
 
-/** Three `quorate serve`, with their files on the disk. */
+/** Starts three `quorate serve` processes with their files on disk. */
 export async function startDurableOurs(): Promise<Contestant> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-durable-'));
   const servers = await foundEnsemble({ program: QUORATE, folder, servers: DURABLE_SERVERS, settings: ['tickTime=2000'] });
@@ -70,8 +73,8 @@ export async function startOurs(): Promise<Contestant> {
   return { name: 'Quorate, one server, in memory', ports: [port], pids: [child.pid as number], close: () => end(child) };
 }
 
-/** Gives a server what the load is about. */
-export async function furnish({ ports }: Contestant): Promise<void> {
+/** Creates the znodes that the workloads use. */
+export async function createZnodes({ ports }: Contestant): Promise<void> {
   await using client = await connect(ports.map((port) => `127.0.0.1:${port}`).join());
   await client.create(FOLDER);
   const paths = Array.from({ length: ZNODES }, (_, index) => znode(index));
@@ -93,12 +96,12 @@ export class LoadGenerator {
   }
 }
 
-/** This file is run from bench/dist. */
+/** Forks a bundle. The path is relative to bench/dist. */
 function forkBuilt(file: string): ChildProcess {
   return fork(fileURLToPath(new URL(`compare/${file}`, import.meta.url)));
 }
 
-/** The next message of a process; that it ends instead is an error, of which it has said more itself. */
+/** Resolves with the child's next message. Rejects if it exits; it prints the reason itself. */
 function nextMessage(child: ChildProcess): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number | null): void => reject(new Error(`${child.spawnargs.join(' ')} has ended with the status ${code}`));

@@ -1,14 +1,14 @@
-/** When an ensemble writes for the first time, whichever of its servers is asked: each is, over and over, on connections of their own. */
+/** Detects the first moment at which an ensemble accepts a write, by polling every server. */
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 
 const PAUSE_MS = 10;
-/** A server that takes a connection and says nothing is asked anew. */
+/** The time after which a connection that gets no answer is retried. */
 const SILENCE_MS = 500;
 const GIVE_UP_MS = 60_000;
 
-/** Resolves when the first write was answered. @throws Error where there is none within a minute. */
+/** Resolves when the first write is answered. @throws Error if that takes over a minute. */
 export async function firstWrite(ports: readonly number[]): Promise<void> {
   let written = false;
   const giveUpAt = performance.now() + GIVE_UP_MS;
@@ -22,7 +22,7 @@ export async function firstWrite(ports: readonly number[]): Promise<void> {
   await Promise.race(ports.map(askOne));
 }
 
-/** A session, and in it a create of a sequential znode. */
+/** Opens a session and creates a sequential znode. Returns true if the create was answered. */
 function tryWrite(port: number): Promise<boolean> {
   const wanted = { protocolVersion: 0, lastZxidSeen: NO_ZXID, timeOut: 30_000, sessionId: 0n, passwd: new Uint8Array(16), readOnly: false };
   const request = { type: OpCode.create, path: '/first-', data: new Uint8Array(0), acl: OPEN_ACL_UNSAFE, flags: 2 } as const;
@@ -44,7 +44,7 @@ function tryWrite(port: number): Promise<boolean> {
   });
 }
 
-/** The first answers the handshake. */
+/** Returns true if a whole frame follows the reply to the handshake. */
 function hasSecondFrame(bytes: Buffer): boolean {
   if (bytes.length < 4) return false;
   const second = 4 + bytes.readInt32BE(0);

@@ -1,4 +1,4 @@
-/** How long requests took, counted in steps of 10 µs up to a second, so that a million of them cost nothing to keep. */
+/** A latency histogram with buckets of 10 µs up to one second, so its size is constant. */
 const STEPS_PER_MS = 100;
 const STEPS = 1_000 * STEPS_PER_MS;
 
@@ -21,7 +21,7 @@ export class Latencies {
     this.#count = 0;
   }
 
-  /** The time within which this share of the requests was answered. */
+  /** Returns the time within which this share of the requests was answered. */
   quantileMs(share: number): number {
     let left = this.#count * share;
     for (let step = 0; step < STEPS; step++) {

@@ -1,4 +1,4 @@
-/** Ensembles from their start to the loss of their leader: how soon they write, in milliseconds. */
+/** Measures how soon an ensemble accepts a write after its start and after losing its leader. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,9 +8,9 @@ import { DURABLE_SERVERS, QUORATE, START_MS_MAX } from './contestants.js';
 import { firstWrite } from './first-write.js';
 
 export interface Lifetime {
-  /** From the start of three processes to the first write. */
+  /** The time from starting three processes to the first write. */
   readonly bootMs: number;
-  /** From the kill -9 of the leader to the next write. */
+  /** The time from killing the leader with SIGKILL to the next write. */
   readonly failoverMs: number;
 }
 

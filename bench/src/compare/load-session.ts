@@ -1,4 +1,7 @@
-/** One session of the load generator, as bytes: as many requests under way as it may have, one more for each reply; replies are counted, and of each its err is looked at. */
+/**
+ * One session of the load generator. It keeps a fixed number of requests in flight, and decodes
+ * only the error code of each reply.
+ */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode } from '@quorate/protocol';
@@ -6,18 +9,18 @@ import type { Latencies } from './latencies.js';
 import type { Requests } from './requests.js';
 
 const LENGTH_BYTES = 4;
-/** The xid and the zxid stand before it. */
+/** The error code follows the xid and the zxid. */
 const ERR_OFFSET = LENGTH_BYTES + 12;
 const NOTHING = Buffer.alloc(0);
 
 export class LoadSession {
   readonly #socket: Socket;
   readonly #outstanding: number;
-  /** When each request that is under way was sent: a ring, because replies come in the order of the requests. */
+  /** The send times of the requests in flight. Replies arrive in order, so a ring suffices. */
   readonly #sentAt: Float64Array;
   #oldest = 0;
   #waiting = 0;
-  /** The beginning of a reply that is not there as a whole. */
+  /** The start of an incomplete reply. */
   #rest: Buffer = NOTHING;
   #requests: Requests | undefined;
   /** How many requests may still be sent. */
@@ -45,16 +48,16 @@ export class LoadSession {
     socket.write(encodeConnectRequest({ kind: 'connect', ...wanted }));
     await once(socket, 'data');
     const session = new LoadSession(socket, outstanding);
-    socket.on('data', (chunk) => session.#take(chunk));
+    socket.on('data', (chunk) => session.#readReplies(chunk));
     return session;
   }
 
-  /** Requests of the last run. */
+  /** The number of requests sent in the last run. */
   get sent(): number {
     return this.#sent;
   }
 
-  /** Sends requests until `stop`, or as many as there are to be, and resolves when all are answered. */
+  /** Sends `count` requests, or fewer after `stop`, and resolves when all are answered. */
   async run(requests: Requests, latencies?: Latencies, count = Infinity): Promise<void> {
     this.#requests = requests;
     this.#latencies = latencies;
@@ -89,7 +92,7 @@ export class LoadSession {
     for (const bytes of this.#requests?.next(count) ?? []) this.#socket.write(bytes);
   }
 
-  #take(chunk: Buffer): void {
+  #readReplies(chunk: Buffer): void {
     const bytes = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
     let at = 0;
     let count = 0;
@@ -102,10 +105,10 @@ export class LoadSession {
       count++;
     }
     this.#rest = at === bytes.length ? NOTHING : bytes.subarray(at);
-    if (count > 0) this.#answered(count);
+    if (count > 0) this.#onReplies(count);
   }
 
-  #answered(count: number): void {
+  #onReplies(count: number): void {
     const now = performance.now();
     for (let i = 0; i < count; i++) {
       this.#latencies?.add(now - (this.#sentAt[this.#oldest] as number));

@@ -1,4 +1,4 @@
-/** The load generator: it takes orders from the process that has forked it, one after the other, and ends with it. */
+/** The load generator process. It runs orders from its parent, and exits with the parent. */
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Latencies } from './latencies.js';
@@ -27,7 +27,7 @@ async function load({ ports, pids, work, sessions: count, outstanding, warmupMs,
   const result = { perSecond, cpuUs, p50Ms: latencies.quantileMs(0.5), p99Ms: latencies.quantileMs(0.99) };
   for (const session of sessions) session.stop();
   await runs;
-  // The next round shall find the tree as this one has.
+  // Delete the new znodes, so that every round starts with the same tree.
   if (work === 'create') await Promise.all(sessions.map((session, index) => session.run(deletesOf(index), undefined, session.sent)));
   await Promise.all(sessions.map((session) => session.close()));
   return result;
@@ -35,7 +35,7 @@ async function load({ ports, pids, work, sessions: count, outstanding, warmupMs,
 
 /** Linux counts in hundredths of a second. */
 const MS_PER_CLOCK_TICK = 10;
-/** Fields of /proc/PID/stat behind the name of the program, which may hold blanks. */
+/** Field indexes in /proc/PID/stat, counted after the program name, which may contain spaces. */
 const USER_TIME = 11;
 const SYSTEM_TIME = 12;
 
@@ -43,7 +43,7 @@ function processorsMs(pids: readonly number[]): number {
   return pids.reduce((sum, pid) => sum + processorMs(pid), 0);
 }
 
-/** How much processor time a process has taken by now, in milliseconds. */
+/** Returns the CPU time that a process has used. */
 function processorMs(pid: number): number {
   const file = `/proc/${pid}/stat`;
   if (!existsSync(file)) return Number.NaN;

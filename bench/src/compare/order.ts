@@ -1,6 +1,6 @@
-/** What the load generator, a process of its own, is asked for and what it answers. */
+/** The messages to and from the load generator process. */
 
-/** A work: what the requests are. All data have 100 bytes. */
+/** The workloads. Every value has 100 bytes. */
 export const works = {
   read: 'getData',
   write: 'setData',
@@ -9,19 +9,19 @@ export const works = {
 } as const;
 export type Work = keyof typeof works;
 
-/** So many sessions, each with so many requests that wait for their answer. */
+/** The number of sessions, and of outstanding requests per session. */
 export interface Load {
   readonly sessions: number;
   readonly outstanding: number;
 }
 
 export interface LoadOrder extends Load {
-  /** The servers'; sessions are spread over them. */
+  /** The servers' client ports. Sessions are spread over them. */
   readonly ports: readonly number[];
   /** The servers' processes. */
   readonly pids: readonly number[];
   readonly work: Work;
-  /** Before anything is counted. */
+  /** The time before counting starts. */
   readonly warmupMs: number;
   readonly timeMs: number;
 }
@@ -30,11 +30,11 @@ export interface LoadResult {
   readonly perSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** What one operation costs the servers' processes together, in microseconds of processor time; NaN where the system does not tell. */
+  /** The CPU time of all servers per operation, in microseconds, or NaN if it is unavailable. */
   readonly cpuUs: number;
 }
 
-/** What the requests are about is made by whoever asks for the load: so many znodes under `FOLDER`, and a folder for the creates of each session. */
+/** The parent creates `ZNODES` znodes in this folder, and a subfolder per session for creates. */
 export const FOLDER = '/compare';
 export const ZNODES = 1_000;
 export const DATA_BYTES = 100;

@@ -1,13 +1,10 @@
-/**
- * The bytes of a session's requests, prepared so that sending one costs the load generator next to nothing: what it takes of the processor is taken
- * from the server that is measured.
- */
+/** Pre-encodes requests, so that the load generator takes little CPU away from the server. */
 import { encodeClientMessage, OPEN_ACL_UNSAFE, OpCode, type Request } from '@quorate/protocol';
 import { createFolder, DATA_BYTES, type Work, ZNODES, znode } from './order.js';
 
-/** An endless row of requests. */
+/** An endless stream of requests. */
 export interface Requests {
-  /** The frames of the next ones, in one piece or two. */
+  /** Returns the frames of the next `count` requests, in one or two buffers. */
   next(count: number): readonly Uint8Array[];
 }
 
@@ -16,7 +13,7 @@ const READS_OF_TEN = 7;
 const DIGITS = 10;
 const XID_OFFSET = 4;
 
-/** What a session does at a work; sessions begin at different znodes. */
+/** Returns a session's requests for a workload. Sessions start at different znodes. */
 export function requestsOf(work: Work, session: number): Requests {
   switch (work) {
     case 'read':
@@ -30,7 +27,7 @@ export function requestsOf(work: Work, session: number): Requests {
   }
 }
 
-/** The deletes of the znodes that a session has created, in their order. */
+/** Returns the deletes for the znodes that a session has created, in order. */
 export function deletesOf(session: number): Requests {
   return new Numbered((path) => ({ type: OpCode.delete, path, version: -1 }), session);
 }
@@ -47,10 +44,10 @@ function create(path: string): Request {
   return { type: OpCode.create, path, data: DATA, acl: OPEN_ACL_UNSAFE, flags: 0 };
 }
 
-/** The same requests over and over: pieces of one buffer. */
+/** Cycles through a fixed list of requests in one buffer. */
 class Circle implements Requests {
   readonly #bytes: Buffer;
-  /** Where each request begins, and where the last one ends. */
+  /** The start of each request, and the end of the last. */
   readonly #offsets: number[] = [0];
   #next = 0;
 
@@ -79,7 +76,7 @@ class Circle implements Requests {
   }
 }
 
-/** Requests that differ in the number at the end of their path, which is written into copies of one. */
+/** Copies one request, and writes an ascending number at the end of each copy's path. */
 class Numbered implements Requests {
   readonly #frame: Buffer;
   readonly #lastDigit: number;

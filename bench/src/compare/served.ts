@@ -1,4 +1,4 @@
-/** Our server, in a process of its own that ends with the one that has forked it: an ensemble of one, in memory, behind a port of 127.0.0.1. */
+/** A child process with one in-memory Quorate server on 127.0.0.1. It exits with its parent. */
 import { listen } from '@quorate/node';
 import { Ensemble } from 'quorate';
 

@@ -1,17 +1,20 @@
-/** How a peer that runs on Node takes part: a process of its own that says its name and answers each line "BYTES OUTSTANDING MS" by a rate. */
+/**
+ * The main loop of a peer on Node. It prints the peer's name, and answers each line "BYTES
+ * OUTSTANDING MS" with a rate.
+ */
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 
-/** Three nodes joined in memory, of which the first leads. */
+/** Three nodes connected in memory. The first is the leader. */
 export interface PeerEnsemble {
-  /** Proposes so many txns at once and waits until they are committed. */
+  /** Proposes `count` txns at once, and waits until they are committed. */
   commit(count: number): Promise<void> | void;
-  /** What each node has applied; asked once everything that was proposed must have been. */
+  /** Returns the number of txns that each node has applied. Called after the last commit. */
   applied(): Promise<readonly number[]> | readonly number[];
   stop(): void;
 }
 
-/** For the packages that are installed in the folder that the argument names. */
+/** Loads packages from the folder given on the command line. */
 export const requirePeer = createRequire(process.argv[2] as string);
 
 export async function answer(name: string, begin: (payload: string) => Promise<PeerEnsemble> | PeerEnsemble): Promise<void> {

@@ -1,8 +1,8 @@
-/** @coaty/consensus.raft, a port of etcd's raft to TypeScript: its RawNode over its own storage in memory. */
+/** Drives @coaty/consensus.raft, a TypeScript port of etcd/raft: RawNode over MemoryStorage. */
 import { Module } from 'node:module';
 import { answer, type PeerEnsemble, requirePeer } from './answer.js';
 
-// What is used of the package, whose declarations are of its other parts.
+// The package ships no declarations for the parts used here.
 
 interface Entry {
   readonly index: number;
@@ -44,7 +44,8 @@ interface Library {
   readonly discardLogger: object;
 }
 
-// The package loads a database on disk, whose addon needs a compiler, and nothing here uses it: an empty module stands in its place.
+// The package loads sqlite3, whose addon needs a compiler. Nothing here uses it, so replace it with
+// an empty module.
 const database = requirePeer.resolve('sqlite3');
 requirePeer.cache[database] = Object.assign(new Module(database), { exports: {}, loaded: true });
 
@@ -55,7 +56,7 @@ const library: Library = Object.assign(
 );
 const voters = ['1', '2', '3'];
 
-/** As often as a server of Quorate saves a snapshot. */
+/** The same interval at which a Quorate server saves a snapshot. */
 const COMPACT_EVERY = 100_000;
 
 class Node {
@@ -63,7 +64,7 @@ class Node {
   readonly raw: RawNode;
   inbox: Message[] = [];
   applied = 0;
-  /** Of the last entry that was applied. */
+  /** The index of the last applied entry. */
   index = 1;
 
   constructor(id: string) {
@@ -106,7 +107,7 @@ class Ensemble implements PeerEnsemble {
 
   stop(): void {}
 
-  /** Goes on until nobody has anything to do. */
+  /** Runs until all nodes are idle. */
   #run(): void {
     for (let busy = true; busy; ) {
       busy = false;

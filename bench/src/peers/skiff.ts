@@ -1,4 +1,7 @@
-/** skiff-algorithm: Raft in callbacks. It wants a transport and a persistence; here both are in memory and answer in the next tick. */
+/**
+ * Drives skiff-algorithm, a callback-based Raft. Its transport and persistence are in memory here,
+ * and answer in the next tick.
+ */
 import { EventEmitter, once } from 'node:events';
 import { answer, type PeerEnsemble, requirePeer } from './answer.js';
 
@@ -15,7 +18,7 @@ interface SkiffNode extends EventEmitter {
 
 const SkiffNode = requirePeer('skiff-algorithm') as (options: object) => SkiffNode;
 
-/** Two ends that pass calls by reference. */
+/** One end of a connection that passes calls by reference. */
 class Connection extends EventEmitter {
   far: Connection | undefined;
   #receiver: Receiver | undefined;
@@ -75,9 +78,10 @@ class Ensemble implements PeerEnsemble {
     };
     this.#nodes = ['1', '2', '3'].map((id) => {
       const standby = id !== '1';
-      // Its timers are the machine's: the first is to lead soon, and the others are not to take over while it is busy.
+      // Skiff uses real timers. The first node must be elected quickly, and the others must not
+      // take over while it is busy.
       const timeouts = { minElectionTimeout: standby ? 60_000 : 10, maxElectionTimeout: standby ? 60_000 : 20, commandTimeout: 10_000 };
-      // Followers that are behind what is retained would be sent snapshots.
+      // Retain enough entries that no follower needs a snapshot.
       const node = SkiffNode({ id, transport, persistence, standby, retainedLogEntries: 10_000, ...timeouts });
       node.listen(id);
       return node;
@@ -104,7 +108,7 @@ class Ensemble implements PeerEnsemble {
     });
   }
 
-  /** Followers apply what the next heartbeat says is committed. */
+  /** Waits for the followers, which learn of commits only with the next heartbeat. */
   async applied(): Promise<readonly number[]> {
     const counts = (): number[] => this.#nodes.map(({ id }) => this.#applied.get(id) ?? 0);
     const end = performance.now() + 2_000;

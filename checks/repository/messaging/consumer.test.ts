@@ -103,7 +103,7 @@ describe('consumers of a topic', () => {
       ['ada', 'yes'],
       ['ben', 'yes'],
     ]);
-    await expect(join('stranger')).rejects.toThrow('stranger may not come in');
+    await expect(join('stranger')).rejects.toThrow('stranger was not admitted');
     await run(2_000);
     expect(ben.consumer.partitions).toHaveLength(2);
   });
@@ -237,7 +237,7 @@ describe('consumers of a topic', () => {
         return overseer.multiRead(reads);
       },
     } as unknown as Client;
-    await settled(clock, new Discarding(slow, broker, TOPIC).look({ topic: TOPIC, index: 0 }));
+    await settled(clock, new Discarding(slow, broker, TOPIC).discardHandled({ topic: TOPIC, index: 0 }));
     expect((await settled(clock, overseer.getChildren('/messages/orders/0'))).children).toHaveLength(1);
   });
 
@@ -256,9 +256,7 @@ describe('a topic', () => {
     const topics = await open();
     for (const wrong of [{ partitions: 0 }, { triesMax: 1.5 }, { kind: 'stack' }, { colour: 'red' }])
       await expect(settled(clock, topics.open('other', wrong as Partial<TopicSettings>))).rejects.toThrow(TypeError);
-    await expect(settled(clock, topics.alter(TOPIC, { partitions: 7 } as object))).rejects.toThrow(
-      'partitions of orders stay what they are',
-    );
+    await expect(settled(clock, topics.alter(TOPIC, { partitions: 7 } as object))).rejects.toThrow('partitions of orders cannot change');
     await expect(settled(clock, topics.follow('nothing'))).rejects.toThrow('there is no topic nothing');
   });
 

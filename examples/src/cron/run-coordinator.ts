@@ -1,17 +1,17 @@
 /**
- * Lets one of many instances run a scheduled job, by node-cron's interface for that.
+ * A node-cron `RunCoordinator` that lets only one of many instances run a scheduled job.
  *
- * Each job has a znode that holds the scheduled time of its last run. Before an instance runs the job,
- * it writes the new scheduled time there. If another instance has written it already, it does not run.
+ * Each job has a znode that holds the scheduled time of its last run. An instance writes the new
+ * time there before it runs the job. If another instance was first, it skips the run.
  */
 import { randomUUID } from 'node:crypto';
 import type { RunCoordinator } from 'node-cron';
 import { type Client, isZooKeeperError } from 'quorate';
 
-/** The form of `Date.toISOString`, which ends a key of node-cron: `report:2026-01-31T03:00:00.000Z`. */
+/** The length of the ISO time at the end of a node-cron key: `report:2026-01-31T03:00:00.000Z`. */
 const TIME_LENGTH = 24;
 
-/** @param root the znode below which the jobs are; it is created if it does not exist. */
+/** @param root the parent of the jobs' znodes. It is created if it does not exist. */
 export function runCoordinator(client: Client, root = '/cron'): RunCoordinator {
   return {
     async shouldRun(key) {

@@ -1,6 +1,7 @@
 /**
- * One process of the service: `node … instance.ts CONNECT-STRING NAME`. It answers `GET /greeting/WHO` as its configuration says, is found by callers as long as it lives, and runs the
- * scheduled job when that is its turn.
+ * One instance of the service: `node … instance.ts CONNECT-STRING NAME`. It registers for
+ * discovery, answers `GET /greeting/WHO` with the configured greeting, and runs the scheduled job
+ * while it is the leader.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -25,7 +26,7 @@ const [connectString = '', name = ''] = process.argv.slice(2);
 process.on('disconnect', () => process.exit(1));
 
 const client = await connect(connectString, { sessionTimeoutMs: SESSION_TIMEOUT_MS });
-// A process whose session has ended is nobody any more: whoever has started it starts it again.
+// An expired session has lost its registration. Exit, and leave the restart to the supervisor.
 client.onState((state) => {
   if (state === 'EXPIRED') process.exit(1);
 });
@@ -33,7 +34,7 @@ client.onState((state) => {
 let configuration: Configuration | undefined;
 let version = 0;
 
-/** Takes every change of the configuration, without a restart. While no server is there the last one holds. */
+/** Applies each new configuration. While no server is reachable, the last one stays in effect. */
 async function followConfiguration(): Promise<void> {
   for await (const latest of new VersionedConfig<Configuration>(client, CONFIGURATION).follow()) {
     configuration = latest.value;
@@ -41,20 +42,20 @@ async function followConfiguration(): Promise<void> {
   }
 }
 
-/** Runs the job over and over while this process is the one to do so. */
+/** Runs the job periodically while this instance is the leader. */
 async function runJobs(): Promise<void> {
   const latch = new LeaderLatch(client, JOB, { id: name }).start();
   for (;;) {
     const term = await latch.leadership();
     while (!term.signal.aborted) {
-      // One that could not be noted, or was not to be, is made up for by the next.
+      // If a run fails or is rejected, the next run makes up for it.
       await runJob(term).catch(() => {});
       await pause(client.clock, JOB_MS, { signal: term.signal }).catch(() => {});
     }
   }
 }
 
-/** Leaves a znode, in a txn that looks whether this process still leads: one that stood still and goes on is refused. */
+/** Records a run. The txn checks that this instance still leads, in case it was paused. */
 async function runJob({ path, fencingToken, signal }: Hold): Promise<void> {
   const run = JSON.stringify({ name, token: fencingToken } satisfies Run);
   await client.transaction().check(path, 0).create(`${RUNS}/run-`, run, { mode: CreateMode.PERSISTENT_SEQUENTIAL }).commit({ signal });

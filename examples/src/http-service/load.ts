@@ -1,16 +1,16 @@
-/** Callers of the service: each asks, waits for the answer and asks again. A call may be made twice, so one that fails is made again at another instance. */
+/** Calls the service in a loop. Calls are idempotent, so a failed one is retried elsewhere. */
 import type { ServiceView } from '@quorate/recipes';
 import type { Instance } from './places.ts';
 
 const CALLERS = 8;
 const TRIES_MAX = 3;
-/** How long an instance may take, in milliseconds. */
+/** The timeout of one try. */
 const ANSWER_MS = 5_000;
 
 export class Load {
-  /** Calls by how many tries they took. */
+  /** The number of calls, by the number of tries that they took. */
   readonly byTries = new Map<number, number>();
-  /** What each instance has answered lately, by its name: the version of its configuration. */
+  /** The configuration version in each instance's latest answer, by instance name. */
   readonly versions = new Map<string, number>();
   readonly failures: string[] = [];
   readonly #view: ServiceView<Instance>;
@@ -27,7 +27,7 @@ export class Load {
     return [...this.byTries.values()].reduce((sum, count) => sum + count, 0);
   }
 
-  /** Resolves when the last call has ended. */
+  /** Stops the callers, and resolves when the last call has ended. */
   end(): Promise<void> {
     this.#isOver = true;
     return this.#callers;
@@ -48,7 +48,7 @@ export class Load {
       } catch (error) {
         this.failures.push(error instanceof Error ? `${error.message}: ${String(error.cause)}` : String(error));
       }
-      // Not as fast as it can: the point is that all of them are answered.
+      // Pause between calls. The example shows availability, not throughput.
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
   }

@@ -1,14 +1,14 @@
-/** What the processes of the service agree on. */
+/** The paths, settings and types that the processes of the service share. */
 
-/** A process that dies is missed after that, in milliseconds. */
+/** The time after which a dead process is noticed. */
 export const SESSION_TIMEOUT_MS = 4_000;
 
 export const SERVICES = '/services';
 export const SERVICE = 'greeter';
 export const CONFIGURATION = '/configuration/greeter';
-/** Who runs the scheduled job. */
+/** The path of the election for the scheduled job. */
 export const JOB = '/jobs/greeter';
-/** A znode for each run of the job. */
+/** The parent of the znodes that record the job's runs. */
 export const RUNS = '/runs';
 /** How often the job runs, in milliseconds. */
 export const JOB_MS = 100;
@@ -17,15 +17,15 @@ export interface Configuration {
   readonly greeting: string;
 }
 
-/** What an instance says about itself to those who look for one. */
+/** The data that an instance registers for discovery. */
 export interface Instance {
   readonly url: string;
 }
 
-/** What a run of the job leaves. */
+/** The record of one run of the job. */
 export interface Run {
-  /** Of the instance. */
+  /** The name of the instance. */
   readonly name: string;
-  /** Greater than that of everybody who ran the job before. */
+  /** The fencing token, which is greater than that of every earlier leader. */
   readonly token: number;
 }

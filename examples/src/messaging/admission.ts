@@ -1,38 +1,39 @@
 /**
- * Who comes into a group of consumers is voted on, because everybody gives up partitions for him: a rebalance. Who leaves is not asked: his partitions have to go to somebody at once.
+ * Admits consumers to a group by a vote, because every member gives up partitions to a newcomer.
+ * Leaving needs no vote, because the freed partitions must be reassigned at once.
  *
- * A candidate opens a voting of all present members and comes in with the votes of more than half. A member that does not vote in time does not count.
+ * A candidate opens a voting among the current members, and needs a majority. Members that do not
+ * vote in time are not counted.
  */
 import { pause, persevere, Voting } from '@quorate/recipes';
 import { type Client, isRecipeError, isZooKeeperError, joinPath } from 'quorate';
 import { Bell } from './bell.ts';
 
-/** How long members have to vote where nothing else is said, in milliseconds. */
+/** The default time that members have to vote. */
 export const VOTE_MS = 5_000;
-/** The pause before a member looks again whether a voting is open, in milliseconds. */
+/** The pause before a member checks again whether a voting is open. */
 const LOOK_AGAIN_MS = 20;
 
-/** What a member says to a candidate. */
 export type Vote = 'yes' | 'no';
 
 export interface Ballot {
-  /** Yes, or nobody has voted. */
+  /** True if the majority voted yes, or nobody voted. */
   readonly admitted: boolean;
   readonly votes: ReadonlyMap<string, string>;
 }
 
-/** Of those who have voted on somebody, not more than half want him in the group. */
+/** Thrown if a candidate does not get a majority of the votes cast. */
 export class NotAdmittedError extends Error {
   override readonly name = 'NotAdmittedError';
   readonly votes: Ballot['votes'];
 
   constructor(candidate: string, votes: Ballot['votes']) {
-    super(`${candidate} may not come in: ${[...votes].map(([voter, choice]) => `${voter} says ${choice}`).join(', ')}`);
+    super(`${candidate} was not admitted: ${[...votes].map(([voter, choice]) => `${voter} says ${choice}`).join(', ')}`);
     this.votes = votes;
   }
 }
 
-/** Asks the members, once; the voting is gone then. Nobody is asked whether he himself may come back. */
+/** Holds one voting and then removes it. A returning candidate does not vote on itself. */
 export async function askMembers(
   client: Client,
   votings: string,
@@ -41,7 +42,7 @@ export async function askMembers(
   const others = members.filter((name) => name !== candidate);
   await removeVotings(client, votings, candidate);
   if (others.length === 0) return { admitted: true, votes: new Map() };
-  // Of this session and this moment: nobody else's, and none of before.
+  // The session id and the time make the path unique.
   const path = joinPath(votings, `${candidate}-${client.sessionId.toString(16)}-${Math.round(client.clock.now())}`);
   const voting = new Voting(client, path);
   await voting.open(others);
@@ -50,7 +51,7 @@ export async function askMembers(
   return { admitted: votes.size === 0 || choice === ('yes' satisfies Vote), votes };
 }
 
-/** Removes what a candidate has left that has died while he was voted on. */
+/** Removes the votings that this candidate left behind in an earlier crash. */
 async function removeVotings(client: Client, votings: string, candidate: string): Promise<void> {
   const { children } = await persevere(client, () => client.getChildren(votings));
   for (const name of children) if (candidateOf(name) === candidate) await removeVoting(client, joinPath(votings, name));
@@ -62,7 +63,7 @@ async function removeVoting(client: Client, path: string): Promise<void> {
     for (const name of children) await removeVoting(client, joinPath(path, name));
     await persevere(client, () => client.delete(path));
   } catch (error) {
-    // The attempt before was performed, or the ensemble has removed what was empty.
+    // An earlier attempt succeeded, or the ensemble has removed the empty container.
     if (!isZooKeeperError(error, 'NO_NODE')) throw error;
   }
 }
@@ -104,12 +105,12 @@ async function vote(client: Client, path: string, member: string, choice: Vote, 
     try {
       return await new Voting(client, path).vote(member, choice, { signal });
     } catch (error) {
-      // It was opened for others, or is over: it goes on without this member.
+      // This member is not one of the voters, or the voting has closed.
       if (isRecipeError(error, 'CONFLICT')) return;
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
     }
     if ((await persevere(client, () => client.exists(path), { signal })) === undefined) return;
-    // Its directory is there, and the voting is not yet.
+    // The directory exists, but the voting is not open yet.
     await pause(client.clock, LOOK_AGAIN_MS, { signal });
   }
 }

@@ -1,4 +1,7 @@
-/** Tells one waiter that something has changed. Rung while nobody waits, it is heard at the next wait; rung often, it is heard once. */
+/**
+ * Notifies one waiter of a change. A ring is remembered until the next wait, and several rings
+ * count as one.
+ */
 export class Bell {
   #rung = false;
   #wake: (() => void) | undefined;

@@ -1,11 +1,14 @@
 /**
- * What carries messages, as a port: a log for each partition of a topic. Who reads which partition, and how far he has come, is not its affair: that is coordination, and stands
- * in znodes. So an engine that keeps messages in order is all it takes: `EmbeddedBroker` keeps them in znodes, `NatsBroker` in NATS JetStream. `checks/repository/messaging/broker-suite.ts` is the contract as tests.
+ * The port for message storage: one log per partition of a topic. The assignment of partitions and
+ * the progress of consumers are kept in znodes, so a broker only has to keep messages in order.
+ *
+ * `EmbeddedBroker` stores them in znodes, and `NatsBroker` in NATS JetStream.
+ * `checks/repository/messaging/broker-suite.ts` tests the contract.
  */
 
 /** A message as it is published. */
 export interface Message {
-  /** Its name for ever. A message that is published or delivered twice has the same id, and is known by it. */
+  /** A unique id. It identifies duplicates if a message is published or delivered twice. */
   readonly id: string;
   /** Messages of one key stay in the order in which they were published. */
   readonly key: string;
@@ -16,45 +19,49 @@ export interface Message {
 export interface Partition {
   /** Letters, digits and hyphens. */
   readonly topic: string;
-  /** From 0. */
+  /** The index of the partition, from 0. */
   readonly index: number;
 }
 
-/** A message as it is kept. */
+/** A stored message. */
 export interface Stored {
   readonly message: Message;
-  /** Its place in the partition, above 0 and above those of all before it; not every number is there. */
+  /** The position in the partition. Positions are positive and ascend, but may skip numbers. */
   readonly position: number;
 }
 
 export interface BrokerOptions {
-  /** Ends the wait. A message may have been kept all the same. */
+  /** Aborts the wait. The message may still have been stored. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface Broker extends AsyncDisposable {
-  /** Makes room for a topic. What is there stays, so it may be asked for again and by many. */
+  /** Creates a topic if it does not exist. Repeated and concurrent calls are safe. */
   open(topic: string, partitions: number): Promise<void>;
 
   /**
-   * Appends a message. It is kept when this resolves, and survives the end of this process and of any one server of the engine. Tries again by itself where the outcome of a try is unknown; in
-   * rare cases the message is there twice then, with one id.
+   * Appends a message. Once this resolves, the message survives a crash of this process or of any
+   * one server of the broker. Retries if the outcome is unknown, which in rare cases stores the
+   * message twice with the same id.
    *
    * @throws BrokerError FULL, TOO_LARGE
    */
   publish(partition: Partition, message: Message, options?: BrokerOptions): Promise<void>;
 
-  /** Messages after a position, in order and without a gap; waits for more, until the signal aborts, which ends the loop. 0 is before the first. Lost connections are its own affair. */
+  /**
+   * Yields every message after a position in order, and waits for more until the signal aborts.
+   * Position 0 is before the first message. The broker handles lost connections itself.
+   */
   read(partition: Partition, after: number, options?: BrokerOptions): AsyncIterable<Stored>;
 
-  /** Nobody will ask for messages up to that position any more: they may be deleted. */
+  /** Allows the broker to delete the messages up to a position. */
   discard(partition: Partition, upTo: number): Promise<void>;
 }
 
 export type BrokerErrorCode =
-  /** A limit is reached: as much waits to be read as may. */
+  /** The limit of stored messages is reached. */
   | 'FULL'
-  /** The message is larger than the engine takes. */
+  /** The message exceeds the size limit. */
   | 'TOO_LARGE';
 
 export class BrokerError extends Error {

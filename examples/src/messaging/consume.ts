@@ -1,4 +1,7 @@
-/** A consumer in a process of its own: `node … consume.ts ORDERS`, in JSON. It says when it has come into the group, and works until it is killed or its parent is gone. */
+/**
+ * A consumer process: `node … consume.ts ORDERS`, with ORDERS in JSON. It prints a line when it has
+ * joined the group, and runs until it is killed or its parent exits.
+ */
 import { connect } from '@quorate/node';
 import { Consumer } from './consumer.ts';
 import { EmbeddedBroker } from './embedded-broker.ts';
@@ -10,7 +13,7 @@ const { connectString, nats, topic, group, name, ledgers } = JSON.parse(process.
 process.on('disconnect', () => process.exit(1));
 
 const client = await connect(connectString, { sessionTimeoutMs: SESSION_TIMEOUT_MS });
-// A process whose session has ended is nobody any more: whoever has started it starts it again.
+// An expired session has lost its membership. Exit, and leave the restart to the supervisor.
 client.onState((state) => {
   if (state === 'EXPIRED') process.exit(1);
 });
@@ -28,4 +31,4 @@ const { ballot } = await Consumer.join({
   },
 });
 const votes = [...ballot.votes].map(([voter, choice]) => `${voter} says ${choice}`);
-console.log(`ready: ${name} has come in, ${votes.join(', ') || 'and nobody was there to ask'}`);
+console.log(`ready: ${name} has joined, ${votes.join(', ') || 'without a vote'}`);

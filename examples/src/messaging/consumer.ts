@@ -1,6 +1,7 @@
 /**
- * A consumer of a topic, one of a group. The partitions are divided among the members so that few move when somebody comes or goes; each is worked on under a lock of its own, so that two members never
- * work on one, whatever either of them believes about who is there (`Partitioner`).
+ * A member of a consumer group. `Partitioner` assigns the partitions so that few of them move when
+ * a member joins or leaves. Each partition has its own lock, so two members never work on the same
+ * one, even if they disagree about the membership.
  */
 import { type Joined, Membership, type OwnedPartition, Partitioner, pause } from '@quorate/recipes';
 import { type Client, joinPath } from 'quorate';
@@ -17,29 +18,32 @@ export interface ConsumerOptions {
   readonly broker: Broker;
   readonly topic: string;
   readonly group: string;
-  /** Of one consumer at a time. */
+  /** A name that no other running consumer has. */
   readonly name: string;
   readonly handler: Handler;
-  /** What it says when somebody wants to come into the group; yes when absent. */
+  /** Returns this consumer's vote on a candidate. Default: yes. */
   readonly decide?: ((candidate: string) => Vote) | undefined;
-  /** How long the others have to vote on it, in milliseconds; 5,000 when absent. */
+  /** The time that the other members have to vote on this consumer. Default: 5,000. */
   readonly voteMs?: number | undefined;
 }
 
-/** What a consumer says about itself, every second: who looks sees who has stopped. */
+/** The status that a consumer publishes every second, so that a stuck consumer can be spotted. */
 export interface Heartbeat {
   readonly partitions: readonly number[];
-  /** Messages since it came. */
+  /** The number of messages handled since the consumer joined. */
   readonly handled: number;
 }
 
-/** The consumers of a group; the data of each are its `Heartbeat`. */
+/** Returns the membership of a group. The data of each member is its `Heartbeat`. */
 export function consumersOf(client: Client, groupPath: string): Membership {
   return new Membership(client, joinPath(groupPath, 'consumers'));
 }
 
 export class Consumer implements AsyncDisposable {
-  /** Settles when it works no more: resolves where it was told to leave. @throws ZooKeeperError SESSION_EXPIRED, and what else `Partitioner.run` rejects with. */
+  /**
+   * Resolves when the consumer has left on request. Rejects with ZooKeeperError SESSION_EXPIRED, or
+   * any other error of `Partitioner.run`.
+   */
   readonly ended: Promise<void>;
   readonly #options: ConsumerOptions;
   readonly #topic: LiveTopic;
@@ -63,11 +67,11 @@ export class Consumer implements AsyncDisposable {
       work: (owned) => this.#work(owned),
     });
     this.ended = this.#run();
-    // Whoever does not ask hears of the end by the client.
+    // A caller that does not await `ended` learns of the failure from the client.
     this.ended.catch(() => {});
   }
 
-  /** Asks the members of the group, and comes in. @throws NotAdmittedError where more than half do not say yes. */
+  /** Asks the members to vote, and joins. @throws NotAdmittedError if there is no majority. */
   static async join(options: ConsumerOptions): Promise<{ readonly consumer: Consumer; readonly ballot: Ballot }> {
     const { client, broker, name, voteMs = VOTE_MS } = options;
     const topic = await new Topics(client, broker).follow(options.topic);
@@ -81,12 +85,12 @@ export class Consumer implements AsyncDisposable {
     return { consumer: new Consumer(options, topic, path, joined), ballot };
   }
 
-  /** Numbers of the partitions that it works on. */
+  /** The indexes of the partitions that this consumer owns. */
   get partitions(): readonly number[] {
     return this.#partitioner.owned.map(({ partition }) => Number(partition)).sort((a, b) => a - b);
   }
 
-  /** Leaves the group once what is under way is done and noted. */
+  /** Finishes the current work, saves the progress, and leaves the group. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new Error('the consumer leaves'));
     await this.ended.catch(() => {});
@@ -100,12 +104,12 @@ export class Consumer implements AsyncDisposable {
     const tasks = [
       this.#partitioner.run({ signal }),
       voteAlways(client, joinPath(this.#path, 'votings'), name, decide, signal),
-      this.#beat(signal),
+      this.#sendHeartbeats(signal),
     ];
     try {
       await Promise.race(tasks);
     } catch (error) {
-      // Whichever hears first that it leaves ends first.
+      // When the consumer leaves, any of the tasks may reject first with the abort reason.
       if (error !== this.#closing.signal.reason) throw error;
     } finally {
       stop.abort(new Error('the consumer has ended'));
@@ -133,23 +137,23 @@ export class Consumer implements AsyncDisposable {
         },
         tries: () => this.#topic.settings,
         gate: (stop) => this.#topic.running(stop),
-        bury: (message, reason) => this.#bury(message, reason),
-        onNoted: () => this.#discarding.look(partition),
+        bury: (message, reason) => this.#publishDeadLetter(message, reason),
+        onNoted: () => this.#discarding.discardHandled(partition),
       });
     } catch (error) {
-      // What fails because the partition is lost is the next owner's affair.
+      // If the partition was lost, its next owner redoes the failed work.
       if (!owned.signal.aborted) throw error;
     }
   }
 
-  #bury({ id, key, body }: Message, reason: string): Promise<void> {
+  #publishDeadLetter({ id, key, body }: Message, reason: string): Promise<void> {
     const { group } = this.#options;
-    // Each group has its own opinion, and a broker that knows ids keeps both.
+    // Prefix the id with the group, so that a deduplicating broker keeps one letter per group.
     const letter: Message = { id: `${group}/${id}`, key, body: JSON.stringify({ group, reason, body }) };
     return this.#options.broker.publish({ topic: deadLettersOf(this.#topic.name), index: 0 }, letter);
   }
 
-  async #beat(signal: AbortSignal): Promise<void> {
+  async #sendHeartbeats(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.#joined.update(JSON.stringify({ partitions: this.partitions, handled: this.#handled } satisfies Heartbeat));
       await pause(this.#options.client.clock, HEARTBEAT_MS, { signal }).catch(() => {});

@@ -1,18 +1,18 @@
-/** Messages go when all groups of consumers have come past them. */
+/** Discards the messages that every consumer group has handled. */
 import { persevere } from '@quorate/recipes';
 import { type Client, joinPath } from 'quorate';
 import type { Broker, Partition } from './broker.ts';
 import type { Progress } from './progress.ts';
 import { pathOf } from './topics.ts';
 
-/** How often a partition is looked at, at most, in milliseconds. */
+/** The shortest interval between two checks of a partition. */
 const INTERVAL_MS = 1_000;
 
 export class Discarding {
   readonly #client: Client;
   readonly #broker: Broker;
   readonly #groups: string;
-  readonly #lookedAt = new Map<number, number>();
+  readonly #checkedAt = new Map<number, number>();
 
   constructor(client: Client, broker: Broker, topic: string) {
     this.#client = client;
@@ -20,29 +20,29 @@ export class Discarding {
     this.#groups = joinPath(pathOf(topic), 'groups');
   }
 
-  /** Discards what can be, unless that was done a moment ago. */
-  async look(partition: Partition): Promise<void> {
+  /** Discards the handled messages, unless the partition was checked within `INTERVAL_MS`. */
+  async discardHandled(partition: Partition): Promise<void> {
     const now = this.#client.clock.now();
-    if (now - (this.#lookedAt.get(partition.index) ?? Number.NEGATIVE_INFINITY) < INTERVAL_MS) return;
-    this.#lookedAt.set(partition.index, now);
-    const position = await this.#pastAll(partition);
+    if (now - (this.#checkedAt.get(partition.index) ?? Number.NEGATIVE_INFINITY) < INTERVAL_MS) return;
+    this.#checkedAt.set(partition.index, now);
+    const position = await this.#slowestPosition(partition);
     if (position > 0) await this.#broker.discard(partition, position);
   }
 
-  /** 0 where a group has not begun, or one has come while the others were asked. */
-  async #pastAll({ index }: Partition): Promise<number> {
-    const groups = await this.#known();
+  /** Returns the slowest group's position, or 0 if a group has not started or has just appeared. */
+  async #slowestPosition({ index }: Partition): Promise<number> {
+    const groups = await this.#listGroups();
     const reads = groups.map((group) => ({ op: 'getData', path: joinPath(this.#groups, `${group}/progress/${index}`) }) as const);
     const results = await persevere(this.#client, () => this.#client.multiRead(reads));
     const positions = results.map(({ data }) =>
       data === undefined ? 0 : (JSON.parse(new TextDecoder().decode(data)) as Progress).position,
     );
-    // What was published since another group came may be among what these have handled by now.
-    const now = await this.#known();
+    // A group that appeared meanwhile may need messages that the other groups have handled.
+    const now = await this.#listGroups();
     return now.every((group) => groups.includes(group)) ? Math.min(...positions) : 0;
   }
 
-  async #known(): Promise<readonly string[]> {
+  async #listGroups(): Promise<readonly string[]> {
     return (await persevere(this.#client, () => this.#client.getChildren(this.#groups))).children;
   }
 }

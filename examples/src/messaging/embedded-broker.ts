@@ -1,7 +1,9 @@
 /**
- * Messages in znodes: for small messages, and not many that wait. Nothing else has to run.
+ * Stores messages in znodes. It needs no other service, but suits only small backlogs of small
+ * messages.
  *
- * Each message is a sequential child of its partition. Every server keeps all of them in memory, and a reader lists a partition whenever it has changed: that is why both limits are low.
+ * Each message is a sequential child of its partition. The limits are low because every server
+ * keeps all messages in memory, and a reader lists the partition after every change.
  */
 import { persevere } from '@quorate/recipes';
 import { type Client, CreateMode, isZooKeeperError, joinPath } from 'quorate';
@@ -10,13 +12,16 @@ import { type Broker, BrokerError, type BrokerOptions, type Message, type Partit
 
 const MESSAGES_MAX = 5_000;
 const MESSAGE_BYTES_MAX = 16 * 1024;
-/** Messages that are asked for, or deleted, at once. */
+/** The number of messages to read or delete at once. */
 const BATCH = 50;
 
 export interface EmbeddedBrokerOptions {
-  /** The directory, which is made when needed. */
+  /** The root znode, which is created if needed. */
   readonly root: string;
-  /** How many messages may wait in a partition; 5,000 when absent. Those who publish at once may exceed it by one each. */
+  /**
+   * The most messages in a partition. Concurrent publishers may exceed it by one each. Default:
+   * 5,000.
+   */
   readonly messagesMax?: number | undefined;
   /** The largest message, in bytes, with its id and key; 16 KiB when absent. */
   readonly messageBytesMax?: number | undefined;
@@ -38,22 +43,20 @@ export class EmbeddedBroker implements Broker {
   async open(topic: string, partitions: number): Promise<void> {
     const paths = [this.#root, joinPath(this.#root, topic)];
     for (let index = 0; index < partitions; index++) paths.push(this.#directory({ topic, index }));
-    for (const path of paths) await this.#unlessDone('NODE_EXISTS', () => this.#client.create(path));
+    for (const path of paths) await this.#writeIdempotently('NODE_EXISTS', () => this.#client.create(path));
   }
 
   async publish(partition: Partition, message: Message, options?: BrokerOptions): Promise<void> {
     const data = new TextEncoder().encode(JSON.stringify(message));
     if (data.length > this.#messageBytesMax)
-      throw new BrokerError('TOO_LARGE', `message ${message.id} has ${data.length} bytes, and ${this.#messageBytesMax} are the most`);
+      throw new BrokerError('TOO_LARGE', `message ${message.id} has ${data.length} bytes; the limit is ${this.#messageBytesMax}`);
     const directory = this.#directory(partition);
     const stat = await persevere(this.#client, () => this.#client.exists(directory, options), options);
     if (stat === undefined) throw new TypeError(`there is no partition ${partition.index} of ${partition.topic}: open the topic first`);
     if (stat.numChildren >= this.#messagesMax)
-      throw new BrokerError(
-        'FULL',
-        `${stat.numChildren} messages wait in partition ${partition.index} of ${partition.topic}, and no more may`,
-      );
-    // Safe to repeat. Only a message that was read and discarded before it is looked for is there twice.
+      throw new BrokerError('FULL', `partition ${partition.index} of ${partition.topic} is full: it holds ${stat.numChildren} messages`);
+    // A protected create is safe to retry. It makes a duplicate only if the message is read and
+    // discarded before the retry looks for it.
     await this.#client.create(joinPath(directory, 'm-'), data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, protected: true, ...options });
   }
 
@@ -65,7 +68,7 @@ export class EmbeddedBroker implements Broker {
     try {
       let position = after;
       while (signal?.aborted !== true) {
-        const names = await this.#names(directory, position);
+        const names = await this.#listMessages(directory, position);
         for (let i = 0; i < names.length; i += BATCH) {
           for (const stored of await this.#load(directory, names.slice(i, i + BATCH))) {
             if (signal?.aborted) return;
@@ -82,10 +85,10 @@ export class EmbeddedBroker implements Broker {
 
   async discard(partition: Partition, upTo: number): Promise<void> {
     const directory = this.#directory(partition);
-    const names = (await this.#names(directory, 0)).filter((name) => positionOf(name) <= upTo);
+    const names = (await this.#listMessages(directory, 0)).filter((name) => positionOf(name) <= upTo);
     for (let i = 0; i < names.length; i += BATCH) {
       const batch = names.slice(i, i + BATCH).map((name) => joinPath(directory, name));
-      await Promise.all(batch.map((path) => this.#unlessDone('NO_NODE', () => this.#client.delete(path))));
+      await Promise.all(batch.map((path) => this.#writeIdempotently('NO_NODE', () => this.#client.delete(path))));
     }
   }
 
@@ -93,13 +96,13 @@ export class EmbeddedBroker implements Broker {
     return Promise.resolve();
   }
 
-  /** Names of messages after a position, in order. */
-  async #names(directory: string, after: number): Promise<readonly string[]> {
+  /** Lists the names of the messages after a position, in order. */
+  async #listMessages(directory: string, after: number): Promise<readonly string[]> {
     const { children } = await persevere(this.#client, () => this.#client.getChildren(directory));
     return children.filter((name) => positionOf(name) > after).sort((a, b) => positionOf(a) - positionOf(b));
   }
 
-  /** Messages by name. What was discarded meanwhile is left out. */
+  /** Reads messages by name, and skips those that were discarded meanwhile. */
   async #load(directory: string, names: readonly string[]): Promise<readonly Stored[]> {
     const reads = names.map((name) => ({ op: 'getData', path: joinPath(directory, name) }) as const);
     const results = await persevere(this.#client, () => this.#client.multiRead(reads));
@@ -110,8 +113,8 @@ export class EmbeddedBroker implements Broker {
     });
   }
 
-  /** Repeats a write over lost connections, where the answer that it was done already is as good. */
-  async #unlessDone(code: 'NODE_EXISTS' | 'NO_NODE', write: () => Promise<unknown>): Promise<void> {
+  /** Retries a write after a connection loss, and treats the error `code` as success. */
+  async #writeIdempotently(code: 'NODE_EXISTS' | 'NO_NODE', write: () => Promise<unknown>): Promise<void> {
     try {
       await persevere(this.#client, write);
     } catch (error) {
@@ -124,7 +127,7 @@ export class EmbeddedBroker implements Broker {
   }
 }
 
-/** ZooKeeper counts the children of a znode from 0, up to 2^31 − 1 in its life. */
+/** Converts a sequence number, which runs from 0 to 2^31 − 1, to a position. */
 function positionOf(name: string): number {
   return Number(name.slice(-10)) + 1;
 }

@@ -1,14 +1,17 @@
-/** What the consumers of the example have handled: each writes lines to a file of its own, and in the end all files are compared with what was published. */
+/**
+ * Each consumer appends the messages that it handles to its own file. An auditor compares the files
+ * with what was published.
+ */
 import { appendFileSync, closeSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Message } from './broker.ts';
 
-/** One message, handled once. */
+/** One handling of a message. */
 interface Entry {
-  /** Of the owner of the partition at that time. */
+  /** The fencing token of the partition's owner at that time. */
   readonly token: number;
   readonly key: string;
-  /** Counts the messages of the key from 1. */
+  /** The number of the message within its key, from 1. */
   readonly number: number;
   readonly id: string;
 }
@@ -20,24 +23,24 @@ export class Ledger {
     this.#file = join(folder, `${consumer}.txt`);
   }
 
-  /** Returns when it is written: a process that is killed has handled what stands here, and nothing else. */
+  /** Writes synchronously, so the file is accurate even if the process is killed. */
   write({ key, body, id }: Message, token: number): void {
     appendFileSync(this.#file, `${token} ${key} ${body} ${id}\n`);
   }
 }
 
 export interface Audit {
-  /** Different messages that were handled. */
+  /** The number of distinct messages handled. */
   readonly messages: number;
-  /** How often one was handled again. */
+  /** The number of times that a message was handled again. */
   readonly duplicates: number;
-  /** Of those that were published. */
+  /** The number of published messages that were never handled. */
   readonly missing: number;
-  /** Messages that came before an earlier one of their key. */
+  /** The number of messages handled after a later message with the same key. */
   readonly outOfOrder: number;
 }
 
-/** Reads the ledgers of a folder, each from where it was read last. */
+/** Reads the ledgers in a folder incrementally. */
 export class Auditor {
   readonly #folder: string;
   readonly #files = new Map<string, number>();
@@ -48,8 +51,8 @@ export class Auditor {
     this.#folder = folder;
   }
 
-  /** How many different messages were handled until now. */
-  look(): number {
+  /** Reads the new lines, and returns the number of distinct messages handled so far. */
+  poll(): number {
     for (const name of readdirSync(this.#folder)) {
       const file = openSync(join(this.#folder, name), 'r');
       const from = this.#files.get(name) ?? 0;
@@ -66,8 +69,8 @@ export class Auditor {
 
   /** @param published how many messages of each key were published. */
   finish(published: ReadonlyMap<string, number>): Audit {
-    this.look();
-    // A partition has one owner after another, by the order of their tokens. What one of them has written is in order.
+    this.poll();
+    // Tokens order the owners of a partition. The sort is stable, so each owner's order is kept.
     this.#entries.sort((a, b) => a.token - b.token);
     const seen = new Set<string>();
     const last = new Map<string, number>();

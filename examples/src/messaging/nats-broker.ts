@@ -1,7 +1,8 @@
 /**
- * Messages in NATS JetStream, for real volume: a stream for each topic, a subject for each partition. NATS keeps the messages; who reads what stays in znodes.
+ * Stores messages in NATS JetStream, for high volume: one stream per topic, and one subject per
+ * partition. The assignment of partitions stays in znodes.
  *
- * Works with `nats-server` 2.9, as Debian 12 has it, and later ones.
+ * Works with `nats-server` 2.9 (Debian 12) and later.
  */
 import {
   DeliverPolicy,
@@ -18,23 +19,23 @@ import { type Broker, BrokerError, type BrokerOptions, type Message, type Partit
 
 const STREAM_BYTES_MAX = 1024 ** 3;
 const MESSAGE_BYTES_MAX = 512 * 1024;
-/** How long the server knows the ids of messages, in milliseconds: a try that is repeated within that is kept once. */
+/** The deduplication window. A message that is published again within it is stored once. */
 const DUPLICATES_MS = 120_000;
 const ATTEMPT_MS = 2_000;
 const ATTEMPTS = 15;
 const RECONNECT_MS = 200;
-/** Messages that are under way to a reader at most. */
+/** The most messages in flight to a reader. */
 const AHEAD_MAX = 500;
-/** A reader that hears nothing for twice that time, in milliseconds, asks anew. */
+/** The heartbeat interval. A reader that hears nothing for twice this long pulls again. */
 const SILENCE_MS = 500;
 const NANOSECONDS = 1_000_000;
 
 export interface NatsBrokerOptions {
   /** `host:port`, of one server or more. */
   readonly servers: string | string[];
-  /** The most that a topic keeps, in bytes; 1 GiB when absent. */
+  /** The size limit of a topic, in bytes. Default: 1 GiB. */
   readonly streamBytesMax?: number | undefined;
-  /** The largest body, in bytes; 512 KiB when absent. NATS itself takes 1 MiB, unless its configuration says otherwise. */
+  /** The largest body, in bytes. Default: 512 KiB. NATS's own default limit is 1 MiB. */
   readonly messageBytesMax?: number | undefined;
 }
 
@@ -59,7 +60,7 @@ export class NatsBroker implements Broker {
   }
 
   async open(topic: string): Promise<void> {
-    // Asked for again with the same properties, NATS gives the stream that is there.
+    // If a stream with the same properties exists, NATS returns it.
     await this.#manager.streams.add({
       name: topic,
       subjects: [`${topic}.*`],
@@ -73,7 +74,7 @@ export class NatsBroker implements Broker {
   async publish(partition: Partition, { id, key, body }: Message, { signal }: BrokerOptions = {}): Promise<void> {
     const data = new TextEncoder().encode(body);
     if (data.length > this.#messageBytesMax)
-      throw new BrokerError('TOO_LARGE', `message ${id} has ${data.length} bytes, and ${this.#messageBytesMax} are the most`);
+      throw new BrokerError('TOO_LARGE', `message ${id} has ${data.length} bytes; the limit is ${this.#messageBytesMax}`);
     const fields = headers();
     fields.set('Key', key);
     for (let attempt = 1; ; attempt++) {
@@ -90,7 +91,7 @@ export class NatsBroker implements Broker {
 
   async *read(partition: Partition, after: number, { signal }: BrokerOptions = {}): AsyncGenerator<Stored> {
     if (signal?.aborted) return;
-    // An ordered consumer: it begins anew behind what it has given wherever something is missing.
+    // An ordered consumer restarts after its last delivered message if it detects a gap.
     const consumer = await this.#streams.consumers.get(partition.topic, {
       filter_subjects: subjectOf(partition),
       ...(after === 0 ? { deliver_policy: DeliverPolicy.All } : { deliver_policy: DeliverPolicy.StartSequence, opt_start_seq: after + 1 }),
@@ -131,6 +132,6 @@ function subjectOf({ topic, index }: Partition): string {
 
 function refusal({ topic }: Partition, error: JetStreamApiError): Error {
   if (/maximum (bytes|messages) exceeded/.test(error.message))
-    return new BrokerError('FULL', `the topic ${topic} keeps as much as it may: ${error.message}`);
+    return new BrokerError('FULL', `the topic ${topic} is full: ${error.message}`);
   return error;
 }

@@ -1,4 +1,4 @@
-/** A `nats-server` of one's own, on a free port of 127.0.0.1 and with files in a temporary folder that goes with it. */
+/** Runs a private `nats-server` on a free port of 127.0.0.1, in a temporary folder. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -15,11 +15,11 @@ export class NatsServer implements AsyncDisposable {
 
   private constructor(folder: string) {
     this.#folder = folder;
-    // However this process ends, the other one does.
+    // Kill the child when this process exits.
     process.on('exit', this.#onExit);
   }
 
-  /** Resolves when it takes connections. @throws Error that says what to install where there is no `nats-server` on the PATH. */
+  /** Resolves when the server is ready. @throws Error if `nats-server` is not on the PATH. */
   static async start(): Promise<NatsServer> {
     const server = new NatsServer(await mkdtemp(join(tmpdir(), 'quorate-nats-')));
     try {
@@ -36,11 +36,11 @@ export class NatsServer implements AsyncDisposable {
     return this.#address;
   }
 
-  /** kill -9, and another process on the same port with the same files. */
+  /** Kills the server with SIGKILL, and starts it again with the same port and files. */
   async restart(): Promise<void> {
     await this.#kill();
     const [host, port] = this.#address.split(':') as [string, string];
-    // Port -1: any that is free.
+    // Port -1 selects a free port.
     const args = ['--addr', host, '--port', port, '--jetstream', '--store_dir', this.#folder];
     this.#process = spawn('nats-server', args, { stdio: ['ignore', 'ignore', 'pipe'] });
     this.#address = await addressOf(this.#process);
@@ -62,7 +62,7 @@ export class NatsServer implements AsyncDisposable {
   }
 }
 
-/** What it says about itself, on stderr, before it is ready. */
+/** Reads the server's stderr until it is ready, and returns its address. */
 function addressOf(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let said = '';

@@ -1,37 +1,43 @@
 /**
- * What the owner of a partition notes of its progress, and when: behind the work, many messages at a time, or before a try where that is called for: the first of an owner, every one after a failure, and
- * those of many messages where the owner before has ended without a word. A try is noted when its message is there and right before it begins, so that nothing else counts as one.
+ * Decides when the owner of a partition saves its progress.
+ *
+ * Normally it saves after the work, for many messages at once. It also saves before a try:
+ * - for its first message,
+ * - after a failed try,
+ * - for each of the first `CAREFUL_MESSAGES`, if the previous owner left a message unfinished.
+ *
+ * A try is recorded just before the handler runs, so an idle owner uses up no tries.
  */
 import type { CallOptions, Client, Timer } from 'quorate';
 import type { OwnProgress, Progress } from './progress.ts';
 
-/** The longest that a message is handled and not noted, in milliseconds: so much is handled again when a consumer dies. */
+/** The longest delay before progress is saved. This much work is repeated if a consumer dies. */
 const NOTE_MS = 50;
 
 export interface NoteEvents {
-  /** What is written is noted once this resolves. */
+  /** Called after each save. The next save waits for it. */
   readonly onNoted?: ((position: number) => Promise<void>) | undefined;
-  /** A note behind the work could not be written. */
+  /** Called if a background save fails. */
   readonly onFailed: (error: unknown) => void;
 }
 
-/** How many messages are noted one by one where an owner has ended without a word; else it is the first alone. */
+/** The number of messages that are recorded one by one after an owner left one unfinished. */
 const CAREFUL_MESSAGES = 100;
 
 export class Notes {
   readonly #client: Client;
   readonly #own: OwnProgress;
   readonly #events: NoteEvents;
-  /** The last message that was handled. */
+  /** The position of the last handled message. */
   #position: number;
-  /** Tries of the next one that have failed, or have ended with their owner. */
+  /** The number of tries of the next message that failed or died with their owner. */
   #failed: number;
-  /** How often the next one was begun, as the znode is to say. */
+  /** The number of started tries of the next message, which the next save writes. */
   #begun: number;
-  /** How many messages are still noted one by one. */
+  /** The number of messages that must still be recorded one by one. */
   #careful: number;
   #timer: Timer | undefined;
-  /** Settles when everything so far is written. After one that fails nothing more is. */
+  /** The chain of saves. After one fails, no later save runs. */
   #written: Promise<void> = Promise.resolve();
 
   constructor(client: Client, own: OwnProgress, { position, begun }: Progress, events: NoteEvents) {
@@ -49,21 +55,24 @@ export class Notes {
     return this.#failed + 1;
   }
 
-  /** Resolves when the next try may begin: at once, or when that is noted. @throws as `OwnProgress.save`, also where an earlier note has failed. */
+  /**
+   * Records the start of a try, if necessary.
+   * @throws as `OwnProgress.save`, also if an earlier save has failed.
+   */
   async begin(): Promise<void> {
     if (this.#failed === 0 && this.#careful === 0) return;
     this.#begun = this.attempt;
     await this.#write();
   }
 
-  /** A try has failed. Resolves when it is noted. @throws as `begin`. */
+  /** Records a failed try. @throws as `begin`. */
   async failed(): Promise<void> {
     this.#failed++;
     this.#begun = this.#failed;
     await this.#write();
   }
 
-  /** A message is handled, or put away. It is noted soon. */
+  /** Marks a message as handled or dead, and schedules a save. */
   handled(position: number): void {
     this.#position = position;
     this.#failed = 0;
@@ -75,7 +84,10 @@ export class Notes {
     });
   }
 
-  /** Notes what is not noted yet; a try that was cut short does not count. Nothing where the session may have ended: the next owner has begun then. */
+  /**
+   * Saves the final progress, without counting an interrupted try. Saves nothing if the session may
+   * have expired, because the next owner may have started.
+   */
   async end(): Promise<void> {
     this.#timer?.cancel();
     this.#begun = this.#failed;

@@ -1,9 +1,9 @@
-/** What the processes of the example agree on. */
+/** The settings and types that the processes of the example share. */
 
-/** What a consumer is told when it is started. */
+/** The arguments of a consumer process. */
 export interface Orders {
   readonly connectString: string;
-  /** Where `nats-server` is; messages are in znodes when absent. */
+  /** The address of `nats-server`. Without it, messages are stored in znodes. */
   readonly nats?: string | undefined;
   readonly topic: string;
   readonly group: string;
@@ -12,12 +12,12 @@ export interface Orders {
   readonly ledgers: string;
 }
 
-/** Where messages in znodes are. */
+/** The root znode of the embedded broker. */
 export const MESSAGES = '/messages';
 
 /** The body of a message that no consumer can handle. */
 export const SPOILT = 'spoilt';
 export const SPOILT_MESSAGES = 5;
 
-/** Short, so that the example is: whoever dies is missed after that, in milliseconds. */
+/** The time after which a dead process is noticed. It is short to keep the example short. */
 export const SESSION_TIMEOUT_MS = 3_000;

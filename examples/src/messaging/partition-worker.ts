@@ -1,9 +1,13 @@
 /**
- * The work of a consumer on one partition that it owns: reads, hands each message to the handler, notes how far it has come, and puts away what cannot be handled.
+ * Consumes one partition: passes each message to the handler, and saves the progress.
  *
- * A message is handled at least once. Progress is noted behind the work, so what an owner had handled last is handled again by the next one. A message that fails is tried again before the
- * next one is, because messages of its key may follow; after so many tries it becomes a dead letter. A message with which its consumer dies counts as tried, too: each owner notes that it begins with
- * its first message, and one that finds such a note of another notes every single message, until it is past the one that kills.
+ * A message is handled at least once. Progress is saved after the work, so the next owner may
+ * repeat the last few messages. A failing message is retried before any later one, to keep the
+ * order of its key. After `triesMax` tries it becomes a dead letter.
+ *
+ * A crash during a message also counts as a try. Each owner records that it starts its first
+ * message. If a successor finds such a record, it records every message until it has passed the one
+ * that causes the crash.
  */
 import { pause } from '@quorate/recipes';
 import type { Client } from 'quorate';
@@ -11,27 +15,31 @@ import type { Broker, Message, Partition, Stored } from './broker.ts';
 import { Notes } from './notes.ts';
 import { OwnProgress } from './progress.ts';
 
-/** What a handler knows besides the message. */
+/** The context in which a handler gets a message. */
 export interface Delivery {
   /**
-   * Aborts when the partition is not the consumer's any more: somebody else may be given the same message from then on. Ask the delivery for it before whatever counts, as one does with a `Hold`: a
-   * signal that was taken from it earlier does not look at the clock.
+   * Aborts when the consumer loses the partition; another consumer may then get the same message.
+   * As with a `Hold`, read this property again before each critical action. Reading it checks the
+   * clock, which a saved reference to the signal does not.
    */
   readonly signal: AbortSignal;
-  /** Greater than those of all earlier owners of the partition: a store that refuses smaller ones than it has seen is safe from a consumer that was taken for dead. */
+  /**
+   * A number greater than that of every earlier owner of the partition. A store that rejects lower
+   * tokens than it has seen is safe from a consumer that was presumed dead.
+   */
   readonly fencingToken: number;
-  /** 1 for the first try, as far as is known. */
+  /** The number of this try, from 1. Tries that were never recorded are not counted. */
   readonly attempt: number;
 }
 
-/** Resolves when the message is handled. What it throws is a failed try. */
+/** Handles a message. If it throws or rejects, the try has failed. */
 export type Handler = (message: Message, delivery: Delivery) => Promise<void> | void;
 
-/** What may change while it works. */
+/** The retry settings, which may change while the worker runs. */
 export interface Tries {
   /** How often a message is tried before it is a dead letter. */
   readonly triesMax: number;
-  /** The pause before it is tried again, in milliseconds. */
+  /** The pause before a retry. */
   readonly retryMs: number;
 }
 
@@ -39,22 +47,25 @@ export interface WorkOptions {
   readonly client: Client;
   readonly broker: Broker;
   readonly partition: Partition;
-  /** The znode of its progress. */
+  /** The znode that holds the progress. */
   readonly progressPath: string;
-  /** Aborts when the partition has to be given up. Asked for again before each try. */
+  /** Aborts when the partition must be given up. The worker reads it again before each try. */
   readonly signal: AbortSignal;
   readonly fencingToken: number;
   readonly handler: Handler;
   readonly tries: () => Tries;
-  /** Resolves when the consumer may go on: at once, unless the topic is paused. */
+  /** Resolves at once, or when a paused topic is resumed. */
   readonly gate: (signal: AbortSignal) => Promise<void>;
-  /** Keeps a message that could not be handled. It may be called twice for one. */
+  /** Stores a dead letter. It may be called twice for the same message. */
   readonly bury: (message: Message, reason: string) => Promise<void>;
-  /** Told of progress once it is noted. */
+  /** Called after the progress is saved. */
   readonly onNoted?: ((position: number) => Promise<void>) | undefined;
 }
 
-/** Resolves when the signal has aborted and nothing is under way any more. @throws RecipeError CONFLICT where the partition has another owner by now. */
+/**
+ * Works until the signal aborts and the current try has ended.
+ * @throws RecipeError CONFLICT if another owner has taken over the partition.
+ */
 export async function work(options: WorkOptions): Promise<void> {
   const { client, progressPath, fencingToken, broker, partition } = options;
   const { progress, own } = await OwnProgress.takeOver(client, progressPath, fencingToken);
@@ -67,7 +78,7 @@ export async function work(options: WorkOptions): Promise<void> {
       notes.handled(stored.position);
     }
   } catch (error) {
-    // What was under way is the next owner's.
+    // After an abort, the next owner redoes the interrupted message.
     if (!signal.aborted) throw error;
   } finally {
     await notes.end();
@@ -75,10 +86,11 @@ export async function work(options: WorkOptions): Promise<void> {
   overtaken.signal.throwIfAborted();
 }
 
-/** Tries a message until it is handled or buried. @throws the signal's reason. */
+/** Tries a message until it is handled or becomes a dead letter. @throws the signal's reason. */
 async function handle(options: WorkOptions, notes: Notes, { message }: Stored, signal: AbortSignal): Promise<void> {
   const { client, handler, fencingToken } = options;
-  // To be asked for its signal makes the hold look at the clock: a process that stood still may be woken by other things first.
+  // Reading `options.signal` makes the hold check the clock. After a pause of the process, this
+  // code may run before the hold's timer.
   const throwIfLost = (): void => {
     options.signal.throwIfAborted();
     signal.throwIfAborted();

@@ -1,4 +1,4 @@
-/** Producers of a topic: a group whose members are known, and whose failure is seen. */
+/** The producers of a topic form a group, so that others can see when one fails. */
 import { hashText, type Joined, Membership } from '@quorate/recipes';
 import { type Client, joinPath } from 'quorate';
 import type { Broker, BrokerOptions, Message } from './broker.ts';
@@ -8,11 +8,11 @@ export interface ProducerOptions {
   readonly client: Client;
   readonly broker: Broker;
   readonly topic: string;
-  /** Of one producer at a time. */
+  /** A name that no other running producer has. */
   readonly name: string;
 }
 
-/** The producers of a topic. A view of them shows who comes and who fails. */
+/** Returns the membership of a topic's producers. */
 export function producersOf(client: Client, topic: string): Membership {
   return new Membership(client, joinPath(pathOf(topic), 'producers'));
 }
@@ -35,8 +35,9 @@ export class Producer implements AsyncDisposable {
   }
 
   /**
-   * Appends a message to the partition of its key. Messages of one key keep their order where each is published after the one before has been. Where it is not known whether one was kept,
-   * publish it again with the same id.
+   * Appends a message to the partition of its key. Messages with the same key keep their order if
+   * each call is awaited before the next. If the outcome is unknown, publish again with the same
+   * id.
    *
    * @throws as `Broker.publish`.
    */

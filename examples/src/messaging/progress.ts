@@ -1,26 +1,26 @@
 /**
- * How far a group of consumers has come in a partition, in a znode: `{ position, begun, token }`.
+ * A consumer group's progress in one partition, stored in a znode as `{ position, begun, token }`.
  *
- * Invariant: the znode is changed by the present owner of the partition alone. Each owner begins with a write, and every write names the version that the one before has left; so whoever has lost the
- * partition finds that out when it writes, however late.
+ * Invariant: only the current owner of the partition changes the znode. Each owner starts with a
+ * write, and every write checks the version. So any write of a former owner fails, however late.
  */
 import { persevere, RecipeError } from '@quorate/recipes';
 import { type CallOptions, type Client, isZooKeeperError } from 'quorate';
 
 export interface Progress {
-  /** The last message that was handled, and all before it; 0 for none. */
+  /** The position up to which all messages are handled, or 0 if none is. */
   readonly position: number;
-  /** How often the next one was begun, as far as is known. */
+  /** The number of recorded tries of the next message. */
   readonly begun: number;
 }
 
 export const NOTHING: Progress = { position: 0, begun: 0 };
 
-/** The progress of a partition, as its owner keeps it. */
+/** The owner's handle on the progress of a partition. */
 export class OwnProgress {
   readonly #client: Client;
   readonly #path: string;
-  /** The owner, by the token of its hold: no other writes the same text. */
+  /** The owner's fencing token. It makes this owner's writes recognisable. */
   readonly #token: number;
   #version: number;
 
@@ -32,9 +32,9 @@ export class OwnProgress {
   }
 
   /**
-   * Takes the progress over: from then on nobody else notes anything.
+   * Takes over the progress, so that every later save by an earlier owner fails.
    *
-   * @throws RecipeError CONFLICT where somebody else takes it over at the same time.
+   * @throws RecipeError CONFLICT if another owner takes over at the same time.
    */
   static async takeOver(client: Client, path: string, token: number): Promise<{ readonly progress: Progress; readonly own: OwnProgress }> {
     const { progress, version } = await read(client, path);
@@ -43,7 +43,7 @@ export class OwnProgress {
     return { progress, own };
   }
 
-  /** @throws RecipeError CONFLICT where somebody else has taken it over. */
+  /** @throws RecipeError CONFLICT if another owner has taken over. */
   async save({ position, begun }: Progress, options?: CallOptions): Promise<void> {
     const text = JSON.stringify({ position, begun, token: this.#token });
     for (let repeated = false; ; repeated = true) {
@@ -55,7 +55,7 @@ export class OwnProgress {
         if (isZooKeeperError(error, 'CONNECTION_LOSS')) {
           await this.#client.connected(options);
         } else if (isZooKeeperError(error, 'BAD_VERSION')) {
-          // The attempt before may have been performed.
+          // The previous attempt may have succeeded.
           if (!repeated || !(await this.#isSaved(text, options)))
             throw new RecipeError('CONFLICT', `${this.#path} has another owner by now`, { cause: error });
           return;
@@ -74,7 +74,7 @@ export class OwnProgress {
   }
 }
 
-/** What is noted of a partition; nothing where nobody has begun yet, whose znode is made then. */
+/** Reads the progress of a partition, and creates its znode if it does not exist. */
 async function read(client: Client, path: string): Promise<{ readonly progress: Progress; readonly version: number }> {
   for (;;) {
     try {

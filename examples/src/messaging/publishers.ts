@@ -1,4 +1,7 @@
-/** The producers of the example: two, which share the keys between them. The session of one of them ends on the way; it comes back under its name and goes on where it was. */
+/**
+ * The example's two producers, each with half of the keys. If a producer's session expires, it
+ * rejoins under the same name and resumes.
+ */
 import { type Client, type Ensemble, isZooKeeperError } from 'quorate';
 import type { Broker } from './broker.ts';
 import { SESSION_TIMEOUT_MS, SPOILT, SPOILT_MESSAGES } from './orders.ts';
@@ -10,14 +13,14 @@ const KEYS = 100;
 export interface PublishersOptions {
   readonly ensemble: Ensemble;
   readonly topic: string;
-  /** For the client of a producer. */
+  /** Returns the broker for a producer's client. */
   readonly brokerOf: (client: Client) => Broker;
-  /** How many, besides the spoilt ones. */
+  /** The number of messages, not counting the spoilt ones. */
   readonly messages: number;
 }
 
 export class Publishers {
-  /** How many messages of each key are published. Their bodies are their numbers, from 1. */
+  /** The number of published messages per key. The body of a message is its number, from 1. */
   readonly published = new Map<string, number>();
   readonly #options: PublishersOptions;
   readonly #clients = new Map<string, Client>();
@@ -28,26 +31,26 @@ export class Publishers {
     this.#options = options;
   }
 
-  /** Resolves when all are published. */
+  /** Publishes all messages. */
   async run(): Promise<void> {
     await Promise.all(NAMES.map((name, index) => this.#produce(name, index)));
   }
 
-  /** Resolves when so large a part of them is published. */
+  /** Resolves when this share of the messages is published. */
   until(share: number): Promise<void> {
     const count = share * this.#options.messages;
     if (this.#count >= count) return Promise.resolve();
     return new Promise((reached) => this.#goals.push({ count, reached }));
   }
 
-  /** Ends the session of a producer, as when its process has died. @returns its name. */
+  /** Expires the session of a producer, as if its process had died. @returns its name. */
   failOne(): string {
     const [name] = NAMES;
     this.#options.ensemble.expireSession(this.#clients.get(name) as Client);
     return name;
   }
 
-  /** A producer, over all its sessions. */
+  /** Runs a producer, and reconnects if its session expires. */
   async #produce(name: string, index: number): Promise<void> {
     const { ensemble, topic, brokerOf } = this.#options;
     for (;;) {
@@ -68,7 +71,7 @@ export class Publishers {
     }
   }
 
-  /** One after another, because their order counts; the keys go side by side. */
+  /** Publishes the messages of one key in sequence, to keep their order. */
   async #publishKey(client: Client, producer: Producer, key: string): Promise<void> {
     const last = this.#options.messages / KEYS;
     for (;;) {
@@ -79,7 +82,7 @@ export class Publishers {
       this.#count++;
       const [goal] = this.#goals;
       if (goal !== undefined && this.#count >= goal.count) this.#goals.shift()?.reached();
-      // Over NATS it could go on without a session, but nobody would know it any more.
+      // NATS would accept more messages, but the producer has left the group. Throw, to rejoin.
       if (client.state === 'EXPIRED') await client.connected();
     }
   }

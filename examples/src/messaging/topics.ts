@@ -1,13 +1,13 @@
 /**
- * Topics and queues: what they are stands in znodes, and whoever uses one follows it while it changes.
+ * Topics and queues. Their settings are stored in znodes, and their users follow every change.
  *
- *     /messaging/NAME                 the settings
- *     /messaging/NAME/producers       who publishes
- *     /messaging/NAME/groups/GROUP    a group of consumers:
- *       consumers                       who they are, and their heartbeats
- *       votings                         on who may come in
- *       division                        who has which partition
- *       progress/0                      how far the group has come in a partition
+ *     /messaging/NAME                the settings
+ *     /messaging/NAME/producers      the producers
+ *     /messaging/NAME/groups/GROUP   a consumer group:
+ *       consumers                      its members and their heartbeats
+ *       votings                        the votes on candidates
+ *       division                       the owners of the partitions
+ *       progress/0                     its progress in partition 0
  */
 import { persevere } from '@quorate/recipes';
 import { type Client, CreateMode, isZooKeeperError, joinPath, ZooKeeperError } from 'quorate';
@@ -17,15 +17,15 @@ import type { Broker } from './broker.ts';
 export const ROOT = '/messaging';
 
 export interface TopicSettings {
-  /** Each group of consumers of a topic gets every message. A queue has one group, `QUEUE_GROUP`. */
+  /** Every group of a topic gets every message. A queue has only the group `QUEUE_GROUP`. */
   readonly kind: 'topic' | 'queue';
-  /** Into how many partitions it is divided, 1 to 1,024. It does not change, because the order of a key is that of its partition. */
+  /** The number of partitions, 1 to 1,024. It is fixed, so that each key keeps its partition. */
   readonly partitions: number;
   /** How often a message is tried before it becomes a dead letter, 1 to 100. May change. */
   readonly triesMax: number;
   /** The pause before a message is tried again, in milliseconds, 0 to 60,000. May change. */
   readonly retryMs: number;
-  /** Whether its consumers wait. May change. */
+  /** True if the consumers must wait. May change. */
   readonly paused: boolean;
 }
 
@@ -33,7 +33,7 @@ const DEFAULTS: TopicSettings = { kind: 'topic', partitions: 8, triesMax: 5, ret
 
 export const QUEUE_GROUP = 'queue';
 
-/** What does not come to its end by itself is read here: one partition, no consumers. */
+/** Returns the name of the dead letter topic, which has one partition and no consumers. */
 export function deadLettersOf(topic: string): string {
   return `${topic}-dead`;
 }
@@ -47,10 +47,10 @@ export class Topics {
     this.#broker = broker;
   }
 
-  /** Makes a topic and room for its messages, where it is not there yet. @throws TypeError for what is no name or no setting. */
+  /** Creates a topic if it does not exist. @throws TypeError for an invalid name or setting. */
   async open(name: string, settings: Partial<TopicSettings> = {}): Promise<void> {
     if (!/^[a-z0-9-]+$/.test(name))
-      throw new TypeError(`the name of a topic has small letters, digits and hyphens, unlike ${JSON.stringify(name)}`);
+      throw new TypeError(`a topic name must consist of lower-case letters, digits and hyphens, not ${JSON.stringify(name)}`);
     const checked = check({ ...DEFAULTS, ...settings });
     await this.#broker.open(name, checked.partitions);
     await this.#broker.open(deadLettersOf(name), 1);
@@ -62,25 +62,31 @@ export class Topics {
       await makeZnode(this.#client, path, data);
   }
 
-  /** Changes settings of a topic, against those that others change at the same time. @throws TypeError for what is no setting, or cannot change. */
+  /**
+   * Changes settings without overwriting concurrent changes to other settings.
+   * @throws TypeError if a setting is invalid or fixed.
+   */
   async alter(name: string, change: Partial<Omit<TopicSettings, 'kind' | 'partitions'>>): Promise<TopicSettings> {
     for (;;) {
       const { data, stat } = await persevere(this.#client, () => this.#client.getData(pathOf(name)));
       const before = parse(data);
       const after = check({ ...before, ...change });
       if (after.kind !== before.kind || after.partitions !== before.partitions)
-        throw new TypeError(`kind and partitions of ${name} stay what they are: open another topic`);
+        throw new TypeError(`kind and partitions of ${name} cannot change: open another topic`);
       try {
         await persevere(this.#client, () => this.#client.setData(pathOf(name), JSON.stringify(after), { version: stat.version }));
         return after;
       } catch (error) {
-        // Somebody else was faster, or this one was and its answer was lost: it is the same to whoever says what it shall be.
+        // Another client was faster, or our own reply was lost. The change is idempotent, so retry.
         if (!isZooKeeperError(error, 'BAD_VERSION')) throw error;
       }
     }
   }
 
-  /** The settings, as they are from now on until the session ends. @throws TypeError where there is no such topic; ZooKeeperError SESSION_EXPIRED. */
+  /**
+   * Returns settings that stay up to date until the session ends.
+   * @throws TypeError if the topic does not exist; ZooKeeperError SESSION_EXPIRED.
+   */
   async follow(name: string): Promise<LiveTopic> {
     const values = this.#client.watchData(pathOf(name))[Symbol.asyncIterator]();
     const { done, value: first } = await values.next();
@@ -92,7 +98,7 @@ export class Topics {
   }
 }
 
-/** The settings of a topic, which follow what is written. */
+/** A live view of a topic's settings. */
 export class LiveTopic {
   readonly name: string;
   readonly #waiting = new Set<Bell>();
@@ -108,7 +114,7 @@ export class LiveTopic {
     return this.#settings;
   }
 
-  /** Resolves when its consumers may go on, or the signal has aborted. */
+  /** Resolves when the topic is not paused, or the signal has aborted. */
   async running(signal: AbortSignal): Promise<void> {
     if (!this.#settings.paused) return;
     const bell = new Bell();
@@ -117,7 +123,7 @@ export class LiveTopic {
     this.#waiting.delete(bell);
   }
 
-  /** Takes every change, until the session ends. A topic that is removed keeps its last settings. */
+  /** Applies every change until the session ends. A deleted topic keeps its last settings. */
   async followOn(values: AsyncIterator<{ readonly data: Uint8Array } | undefined>): Promise<void> {
     for (let next = await values.next(); next.done !== true; next = await values.next()) {
       if (next.value === undefined) continue;
@@ -127,12 +133,12 @@ export class LiveTopic {
   }
 }
 
-/** Where a topic is. */
+/** Returns the path of a topic's znode. */
 export function pathOf(topic: string): string {
   return joinPath(ROOT, topic);
 }
 
-/** Makes a group of consumers known, so that no message is thrown away before it has come past it. @returns where the group is. */
+/** Registers a consumer group, so that messages are kept for it. Returns the group's path. */
 export async function openGroup(client: Client, topic: string, { kind }: TopicSettings, group: string): Promise<string> {
   if ((kind === 'queue') !== (group === QUEUE_GROUP))
     throw new TypeError(
@@ -156,7 +162,7 @@ function parse(data: Uint8Array): TopicSettings {
 function check(settings: TopicSettings): TopicSettings {
   const { kind, partitions, triesMax, retryMs, paused, ...others } = settings;
   const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new TypeError(`${unknown} is no setting of a topic: ${Object.keys(DEFAULTS).join(', ')} are`);
+  if (unknown !== undefined) throw new TypeError(`unknown setting ${unknown}; a topic has ${Object.keys(DEFAULTS).join(', ')}`);
   if (kind !== 'topic' && kind !== 'queue') throw new TypeError(`kind must be "topic" or "queue", not ${JSON.stringify(kind)}`);
   checkWhole('partitions', partitions, 1, 1_024);
   checkWhole('triesMax', triesMax, 1, 100);

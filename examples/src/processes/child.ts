@@ -1,14 +1,13 @@
-/** A process of an example: started, waited for, killed, and never left behind. */
+/** A child process that can be started, killed and restarted. It is killed when this one exits. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 
 const READY_MS = 30_000;
 
 export interface ChildOptions {
-  /** Its program. */
   readonly program: URL;
   readonly args: readonly string[];
-  /** What it writes to stdout when it is ready. */
+  /** The output that means the process is ready. */
   readonly ready: RegExp;
 }
 
@@ -21,7 +20,7 @@ export class Child implements AsyncDisposable {
   constructor(name: string, options: ChildOptions) {
     this.name = name;
     this.#options = options;
-    // However this process ends, the other one does.
+    // Kill the child when this process exits.
     process.on('exit', this.#onExit);
   }
 
@@ -29,7 +28,10 @@ export class Child implements AsyncDisposable {
     return this.#process?.pid;
   }
 
-  /** Resolves to what it says when it is ready. @throws Error where it ends before that, or is not ready in time. */
+  /**
+   * Starts the process, and resolves with the match of `ready`.
+   * @throws Error if it exits first or is not ready in time.
+   */
   start(): Promise<RegExpExecArray> {
     const { program, args, ready } = this.#options;
     const child = fork(program, args, { stdio: ['ignore', 'pipe', 'pipe', 'ipc'] });
@@ -49,13 +51,13 @@ export class Child implements AsyncDisposable {
           if (match === null) return;
           clearTimeout(timer);
           resolve(match);
-          // Nobody reads the rest, but it must not stop the process.
+          // Keep reading, because a full pipe would block the child.
           said = '';
         });
     });
   }
 
-  /** kill -9: no goodbye. */
+  /** Kills the process with SIGKILL. */
   async kill(): Promise<void> {
     const child = this.#process;
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;

@@ -2,11 +2,11 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
-/** Below those that the system gives to whoever asks for any port, so that none of them is taken between this and its use. */
+/** The range is below the ephemeral ports, so the system does not hand out a chosen port. */
 const PORT_MIN = 10_000;
 const PORT_MAX = 30_000;
 
-/** So many ports of the loopback that nobody has. */
+/** Returns `count` loopback ports that are not in use. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const ports = new Set<number>();
   while (ports.size < count) {

@@ -1,4 +1,7 @@
-/** An ensemble as it runs in production: `quorate serve`, a process for each server, on ports of 127.0.0.1 and with files of its own. */
+/**
+ * Runs an ensemble as in production: one `quorate serve` process per server, each with its own
+ * files. The servers listen on 127.0.0.1.
+ */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -8,14 +11,13 @@ import { formatStore } from '@quorate/node';
 import { Child } from './child.ts';
 import { freePorts } from './free-ports.ts';
 
-/** The `quorate` command, as this repository has it; elsewhere it is `npx quorate`. */
+/** The source of the `quorate` command. Outside this repository, use `npx quorate`. */
 const QUORATE = new URL('../../../packages/cli/src/bin.ts', import.meta.url);
 
-/** Short, so that the example is; a network that is not within one machine wants 2,000. */
+/** A short tick keeps the example short. Use 2,000 on a real network. */
 const TICK_TIME_MS = 200;
 
 export class ServedEnsemble implements AsyncDisposable {
-  /** Where clients connect. */
   readonly connectString: string;
   readonly #folder: string;
   readonly #servers: readonly { readonly child: Child; readonly port: number }[];
@@ -52,7 +54,7 @@ export class ServedEnsemble implements AsyncDisposable {
     }
   }
 
-  /** A server in that role, by its own word. */
+  /** Returns a server that reports this role. */
   async find(role: 'leader' | 'follower'): Promise<Child> {
     for (const { child, port } of this.#servers) if ((await askServer(port)).includes(`Mode: ${role}`)) return child;
     throw new Error(`no server is a ${role}`);
@@ -64,7 +66,7 @@ export class ServedEnsemble implements AsyncDisposable {
   }
 }
 
-/** What a server says of itself, by the four-letter word `srvr`. */
+/** Returns a server's answer to the four-letter word `srvr`. */
 async function askServer(port: number): Promise<string> {
   const socket = connect(port, '127.0.0.1');
   socket.end('srvr');

@@ -1,9 +1,13 @@
 /**
- * The exact bytes of ZooKeeper, written by hand from the records of the specification, field by field.
+ * ZooKeeper's exact bytes, spelled out field by field from its record definitions.
  *
- * Beyond these examples the encoders were compared once with the classes of Apache ZooKeeper 3.8.0, which read 9,086 random records of
- * ours, of every kind that has a body, and wrote the same bytes again. Left out of that: the handshake, whose readOnly 3.8.0 writes outside
- * of its record; text beyond the BMP (see `utf8.ts`); and in a multi create2 and the flags 4 to 6, whose type ZooKeeper changes on reading.
+ * The encoders were also compared once with the classes of Apache ZooKeeper 3.8.0. Those read 9,086
+ * random records of every kind with a body, and wrote the same bytes back. That comparison
+ * excluded:
+ *
+ * - the handshake, because 3.8.0 writes readOnly outside its record;
+ * - text beyond the BMP (see packages/protocol/src/utf8.ts);
+ * - create2 and the flags 4 to 6 in a multi, whose type ZooKeeper changes on reading.
  */
 import { expect, test } from 'vitest';
 import {
@@ -237,7 +241,7 @@ test('containers and TTLs', () => {
     OPEN,
     '00000004',
   );
-  // behind the flags, the TTL in milliseconds: 100,000
+  // after the flags, the TTL in milliseconds: 100,000
   const ttl = { type: OpCode.createTTL, path: '/a', data: hex(''), acl: OPEN_ACL_UNSAFE, flags: 6, ttl: 100_000 } as const;
   checkRequest(2, ttl, '00000002 00000015', PATH_A, '00000000', OPEN, '00000006 00000000000186a0');
   checkRequest(3, { ...ttl, ttl: -1 }, '00000003 00000015', PATH_A, '00000000', OPEN, '00000006 ffffffffffffffff');
@@ -264,9 +268,22 @@ test('containers and TTLs', () => {
 test.each([
   ['7fffffffffffffff', Number.MAX_SAFE_INTEGER],
   ['8000000000000000', Number.MIN_SAFE_INTEGER],
-])('a TTL that no number holds, %s, reads as the nearest that one does', (bytes, ttl) => {
+])('the TTL %s is clamped to a safe integer', (bytes, ttl) => {
   const request = decodeClientMessage(hex('00000001 00000015', PATH_A, 'ffffffff', OPEN, '00000005', bytes));
   expect(request).toMatchObject({ request: { type: OpCode.createTTL, ttl } });
+});
+
+test('getChildrenPage, a Quorate extension', () => {
+  const type = OpCode.getChildrenPage;
+  const czxid = makeZxid(1, 5);
+  checkRequest(
+    1,
+    { type, path: '/a', after: 'b', czxid, childrenMax: 9 },
+    '00000001 51520001',
+    PATH_A,
+    '00000001 62 0000000100000005 00000009',
+  );
+  checkReply({ type, children: ['c'], czxid, hasMore: true }, type, '00000001 00000001 63 0000000100000005 01');
 });
 
 test('whoAmI, getEphemerals, getAllChildrenNumber', () => {
@@ -489,7 +506,7 @@ test('txns', () => {
   );
 });
 
-test('a part of a multi that has failed, with the record of what was not done', () => {
+test('a part of a failed multi that still has its original record', () => {
   // clientId, cxid, zxid, time, type; two records Txn: type, length, record
   const start = '01000186a0b1c2d3 00000009 0000000100000005 00000174876e8000 0000000e';
   const { txn } = decodeTxn(hex(start, '00000002', 'ffffffff 00000006', PATH_A, 'ffffffff 00000004 ffffff9b'));
@@ -502,7 +519,7 @@ test('a part of a multi that has failed, with the record of what was not done', 
   });
 });
 
-test('the digest behind a txn', () => {
+test('the digest after a txn', () => {
   const header = { clientId: SESSION, cxid: 9, zxid: makeZxid(1, 5), time: 1_600_000_000_000, type: OpCode.error };
   const digest = { version: 2, high: 0xffff_fff0, low: 0x8000_0001 };
   // clientId, cxid, zxid, time, type, err; version, treeDigest

@@ -1,0 +1,71 @@
+/**
+ * Checks the places in "Where to change what" (CONTRIBUTING.md) that the compiler cannot check.
+ * It only verifies that a name appears in each place, so it finds omissions and not mistakes.
+ */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+/** Reads a file, or every file below a folder. */
+function read(place: string): string[] {
+  const path = join(import.meta.dirname, '../..', place);
+  return statSync(path).isFile() ? [readFileSync(path, 'utf8')] : readdirSync(path).flatMap((name) => read(join(place, name)));
+}
+
+/** Returns all matches. Fails if there are none, so that an outdated pattern is noticed. */
+function namesIn(place: string, pattern: RegExp): string[] {
+  const names = read(place).join('\n').match(pattern) ?? [];
+  expect(names, `${place} must match ${pattern}`).not.toEqual([]);
+  return names;
+}
+
+function expectIn(place: string, names: readonly string[], texts = read(place)): void {
+  const missing = names.filter((name) => !texts.some((text) => new RegExp(`\\b${name}\\b`).test(text)));
+  expect.soft(missing, `add to ${place}`).toEqual([]);
+}
+
+test('every opcode has a request type, a client call and tests', () => {
+  const all = namesIn('packages/protocol/src/opcode.ts', /(?<=^ {2})\w+(?=: -?\d)/gm);
+  const notRequests = ['notification', 'deleteContainer', 'sasl', 'createSession', 'error'];
+  const requestsExcept = (...others: string[]) => all.filter((name) => ![...notRequests, ...others].includes(name));
+  const opcodesExcept = (...others: string[]) => requestsExcept(...others).map((name) => `OpCode.${name}`);
+  for (const file of ['src/requests.ts', 'test/golden.test.ts', 'test/arbitraries.ts'])
+    expectIn(`packages/protocol/${file}`, opcodesExcept());
+  // Apache ZooKeeper does not have this operation.
+  expectIn('checks/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
+  // The client cannot reconfigure. A `case` only classifies an opcode, so it does not count.
+  const client = read('packages/client/src').map((text) => text.replaceAll(/case OpCode\.\w+/g, ''));
+  expectIn('packages/client/src', opcodesExcept('reconfig'), client);
+});
+
+test('every recipe is exported, documented and tested', () => {
+  // A recipe is a class with the name of its file.
+  const recipes = readdirSync(join(import.meta.dirname, '../../packages/recipes/src'))
+    .filter((file) => file.endsWith('.ts') && file !== 'index.ts')
+    .map((file) => file.slice(0, -3).replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()));
+  for (const place of [
+    'recipes/src/index.ts',
+    'quorate/src/index.ts',
+    'recipes/README.md',
+    'recipes/docs',
+    'recipes/test',
+    'testkit/src/recipes',
+  ])
+    expectIn(`packages/${place}`, recipes);
+  expectIn('packages/testkit/src/recipes/scenarios.ts', namesIn('packages/testkit/src/recipes', /(?<=^export const )\w+Scenarios?\b/gm));
+});
+
+test('every counter is incremented, published and documented', () => {
+  const counters = namesIn('packages/server/src/server-counts.ts', /(?<=^ {2})\w+(?= = 0;)/gm).map((name) => `counts.${name}`);
+  const table = 'packages/node/src/monitoring/server-counters.ts';
+  expectIn('packages/server/src', counters);
+  expectIn(table, counters);
+  expectIn('docs/operating/monitoring.md', namesIn(table, /(?<=(ofServer\(\s*|name: )')\w+/g));
+});
+
+test('every network transport is exported and runs transportSuite', () => {
+  const factories = namesIn('packages/node/src/peers', /(?<=^export (async )?function )\w+(?=\([^)]*\): (Promise<)?(Byte)?Transport\b)/gm);
+  expectIn('packages/node/src/index.ts', factories);
+  const suites = read('packages/node/test').filter((text) => text.includes('transportSuite('));
+  expectIn('a test in packages/node/test that calls transportSuite', factories, suites);
+});

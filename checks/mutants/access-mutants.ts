@@ -66,7 +66,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     expects: 'SessionExclusivity',
     test: {
       file: 'packages/server/test/ensemble.test.ts',
-      name: 'end a busy connection whose session has moved to another server, also where nobody is left who could tell',
+      name: 'close a busy connection whose session has moved, even if the leader that moved it is gone',
     },
   },
   {
@@ -83,7 +83,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     ],
     test: {
       file: 'packages/server/test/leadership.test.ts',
-      name: 'are taken from the first server that speaks for it, and from no other until it moves',
+      name: 'are accepted only from the first server that uses it, until it moves',
     },
     survives: 'the txn of the move closes the connection as well, a little later',
   },
@@ -358,7 +358,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         replace: 'answerLocally(host.database.tree, watches, { ...pending, authIds: pending.port.authIds }, request)',
       },
     ],
-    test: { file: 'packages/server/test/client-port.test.ts', name: 'does not hold for what came before it and waits' },
+    test: { file: 'packages/server/test/client-port.test.ts', name: 'does not apply to earlier requests that are still waiting' },
   },
   {
     id: 'auth-forgotten',
@@ -427,7 +427,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         replace: '  if (!isContainerOrTtl',
       },
     ],
-    test: { file: 'packages/server/test/container-sweep.test.ts', name: 'stay while anything that concerns them is only proposed' },
+    test: { file: 'packages/server/test/container-sweep.test.ts', name: 'stay while a change to them is pending' },
     survives: 'rare: the sweep must fall into the few milliseconds in which the creation of a child is in flight',
   },
   {
@@ -454,7 +454,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     ],
     test: {
       file: 'packages/server/test/container-sweep.test.ts',
-      name: 'that are made again before their turn are new ones, and those in use take no turn from others',
+      name: 'stay if recreated before their turn, and use none of the rate limit while in use',
     },
     survives: 'no run has enough znodes to delay a deletion after the sweep has found it',
   },

@@ -155,7 +155,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     ],
     test: {
       file: 'packages/server/test/ensemble.test.ts',
-      name: 'by the word of a leader, that was at itself, only while a quorum follows it',
+      name: 'resume a session from the leader only while a quorum follows the leader',
     },
     survives: 'rare: a client whose last write is in doubt must return to its old server, whose leader has been replaced',
   },
@@ -174,7 +174,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     expects: 'SessionExclusivity',
     test: {
       file: 'packages/server/test/ensemble.test.ts',
-      name: 'give a session at the leader only when what came in the same turn is applied',
+      name: 'resume a session at the leader only after the writes of the same turn are applied',
     },
     survives: 'rare: a write and the renewal of its session must reach the leader in the same turn',
   },
@@ -187,7 +187,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     expects: 'SingleSystemImage',
     test: {
       file: 'packages/server/test/last-zxid-seen.test.ts',
-      name: 'a session of the ensemble taken up again, by a client that has seen one more',
+      name: 'a session of the ensemble resumed by a client that has seen one more',
     },
     survives:
       'a handshake waits for a sync or its own txn, so the server has caught up; the exception is a local session of a client that has read at a server without a leader',
@@ -506,7 +506,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [{ file: WATCH_EVENTS, find: 'if (since !== undefined && zxid <= since)', replace: 'if (since !== undefined && zxid < since)' }],
     expects: 'WatchNoPhantom',
-    test: { file: 'packages/server/test/client-port.test.ts', name: 'are set again after a reconnection, and what was missed is told' },
+    test: { file: 'packages/server/test/client-port.test.ts', name: 'are restored after a reconnection and report missed changes' },
     survives: 'rare: the last zxid that a client has seen must be a change to a znode that it watches',
   },
   {

@@ -33,9 +33,10 @@ test('every opcode has a request type, a client call and tests', () => {
     expectIn(`packages/protocol/${file}`, opcodesExcept());
   // Apache ZooKeeper does not have this operation.
   expectIn('checks/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
-  // The client cannot reconfigure. A `case` only classifies an opcode, so it does not count.
+  // The client cannot reconfigure, and it lists children with getChildren2.
+  // A `case` only classifies an opcode, so it does not count.
   const client = read('packages/client/src').map((text) => text.replaceAll(/case OpCode\.\w+/g, ''));
-  expectIn('packages/client/src', opcodesExcept('reconfig'), client);
+  expectIn('packages/client/src', opcodesExcept('reconfig', 'getChildren'), client);
 });
 
 test('every recipe is exported, documented and tested', () => {
@@ -43,15 +44,13 @@ test('every recipe is exported, documented and tested', () => {
   const recipes = readdirSync(join(import.meta.dirname, '../../packages/recipes/src'))
     .filter((file) => file.endsWith('.ts') && file !== 'index.ts')
     .map((file) => file.slice(0, -3).replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()));
-  for (const place of [
-    'recipes/src/index.ts',
-    'quorate/src/index.ts',
-    'recipes/README.md',
-    'recipes/docs',
-    'recipes/test',
-    'testkit/src/recipes',
-  ])
+  for (const place of ['recipes/src/index.ts', 'quorate/src/index.ts', 'recipes/README.md', 'recipes/docs', 'recipes/test'])
     expectIn(`packages/${place}`, recipes);
+  // SharedValue has no scenario of its own. That of VersionedConfig covers the cell they share.
+  expectIn(
+    'packages/testkit/src/recipes',
+    recipes.filter((name) => name !== 'SharedValue'),
+  );
   expectIn('packages/testkit/src/recipes/scenarios.ts', namesIn('packages/testkit/src/recipes', /(?<=^export const )\w+Scenarios?\b/gm));
 });
 

@@ -33,10 +33,7 @@ export interface CallOptions {
    * aborted write is unknown.
    */
   readonly signal?: AbortSignal | undefined;
-  /**
-   * How this call is repeated if that is safe, or false for never. When absent, the option `retry`
-   * of the client counts.
-   */
+  /** The retry policy of this call, or false for no retries. Defaults to the client's `retry`. */
   readonly retry?: RetryPolicy | false | undefined;
   /**
    * True if a write may be done twice. The client then repeats it like a read if its outcome is
@@ -51,7 +48,7 @@ export interface CallOptions {
 /** The options of a read. */
 export interface WatchOptions extends CallOptions {
   /**
-   * Is called once when the result of the read has changed, before any reply shows the change. The
+   * Called once when the result of the read has changed, before any reply shows the change. The
    * watch is kept over reconnections, and ends with the session. A read that fails leaves no watch.
    *
    * An error that the function throws is thrown again in a task of its own, where the platform
@@ -65,20 +62,19 @@ export interface AddWatchOptions extends CallOptions {
   /** True if the watch covers everything below the path too; false when absent. */
   readonly recursive?: boolean | undefined;
   /**
-   * True if the client finds the changes that were missed between two connections, and tells them
-   * as events in place of `EVENTS_MISSED`; false when absent. It finds them by comparing the
-   * znodes.
+   * True to report changes missed between two connections as events, instead of `EVENTS_MISSED`;
+   * false when absent. The client finds them by comparing znodes.
    *
-   * Several changes of one kind come as one event. If a znode was deleted and created again, both
-   * come. All this costs a `getChildren` for each znode when the watch is set and after such a
-   * reconnection, and memory for each znode.
+   * Several changes of one kind become one event. A recreated znode yields both a deletion and a
+   * creation. This costs memory for each znode, and a `getChildren` for each znode when the watch
+   * is set and after such a reconnection.
    *
-   * If one of the znodes may not be read, or if there are more than 100,000, `addWatch` rejects. If
-   * that happens later, the watch gets `EVENTS_MISSED` after all.
+   * `addWatch` rejects if a znode is unreadable or there are more than 100,000. If that happens
+   * later, the watch falls back to `EVENTS_MISSED`.
    */
   readonly catchUp?: boolean | undefined;
   /**
-   * Is called with every event. When absent, the events are kept for the first loop over the watch.
+   * Called with every event. When absent, the events are kept for the first loop over the watch.
    *
    * An error that the function throws is thrown again in a task of its own, where the platform
    * reports it.
@@ -228,7 +224,7 @@ export function ownBytes(data: Data | undefined, name = 'data'): Uint8Array {
 }
 
 /**
- * Returns the same for data that are required.
+ * Copies required data, like `ownBytes`.
  *
  * @throws TypeError also if they are undefined.
  */

@@ -20,7 +20,7 @@ export class AuthList {
   /** All credentials, each once, in the order in which they were added. */
   readonly #entries: AuthEntry[] = [];
   /**
-   * The credentials that were sent on the present connection and not answered yet. Servers answer
+   * The credentials that were sent on the current connection and not answered yet. Servers answer
    * in order.
    */
   #unanswered: AuthEntry[] = [];

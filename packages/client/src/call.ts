@@ -33,11 +33,11 @@ export abstract class Call {
     this.watcher = watcher;
   }
 
-  /** Is called when the server has answered. `reply.err` is 0 or the number of an error. */
+  /** Called when the server has answered. `reply.err` is 0 or the number of an error. */
   abstract onReply(reply: ReplyMessage): void;
 
   /**
-   * Is called if no answer will come. If the code is `CONNECTION_LOSS`, the request was sent and
+   * Called if no answer will come. If the code is `CONNECTION_LOSS`, the request was sent and
    * may have been performed or not. If it is another code, the request was not sent and has had no
    * effect.
    *

@@ -1,10 +1,10 @@
 /**
- * Finds the changes that a persistent watch has missed between two connections. It compares the
- * znodes that exist now with those that the watch has told of.
+ * Finds the changes that a persistent watch missed between two connections, by comparing the
+ * current znodes with the state that the watch has reported.
  *
- * Each znode is compared at the moment when its answer arrives. At that moment the watch has told
- * every event up to the answer, and none after it. So each difference is a change that was missed.
- * A change that happens during the comparison comes as an event, and is not found a second time.
+ * Each znode is compared when its reply arrives. By then the watch has delivered exactly the events
+ * before that reply, so each difference is a missed change. A change during the comparison arrives
+ * as an event and is not reported twice.
  */
 import { ErrorCode, isZooKeeperError, joinPath, NO_ZXID, OpCode, type Stat, type Zxid } from '@quorate/protocol';
 import type { CallOptions } from './arguments.js';
@@ -15,13 +15,13 @@ import { WHILE_IT_LIVES } from './retries.js';
 import type { NodeEventType, WatchEvent, Watcher } from './watch-registry.js';
 
 /**
- * The number of znodes that one watch remembers. If there are more, the watch tells EVENTS_MISSED
+ * The number of znodes that one watch remembers. If there are more, the watch reports EVENTS_MISSED
  * in place of the changes.
  */
 export const CATCH_UP_NODES_MAX = 100_000;
 
 /**
- * A znode as the watch has told of it. A zxid is undefined if the event had none, as before
+ * A znode as the watch last reported it. A zxid is undefined if the event had none, as before
  * ZooKeeper 3.9.
  */
 interface Known {
@@ -39,12 +39,12 @@ export class CatchUp {
   readonly #path: string;
   readonly #recursive: boolean;
   /**
-   * The znodes that the watch has told of, as a tree. The znode at the path of the watch has the
+   * The znodes that the watch has reported, as a tree. The znode at the path of the watch has the
    * name ''.
    */
   readonly #known = new Map<string, Known>();
   #size = 0;
-  /** Every event up to this zxid was told before the connection was lost. */
+  /** Every event up to this zxid was delivered before the connection was lost. */
   #toldUpTo: Zxid = NO_ZXID;
   #comparing = false;
   /** True if the connection was lost again during a comparison. */
@@ -67,8 +67,8 @@ export class CatchUp {
   }
 
   /**
-   * Passes an event of the watch on to `tell`. In place of EVENTS_MISSED it tells the changes that
-   * were missed.
+   * Passes an event of the watch on to `tell`. In place of EVENTS_MISSED it reports the changes
+   * that were missed.
    */
   on(event: WatchEvent, tell: Watcher): void {
     if (event.type !== 'EVENTS_MISSED') {
@@ -95,7 +95,7 @@ export class CatchUp {
   }
 
   /**
-   * Compares all znodes of the watch with those that are remembered, and tells the differences.
+   * Compares all znodes of the watch with those that are remembered, and reports the differences.
    *
    * @param missedAt the zxid of the events for deleted znodes. The true one is unknown.
    */
@@ -118,8 +118,8 @@ export class CatchUp {
   }
 
   /**
-   * Compares one znode with what is remembered of it, and tells the differences. Returns the names
-   * of its children.
+   * Compares one znode with what is remembered of it, and reports the differences. Returns the
+   * names of its children.
    */
   #compareOne(path: string, level: Level, missedAt: Zxid, tell: Watcher): readonly string[] {
     const { siblings, name } = this.#placeOf(path);
@@ -152,7 +152,7 @@ export class CatchUp {
     return level.children;
   }
 
-  /** Returns true if a zxid is newer than the last one that the watch has told. */
+  /** Returns true if a zxid is newer than the last one that the watch has reported. */
   #isNewer(zxid: Zxid, told: Zxid | undefined): boolean {
     return zxid > (told ?? this.#toldUpTo);
   }
@@ -171,7 +171,7 @@ export class CatchUp {
   }
 
   #add(siblings: Map<string, Known> | undefined, name: string, { czxid, mzxid, pzxid }: Omit<Known, 'children'>): Known | undefined {
-    // A znode that is not remembered here is told once more by the next comparison.
+    // A znode that is not remembered here is reported again by the next comparison.
     if (siblings === undefined || this.#size >= CATCH_UP_NODES_MAX) return undefined;
     const known = { czxid, mzxid, pzxid, children: new Map() };
     siblings.set(name, known);

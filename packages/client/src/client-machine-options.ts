@@ -28,16 +28,16 @@ export interface ClientMachineOptions
    * within that time. It has no limit when absent.
    */
   readonly connectTimeoutMs?: number | undefined;
-  /** An existing session that the client takes up. A new one when absent. */
+  /** An existing session that the client resumes. A new one when absent. */
   readonly session?: SessionIdentity | undefined;
   /**
    * The length of the prefix that each path gets on its way to the server, in bytes; 0 when absent.
    */
   readonly pathPrefixBytes?: number | undefined;
-  /** Is called after every change of `state`. */
+  /** Called after every change of `state`. */
   readonly onState?: ((state: ClientState) => void) | undefined;
   /**
-   * Is called when the lease of the session is over: once each time after `keepLease` has found it
+   * Called when the lease of the session is over: once each time after `keepLease` has found it
    * good, and when the session ends.
    *
    * The code is CONNECTION_LOSS if no leader has answered for too long, and SESSION_EXPIRED if the

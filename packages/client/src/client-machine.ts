@@ -72,16 +72,16 @@ export class ClientMachine {
   #phase: Phase = 'NEW';
   #finalState: FinalState | undefined;
   #connection: Connection | undefined;
-  /** The handler of the present connection. What earlier connections still report is ignored. */
+  /** The handler of the current connection. What earlier connections still report is ignored. */
   #handler: ConnectionHandler | undefined;
-  /** The timer that ends the pause before the next attempt, or the present attempt. */
+  /** The timer that ends the pause before the next attempt, or the current attempt. */
   #timer: Timer | undefined;
   /** The timer that makes the client end as EXPIRED if no server is connected for too long. */
   #expiryTimer: Timer | undefined;
   #readyAt = 0;
-  /** The time at which the present attempt began. */
+  /** The time at which the current attempt began. */
   #attemptBegan = 0;
-  /** The time at which the handshake of the present connection was sent. */
+  /** The time at which the handshake of the current connection was sent. */
   #handshakeAt: Moment;
 
   /** The error that ended the last connection or attempt; undefined while a server is connected. */
@@ -91,7 +91,7 @@ export class ClientMachine {
    * while a server is connected.
    */
   readonly #attemptFailures = new Map<number, Error>();
-  /** The index of the server of the present connection or attempt. */
+  /** The index of the server of the current connection or attempt. */
   #server = 0;
   /** True if the connected server can only read. */
   #readOnly = false;
@@ -187,7 +187,7 @@ export class ClientMachine {
     return this.#session.lastZxidSeen;
   }
 
-  /** The zxid up to which every watch event had arrived when the present connection began. */
+  /** The zxid up to which every watch event had arrived when the current connection began. */
   get eventsToldUpTo(): Zxid {
     return this.#watches.toldUpTo;
   }
@@ -251,7 +251,7 @@ export class ClientMachine {
     return true;
   }
 
-  /** Stops telling a watcher the events of a persistent watch. The server keeps the watch. */
+  /** Unsubscribes a watcher from a persistent watch. The server keeps the watch. */
   forget(path: string, mode: AddWatchMode, watcher: Watcher): void {
     this.#watches.forget(path, mode, watcher);
   }
@@ -273,13 +273,13 @@ export class ClientMachine {
   close(done: () => void): void {
     if (this.#finalState !== undefined) return this.#clock.defer(done);
     if (this.#closeCall !== undefined) return void this.#closeCall.done.push(done);
-    this.#closeCall = new CloseCall(() => this.#end('CLOSED'));
+    this.#closeCall = new CloseCall(() => this.#enterFinalState('CLOSED'));
     this.#closeCall.done.push(done);
     this.#search.stop();
     // The ephemerals are gone before the answer arrives.
     this.#lease.end();
     if (this.#phase === 'READY') this.#send(this.#closeCall);
-    else this.#clock.defer(() => this.#end('CLOSED'));
+    else this.#clock.defer(() => this.#enterFinalState('CLOSED'));
   }
 
   /**
@@ -288,7 +288,7 @@ export class ClientMachine {
    */
   abandon(): void {
     this.#disconnect(abort);
-    this.#end('CLOSED');
+    this.#enterFinalState('CLOSED');
   }
 
   // Connecting
@@ -304,12 +304,12 @@ export class ClientMachine {
       this.#connection = this.#connector.connect(this.#server, handler);
     } catch (error) {
       // A connector throws if it is used wrongly. It would do so at each further attempt.
-      this.#end('CLOSED');
+      this.#enterFinalState('CLOSED');
       throw error;
     }
   }
 
-  /** Gives up the present attempt after a time, in milliseconds. */
+  /** Gives up the current attempt after a time, in milliseconds. */
   #limitAttempt(ms: number): void {
     this.#timer?.cancel();
     this.#timer = this.#clock.setTimer(Math.max(0, ms), () =>
@@ -325,7 +325,7 @@ export class ClientMachine {
     const handler: ConnectionHandler = {
       onOpen: () => {
         if (this.#handler !== handler) return;
-        // The name of the server has been looked up by now, and may stand for more servers than one.
+        // The host name is resolved by now, and may have turned out to be several servers.
         this.#limitAttempt(this.#attemptBegan + this.#attemptMs - this.#clock.now());
         this.#handshakeAt = momentOf(this.#clock);
         this.#connection?.send(this.#session.handshake(this.#canBeReadOnly));
@@ -352,7 +352,7 @@ export class ClientMachine {
   }
 
   #onConnected(message: ConnectResponse): void {
-    if (message.timeOut <= 0) return this.#end('EXPIRED');
+    if (message.timeOut <= 0) return this.#enterFinalState('EXPIRED');
     assert(this.#phase === 'OPENING', 'a handshake ends once');
     // The handshake has told the server that this client accepts no read-only server.
     if (message.readOnly && !this.#canBeReadOnly) return this.#onLost(new Error('the server can only read'));
@@ -407,7 +407,7 @@ export class ClientMachine {
     // The client will not hear the answers, so requests that are still on their way need not
     // arrive.
     this.#disconnect(abort);
-    if (wasReady && this.#closeCall !== undefined) return this.#end('CLOSED');
+    if (wasReady && this.#closeCall !== undefined) return this.#enterFinalState('CLOSED');
     this.#rotation.ended(wasReady ? this.#clock.now() - this.#readyAt : 0);
     if (wasReady) this.#startExpiry();
     const pauseMs = this.#rotation.pauseMs();
@@ -440,14 +440,14 @@ export class ClientMachine {
    * session timeout. By then an ensemble that serves has expired the session (ZOOKEEPER-4508).
    *
    * The time counts from the loss of the connection and not from the last message of a server. So a
-   * process that stood still asks a server before it gives up.
+   * process that stalled asks a server before it gives up.
    */
   #startExpiry(): void {
     if (!this.#session.isShared) return;
-    this.#expiryTimer = this.#clock.setTimer((this.#session.timeoutMs * 4) / 3, () => this.#end('EXPIRED'));
+    this.#expiryTimer = this.#clock.setTimer((this.#session.timeoutMs * 4) / 3, () => this.#enterFinalState('EXPIRED'));
   }
 
-  // Talking
+  // Sending and receiving
 
   #send(call: Call): void {
     this.#xid = call.xid = nextXid(this.#xid);
@@ -514,7 +514,7 @@ export class ClientMachine {
   }
 
   #onAuthReply(reply: ReplyMessage): void {
-    if (reply.err !== ErrorCode.OK) return this.#end('AUTH_FAILED');
+    if (reply.err !== ErrorCode.OK) return this.#enterFinalState('AUTH_FAILED');
     for (const call of this.#auths.answered()) call.onReply(reply);
   }
 
@@ -525,7 +525,7 @@ export class ClientMachine {
 
   // Ending
 
-  #end(state: FinalState): void {
+  #enterFinalState(state: FinalState): void {
     if (this.#finalState !== undefined) return;
     this.#phase = 'ENDED';
     this.#finalState = state;

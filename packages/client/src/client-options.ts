@@ -41,21 +41,20 @@ export interface ClientOptions {
    */
   readonly chroot?: string | undefined;
   /**
-   * How calls are repeated if that is safe, or false to repeat none. When absent, each call gets at
+   * How calls are retried if that is safe, or false to repeat none. When absent, each call gets at
    * most five attempts within a minute.
    */
   readonly retry?: RetryPolicy | false | undefined;
   /** The index of the server to connect to first; any when absent. */
   readonly firstServer?: number | undefined;
   /**
-   * An existing session that the client takes up: the `session` of another client, or what
+   * An existing session that the client resumes: the `session` of another client, or what
    * `JSON.parse` makes of its JSON. A new one when absent.
    */
   readonly session?: SessionIdentity | SessionJson | undefined;
   /**
    * How long `Client.connect` may take, in milliseconds, 1 or more; `Infinity` for no limit. When
-   * this is absent, the limit is 4,000 without a `signal`, and with a `signal` only that ends the
-   * attempt.
+   * this is absent, the limit is 4,000 without a `signal`, and there is no limit with one.
    */
   readonly connectTimeoutMs?: number | undefined;
   /**
@@ -66,7 +65,7 @@ export interface ClientOptions {
    */
   readonly canBeReadOnly?: boolean | undefined;
   /**
-   * A logger that gets every change of the state, with its reason: a logger of pino, or one with
+   * A logger that gets every change of the state, with its reason: a pino logger, or one with
    * the same methods. Nothing is logged when absent.
    */
   readonly logger?: ClientLogger | undefined;
@@ -76,8 +75,7 @@ export interface ClientOptions {
    */
   readonly requestBytesMax?: number | undefined;
   /**
-   * The number of calls that may wait for an answer; 1,000,000 when absent. One more rejects with
-   * THROTTLED_OP.
+   * The limit on unanswered calls; 1,000,000 when absent. Further calls reject with THROTTLED_OP.
    */
   readonly callsMax?: number | undefined;
   /**

@@ -62,7 +62,7 @@ import { type Codec, jsonCodec, TypedValue } from './typed-value.js';
  * no server is connected. Every call may reject with a `ZooKeeperError` that has one of these
  * codes, or one that its own description names:
  * - `CONNECTION_LOSS`: the connection ended before the answer came. `cause` says how it ended. A
- *   write may have been done or not. The session lives on. Reads are repeated first, as the option
+ *   write may have been done or not. The session lives on. Reads are retried first, as the option
  *   `retry` says.
  * - `SESSION_EXPIRED`: the session has ended or the client was closed, for good. Nothing was done,
  *   unless the message says that the call was sent before.
@@ -119,7 +119,7 @@ export class Client extends SessionHolder {
    * A container (`mode: CreateMode.CONTAINER`) is deleted by the servers when its last child is
    * gone. A znode with `ttlMs` is deleted when it has had no children and no change for that time.
    *
-   * With `protected`, the create is repeated if the connection is lost. It rejects with
+   * With `protected`, the create is retried if the connection is lost. It rejects with
    * CONNECTION_LOSS only if the client cannot list the children of the parent. If it rejects with
    * SESSION_EXPIRED, a znode that is not ephemeral may have been created.
    *
@@ -244,8 +244,8 @@ export class Client extends SessionHolder {
   }
 
   /**
-   * Sets a persistent watch, which stays until it is removed. It gets an event for every change at
-   * the path, and with `recursive` also for every change below the path. The znode need not exist.
+   * Sets a persistent watch, which stays until it is removed. It gets an event forevery change at
+   * the path, and with `recursive` also forevery change below the path. The znode need not exist.
    * The client sets the watch again on every new connection. The watch ends with the session.
    * ZooKeeper servers before 3.6 do not support it.
    *

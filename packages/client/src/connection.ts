@@ -29,11 +29,11 @@ export interface Connection {
 
 /** The receiver of what a connection reports. Nothing comes after `onClose`. */
 export interface ConnectionHandler {
-  /** Is called once, before any message, when the client can send to the server. */
+  /** Called once, before any message, when the client can send to the server. */
   onOpen(): void;
   onMessage(message: ServerMessage): void;
   /**
-   * Is called when the connection has ended or could not be opened. `reason` is for people to read.
+   * Called when the connection has ended or could not be opened. `reason` is for people to read.
    */
   onClose(reason?: Error): void;
 }

@@ -23,7 +23,7 @@ export interface DispatchOptions {
   readonly requestBytesMax: number;
   /** The root of the client; undefined if it is the root of the servers. */
   readonly chroot: string | undefined;
-  /** The rule by which calls are repeated; undefined if none are. */
+  /** The rule by which calls are retried; undefined if none are. */
   readonly rule: RetryRule | undefined;
 }
 

@@ -1,7 +1,4 @@
-/**
- * The errors that say why a client has no connection or no session. People read them to repair
- * that.
- */
+/** Errors that explain to an operator why a client has no connection or no session. */
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import type { ClientState } from './client-state.js';
 

@@ -17,7 +17,7 @@ export class Heartbeat {
   #heardAt = 0;
   #dueAt = 0;
   #wallDueAt = 0;
-  /** True if the process stood still, and the connection is given more time. */
+  /** True if the process stalled, and the connection is given more time. */
   #hasMoreTime = false;
   /**
    * The longest delay of the timer on the last connection, in milliseconds; 0 if no delay reached a
@@ -83,7 +83,7 @@ export class Heartbeat {
     this.#noteDelay();
     const now = this.#clock.now();
     if (now >= this.#silentAt) {
-      // If the timer is this late, the process itself stood still. Then answers may have arrived
+      // If the timer is this late, the process itself stalled. Then answers may have arrived
       // that were not read yet, so they are read before the client gives up the connection.
       const stoodStill = now - this.#dueAt >= this.#timeoutMs / 6;
       if (!stoodStill) {

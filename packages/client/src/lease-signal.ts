@@ -14,7 +14,7 @@ export class LeaseSignal {
     this.#keep = keep;
   }
 
-  /** The signal of the present lease. It has aborted if the lease is over. */
+  /** The signal of the current lease. It has aborted if the lease is over. */
   get current(): AbortSignal {
     if (this.#keep() && this.#controller.signal.aborted) this.#controller = newController();
     return this.#controller.signal;

@@ -34,7 +34,7 @@ export interface LeaseOptions {
    * is connected.
    */
   readonly onDue: () => void;
-  /** Is called when the lease is over, once after each time that `keep` has found it good. */
+  /** Called when the lease is over, once after each time that `keep` has found it good. */
   readonly onOver: () => void;
 }
 
@@ -48,7 +48,7 @@ export class Lease {
   #connected = false;
   /** True once the application relies on the lease. */
   #isReliedOn = false;
-  /** True once `onOver` was called for the present lease. */
+  /** True once `onOver` was called for the current lease. */
   #isOverTold = false;
   #ended = false;
   /** The xid of the request whose answer renews the lease; 0 if none is under way. */
@@ -125,7 +125,7 @@ export class Lease {
 
   /**
    * Calls `onOver` if the lease is over. This is called before any incoming message is handled,
-   * because the timers of a process that stood still run later.
+   * because the timers of a process that stalled run later.
    */
   look(): void {
     if (!this.#isReliedOn || this.#isOverTold || this.#holds) return;

@@ -133,7 +133,7 @@ export class PersistentWatches {
 
   /**
    * Notes that all watches of this path and mode were removed. Returns false if the owner of this
-   * watch has removed it himself before.
+   * watch had already removed it.
    */
   #onRemoved(watch: PersistentWatch): boolean {
     if (!this.#live.delete(watch)) return false;
@@ -169,7 +169,7 @@ function modeOf({ recursive }: PersistentWatch): AddWatchMode {
 /** The outcome of a call that sets a watch. One of the two methods is called, once. */
 interface AddWatchOutcome {
   /**
-   * Is called if the server has set the watch.
+   * Called if the server has set the watch.
    *
    * @param wanted false if the caller has given up the call meanwhile.
    */
@@ -197,7 +197,7 @@ class AddWatchCall extends PromiseCall<PersistentWatch> {
 
   override onFailure(code: ErrorName, reason?: Error): void {
     super.onFailure(code, reason);
-    // An unsettled call is repeated.
+    // An unsettled call is retried.
     if (this.settled) this.#outcome.onNotSet();
   }
 }

@@ -22,11 +22,11 @@ import type { Watcher } from './watch-registry.js';
 export type Select<T> = (response: Response | undefined, request: Request) => T;
 
 /**
- * The terms on which a call is repeated. All calls without options of their own share one object.
+ * The terms on which a call is retried. All calls without options of their own share one object.
  */
 export interface CallTerms {
   readonly retries: Retries<PromiseCall<unknown>>;
-  /** The rule by which calls are repeated; undefined if none are. */
+  /** The rule by which calls are retried; undefined if none are. */
   readonly rule: RetryRule | undefined;
   /** True if the caller allows that the request is performed twice. */
   readonly idempotent: boolean;
@@ -43,7 +43,7 @@ export class PromiseCall<T> extends Call {
   #ignoreSignal: (() => void) | undefined;
   /** True once the promise has its outcome. */
   settled = false;
-  /** The terms on which the call is repeated; undefined if it never is. */
+  /** The terms on which the call is retried; undefined if it never is. */
   terms: CallTerms | undefined = undefined;
   /** The failed attempts; undefined before the first failure. */
   #failures: Failures | undefined = undefined;
@@ -98,7 +98,7 @@ export class PromiseCall<T> extends Call {
     this.reject(this.error(code, explanation, reason));
   }
 
-  /** Is called if the caller has given up the call and it will not be sent. */
+  /** Called if the caller has given up the call and it will not be sent. */
   onGivenUp(): void {}
 
   /**

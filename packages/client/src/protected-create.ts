@@ -1,12 +1,11 @@
 /**
- * A create that is safe to repeat (Apache Curator: `withProtection`).
+ * A create that is safe to retry (Apache Curator: `withProtection`).
  *
- * The name of the znode contains a random id. After a lost connection the client looks for a child
- * with this id before it creates one again.
+ * The znode's name contains a random id. After a connection loss, the client searches for a child
+ * with this id before it retries.
  *
- * The result of that look is final, because the look begins with a sync. A request of the lost
- * connection that is still under way is either performed before the sync, or refused because the
- * session has moved on.
+ * The search is conclusive because it begins with a sync. A request still in flight from the lost
+ * connection either takes effect before the sync, or is refused because the session has moved.
  */
 import { type Random, randomBelow } from '@quorate/ports';
 import {
@@ -33,10 +32,7 @@ type Request = CreateRequest | CreateTtlRequest;
 /** The longest pause before another attempt, in milliseconds. The second half of it is random. */
 const PAUSE_MS = 200;
 
-/**
- * The requests of a look are not repeated one by one: an interrupted look begins again with its
- * sync.
- */
+/** Options for the search. An interrupted search restarts from its sync instead of retrying. */
 const ONCE = { retry: false } as const;
 
 export interface ProtectedCreateOptions {
@@ -56,7 +52,7 @@ export class ProtectedCreate {
   readonly #parent: string;
   /** The beginning of the znode's name, with the random id. */
   readonly #mark: string;
-  /** The call of the present attempt. */
+  /** The call of the current attempt. */
   #call: PromiseCall<Created> | undefined;
   #abandoned = false;
 
@@ -71,7 +67,7 @@ export class ProtectedCreate {
   }
 
   /**
-   * Creates the znode. If the signal aborts, the create is not repeated, and a znode that may have
+   * Creates the znode. If the signal aborts, the create is not retried, and a znode that may have
    * been created is looked for and deleted in the background.
    */
   run(signal: AbortSignal | undefined): Promise<Created> {

@@ -47,10 +47,10 @@ export class ReadWriteSearch {
   readonly #options: ReadWriteSearchOptions;
   #attemptMs = 0;
   #pauseMs = 0;
-  /** The timer that ends the pause before the next attempt, or the present attempt. */
+  /** The timer that ends the pause before the next attempt, or the current attempt. */
   #timer: Timer | undefined;
   #connection: Connection | undefined;
-  /** The handler of the present attempt. What earlier attempts still report is ignored. */
+  /** The handler of the current attempt. What earlier attempts still report is ignored. */
   #handler: ConnectionHandler | undefined;
 
   constructor(options: ReadWriteSearchOptions) {

@@ -14,7 +14,7 @@ export type DataEncoding = 'utf8' | 'utf-8' | 'hex';
 export interface ZnodeData extends Uint8Array {
   /**
    * Returns the data as text, in UTF-8 if `encoding` is absent. Bytes that are not valid UTF-8
-   * become U+FFFD, as in a Buffer of Node.
+   * become U+FFFD, as in a Node Buffer.
    */
   toString(encoding?: DataEncoding): string;
 }
@@ -29,7 +29,7 @@ export interface SessionJson {
 
 /**
  * Adds the methods `toString` and `toJSON` to data. `JSON.stringify` then writes them as it writes
- * a Buffer of Node, and `Buffer.from` reads that.
+ * a Node Buffer, and `Buffer.from` reads that.
  */
 export function readableData(data: Uint8Array): ZnodeData {
   Object.defineProperty(data, 'toString', dataToString);

@@ -1,18 +1,18 @@
 /**
- * Decides which failed calls are repeated, and when (docs/decisions/0024-what-is-repeated.md).
+ * Decides which failed calls are retried, and when (docs/decisions/0024-what-is-repeated.md).
  *
- * - After CONNECTION_LOSS the outcome is unknown. So only three kinds of calls are repeated: reads,
+ * - After CONNECTION_LOSS the outcome is unknown. So only three kinds of calls are retried: reads,
  *   `sync`, and writes that the caller allows to be done twice.
- * - After THROTTLED_OP of a server every call is repeated, because nothing was done.
+ * - After THROTTLED_OP of a server every call is retried, because nothing was done.
  *
- * A call is repeated a limited number of times, within a limited time, after pauses that grow and
+ * A call is retried a limited number of times, within a limited time, after pauses that grow and
  * are partly random.
  */
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
 import { OpCode, type Request, unreachable } from '@quorate/protocol';
 import { checkNames, checkWhole } from './arguments.js';
 
-/** The limits and the pauses by which a call is repeated. */
+/** The limits and the pauses by which a call is retried. */
 export interface RetryPolicy {
   /** The number of attempts, the first one included; 5 when absent. */
   readonly attemptsMax?: number | undefined;
@@ -34,7 +34,7 @@ export interface RetryPolicy {
 export type RetryRule = { readonly [Name in keyof RetryPolicy]-?: number };
 
 /**
- * The number of calls of a client that may wait for their next attempt. One more is not repeated,
+ * The number of calls of a client that may wait for their next attempt. One more is not retried,
  * and fails.
  */
 export const REPEATS_WAITING_MAX = 10_000;
@@ -52,7 +52,7 @@ export const WHILE_IT_LIVES: RetryRule = { ...DEFAULT_RULE, attemptsMax: Number.
 const RULE_NAMES = Object.keys(DEFAULT_RULE);
 
 /**
- * Returns the rule of a policy, or undefined if calls are not repeated.
+ * Returns the rule of a policy, or undefined if calls are not retried.
  *
  * @throws TypeError if a part of the policy is wrong.
  */
@@ -133,7 +133,7 @@ export class Retries<C> {
     this.#submit = submit;
   }
 
-  /** Plans the next attempt of a failed call. Returns false if the call is not repeated. */
+  /** Plans the next attempt of a failed call. Returns false if the call is not retried. */
   repeatLater(call: C, rule: RetryRule, failures: Failures): boolean {
     if (this.#waiting >= REPEATS_WAITING_MAX && rule !== WHILE_IT_LIVES) return false;
     const now = this.#clock.now();

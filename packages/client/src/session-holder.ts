@@ -93,7 +93,7 @@ export abstract class SessionHolder {
   }
 
   /**
-   * The id and the password of the session. With these, another client can take up the session,
+   * The id and the password of the session. With these, another client can resume the session,
    * also in another process. `JSON.stringify` can write them. Only one client has the session at a
    * time: a server closes the connection of the former one.
    */
@@ -125,7 +125,7 @@ export abstract class SessionHolder {
    * The signal aborts when the session ends, when `close` is called, and when no leader has
    * answered for too long: two thirds of the session timeout after the client has sent the last
    * request that a leader has answered. Its reason is a ZooKeeperError CONNECTION_LOSS or
-   * SESSION_EXPIRED. If the process stood still or the machine slept, the signal aborts before any
+   * SESSION_EXPIRED. If the process stalled or the machine slept, the signal aborts before any
    * call resolves.
    *
    * An aborted signal stays aborted. Read this property again for the next signal, which is good
@@ -139,7 +139,7 @@ export abstract class SessionHolder {
   }
 
   /**
-   * An async iterable of the present state and every later one, up to a final state. A loop that is
+   * An async iterable of the current state and every later one, up to a final state. A loop that is
    * more than 1,024 states behind loses the oldest.
    */
   get states(): AsyncIterable<ClientState> {

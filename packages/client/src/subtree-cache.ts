@@ -8,7 +8,7 @@
  *   It removes a znode only after a read that did not find it.
  * - The cache reads a path again if an event for it came after the last read was sent.
  * - The changes that a loop gets, applied in order to the copy at the beginning of the loop, give
- *   the present copy.
+ *   the current copy.
  */
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol';
 import { type CallOptions, checkPath, checkWhole, signalOf, takes } from './arguments.js';
@@ -36,12 +36,12 @@ export interface CachedNode {
   readonly stat: Stat;
 }
 
-/** A change in a cache. If a znode was deleted and created again, the cache tells both. */
+/** A change in a cache. If a znode was deleted and created again, the cache reports both. */
 export type CacheChange =
   | { readonly type: 'CREATED'; readonly path: string; readonly node: CachedNode }
   | { readonly type: 'CHANGED'; readonly path: string; readonly node: CachedNode; readonly previous: CachedNode }
   | { readonly type: 'DELETED'; readonly path: string; readonly previous: CachedNode }
-  /** The loop was too slow and has lost the oldest changes. The cache has the present state. */
+  /** The loop was too slow and has lost the oldest changes. The cache has the current state. */
   | { readonly type: 'CHANGES_MISSED'; readonly path: string };
 
 /** The error that says why a cache has stopped following. */
@@ -137,7 +137,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   }
 
   /**
-   * True if a server is connected and the cache has read everything that the server has told of.
+   * True if a server is connected and the cache has read every change that the server has reported.
    */
   get isCurrent(): boolean {
     return this.#end === undefined && this.#isIdle && this.#client.state === 'CONNECTED';
@@ -170,7 +170,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   }
 
   /**
-   * Waits until the cache has read everything that the server has told of. After `client.sync()`
+   * Waits until the cache has read every change that the server has reported. After `client.sync()`
    * that is everything that was committed before the call of `sync`.
    *
    * @throws CacheError or ZooKeeperError if the cache has stopped following: the reason for that.
@@ -216,7 +216,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   }
 
   /**
-   * Has a path read: at once, or when earlier reads have ended.
+   * Schedules a read of a path: at once, or when earlier reads have ended.
    *
    * @param deep true if the children are to be compared too.
    */

@@ -35,7 +35,7 @@ export class WatchUpkeep {
    */
   #lastReplyZxid: Zxid = NO_ZXID;
   /**
-   * The value of `#lastReplyZxid` when the present connection began. Newer events may have been
+   * The value of `#lastReplyZxid` when the current connection began. Newer events may have been
    * missed before that.
    */
   toldUpTo: Zxid = NO_ZXID;
@@ -94,7 +94,7 @@ export class WatchUpkeep {
     for (const watcher of this.#registry.fire(event.type, event.path)) callListener(this.#clock, watcher, event);
   }
 
-  /** Stops telling a watcher the events of a persistent watch. */
+  /** Unsubscribes a watcher from a persistent watch. */
   forget(path: string, mode: AddWatchMode, watcher: Watcher): void {
     this.#registry.forget(path, mode, watcher);
   }

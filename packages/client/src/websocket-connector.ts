@@ -98,7 +98,7 @@ class WebsocketConnection implements Connection {
     });
     socket.addEventListener('close', (event) => {
       const code = 'code' in event ? ` (${String(event.code)})` : '';
-      this.#end(this.#reason ?? new Error(`the server has ended the connection${code}`));
+      this.#reportClose(this.#reason ?? new Error(`the server has ended the connection${code}`));
     });
   }
 
@@ -144,11 +144,11 @@ class WebsocketConnection implements Connection {
       }
     } catch (error) {
       this.#socket.close();
-      this.#end(error as Error);
+      this.#reportClose(error as Error);
     }
   }
 
-  #end(reason: Error): void {
+  #reportClose(reason: Error): void {
     const told = this.#handler;
     this.#handler = undefined;
     told?.onClose(reason);

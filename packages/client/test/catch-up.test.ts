@@ -1,11 +1,11 @@
-/** What a watch that catches up makes of answers and events that cross; packages/quorate has it follow an ensemble. */
+/** Races between replies and events during catch-up. packages/quorate tests it on an ensemble. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { Client } from '../src/index.js';
 import { FakeEnsemble, someStat, zxid } from './fake-ensemble.js';
 
-/** A watch of `/r`, where `/r/x` is, and the beginning of a comparison after a reconnection. */
+/** Watches `/r`, which has the child `x`, and starts a comparison after a reconnection. */
 async function comparing() {
   const clock = new VirtualClock();
   const ensemble = new FakeEnsemble(clock);
@@ -36,17 +36,17 @@ async function comparing() {
   return { ensemble, told, settle, children, reconnect };
 }
 
-test('each answer is compared with what was told before it, and with nothing that was told after it', async () => {
+test('each reply is compared only with the events that preceded it', async () => {
   const { ensemble, told, settle, children, reconnect } = await comparing();
   children(1, 'x');
   await settle();
-  // In one turn: an answer that shows missed data of `/r/x`, then the events that it is gone and that there is another one.
+  // In one turn, a reply shows a missed change of `/r/x`, then events delete it and create `/r/y`.
   children(3);
   ensemble.last.event('nodeDeleted', '/r/x', 6);
   ensemble.last.event('nodeCreated', '/r/y', 7);
   await settle();
   expect(told).toEqual(['NODE_DATA_CHANGED /r/x', 'NODE_DELETED /r/x', 'NODE_CREATED /r/y']);
-  // And so it is remembered.
+  // The watch remembers that state.
   await reconnect(8);
   children(1, 'x');
   await settle();
@@ -55,7 +55,7 @@ test('each answer is compared with what was told before it, and with nothing tha
   expect(told.slice(3)).toEqual(['NODE_DELETED /r/y', 'NODE_CREATED /r/x']);
 });
 
-test('what is missed while it compares is compared too', async () => {
+test('changes missed during a comparison are found too', async () => {
   const { told, settle, children, reconnect } = await comparing();
   children(1, 'x');
   await settle();
@@ -72,7 +72,7 @@ test('what is missed while it compares is compared too', async () => {
 test.each([
   ['with its zxid', 2],
   ['without one, as ZooKeeper before 3.9 tells it', -1],
-])('a znode that came as an event %s and was deleted and created again since then is told as both', async (_how, eventZxid) => {
+])('a znode known from an event %s is reported as deleted and created if it was recreated', async (_how, eventZxid) => {
   const { ensemble, told, settle, children, reconnect } = await comparing();
   children(1, 'x');
   await settle();

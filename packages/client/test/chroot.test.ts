@@ -1,4 +1,4 @@
-/** A client with a chroot: what the server gets, and what the caller. */
+/** Paths under a chroot, as the server and the caller see them. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { CreateMode, ErrorCode, OpCode, type Request } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -95,7 +95,7 @@ describe('answers', () => {
     ]);
   });
 
-  test('errors too, and say where the chroot itself is missing', async () => {
+  test('that fail use the paths of the client too, and say if the chroot itself is missing', async () => {
     const { ensemble, client } = setUp();
     const errors = [client.getData('/a/b'), client.getData('/'), client.create('/a'), client.multi([{ op: 'check', path: '/m' }])].map(
       errorOf,
@@ -112,7 +112,7 @@ describe('answers', () => {
 });
 
 describe('watches', () => {
-  test('are told by the paths of the client, set again by those of the server, and nothing of what is beside', async () => {
+  test('report client paths, are restored with server paths, and ignore events outside the chroot', async () => {
     const { ensemble, client } = setUp();
     const told: string[] = [];
     const watch = ({ type, path }: WatchEvent) => told.push(`${type} ${path}`);
@@ -148,7 +148,7 @@ describe('watches', () => {
 });
 
 describe('the chroot', () => {
-  test('of the connector, and below it the client its own', () => {
+  test('of the client is appended to that of the connector', () => {
     const clock = new VirtualClock();
     const ensemble = new FakeEnsemble(clock);
     const connector = { servers: 1, chroot: '/app', connect: ensemble.connect.bind(ensemble) };
@@ -163,7 +163,7 @@ describe('the chroot', () => {
     ['/app/', /must not end with \//],
     ['/..', /must not be/],
     [7, /chroot must be a string like '\/app', not 7/],
-  ])('is not %j', (chroot, message) => {
+  ])('must not be %j', (chroot, message) => {
     expect(() => setUp({ chroot: chroot as string })).toThrow(message);
   });
 });

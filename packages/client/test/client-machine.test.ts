@@ -1,4 +1,4 @@
-/** The machine against scripted servers: what it sends, when, and what its callers hear. */
+/** Tests the client machine against scripted servers. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, type ErrorName, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -88,7 +88,7 @@ describe('connecting', () => {
     expect([machine.sessionId, machine.sessionTimeoutMs, machine.lastZxidSeen, machine.pending]).toEqual([0x77n, 4000, 6, 0]);
   });
 
-  test('after a loss another server is tried at once, with the session and what was seen of it', () => {
+  test('after a loss another server is tried at once, with the session and its last zxid', () => {
     const { clock, ensemble, machine, submit } = setUp();
     machine.start();
     ensemble.handshake();
@@ -134,7 +134,7 @@ describe('connecting', () => {
     expect(Math.max(...pauses)).toBeLessThanOrEqual(1000);
   });
 
-  test('a server that does not answer the handshake has a third of the timeout, of three servers', () => {
+  test('each of three servers gets a third of the timeout to answer the handshake', () => {
     const { clock, ensemble, machine } = setUp();
     machine.start();
     ensemble.last.handler.onOpen();
@@ -177,7 +177,7 @@ describe('connecting', () => {
     }
   });
 
-  test('what an earlier connection still reports is ignored', () => {
+  test('late callbacks from an earlier connection are ignored', () => {
     const { ensemble, machine, submit } = setUp();
     machine.start();
     const first = ensemble.handshake();
@@ -203,7 +203,7 @@ describe('connecting', () => {
 });
 
 describe('a connection that is silent', () => {
-  test('is pinged after a third of the timeout without a request, and given up after two thirds without a word', () => {
+  test('is pinged after a third of the timeout without a request, and given up after two thirds of silence', () => {
     const { clock, ensemble, machine } = setUp();
     machine.start();
     ensemble.handshake({ timeOut: 3000 });
@@ -231,7 +231,7 @@ describe('a connection that is silent', () => {
     expect(ensemble.take().some((line) => line.includes('ping'))).toBe(false);
   });
 
-  test('gets a second look when the process itself stood still', () => {
+  test('gets another chance if the process itself was stalled', () => {
     const late = new LateClock();
     const { ensemble, machine } = setUp({ clock: late });
     machine.start();
@@ -291,7 +291,7 @@ describe('watches', () => {
     expect(ensemble.take()).toEqual(['0 watch NODE_DATA_CHANGED /a at 7', '0 watch NODE_DELETED /a at 9']);
   });
 
-  test('an event counts for the servers that may be chosen, not for what the next one replays', () => {
+  test('an event raises lastZxidSeen but not the zxid in setWatches', () => {
     const { ensemble, machine, submit, watcher } = setUp();
     machine.start();
     ensemble.handshake();
@@ -328,7 +328,7 @@ describe('watches', () => {
       expect(packet.dataWatches.reduce((sum, path) => sum + 4 + path.length, 28)).toBeLessThanOrEqual(128 * 1024);
   });
 
-  test('that the server does not arm again are not given up: another connection tries', () => {
+  test('that a server fails to restore are retried on another connection', () => {
     const { ensemble, machine, submit, watcher } = setUp();
     machine.start();
     ensemble.handshake();
@@ -359,7 +359,7 @@ describe('watches', () => {
 });
 
 describe('authentication', () => {
-  test('comes before watches and requests on every new connection, and is answered over a loss', () => {
+  test('comes before watches and requests on every new connection, and survives a connection loss', () => {
     const { ensemble, machine, submit, call, watcher } = setUp();
     machine.start();
     machine.addAuth(call('first', auth('u:p')) as Call as AuthCall);
@@ -408,7 +408,7 @@ describe('authentication', () => {
 });
 
 describe('the end of a session', () => {
-  test('told by a server: what waits fails, and what comes later', () => {
+  test('reported by a server fails waiting and later calls', () => {
     const { clock, ensemble, machine, submit } = setUp();
     machine.start();
     ensemble.handshake();
@@ -456,7 +456,7 @@ describe('the end of a session', () => {
     expect(machine.state).toBe('CONNECTING');
   });
 
-  test('by close: after what was submitted before, refusing what comes after', () => {
+  test('by close completes earlier calls and refuses later ones', () => {
     const { clock, ensemble, machine, submit } = setUp();
     machine.start();
     ensemble.handshake();
@@ -533,7 +533,7 @@ describe('calls', () => {
     expect(ensemble.take()).toEqual(['0 connect 0', '0 c -> THROTTLED_OP']);
   });
 
-  test('so is what would be too many bytes, unless it is alone; what is answered or withdrawn makes room', () => {
+  test('a call over the byte limit is refused unless it is alone, and finished calls free space', () => {
     const { clock, ensemble, machine, submit } = setUp({ callBytesMax: 1_000 });
     machine.start();
     const large = submit('large', sync(`/${'x'.repeat(1_000)}`));

@@ -1,4 +1,4 @@
-/** The promise shell: what its callers are given, and what it refuses before anything is sent. */
+/** The promise API: its results and its argument checks. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { CREATOR_ALL_ACL, CreateMode, ErrorCode, isZooKeeperError, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ function setUp(options: Partial<ClientOptions> = {}) {
   return { clock, ensemble, client };
 }
 
-/** The error of a promise that must reject. */
+/** Returns the error of a promise that must reject. */
 function errorOf(promise: Promise<unknown>): Promise<Error & { code?: string }> {
   return promise.then(
     () => Promise.reject(new Error('it did not reject')),
@@ -76,7 +76,7 @@ describe('results', () => {
     ]);
   });
 
-  test('of containers, TTLs and what ZooKeeper has added to its reads', async () => {
+  test('of containers, TTLs and the newer reads', async () => {
     const { ensemble, client } = setUp();
     const { last } = ensemble;
     const container = client.create('/c', '', { mode: CreateMode.CONTAINER });
@@ -193,7 +193,7 @@ describe('results', () => {
     expect(isZooKeeperError(error, 'NODE_EXISTS')).toBe(true);
   });
 
-  test('a loss tells that the outcome is unknown', async () => {
+  test('of a connection loss say that the outcome is unknown', async () => {
     const { ensemble, client } = setUp();
     const error = errorOf(client.create('/a'));
     ensemble.last.cut();
@@ -205,7 +205,7 @@ describe('results', () => {
 });
 
 describe('data', () => {
-  test('of a transaction are those at the step', () => {
+  test('of a transaction are copied when each step is added', () => {
     const { ensemble, client } = setUp();
     const bytes = new Uint8Array([1]);
     const begun = client.transaction().setData('/a', bytes).create('/b', bytes);
@@ -223,7 +223,7 @@ describe('data', () => {
     expect(ensemble.last.requests[0]?.request).toMatchObject({ data: new Uint8Array([1, 2, 3]) });
   });
 
-  test('an ACL is the caller’s own', async () => {
+  test('an ACL is returned as a copy', async () => {
     const { ensemble, client } = setUp();
     const shared = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
     const read = client.getACL('/a');
@@ -236,7 +236,7 @@ describe('data', () => {
 
 describe('refused before anything is sent', () => {
   const cases: [string, (client: Client) => Promise<unknown>, string, RegExp][] = [
-    // What other clients take in place of options.
+    // Positional arguments that other client libraries accept.
     ['a version alone', (client) => client.setData('/a', '', 3 as never), 'TypeError', /options must be an object like .* not 3$/],
     ['a mode alone', (client) => client.create('/a', '', CreateMode.EPHEMERAL as never), 'TypeError', /options must be an object/],
     ['an ACL alone', (client) => client.create('/a', '', CREATOR_ALL_ACL as never), 'TypeError', /options must be an object/],
@@ -350,7 +350,7 @@ describe('refused before anything is sent', () => {
     expect(ensemble.take()).toEqual([]);
   });
 
-  test('what just fits is sent', () => {
+  test('a request exactly at the size limit is sent', () => {
     const { ensemble, client } = setUp();
     // Header 8, path 4 + 2, length of the data 4, version 4.
     void client.setData('/a', new Uint8Array(0xfffff - 22)).catch(() => {});
@@ -399,7 +399,7 @@ describe('signals', () => {
     expect(ensemble.take().some((line) => line.includes('sync'))).toBe(false);
   });
 
-  test('a request that was sent goes on alone, without its watch', async () => {
+  test('a request that was sent still completes, without its watch', async () => {
     const { ensemble, client } = setUp();
     const controller = new AbortController();
     let fired = 0;
@@ -411,7 +411,7 @@ describe('signals', () => {
     expect([fired, client.state]).toEqual([0, 'CONNECTED']);
   });
 
-  test('one signal may be that of many calls', async () => {
+  test('many calls can share one signal', async () => {
     const { client } = setUp();
     const warnings: Error[] = [];
     const note = (warning: Error): number => warnings.push(warning);
@@ -435,7 +435,7 @@ describe('signals', () => {
     expect(ensemble.take()).toEqual([]);
   });
 
-  test('connect gives up, and the client with it', async () => {
+  test('an aborted connect closes the client', async () => {
     const clock = new VirtualClock();
     const ensemble = new FakeEnsemble(clock);
     const controller = new AbortController();
@@ -484,7 +484,7 @@ describe('the session', () => {
     expect(await late).toMatchObject({ code: 'SESSION_EXPIRED' });
   });
 
-  test('says why no server is connected, and a call that is lost with one says it too', async () => {
+  test('reports why it is disconnected, and so does a call lost with the connection', async () => {
     const { clock, ensemble, client } = setUp();
     expect(client.disconnectReason).toBeUndefined();
     const lost = errorOf(client.setData('/a', 'x'));
@@ -509,7 +509,7 @@ describe('the session', () => {
     clock.advance(100_000);
   });
 
-  test('can be taken up by another client', () => {
+  test('can be resumed by another client', () => {
     const { clock, ensemble, client } = setUp();
     const { session } = client;
     expect(session).toEqual({ id: 0x77n, password: new Uint8Array(16).fill(7) });

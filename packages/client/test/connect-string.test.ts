@@ -42,7 +42,7 @@ describe('a connect string', () => {
     ['zk1/app/', /the chroot "\/app\/": a path must not end with \//],
     ['zk1//app', /the chroot "\/\/app": the component at index 1 must not be empty/],
     ['zk1/app/../other', /must not be \. or \.\./],
-  ])('is not %j', (text, message) => {
+  ])('must not be %j', (text, message) => {
     expect(() => parseConnectString(text as string)).toThrow(TypeError);
     expect(() => parseConnectString(text as string)).toThrow(message);
   });

@@ -41,7 +41,7 @@ test('a loop that is left costs nothing more', async () => {
   expect(await loop.next()).toEqual({ value: undefined, done: true });
 });
 
-test('a loop that lags is told so where there is a word for it, once, in place of what it has lost', async () => {
+test('a lagging loop gets one overflow marker in place of the lost events, if one is configured', async () => {
   const stream = new EventStream<string>(2, (last) => `lost up to ${last}`);
   const loop = stream[Symbol.asyncIterator]();
   for (const event of ['a', 'b', 'c', 'd']) stream.push(event);

@@ -1,4 +1,4 @@
-/** How connections end that nobody reads, and why a session has expired. */
+/** Closing a connection that the server does not read, and the reasons for an expiry. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { expect, test } from 'vitest';
 import { Client } from '../src/index.js';

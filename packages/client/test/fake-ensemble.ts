@@ -1,4 +1,4 @@
-/** Servers that say what a test tells them to, and a trace of everything that a client does with them. */
+/** Scripted servers that record everything a client does. */
 import type { Clock } from '@quorate/ports';
 import {
   type ClientMessage,
@@ -36,7 +36,7 @@ export class FakeEnsemble implements Connector {
   servers: number;
   readonly #clock: Clock;
   readonly connections: FakeConnection[] = [];
-  /** What happened, a line each, with the virtual time. */
+  /** One line per event, with its virtual time. */
   readonly trace: string[] = [];
 
   constructor(clock: Clock, servers = 3) {
@@ -55,7 +55,7 @@ export class FakeEnsemble implements Connector {
     this.trace.push(`${this.#clock.now()} ${line}`);
   }
 
-  /** The lines since the last call. */
+  /** Returns the lines since the last call. */
   take(): string[] {
     return this.trace.splice(0);
   }
@@ -117,7 +117,7 @@ export class FakeConnection implements Connection {
     });
   }
 
-  /** Requests with an xid that counts, in order. */
+  /** The requests with ordinary xids, in order. */
   get requests(): RequestMessage[] {
     return this.sent.filter((message): message is RequestMessage => message.kind === 'request' && message.xid > 0);
   }

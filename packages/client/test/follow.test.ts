@@ -1,11 +1,11 @@
-/** What a loop over a znode asks a server for. */
+/** The requests that a loop over a znode sends. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { Client } from '../src/index.js';
 import { FakeEnsemble, someStat, zxid } from './fake-ensemble.js';
 
-test('a loop reads once for each change that it is told of, whatever changes meanwhile', async () => {
+test('a loop reads once per event, however many changes happen meanwhile', async () => {
   const clock = new VirtualClock();
   const ensemble = new FakeEnsemble(clock);
   const client = new Client({ connector: ensemble, clock, random: new SeededRandom(1), firstServer: 0 });
@@ -63,7 +63,7 @@ test.each([
   await Promise.all(reads);
 });
 
-test('a path or a signal that is none is told at the call', () => {
+test('an invalid path or signal throws at the call', () => {
   const clock = new VirtualClock();
   const client = new Client({ connector: new FakeEnsemble(clock), clock, random: new SeededRandom(1), firstServer: 0 });
   for (const watch of ['watchData', 'watchChildren', 'watchExists'] as const) {

@@ -26,7 +26,7 @@ class LateClock implements Clock {
     task();
   }
 
-  /** Fires the timer that is set, so much too late. */
+  /** Fires the pending timer `lateMs` late. */
   fire(lateMs: number): void {
     const due = this.#due;
     if (due === undefined) return;
@@ -48,7 +48,7 @@ function beating() {
   return { clock, events };
 }
 
-test('a third of the timeout without sending asks for a ping, two thirds without hearing end it', () => {
+test('pings after a third of the timeout, and gives up after two thirds of silence', () => {
   const { clock, events } = beating();
   clock.fire(0);
   expect([clock.time, events]).toEqual([2_000, ['idle']]);
@@ -56,7 +56,7 @@ test('a third of the timeout without sending asks for a ping, two thirds without
   expect([clock.time, events]).toEqual([4_000, ['idle', 'silent']]);
 });
 
-test('a process that stands still again and again gives what lies unread its turn each time', () => {
+test('unread input gets a chance after every stall of the process', () => {
   const { clock, events } = beating();
   for (let stall = 0; stall < 4; stall++) clock.fire(8_000);
   expect(events).not.toContain('silent');

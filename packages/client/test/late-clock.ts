@@ -8,7 +8,7 @@ export class LateClock extends VirtualClock {
     return super.now() + this.#lateMs;
   }
 
-  /** Passes `ms` in which nothing runs; then what is due. */
+  /** Advances by `ms` without running anything, then runs the timers that are due. */
   standStill(ms: number): void {
     this.#lateMs += ms;
     const due = this.nextDue();

@@ -1,4 +1,6 @@
-/** How long a client counts on its session. The session timeout is 3,000 ms, the lease 2,000, and a leader is asked every 1,000. */
+/**
+ * The lease. The session timeout is 3,000 ms, the lease 2,000 ms and the sync interval 1,000 ms.
+ */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode, Xid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -32,7 +34,7 @@ function connected(options?: Partial<ClientOptions>, clock?: VirtualClock) {
   return made;
 }
 
-/** When the signal aborts, with its reason's code; undefined while it has not. */
+/** Returns a getter for the time and error code of the abort, which is undefined until then. */
 function abortOf(clock: VirtualClock, signal: AbortSignal): () => string | undefined {
   let seen: string | undefined;
   const look = () => {
@@ -64,12 +66,12 @@ describe('the lease', () => {
     clock.sleep(1999);
     expect(client.leaseSignal.aborted).toBe(false);
     clock.sleep(1);
-    // Before anything that has come in meanwhile is handled.
+    // The signal aborts before any buffered input is handled.
     expect([client.leaseSignal.aborted, signal.aborted]).toEqual([true, true]);
     clock.advance(1000);
     ensemble.last.reply(2);
     expect(client.leaseSignal.aborted).toBe(false);
-    // A wall clock that was set back takes nothing away.
+    // A wall clock that was set back does not shorten the lease.
     clock.sleep(-5000);
     expect(client.leaseSignal.aborted).toBe(false);
   });
@@ -92,7 +94,7 @@ describe('the lease', () => {
     expect(aborted()).toBe('3000 CONNECTION_LOSS');
   });
 
-  test('is not renewed by what a server answers that may be cut off', () => {
+  test('is not renewed by replies that a partitioned server could send', () => {
     const { clock, ensemble, client } = connected();
     const aborted = abortOf(clock, client.leaseSignal);
     ensemble.last.reply(1);
@@ -107,7 +109,7 @@ describe('the lease', () => {
     expect([aborted(), client.state]).toEqual(['2000 CONNECTION_LOSS', 'CONNECTED']);
   });
 
-  test('until somebody relies on it, it is known from every answer', async () => {
+  test('is renewed by every reply until leaseSignal is first read', async () => {
     const { clock, ensemble, client } = connected();
     clock.advance(900);
     void client.exists('/a');
@@ -120,7 +122,7 @@ describe('the lease', () => {
     expect(aborted()).toBe('2900 CONNECTION_LOSS');
   });
 
-  test('an older ping is not taken for a younger one', () => {
+  test('does not mistake the reply to an old ping for a newer one', () => {
     const { clock, ensemble, client } = connected();
     void client.exists('/a');
     clock.advance(1000);
@@ -208,14 +210,14 @@ describe('a process that stood still', () => {
     const seen: unknown[] = [];
     const read = client.getData('/a').then(() => seen.push(leaseSignal.aborted));
     clock.standStill(2500);
-    // What lay in the socket is handled before the timers are.
+    // Buffered input is handled before the timers.
     ensemble.last.reply(1);
     ensemble.last.reply(2, { type: OpCode.getData, data: null, stat: {} as never });
     await read;
     expect(seen).toEqual([true]);
   });
 
-  test('finds it aborted whoever reads it first', () => {
+  test('finds the signal aborted as soon as it reads leaseSignal', () => {
     const clock = new LateClock();
     const { client } = connected({}, clock);
     const { leaseSignal } = client;
@@ -223,7 +225,7 @@ describe('a process that stood still', () => {
     expect([client.leaseSignal === leaseSignal, leaseSignal.aborted]).toEqual([true, true]);
   });
 
-  test('a listener may end the client there', () => {
+  test('lets an abort listener close the client', () => {
     const clock = new LateClock();
     const { ensemble, client } = connected({}, clock);
     client.leaseSignal.addEventListener('abort', () => void client.close({ signal: AbortSignal.abort() }).catch(() => {}));

@@ -1,4 +1,4 @@
-/** Each registration of a listener stands for itself, and ends when it is told to. */
+/** Each registration of a listener is independent and can be removed. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
@@ -35,7 +35,7 @@ test('a listener that another one has removed is not called any more', () => {
   expect(seen).toEqual([]);
 });
 
-test('a watch that another watcher of the same event has removed is told nothing', async () => {
+test('a watch that another watcher of the same event has removed does not fire', async () => {
   const { ensemble, client } = setUp();
   ensemble.handshake();
   const told: string[] = [];

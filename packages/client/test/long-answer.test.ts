@@ -1,4 +1,4 @@
-/** An answer that is longer than the client takes fails its call, and nothing else. */
+/** A reply over the size limit fails only its own call. */
 import { encodeServerMessage, OpCode, type Response, type Zxid } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { ServerMessageReader } from '../src/index.js';

@@ -1,4 +1,6 @@
-/** A misspelt option is refused by its name: ignored, it would make a program do something else than its author wrote. */
+/**
+ * An unknown option is refused by name, because ignoring a typo would change a program's intent.
+ */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { describe, expect, test } from 'vitest';
 import { Client, SubtreeCache, websocketConnector } from '../src/index.js';

@@ -1,4 +1,4 @@
-/** Watches that stay: what they are told, when the server is told of them, and what becomes of them over reconnections. */
+/** Persistent watches: their events, their requests and their behaviour across reconnections. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode, WatcherType } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ function setUp() {
   ensemble.take();
   const told: string[] = [];
   const watch = (event: WatchEvent): void => void told.push(inWords(event));
-  /** A watch that the server has set. */
+  /** Adds a watch and lets the server confirm it. */
   const add = (path: string, options: { recursive?: boolean; watch?: (event: WatchEvent) => void } = {}): Promise<PersistentWatch> => {
     const adding = client.addWatch(path, options);
     ensemble.last.reply(1, { type: OpCode.addWatch });
@@ -23,7 +23,7 @@ function setUp() {
     ensemble.last.cut();
     ensemble.handshake();
   };
-  /** What has been sent since the last call, without the handshake. */
+  /** Returns what has been sent since the last call, without the handshake. */
   const sent = (): string[] =>
     ensemble
       .take()
@@ -46,8 +46,8 @@ const codeOf = (promise: Promise<unknown>): Promise<string> =>
     (error: { code?: unknown; name: string }) => (typeof error.code === 'string' ? error.code : error.name),
   );
 
-describe('a watch that stays', () => {
-  test('is told of each event, by loop or callback, until it is taken back', async () => {
+describe('a persistent watch', () => {
+  test('delivers each event to a loop or callback until it is removed', async () => {
     const { ensemble, add, sent, told, watch } = setUp();
     const looped = await add('/a');
     const called = await add('/a', { watch });
@@ -60,7 +60,7 @@ describe('a watch that stays', () => {
     ensemble.last.event('nodeDeleted', '/a', 6);
     expect(await loop).toEqual(['NODE_CREATED /a 2', 'NODE_CHILDREN_CHANGED /a 3', 'NODE_DATA_CHANGED /a 5']);
     expect(told).toEqual([...(await loop), 'NODE_DELETED /a 6']);
-    // The server has one watch, and loses it with the last of both.
+    // The two share one watch on the server, which is removed with the last of them.
     expect(sent()).toEqual(['1 addWatch /a mode=0', '2 addWatch /a mode=0']);
     const removing = called.remove();
     expect(called.remove()).toEqual(removing);
@@ -71,7 +71,7 @@ describe('a watch that stays', () => {
     expect(told).toHaveLength(4);
   });
 
-  test('recursive, is told of everything below it but children, which are for others', async () => {
+  test('that is recursive gets all events of its subtree except child events', async () => {
     const { ensemble, add, told, watch } = setUp();
     await add('/a', { recursive: true, watch });
     ensemble.last.event('nodeCreated', '/a', 2);
@@ -81,7 +81,7 @@ describe('a watch that stays', () => {
     expect(told).toEqual(['NODE_CREATED /a 2', 'NODE_DATA_CHANGED /a/b/c 3']);
   });
 
-  test('leaves one-shot watches what they are, and a function is called once per event', async () => {
+  test('does not affect one-shot watches, and a function is called once per event', async () => {
     const { ensemble, client, add, told, watch } = setUp();
     void client.exists('/a', { watch });
     ensemble.last.reply(1, { type: OpCode.exists, stat: someStat });
@@ -93,21 +93,21 @@ describe('a watch that stays', () => {
     expect(told).toEqual(['NODE_DELETED /a 2']);
   });
 
-  test('keeps what comes before its first loop, and tells a loop that lags what it has lost', async () => {
+  test('buffers events for its first loop, and reports an overflow to a lagging loop', async () => {
     const { ensemble, add } = setUp();
     const watch = await add('/a');
     for (let zxid = 2; zxid < EVENTS_KEPT_MAX + 4; zxid++) ensemble.last.event('nodeDataChanged', '/a', zxid);
     const loop = watch[Symbol.asyncIterator]();
     const first = [(await loop.next()).value, (await loop.next()).value];
     expect(first.map(inWords)).toEqual(['EVENTS_MISSED /a 3', 'NODE_DATA_CHANGED /a 4']);
-    // Another loop begins when it begins.
+    // A later loop sees only later events.
     const second = collect(watch);
     ensemble.last.event('nodeDeleted', '/a', 9999);
     void watch.remove();
     expect(await second).toEqual(['NODE_DELETED /a 9999']);
   });
 
-  test('is none where the server refuses, the connection ends first, or the arguments are bad', async () => {
+  test('is not set if the server refuses, the connection ends first, or the arguments are bad', async () => {
     const { ensemble, client, reconnect, sent } = setUp();
     const refused = client.addWatch('/a');
     ensemble.last.reply(1, undefined, ErrorCode.UNIMPLEMENTED);
@@ -131,7 +131,7 @@ describe('a watch that stays', () => {
     ensemble.last.reply(1, { type: OpCode.addWatch });
     expect(sent()).toEqual(['1 addWatch /a mode=0', '2 removeWatches /a type=4']);
     ensemble.last.event('nodeCreated', '/a', 2);
-    // One that was not sent is held back.
+    // An unsent request is withdrawn.
     ensemble.last.cut();
     const later = new AbortController();
     const waiting = codeOf(client.addWatch('/b', { signal: later.signal }));
@@ -141,7 +141,7 @@ describe('a watch that stays', () => {
     expect([sent(), told]).toEqual([[], []]);
   });
 
-  test('is not taken back on the server while another one of its path and mode is being set', async () => {
+  test('is not removed on the server while another one of its path and mode is being set', async () => {
     const { ensemble, client, add, sent } = setUp();
     const first = await add('/a');
     const second = client.addWatch('/a');
@@ -157,7 +157,7 @@ describe('a watch that stays', () => {
     expect(sent().slice(3)).toEqual(['4 removeWatches /a type=4']);
   });
 
-  test('ends with the session, without a word', async () => {
+  test('ends silently with the session', async () => {
     const { ensemble, client, add, told, watch } = setUp();
     const loop = collect(await add('/a'));
     const called = await add('/b', { watch });
@@ -173,7 +173,7 @@ describe('a watch that stays', () => {
     const watch = await add('/a', { recursive: true });
     sent();
     const disposing = watch[Symbol.asyncDispose]();
-    // Apache ZooKeeper before 3.9 does not know the type: it is over all the same.
+    // Apache ZooKeeper before 3.9 does not know the type: the watch ends anyway.
     ensemble.last.reply(2, undefined, ErrorCode.MARSHALLING_ERROR);
     await disposing;
     expect(sent()).toEqual(['2 removeWatches /a type=5']);
@@ -181,7 +181,7 @@ describe('a watch that stays', () => {
 });
 
 describe('on a new connection', () => {
-  test('watches that stay are set again by setWatches2, and told that they may have missed something', async () => {
+  test('persistent watches are restored by setWatches2 and report that events may be missing', async () => {
     const { ensemble, client, add, reconnect, sent, told, watch } = setUp();
     await add('/a', { watch });
     await add('/', { recursive: true, watch: (event) => watch({ ...event, path: `below / ${event.path}` }) });
@@ -190,7 +190,7 @@ describe('on a new connection', () => {
     sent();
     reconnect();
     expect(sent()).toEqual(['setWatches2 since=2 data=/a exist= child= persistent=/a recursive=/']);
-    // Before the answer what the one-shot watches have missed is told, and to them alone.
+    // Events before the reply are replays, and go only to one-shot watches.
     ensemble.last.event('nodeDataChanged', '/a', 4);
     expect(told.splice(0)).toEqual(['NODE_DATA_CHANGED /a 4']);
     ensemble.last.replyTo(-8, 5);
@@ -198,7 +198,7 @@ describe('on a new connection', () => {
     expect(told).toEqual(['EVENTS_MISSED /a 5', 'EVENTS_MISSED below / / 5', 'NODE_DATA_CHANGED /a 6', 'NODE_DATA_CHANGED below / /a 6']);
   });
 
-  test('nothing is said where nothing can have been missed', async () => {
+  test('no gap is reported if no event can have been missed', async () => {
     const { ensemble, add, reconnect, told, watch } = setUp();
     await add('/a', { watch });
     reconnect();
@@ -207,7 +207,7 @@ describe('on a new connection', () => {
     expect(told).toEqual(['NODE_CREATED /a 2']);
   });
 
-  test('a server that knows setWatches alone is asked no more than that while there are one-shot watches alone', async () => {
+  test('plain setWatches is used if there are only one-shot watches', async () => {
     const { ensemble, client, add, reconnect, sent } = setUp();
     void client.getData('/a', { watch: () => {} });
     ensemble.last.reply(1, { type: OpCode.getData, data: null, stat: someStat });
@@ -218,7 +218,7 @@ describe('on a new connection', () => {
     expect(sent()).toEqual(['setWatches since=1 data=/a exist= child=']);
   });
 
-  test('those that were taken back meanwhile, or whose removal was not answered, are not set again', async () => {
+  test('removed watches are not restored, even if the removal got no reply', async () => {
     const { ensemble, add, reconnect, sent } = setUp();
     const [a, b] = [await add('/a'), await add('/b')];
     const removing = a.remove();
@@ -234,7 +234,7 @@ describe('on a new connection', () => {
 });
 
 describe('removeWatches', () => {
-  test('takes back watches of one type or all, and tells their watchers', async () => {
+  test('removes watches of one type or all, and tells their watchers', async () => {
     const { ensemble, client, add, told, watch, reconnect, sent } = setUp();
     void client.getData('/a', { watch });
     ensemble.last.reply(1, { type: OpCode.getData, data: null, stat: someStat });
@@ -260,14 +260,14 @@ describe('removeWatches', () => {
     expect(sent()).toEqual([]);
   });
 
-  test('rejects where there is none, and for what is no type', async () => {
+  test('rejects if there is no watch or the type is invalid', async () => {
     const { ensemble, client } = setUp();
     const none = codeOf(client.removeWatches('/a'));
     ensemble.last.reply(1, undefined, ErrorCode.NO_WATCHER);
     expect([await none, await codeOf(client.removeWatches('/a', { type: 9 as never }))]).toEqual(['NO_WATCHER', 'BAD_ARGUMENTS']);
   });
 
-  test('without a server waits for one, or with `local` does without', async () => {
+  test('waits for a connection unless `local` is set', async () => {
     const { clock, ensemble, client, add, told, watch, sent } = setUp();
     for (const path of ['/a', '/b', '/c']) await add(path, { watch });
     const unanswered = [codeOf(client.removeWatches('/a')), codeOf(client.removeWatches('/b', { local: true }))];

@@ -1,4 +1,4 @@
-/** Creates that are safe to repeat: what is sent after a lost connection, and what the caller gets. */
+/** Protected creates: their requests and results after a connection loss. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { CreateMode, ErrorCode, OpCode, type RequestMessage } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ function setUp(options: Partial<ClientOptions> = {}) {
   const ensemble = new FakeEnsemble(clock);
   const client = new Client({ connector: ensemble, clock, random: new SeededRandom(1), firstServer: 0, ...options });
   ensemble.handshake();
-  /** Lets everything that follows from what has happened be asked. */
+  /** Lets pending promise callbacks send their requests. */
   const settle = async () => {
     for (let turn = 0; turn < 20; turn++) await Promise.resolve();
   };
@@ -21,7 +21,7 @@ function setUp(options: Partial<ClientOptions> = {}) {
     ensemble,
     client,
     settle,
-    /** The connection is lost and there is another one. */
+    /** Drops the connection and completes a new handshake. */
     reconnect: async () => {
       ensemble.last.cut();
       clock.advance(100);
@@ -30,7 +30,7 @@ function setUp(options: Partial<ClientOptions> = {}) {
       clock.advance(200);
       await settle();
     },
-    /** The requests of the present connection: their operation and path, the id left out. */
+    /** Returns the operation and path of each request on this connection, with the id masked. */
     asked: () =>
       ensemble.last.requests.map(({ request }) => `${nameOf(request.type)} ${pathOf(request).replace(/_c_[0-9a-f]{32}-/, 'ID-')}`),
   };
@@ -50,7 +50,7 @@ function idIn({ last }: FakeEnsemble): string {
 }
 
 describe('a protected create', () => {
-  test('has an id of the form of Curator and kazoo, another one each time', async () => {
+  test('has a fresh id in the format of Curator and kazoo', async () => {
     const { ensemble, client } = setUp();
     const paths = ['/locks/', '/locks/x-', '/x-'].map((path) => {
       void client.create(path, '', SEQUENTIAL).catch(() => {});
@@ -76,7 +76,7 @@ describe('a protected create', () => {
     expect(await created).toEqual({ path: `/locks/${name}`, stat: someStat });
   });
 
-  test('creates again where it finds nothing, by the same id, over any number of losses', async () => {
+  test('retries with the same id if it finds nothing, across any number of losses', async () => {
     const { ensemble, client, reconnect, settle, asked } = setUp();
     const created = client.create('/locks/x-', '', SEQUENTIAL);
     const name = idIn(ensemble);
@@ -105,12 +105,12 @@ describe('a protected create', () => {
     await settle();
     clock.advance(200);
     await settle();
-    // A refusal is told in a turn of its own.
+    // The rejection arrives in a later turn.
     clock.step();
     expect(await error).toMatchObject({ code: 'SESSION_EXPIRED' });
   });
 
-  test('says that the outcome is unknown where it may not look', async () => {
+  test('reports an unknown outcome if it may not list the parent', async () => {
     const { ensemble, client, reconnect, settle } = setUp();
     const error = errorOf(client.create('/locks/x-', '', SEQUENTIAL));
     await reconnect();
@@ -134,7 +134,7 @@ describe('a protected create', () => {
   });
 });
 
-describe('an aborted one', () => {
+describe('an aborted protected create', () => {
   test('that was not sent is withdrawn', async () => {
     const { ensemble, client, settle, asked } = setUp();
     ensemble.last.cut();
@@ -147,7 +147,7 @@ describe('an aborted one', () => {
     expect(asked()).toEqual([]);
   });
 
-  test('is deleted where it is done all the same', async () => {
+  test('is deleted if it succeeded anyway', async () => {
     const { ensemble, client, settle, asked, reconnect } = setUp();
     const controller = new AbortController();
     const error = errorOf(client.create('/locks/x-', '', { ...SEQUENTIAL, signal: controller.signal }));
@@ -161,7 +161,7 @@ describe('an aborted one', () => {
     expect(asked()).toEqual(['delete /locks/ID-x-0000000001']);
   });
 
-  test('is looked for where its connection was lost, and not created again', async () => {
+  test('is looked for if its connection was lost, and not created again', async () => {
     const { ensemble, client, settle, asked, reconnect } = setUp();
     const controller = new AbortController();
     const error = errorOf(client.create('/locks/x-', '', { ...SEQUENTIAL, signal: controller.signal }));

@@ -76,7 +76,7 @@ describe('a client that can be read-only', () => {
       '0 send 2 exists /b',
     ]);
     untilNextAttempt();
-    // Its session is known nowhere else, so it asks for another one, and for nothing less than a server that takes writes.
+    // No other server knows the session, so the client asks a read-write server for a new one.
     const writer = ensemble.handshake({ sessionId: 0x66n });
     expect(ensemble.take().map((line) => line.replace(/^\d+ |(?<=connect )\d$/g, ''))).toEqual([
       'connect ',
@@ -92,7 +92,7 @@ describe('a client that can be read-only', () => {
     expect(ensemble.take().at(-1)).toMatch(/c -> 0$/);
   });
 
-  test('takes its session along, where a server that takes writes has known it', () => {
+  test('keeps its session if a read-write server created it', () => {
     const { ensemble, machine, clock, untilNextAttempt, states } = setUp();
     ensemble.handshake({ sessionId: 0x77n });
     clock.advance(1500);
@@ -128,7 +128,7 @@ describe('a client that can be read-only', () => {
       else if (i % 3 === 1) ensemble.handshake({ readOnly: true });
       else pass(20_000, reader);
     }
-    // An attempt that is not answered takes a third of the session timeout, in which the pause has passed or not.
+    // An unanswered attempt takes a third of the session timeout, which may cover the pause.
     const [first, second] = pauses as [number, number];
     expect(first).toBeGreaterThanOrEqual(50);
     expect(first).toBeLessThanOrEqual(100);
@@ -140,7 +140,7 @@ describe('a client that can be read-only', () => {
     expect(ensemble.connections.filter(({ closed }) => !closed).length).toBeLessThanOrEqual(3);
   });
 
-  test('does not go on at a server that may be behind what it has read since it asked', () => {
+  test('does not switch to a server that may be behind its latest read', () => {
     const { ensemble, machine, submit, untilNextAttempt, states } = setUp();
     const reader = ensemble.handshake({ readOnly: true });
     untilNextAttempt();
@@ -175,7 +175,7 @@ describe('a client that can be read-only', () => {
     expect(ensemble.connections.length).toBe(length);
   });
 
-  test('does not expire by itself where its session is known to no server that takes writes', () => {
+  test('does not expire by itself if no read-write server knows its session', () => {
     const { ensemble, machine, clock } = setUp();
     ensemble.handshake({ readOnly: true }).cut();
     clock.advance(60_000);

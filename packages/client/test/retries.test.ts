@@ -1,4 +1,4 @@
-/** Which calls are made again, when, and how often. */
+/** Which calls are retried, when, and how often. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ function setUp(options: Partial<ClientOptions> = {}) {
     clock,
     ensemble,
     client,
-    /** The connection is lost, there is another one, and so much time has passed. */
+    /** Drops the connection, reconnects and advances the clock. */
     reconnect: (ms = 100) => {
       ensemble.last.cut();
       clock.advance(50);
@@ -52,7 +52,7 @@ describe('after a lost connection', () => {
     ['multi', false, (client, options) => client.multi([{ op: 'check', path: '/a' }], options)],
   ];
 
-  test.each(calls)('%s is made again: %s', async (_name, again, call) => {
+  test.each(calls)('%s is retried: %s', async (_name, again, call) => {
     const { ensemble, client, reconnect } = setUp();
     const error = errorOf(call(client, {}));
     const first = ensemble.last.requests[0]?.request;
@@ -61,7 +61,7 @@ describe('after a lost connection', () => {
     if (!again) expect(await error).toMatchObject({ code: 'CONNECTION_LOSS' });
   });
 
-  test.each(calls)('%s is made again where it may be done twice, and not at all where it must not', async (_name, _again, call) => {
+  test.each(calls)('%s is retried if marked idempotent, but never with retry: false', async (_name, _again, call) => {
     const { ensemble, client, reconnect } = setUp();
     const error = errorOf(call(client, { retry: false, idempotent: true }));
     call(client, { idempotent: true }).catch(ignore);
@@ -69,7 +69,7 @@ describe('after a lost connection', () => {
     expect([ensemble.last.requests.length, await error]).toMatchObject([1, { code: 'CONNECTION_LOSS' }]);
   });
 
-  test('a read with a watch is one, with its watch', async () => {
+  test('a read is retried with its watch', async () => {
     const { ensemble, client, reconnect } = setUp();
     let fired = 0;
     const read = client.getData('/a', { watch: () => fired++ });
@@ -80,7 +80,7 @@ describe('after a lost connection', () => {
     expect(fired).toBe(1);
   });
 
-  test('a client that shall make nothing again does not, unless a call says otherwise', async () => {
+  test('a client with retry: false retries only calls that ask for it', async () => {
     const { ensemble, client, reconnect } = setUp({ retry: false });
     const error = errorOf(client.exists('/a'));
     client.exists('/b', { retry: {} }).catch(ignore);
@@ -90,10 +90,10 @@ describe('after a lost connection', () => {
   });
 });
 
-describe('a call is made again', () => {
+describe('a call is retried', () => {
   const throttled = (ensemble: FakeEnsemble) => ensemble.last.reply(1, undefined, ErrorCode.THROTTLED_OP);
 
-  /** When a call that is always refused is sent. */
+  /** Returns the send times of a call that is always throttled. */
   function times(policy: RetryPolicy): number[] {
     const { clock, ensemble, client } = setUp({ sessionTimeoutMs: 1_000_000 });
     const seen: number[] = [];
@@ -109,7 +109,7 @@ describe('a call is made again', () => {
     return seen;
   }
 
-  test('where a server has throttled it, whatever it is, after pauses that grow and have jitter', () => {
+  test('if a server throttled it, after growing pauses with jitter', () => {
     const seen = times({ attemptsMax: 6, pauseMinMs: 100, pauseMaxMs: 300 });
     const pauses = seen.slice(1).map((at, index) => at - (seen[index] as number));
     for (const [index, longest] of [100, 200, 300, 300, 300].entries()) {
@@ -120,14 +120,14 @@ describe('a call is made again', () => {
     expect(pauses.length).toBe(5);
   });
 
-  test('five times in all, and no longer than was said', () => {
+  test('for five attempts by default, and within totalMs', () => {
     expect(times({ pauseMinMs: 1 }).length).toBe(5);
     const seen = times({ attemptsMax: 1000, pauseMinMs: 100, pauseMaxMs: 100, totalMs: 500 });
     expect(seen.at(-1)).toBeLessThanOrEqual(500);
     expect(seen.length).toBeGreaterThan(4);
   });
 
-  test('and fails with what was said last', async () => {
+  test('and fails with the last error', async () => {
     const { clock, ensemble, client } = setUp();
     const error = errorOf(client.setData('/a', '', { retry: { attemptsMax: 2 } }));
     throttled(ensemble);
@@ -136,7 +136,7 @@ describe('a call is made again', () => {
     expect(await error).toMatchObject({ code: 'NO_NODE' });
   });
 
-  test('not while the client has no room for it: that is what the limit is for', async () => {
+  test('unless the client itself refused it for lack of room', async () => {
     const { clock, client } = setUp({ callsMax: 1 });
     client.sync().catch(ignore);
     const error = errorOf(client.sync());
@@ -144,7 +144,7 @@ describe('a call is made again', () => {
     expect(await error).toMatchObject({ code: 'THROTTLED_OP' });
   });
 
-  test('not once its signal is aborted, also in the pause', async () => {
+  test('unless its signal aborts, even during the pause', async () => {
     const { clock, ensemble, client } = setUp();
     const controller = new AbortController();
     const error = errorOf(client.exists('/a', { signal: controller.signal }));
@@ -155,7 +155,7 @@ describe('a call is made again', () => {
     expect(ensemble.last.unanswered).toBe(0);
   });
 
-  test('a watch that stays and was given up in the pause is needed by nobody', async () => {
+  test('unless it is an addWatch that was aborted during the pause', async () => {
     const { clock, ensemble, client } = setUp();
     const controller = new AbortController();
     const error = errorOf(client.addWatch('/a', { signal: controller.signal }));
@@ -169,7 +169,7 @@ describe('a call is made again', () => {
     expect(ensemble.take().at(-1)).toMatch(/removeWatches \/a/);
   });
 
-  test('a read that is lost each time says no more than that', async () => {
+  test('until the session expires, and a read then reports only the expiry', async () => {
     const { clock, ensemble, client } = setUp();
     const error = errorOf(client.getData('/a'));
     ensemble.last.cut();
@@ -178,7 +178,7 @@ describe('a call is made again', () => {
     expect(await error).toMatchObject({ message: expect.stringMatching(/^getData \/a: SESSION_EXPIRED, the session has ended for good/) });
   });
 
-  test('one whose first performance is unknown says so in the end', async () => {
+  test('and finally reports an unknown outcome if an attempt was lost', async () => {
     const { clock, ensemble, client } = setUp();
     const error = errorOf(client.setData('/a', '', { idempotent: true }));
     ensemble.last.cut();

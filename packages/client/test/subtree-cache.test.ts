@@ -1,4 +1,4 @@
-/** What a cache asks for when answers and events cross; packages/quorate has it follow an ensemble. */
+/** Races between replies and events in a cache. packages/quorate tests it on an ensemble. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
@@ -36,7 +36,7 @@ async function opened() {
   return { ensemble, last, cache, settle, data };
 }
 
-test('an event that comes while its znode is being read has it read again', async () => {
+test('an event during a read causes another read', async () => {
   const { ensemble, last, cache, settle, data } = await opened();
   last.event('nodeDataChanged', '/r/p', 5);
   await settle();
@@ -48,7 +48,7 @@ test('an event that comes while its znode is being read has it read again', asyn
   expect([cache.isCurrent, cache.get('/r/p')?.data]).toEqual([true, new Uint8Array([6])]);
 });
 
-test('what is below a znode that is gone is asked for, and not taken for gone', async () => {
+test('descendants of a deleted znode are read again, not assumed deleted', async () => {
   const { ensemble, last, cache, settle, data } = await opened();
   last.event('nodeDeleted', '/r/p', 5);
   last.reply(7, undefined, ErrorCode.NO_NODE);

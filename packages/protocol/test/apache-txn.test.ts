@@ -6,7 +6,7 @@ import * as any from './arbitraries.js';
 
 const headerOf = (type: number): TxnHeader => ({ clientId: 1n, cxid: 2, zxid: 3 as Zxid, time: 4, type });
 
-test('a mark can be told from every txn without one, and changes nothing else', () => {
+test('the mark is unambiguous and changes nothing else in a txn', () => {
   fc.assert(
     fc.property(any.headedTxn, ({ header, txn }) => {
       const bytes = encodeTxn(header, txn);
@@ -28,7 +28,7 @@ test('an id above U+FFFF is written by Java as two surrogates', () => {
   expect(() => decodeTxn(bytes)).toThrow(expect.objectContaining({ code: 'BAD_UTF8' }));
 });
 
-test('a reconfiguration is new data of its znode', () => {
+test('a reconfig txn decodes as setData', () => {
   const writer = new JuteWriter();
   const data = encodeTxn(headerOf(OpCode.setData), { type: OpCode.setData, path: '/zookeeper/config', data: null, version: -1 });
   writer.int(OpCode.reconfig);

@@ -22,7 +22,9 @@ import {
   type Zxid,
 } from '../src/index.js';
 
-/** How properties are run: the same each time. Another seed can be asked for by QUORATE_SEED; a failure prints the one that it had. */
+/**
+ * Settings for repeatable property runs. QUORATE_SEED changes the seed, and a failure prints it.
+ */
 export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };
 
 export const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
@@ -30,7 +32,7 @@ export const int64 = fc.oneof(fc.constant(0n), fc.bigInt({ min: -(2n ** 63n), ma
 export const time = fc.oneof(fc.constant(0), fc.maxSafeInteger());
 export const bytes = fc.uint8Array({ maxLength: 200 });
 export const nullableBytes = fc.option(bytes, { nil: null });
-/** Whole characters only: a surrogate alone does not come back, on purpose. */
+/** Text without lone surrogates, which deliberately do not round-trip. */
 export const text = fc.oneof(fc.string({ maxLength: 40 }), fc.string({ unit: 'binary', maxLength: 40 }));
 export const ordinaryZxid = fc
   .tuple(fc.integer({ min: 0, max: 2 ** 21 - 1 }), fc.integer({ min: 0, max: 2 ** 32 - 1 }))
@@ -247,7 +249,7 @@ export const requestMessage: fc.Arbitrary<Exclude<ClientMessage, { kind: 'connec
 
 export const event: fc.Arbitrary<EventMessage> = fc.record({ kind: fc.constant('event'), type: int32, state: int32, path: text, zxid });
 
-/** A reply with a body, under an xid that a client counts. */
+/** A reply with a body and an ordinary xid. */
 export const reply: fc.Arbitrary<ReplyMessage & { response: Response }> = fc.record({
   kind: fc.constant('reply'),
   xid: fc.integer({ min: 0, max: 2 ** 31 - 1 }),

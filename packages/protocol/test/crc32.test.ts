@@ -5,7 +5,7 @@ import { CRC32_START, crc32, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, crc
 import { run } from './arbitraries.js';
 import { hex } from './hex.js';
 
-test('the checksums that everybody knows', () => {
+test('standard test vectors', () => {
   expect(crc32(hex(''))).toBe(0);
   expect(crc32(encodeUtf8('123456789'))).toBe(0xcbf4_3926);
   expect(crc32(encodeUtf8('The quick brown fox jumps over the lazy dog'))).toBe(0x414f_a339);
@@ -13,7 +13,7 @@ test('the checksums that everybody knows', () => {
   expect(crc32(new Uint8Array(32).fill(0xff))).toBe(0xff6c_ab0b);
 });
 
-test('it is the checksum of zlib, of a part too', () => {
+test('matches zlib, also for a range of the bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(), fc.nat(), (bytes, a, b) => {
       const [start, end] = [a % (bytes.length + 1), b % (bytes.length + 1)].sort((one, other) => one - other) as [number, number];
@@ -24,7 +24,7 @@ test('it is the checksum of zlib, of a part too', () => {
   );
 });
 
-test('in steps it is the checksum of everything together', () => {
+test('incremental and one-step checksums agree', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 40 }), fc.uint8Array({ maxLength: 60 }), fc.integer(), (text, bytes, value) => {
       const remainder = crc32OfInt(crc32OfBytes(crc32OfText(CRC32_START, text), bytes), value);

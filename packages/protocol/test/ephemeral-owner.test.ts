@@ -24,7 +24,7 @@ test.each([
   expect(isTtl(ttlMs)).toBe(expected);
 });
 
-test('a TTL comes back, and is no session', () => {
+test('a TTL round-trips and is not mistaken for a session', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: TTL_MS_MAX }), (ttlMs) => {
       expect(ttlOf(ttlOwner(ttlMs))).toBe(ttlMs);
@@ -44,6 +44,6 @@ test('every owner is nobody, a container, a TTL or a session', () => {
     run,
   );
   expect(sessionOf(CONTAINER_OWNER)).toBe(0n);
-  // What ZooKeeper would refuse to read, an extended type that is no TTL, was made by nobody and is as good as a session.
+  // An unknown extended type counts as a session. ZooKeeper neither writes nor reads one.
   expect(sessionOf(BigInt.asIntN(64, 0xff00_0100_0000_0001n))).not.toBe(0n);
 });

@@ -86,7 +86,7 @@ test('errors are known by their brand, from another copy of this package too', (
   for (const other of [undefined, null, error, new Error('TRUNCATED')]) expect(isProtocolError(other)).toBe(false);
 });
 
-test('an assertion throws an InvariantError, maybe never', () => {
+test('assert and unreachable throw an InvariantError, and maybe never throws', () => {
   expect(() => assert(true, 'fine')).not.toThrow();
   expect(() => assert(false, 'the fact')).toThrow(new InvariantError('the fact'));
   expect(() => unreachable({ type: 9, sessionId: 1n } as never)).toThrow(new InvariantError('unreachable: 9'));

@@ -57,7 +57,7 @@ test('any frames in any chunks, taken out at any time, come out as they went in'
           const [size, take] = cuts.next().value;
           const chunk = stream.slice(at, at + size);
           splitter.push(chunk);
-          // Whoever pushes may use the chunk again.
+          // The caller may reuse the chunk.
           chunk.fill(0xee);
           at += size;
           if (take) out.push(...drain(splitter));
@@ -83,22 +83,22 @@ test('byte by byte, a stream takes time in proportion to its length', () => {
   expect(sameBytes(found, body)).toBe(true);
 });
 
-test('a million small frames in one chunk take time in proportion', () => {
+test('a million small frames in one chunk take linear time', () => {
   const stream = new Uint8Array(5_000_000);
   for (let at = 0; at < stream.length; at += 5) stream[at + 3] = 1;
   const splitter = new FrameSplitter();
   splitter.push(stream);
-  // Moved to the front each time, these are 2.5 * 10^12 bytes: the test would exceed its time limit.
+  // Compacting after each frame would move 2.5 * 10^12 bytes and time out.
   expect(drain(splitter).length).toBe(1_000_000);
 });
 
-test('a stream of which much always stands takes time in proportion', () => {
+test('a stream with a large backlog takes linear time', () => {
   const splitter = new FrameSplitter();
   const standing = new Uint8Array(4_000_000);
   for (let at = 0; at < standing.length; at += 5) standing[at + 3] = 1;
   splitter.push(standing);
   const one = hex('00000001 00');
-  // Moved to the front each time, these are 8 * 10^11 bytes: the test would exceed its time limit.
+  // Compacting after each frame would move 8 * 10^11 bytes and time out.
   for (let round = 0; round < 200_000; round++) {
     splitter.next();
     splitter.push(one);
@@ -106,7 +106,7 @@ test('a stream of which much always stands takes time in proportion', () => {
   expect(drain(splitter).length).toBe(800_000);
 });
 
-test('the longest frame is accepted, one byte more is not, and is refused before it has come', () => {
+test('the longest frame is accepted, and a longer one is refused before its body arrives', () => {
   const splitter = new FrameSplitter();
   splitter.push(hex('000fffff'));
   expect(splitter.next()).toBeUndefined();
@@ -127,7 +127,7 @@ test('a four-letter word is a frame that is too long, a negative length is negat
   expect(() => negative.next()).toThrow(failsWith('NEGATIVE_LENGTH'));
 });
 
-test('a length is a claim: nothing is set aside for it', () => {
+test('a declared length allocates nothing', () => {
   const splitters: FrameSplitter[] = [];
   const before = process.memoryUsage().arrayBuffers;
   for (let index = 0; index < 1000; index++) {
@@ -141,7 +141,7 @@ test('a length is a claim: nothing is set aside for it', () => {
   expect(splitters.length).toBe(1000);
 });
 
-test('frames before a bad length come out; behind it there is nothing, whatever comes', () => {
+test('frames before an invalid length are returned, and none after it', () => {
   const splitter = new FrameSplitter();
   splitter.push(hex('00000001 aa 80000000'));
   expect(splitter.next()).toEqual(hex('aa'));
@@ -159,7 +159,7 @@ test('a body is an array of its own', () => {
   expect(splitter.next()).toEqual(hex('03'));
 });
 
-test('read where they lie, bodies are the same, and what was taken out as a view is not written to again', () => {
+test('nextReader returns the same bodies, and its views are never overwritten', () => {
   fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 20 }),

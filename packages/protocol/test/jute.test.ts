@@ -50,7 +50,7 @@ test.each([
   expect(new JuteReader(hex(digits)).long()).toBe(value);
 });
 
-test('what is too wide is cut, as in Java', () => {
+test('integers that are too wide are truncated, as in Java', () => {
   expect(written((writer) => writer.int(2 ** 31))).toBe('80000000');
   expect(written((writer) => writer.int(2 ** 32 + 5))).toBe('00000005');
   expect(written((writer) => writer.long(2n ** 64n + 5n))).toBe('0000000000000005');
@@ -103,7 +103,7 @@ test('a length below -1 is refused wherever there is one', () => {
   }
 });
 
-test('nothing is read behind the end', () => {
+test('nothing is read after the end', () => {
   const reads: ((reader: JuteReader) => unknown)[] = [
     (reader) => reader.int(),
     (reader) => reader.long(),
@@ -195,7 +195,7 @@ test('records that are cut from one writer, large and small, keep their bytes wh
       (records) => {
         const writer = new JuteWriter(8);
         const out = records.map(([data, how]) => {
-          // What was begun and given up leaves nothing.
+          // An abandoned record leaves no bytes.
           writer.buffer(data);
           writer.clear();
           const length = writer.beginLength();
@@ -212,11 +212,11 @@ test('records that are cut from one writer, large and small, keep their bytes wh
   );
 });
 
-test('expected bytes are skipped where they come next, and only there', () => {
+test('expected bytes are skipped if they come next, and only there', () => {
   const reader = new JuteReader(hex('0102030405'), 1, 4);
   expect(reader.skip(hex('0203'))).toBe(true);
   expect(reader.skip(hex('05'))).toBe(false);
-  // It lies behind the end of what may be read.
+  // The second byte is past the reader's end.
   expect(reader.skip(hex('0405'))).toBe(false);
   expect(reader.skip(hex('04'))).toBe(true);
   expect(reader.remaining).toBe(0);

@@ -60,12 +60,12 @@ test.each([
   expect(pathFault(path)).toContain(rule);
 });
 
-test('the number of a sequential znode makes any last component good, and no other', () => {
+test('the number of a sequential znode makes any last component valid, and no other', () => {
   for (const path of ['/', '/a/', '/.', '/..', '/a/.', '/a/..']) expect(pathFault(path, { sequential: true })).toBeUndefined();
   for (const path of ['', 'a', '//', '/a//', '/./', '/../a', '/a\u0000']) expect(pathFault(path, { sequential: true })).toBeDefined();
 });
 
-/** The rules as the documentation has them, with no thought of speed. */
+/** Applies the documented rules literally. */
 function isGood(path: string): boolean {
   if (path === '/') return true;
   const components = path.split('/');

@@ -38,7 +38,7 @@ function roundTrip<T>(codec: Codec<T>, value: T): T {
   return read;
 }
 
-test('Stat, Id, ACL come back', () => {
+test('Stat, Id, ACL round-trip', () => {
   fc.assert(
     fc.property(any.stat, (stat) => {
       expect(roundTrip(statCodec, stat)).toEqual(stat);
@@ -54,7 +54,7 @@ test('Stat, Id, ACL come back', () => {
   );
 });
 
-test('every request comes back, as a body and as a message', () => {
+test('every request round-trips, as a body and as a message', () => {
   const seen = new Set<number>();
   fc.assert(
     fc.property(any.requestMessage, (message) => {
@@ -69,7 +69,7 @@ test('every request comes back, as a body and as a message', () => {
   expect(seen.size).toBe(29);
 });
 
-test('every reply comes back', () => {
+test('every reply round-trips', () => {
   const seen = new Set<number>();
   fc.assert(
     fc.property(any.reply, (message) => {
@@ -81,16 +81,16 @@ test('every reply comes back', () => {
   expect(seen.size).toBe(19);
 });
 
-/** Whether a txn leaves the ephemerals of its session to the tree. */
+/** Returns true for a closeSession txn that does not list its ephemerals. */
 const leavesOut = (txn: Txn): boolean => txn.type === OpCode.closeSession && txn.paths === null;
 
-test('every txn comes back', () => {
+test('every txn round-trips', () => {
   const seen = new Set<number>();
   fc.assert(
     fc.property(any.headedTxn, any.txnDigest, ({ header, txn }, digest) => {
       seen.add(txn.type);
       expect(decodeTxn(encodeTxn(header, txn))).toEqual({ header, txn, digest: undefined });
-      // Where a list is left out, only its version tells a digest from the list.
+      // If the list is omitted, only the version distinguishes a digest from a list.
       const known = leavesOut(txn) ? { ...digest, version: 2 } : digest;
       expect(decodeTxn(encodeTxn(header, txn, known))).toEqual({ header, txn, digest: known });
     }),
@@ -99,7 +99,7 @@ test('every txn comes back', () => {
   expect(seen.size).toBe(13);
 });
 
-test('the handshake comes back, with the byte readOnly and without', () => {
+test('the handshake round-trips, with the byte readOnly and without', () => {
   fc.assert(
     fc.property(any.connectRequest, any.connectResponse, (request, response) => {
       expect(decodeConnectRequest(bodyOf(encodeClientMessage(request)))).toEqual({ ...request, hasReadOnly: true });
@@ -118,7 +118,7 @@ test('the handshake comes back, with the byte readOnly and without', () => {
   );
 });
 
-test('events come back, under the xid -1', () => {
+test('events round-trip, under the xid -1', () => {
   fc.assert(
     fc.property(any.event, (event) => {
       expect(
@@ -165,7 +165,7 @@ test('an answer that nobody asked for is an error', () => {
   expect(() => decodeServerMessage(bodyOf(frame), () => undefined)).toThrow(expect.objectContaining({ code: 'BAD_VALUE' }));
 });
 
-test('bytes behind a request, an answer or a handshake are ignored, behind a txn they are not', () => {
+test('trailing bytes are ignored in requests, replies and handshakes, but not in txns', () => {
   const longer = (bytes: Uint8Array) => Uint8Array.from([...bytes, 1, 2, 3]);
   fc.assert(
     fc.property(any.requestMessage, any.reply, any.connectRequest, any.headedTxn, (request, reply, connect, { header, txn }) => {
@@ -180,7 +180,7 @@ test('bytes behind a request, an answer or a handshake are ignored, behind a txn
   );
 });
 
-test('a writer that is shared gives arrays that are not', () => {
+test('a reused writer returns independent arrays', () => {
   const writer = new JuteWriter();
   const ping = encodeClientMessage({ kind: 'request', xid: -2, request: { type: OpCode.ping } }, writer);
   const before = Uint8Array.from(ping);
@@ -189,7 +189,7 @@ test('a writer that is shared gives arrays that are not', () => {
   expect(ping.buffer.byteLength).toBe(12);
 });
 
-test('a writer whose last message failed begins anew', () => {
+test('a writer can be reused after a failed message', () => {
   const writer = new JuteWriter();
   const malformed = decodeClientMessage(new Uint8Array(8));
   expect(() => encodeClientMessage(malformed, writer)).toThrow(InvariantError);
@@ -202,7 +202,7 @@ test('a writer whose last message failed begins anew', () => {
   expect(encodeServerMessage({ kind: 'reply', xid: -2, zxid: 1 as Zxid, err: 0, response: undefined }, writer).length).toBe(20);
 });
 
-test('the id of an ACL that is null is empty, as kazoo writes it, if its scheme can do without', () => {
+test('a null ACL id, as kazoo writes it, is read as empty if the scheme needs no id', () => {
   expect(readAclList(new JuteReader(hex('00000001 0000001f 00000004 61757468 ffffffff')))).toEqual([
     { perms: 31, id: { scheme: 'auth', id: '' } },
   ]);

@@ -1,4 +1,7 @@
-/** Any bytes give a value or a ProtocolError, in time and memory linear in the bytes: what a stranger sends can neither crash nor starve. */
+/**
+ * Any input yields a value or a ProtocolError in linear time and memory, so untrusted bytes can
+ * neither crash nor stall a server.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -28,7 +31,7 @@ type Decoder = (bytes: Uint8Array) => unknown;
 
 const types = [...Object.values(OpCode), 10, 500, -2147483648];
 
-/** Every way in which bytes from outside become values. */
+/** Every decoder of untrusted input. */
 const decoders: Record<string, Decoder> = {
   decodeConnectRequest,
   decodeConnectResponse,
@@ -44,7 +47,7 @@ for (const type of types) {
   decoders[`reply to ${type}`] = (bytes) => decodeServerMessage(bytes, () => type);
 }
 
-/** Undefined for a value, else the code of the ProtocolError; anything else that is thrown goes through. */
+/** Returns the code of the ProtocolError, or undefined on success. Rethrows other errors. */
 function outcome(decode: Decoder, bytes: Uint8Array): ProtocolErrorCode | undefined {
   try {
     decode(bytes);
@@ -55,7 +58,7 @@ function outcome(decode: Decoder, bytes: Uint8Array): ProtocolErrorCode | undefi
   }
 }
 
-/** Bytes such as jute has them: small integers, lengths that fit and some that do not, and opcodes. */
+/** Bytes that resemble jute: small integers, valid and invalid lengths, and opcodes. */
 const juteLike = fc
   .array(
     fc.oneof(
@@ -94,12 +97,12 @@ test('random and mutated bytes: a value or a ProtocolError, from every decoder',
     }),
     { ...any.run, numRuns: 6000 },
   );
-  // The fuzz reaches every kind of fault; a frame's own is not among these.
+  // The inputs reach every error code except FRAME_TOO_LONG.
   const all = ['BAD_UTF8', 'BAD_VALUE', 'EPOCH_TOO_LARGE', 'NEGATIVE_LENGTH', 'TRAILING_BYTES', 'TRUNCATED', 'UNKNOWN_OPCODE', undefined];
   expect([...codes].sort()).toEqual(all);
 }, 60_000);
 
-test('what is accepted is what would be written: decoding the encoding of a decoded value gives that value', () => {
+test('every decoded value round-trips', () => {
   fc.assert(
     fc.property(fc.oneof(juteLike, mutated), (bytes) => {
       if (bytes.length < 8) return;
@@ -111,7 +114,7 @@ test('what is accepted is what would be written: decoding the encoding of a deco
 });
 
 test('every proper prefix of a txn is an error, but for a closeSession without its list', () => {
-  // What is left of its list may be nothing, or look like a digest.
+  // A truncated list may be empty or look like a digest.
   const isWhole = (txn: Txn, end: number) => txn.type === OpCode.closeSession && (end === 32 || end === 44);
   fc.assert(
     fc.property(any.headedTxn, ({ header, txn }) => {
@@ -138,12 +141,12 @@ test('a request without its whole header is an error, with a bad body a malforme
     type: 101,
     code: 'EPOCH_TOO_LARGE',
   });
-  // An auth without a proof: empty is one, null is none.
+  // Empty credentials are well-formed, but null ones are not.
   expect(malformed('fffffffc 00000064 00000000 00000001 61 ffffffff')).toEqual({ xid: -4, type: 100, code: 'BAD_VALUE' });
   expect(malformed('fffffffc 00000064 00000000 00000001 61 00000000')).toMatchObject({ kind: 'request', request: { scheme: 'a' } });
 });
 
-test('operations of later versions, internal ones and numbers that are none are unknown', () => {
+test('unassigned and internal opcodes are unknown', () => {
   for (const type of [0, 10, 20, 500, -10, -1]) {
     const header = Uint8Array.from([0, 0, 0, 7, type >> 24, type >> 16, type >> 8, type]);
     expect(decodeClientMessage(header)).toMatchObject({ kind: 'malformed', xid: 7, type, error: { code: 'UNKNOWN_OPCODE' } });
@@ -170,7 +173,7 @@ test('a txn of a multi within a multi is refused, so nothing nests', () => {
   expect(outcome(decodeTxn, hex(header, '00000001', '00000002 00000005 00000002 2f61'))).toBe('TRUNCATED');
 });
 
-test('a count or a length of 2^31 - 1 in a short frame fails at once and sets nothing aside', () => {
+test('a count or a length of 2^31 - 1 in a short frame fails at once and allocates nothing', () => {
   const huge = '7fffffff';
   const bombs: [Decoder, Uint8Array][] = [
     [(bytes) => decodeRequestBody(OpCode.setWatches, bytes), hex('0000000000000001', huge, '00'.repeat(80))],
@@ -183,13 +186,13 @@ test('a count or a length of 2^31 - 1 in a short frame fails at once and sets no
   ];
   for (const [decode, bytes] of bombs) {
     const heapBefore = process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
-    // A single one that believed its count would take seconds, or the process.
+    // A decoder that trusted the count would take seconds or run out of memory.
     for (let round = 0; round < 100; round++) expect(outcome(decode, bytes)).toBe('TRUNCATED');
     expect(process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers - heapBefore).toBeLessThan(64 * 2 ** 20);
   }
 });
 
-test('the fullest frames that there are take time in proportion', () => {
+test('the densest frames take linear time', () => {
   const frameBytes = 1_000_000;
   const fullest: [Decoder, Uint8Array][] = [
     // A quarter of a million empty paths.
@@ -212,7 +215,7 @@ test('the fullest frames that there are take time in proportion', () => {
   for (const [decode, bytes] of fullest) for (let round = 0; round < 10; round++) expect(outcome(decode, bytes)).toBeUndefined();
 });
 
-test('a request’s data are a view of its frame, a reply’s are the client’s own, and both are plain arrays, of Node Buffers too', () => {
+test('request data is a view and reply data a copy, both plain arrays even for a Node Buffer', () => {
   const request = Buffer.from(hex('00000006 00000005 00000002 2f61 00000003 010203 ffffffff'));
   const decoded = decodeClientMessage(request) as { request: { data: Uint8Array } };
   expect(decoded).toEqual({

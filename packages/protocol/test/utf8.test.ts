@@ -1,4 +1,4 @@
-/** Against the platform's TextEncoder and TextDecoder, which the package itself does without. */
+/** Compares with the platform's TextEncoder and TextDecoder, which the package does not use. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8, isProtocolError } from '../src/index.js';
@@ -63,7 +63,7 @@ test('any bytes are accepted or refused as the platform does it', () => {
   );
 });
 
-test('every start of two, three and four bytes at its edges', () => {
+test('boundary values of two-, three- and four-byte sequences', () => {
   const edges = [0x00, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xff];
   for (let first = 0x80; first <= 0xff; first++) {
     for (const second of edges) {

@@ -18,7 +18,7 @@ import { ordinaryZxid, run } from './arbitraries.js';
 
 const tooLarge = expect.objectContaining({ code: 'EPOCH_TOO_LARGE' });
 
-test('epoch and counter go in and come out, up to their bounds', () => {
+test('epoch and counter round-trip, up to their bounds', () => {
   expect(EPOCH_MAX).toBe(2 ** 21 - 1);
   expect(COUNTER_MAX).toBe(2 ** 32 - 1);
   for (const epoch of [0, 1, EPOCH_MAX]) {

@@ -7,7 +7,7 @@ import type { ZnodeOptions } from './parts/parents.js';
 import { RecipeError } from './parts/recipe-error.js';
 
 /**
- * A whole number, 0 at first, kept as text in one znode. Every change counts exactly once, also if
+ * A whole number, 0 at first, kept as text in one znode. Every change counts exactly once, even if
  * the connection is lost. Only if the session ends during a change is it unknown whether it has
  * counted.
  *

@@ -37,7 +37,7 @@ export class DelayQueue extends TakingQueue {
   }
 
   /**
-   * Adds an item exactly once, also if the connection is lost.
+   * Adds an item exactly once, even if the connection is lost.
    *
    * @throws TypeError if the delay is wrong.
    * @throws RecipeError FULL, any error of a create, or the signal's reason: nothing was added.

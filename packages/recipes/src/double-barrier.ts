@@ -46,7 +46,7 @@ const OPENING_BYTES_MAX = 1_040_000;
 const LAST_ONE_MS = 200;
 
 /**
- * The average distance between the attempts of the others, in milliseconds. Each attempt comes at a
+ * The average interval between the attempts of the others, in milliseconds. Each attempt comes at a
  * random moment.
  */
 const APART_MS = 10;
@@ -123,7 +123,7 @@ export class DoubleBarrier {
    *
    * If the time is over or the signal aborts, the call first finds out whether the others have
    * entered with this member. If they have, it resolves. Otherwise it rejects, and from then on the
-   * others cannot enter with this member. To find out takes a connection, or the end of the
+   * others cannot enter with this member. Finding out requires a connection or the end of the
    * session.
    *
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
@@ -159,7 +159,7 @@ export class DoubleBarrier {
 
   /**
    * Waits until all members of the round have left, or until their sessions have ended. This member
-   * has left in any case, also if the call rejects.
+   * has left in any case, even if the call rejects.
    *
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
    * @throws RecipeError CONFLICT if this member is not inside.

@@ -122,10 +122,9 @@ export class LeaderSelector implements AsyncDisposable {
     try {
       await this.#task(term);
     } catch (error) {
-      // After the signal has aborted, an error is an ordinary end of the task.
+      // After the signal has aborted, an error is a normal exit of the task.
       if (term.signal.aborted) return;
-      // Nobody may ever ask how the selector has ended. Then the platform reports the error, as it
-      // does for any promise.
+      // The application may never call `ended`, so report the error as an unhandled rejection.
       if (!this.#isAsked) void Promise.reject(error);
       throw error;
     } finally {

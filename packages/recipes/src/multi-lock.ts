@@ -83,7 +83,7 @@ export class MultiHold implements AsyncDisposable {
     for (const { signal } of holds) follow(this.#controller, signal);
   }
 
-  /** A signal that aborts as soon as one of the holds is not safe any more, with its reason. */
+  /** A signal that aborts as soon as one of the holds is no longer safe, with its reason. */
   get signal(): AbortSignal {
     const aborted = this.holds.find(({ signal }) => signal.aborted)?.signal;
     return aborted ?? this.#controller.signal;

@@ -20,7 +20,7 @@ export interface OwnedPartition {
   readonly partition: string;
   /**
    * A signal that aborts when the partition goes to another member (RecipeError RELEASED), or when
-   * it is not safe any more, like the signal of a `Hold`.
+   * it is no longer safe, like the signal of a `Hold`.
    */
   readonly signal: AbortSignal;
   /** A number greater than the token of every earlier owner of this partition. */
@@ -41,11 +41,11 @@ export interface PartitionerOptions extends ZnodeOptions {
   /** The names of all partitions. All members must give the same. */
   readonly partitions: readonly string[];
   /**
-   * Works at one partition. It is called when this member has become the owner.
+   * Processes one partition. It is called when this member has become the owner.
    *
    * It must end soon after its signal has aborted, because the next owner waits for that. It may
    * end earlier; the partition then stays with this member. An error ends `run`, unless the signal
-   * has aborted: then the error is an ordinary end.
+   * has aborted: then the error is a normal exit.
    */
   work(owned: OwnedPartition): void | Promise<void>;
 }
@@ -207,7 +207,7 @@ export class Partitioner {
       partition,
       fencingToken,
       get signal() {
-        // Reading the signal makes the hold look at the clock.
+        // Reading the signal makes the hold check the clock.
         void held.signal;
         return controller.signal;
       },
@@ -218,7 +218,7 @@ export class Partitioner {
       await this.#options.work(owned);
       await aborted(controller.signal);
     } catch (error) {
-      // After the signal has aborted, an error is an ordinary end of the work.
+      // After the signal has aborted, an error is a normal exit of the work.
       if (!owned.signal.aborted) throw error;
     } finally {
       for (const end of unfollow) end();

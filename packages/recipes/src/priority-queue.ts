@@ -33,7 +33,7 @@ export class PriorityQueue extends TakingQueue {
   }
 
   /**
-   * Adds an item exactly once, also if the connection is lost.
+   * Adds an item exactly once, even if the connection is lost.
    *
    * @throws TypeError if the priority is wrong.
    * @throws RecipeError FULL, any error of a create, or the signal's reason: nothing was added.

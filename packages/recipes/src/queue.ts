@@ -37,7 +37,7 @@ export class Queue extends TakingQueue {
   }
 
   /**
-   * Adds an item exactly once, also if the connection is lost.
+   * Adds an item exactly once, even if the connection is lost.
    *
    * @throws RecipeError FULL, any error of a create, or the signal's reason: nothing was added.
    * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the item may have been added.

@@ -9,7 +9,7 @@ import { decodeValue, encodeValue } from './parts/schema.js';
 export interface SharedValueOptions<T> extends ZnodeOptions {
   /**
    * The schema of the value. It is checked whenever the value is written or read. If absent, the
-   * value may be anything that has a form in JSON.
+   * value may be anything that JSON can represent.
    */
   readonly schema?: StandardSchema<unknown, T> | undefined;
 }
@@ -22,7 +22,7 @@ export interface VersionedValue<T> {
 }
 
 /**
- * A value, kept as JSON in one znode. Every change is made exactly once, also if the connection is
+ * A value, kept as JSON in one znode. Every change is made exactly once, even if the connection is
  * lost. Only if the session ends during a change is it unknown whether it was made.
  *
  * @example

@@ -44,7 +44,7 @@ export class TwoPhaseCommit {
   }
 
   /**
-   * Begins the transaction. To repeat the same proposal to the same participants changes nothing.
+   * Begins the transaction. Repeating the same proposal to the same participants changes nothing.
    *
    * @throws RecipeError CONFLICT if there is another proposal at the path.
    * @throws TypeError if the participants are wrong.
@@ -59,7 +59,7 @@ export class TwoPhaseCommit {
   }
 
   /**
-   * Votes for a participant, once. To repeat the same vote changes nothing.
+   * Votes for a participant, once. Repeating the same vote changes nothing.
    *
    * @throws TypeError if the choice is neither COMMIT nor ABORT.
    * @throws RecipeError CONFLICT if there is no such participant, or if it has voted otherwise, or

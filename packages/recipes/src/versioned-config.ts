@@ -46,7 +46,7 @@ export interface ConfigVersion {
 
 /**
  * A configuration, kept as JSON in one znode, with its versions below it in `history`. Each version
- * is published exactly once, by one txn. The version numbers only grow, also if an earlier version
+ * is published exactly once, by one txn. The version numbers only grow, even if an earlier version
  * is published again. No client sees an older version after a newer one.
  *
  * @example
@@ -207,7 +207,7 @@ export class VersionedConfig<T> implements AsyncDisposable {
     ];
   }
 
-  /** Deletes versions, also if another client does it at the same time. */
+  /** Deletes versions, even if another client does it at the same time. */
   async #deleteVersions(versions: readonly number[], options: CallOptions): Promise<void> {
     for (const version of versions) {
       try {

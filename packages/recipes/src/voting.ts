@@ -3,7 +3,7 @@ import type { CallOptions, Client } from '@quorate/client';
 import { Ballot, type BallotRule, type DecisionOptions } from './parts/ballot.js';
 import type { ZnodeOptions } from './parts/parents.js';
 
-/** The outcome of a voting. It is the same for every client that asks. */
+/** The outcome of a voting. It is the same forevery client that asks. */
 export interface VotingOutcome {
   /** The choice that has won; undefined if none has. */
   readonly choice: string | undefined;
@@ -11,7 +11,7 @@ export interface VotingOutcome {
   readonly votes: ReadonlyMap<string, string>;
   /**
    * True if the time was up before the votes had decided. Then a choice wins with more than half of
-   * the votes that there are.
+   * the votes cast.
    */
   readonly atDeadline: boolean;
 }
@@ -58,7 +58,7 @@ export class Voting {
   }
 
   /**
-   * Votes, once. To repeat the same vote changes nothing.
+   * Votes, once. Repeating the same vote changes nothing.
    *
    * @throws TypeError if the choice is no string, or so long that the votes of all would not fit
    * into one znode.
@@ -71,7 +71,7 @@ export class Voting {
   }
 
   /**
-   * Waits for the decision, and takes it if `closeAfterMs` has passed.
+   * Waits for the decision, and forces one if `closeAfterMs` has passed.
    *
    * @throws the signal's reason.
    * @throws ZooKeeperError NO_NODE if `closeAfterMs` has passed and the voting is not open.

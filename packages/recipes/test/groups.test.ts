@@ -23,7 +23,7 @@ describe('a group', () => {
     expect(view.members).toHaveLength(1);
   });
 
-  it('refuses ids that are no names', async () => {
+  it('refuses ids that are not valid znode names', async () => {
     for (const id of ['', 'a/b', 7 as never]) await expect(new Membership(place.client, '/g').join(id)).rejects.toThrow(TypeError);
   });
 });

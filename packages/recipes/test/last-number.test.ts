@@ -1,4 +1,4 @@
-/** Lines and queues at the end of the numbers of sequential znodes. */
+/** Lines and queues when sequence numbers overflow. */
 import { CreateMode, joinPath } from '@quorate/protocol';
 import type { Client, Operation } from 'quorate';
 import { describe, expect, it } from 'vitest';

@@ -53,7 +53,7 @@ describe('a lock', () => {
     expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
   });
 
-  it('is waited for no longer than the limit, and then nothing is left', async () => {
+  it('times out and leaves no znode', async () => {
     const lock = new Lock(client, '/locks/a');
     const held = await settled(lock.acquire());
     const before = clock.now();

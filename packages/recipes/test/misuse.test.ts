@@ -108,7 +108,7 @@ describe('a wrong argument is refused at once, and the error says what would be 
     await expect(place.settled(call(place.client))).rejects.toMatchObject({ name: 'TypeError', message: expect.stringContaining(message) });
   });
 
-  it('a path that is none', () => {
+  it('an invalid path', () => {
     const { client } = place;
     const options = { permits: 1, members: 1, durationMs: 1, id: 'a', partitions: [], work: () => {} };
     for (const Recipe of [Lock, ReadWriteLock, Semaphore, Lease, LeaderLatch, DoubleBarrier, Queue, AckQueue, Membership, Partitioner])

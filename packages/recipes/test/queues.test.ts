@@ -12,12 +12,12 @@ async function takeAll(queue: TakingQueue): Promise<string[]> {
   return taken;
 }
 
-/** Waits until so many clients stand in line. */
+/** Waits until `count` clients stand in line. */
 async function untilWaiting(count: number): Promise<void> {
   while (((await place.client.exists('/q/takers'))?.numChildren ?? 0) < count) await place.client.sync();
 }
 
-/** Puts items and takes as many. Returns the numbers that were taken, in their order. */
+/** Puts the numbers from `from` up to but excluding `to`. */
 async function putNumbers(queue: Queue | AckQueue, from: number, to: number): Promise<void> {
   for (let number = from; number < to; number++) await queue.put(String(number));
 }

@@ -143,7 +143,7 @@ it('a kept znode comes back although connecting fails for a while, and says so i
   await expect(place.settled(new PersistentNode(connect, '/m').start().created())).rejects.toThrow('no server');
 });
 
-it('a function that is none is refused before anything is acquired', async () => {
+it('a task that is not a function is refused before anything is acquired', async () => {
   await expect(place.settled(new Lock(place.client, '/a').run('work' as never))).rejects.toThrow('task must be a function, not "work"');
   expect(await place.settled(place.client.exists('/a'))).toBeUndefined();
 });

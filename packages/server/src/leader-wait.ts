@@ -18,7 +18,7 @@ export const SILENT_STEPS = 5;
 export interface LeaderWaitOptions {
   readonly clock: Clock;
   readonly tickTimeMs: number;
-  /** True for the only server of an ensemble: its clients wait, because they have no other address. */
+  /** True for a single server. Its clients wait, because they have no other address. */
   readonly isAlone: boolean;
   /** Returns true if this server has heard votes from a quorum since it lost its leader. */
   readonly hearsQuorum: () => boolean;

@@ -70,7 +70,7 @@ describe('resolveAcl', () => {
 
 describe('ip', () => {
   it.each([
-    // As ZooKeeper 3.8.0 answers, but for IPv6, which it knows since 3.9.5.
+    // The results of ZooKeeper 3.8.0, except for IPv6, which it supports since 3.9.5.
     ['127.0.0.1', true],
     ['127.0.0.1/8', true],
     ['10.0.0.0/8', true],
@@ -134,7 +134,7 @@ describe('ip', () => {
     expect(isInNetwork(address, id)).toBe(expected);
   });
 
-  it('a network is the addresses that agree in its first bits', () => {
+  it('a network contains exactly the addresses that share its prefix', () => {
     const address = fc.integer({ min: 0, max: 2 ** 32 - 1 });
     const text = (value: number): string => [24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff).join('.');
     fc.assert(
@@ -157,7 +157,7 @@ describe('digest', () => {
     expect(digestId(bytes('nobody')).startsWith('nobody:')).toBe(true);
   });
 
-  it('adds an id once, and super where the digest is the configured one', () => {
+  it('adds an id once, and super if the digest is the configured one', () => {
     const superDigest = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
     const once = addDigestAuth([IP], bytes('super:test'), superDigest);
     expect(once).toEqual([IP, SUPER, { scheme: 'digest', id: superDigest }]);

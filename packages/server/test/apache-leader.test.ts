@@ -1,4 +1,4 @@
-/** What a leader of Apache's may send never ends a server of ours. */
+/** No txn from an Apache leader may stop a Quorate server. */
 import {
   encodeTxn,
   InvariantError,
@@ -17,7 +17,7 @@ import { followerOf } from './support/follower.ts';
 
 const SESSION = 7n;
 
-/** Delivers txns as they come from a leader of Apache's. */
+/** Delivers txns as an Apache leader would. */
 class Leader {
   readonly member: Member;
   #zxid = makeZxid(1, 0);
@@ -47,8 +47,8 @@ class Leader {
 
 const WRONG: TxnDigest = { version: 2, high: 1, low: 1 };
 
-describe("txns of a leader of Apache's", () => {
-  it('may come with another digest than the tree has, which is counted', () => {
+describe('txns from an Apache leader', () => {
+  it('may carry a digest that differs from the tree, which is only counted', () => {
     const leader = new Leader();
     leader.create('/a', 1, WRONG);
     leader.create('/b', 2, WRONG);
@@ -61,14 +61,14 @@ describe("txns of a leader of Apache's", () => {
     expect(leader.member.database.disagreements).toBe(0);
   });
 
-  it('of ours may not', () => {
+  it('differ from Quorate txns, for which a wrong digest is fatal', () => {
     const member = followerOf();
     const txn = { type: OpCode.create, path: '/a', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 } as const;
     const payload = encodeTxn({ clientId: SESSION, cxid: 1, zxid: makeZxid(1, 1), time: 1, type: txn.type }, txn, WRONG);
     expect(() => member.deliver({ zxid: makeZxid(1, 1), payloads: [payload] })).toThrow(InvariantError);
   });
 
-  it('are left out if nothing can be done with them', () => {
+  it('are skipped if they can have no effect', () => {
     const leader = new Leader();
     leader.create('/a', 1);
     leader.create('/nowhere/b', 1);
@@ -86,7 +86,7 @@ describe("txns of a leader of Apache's", () => {
     expect(leader.member.database.disagreements).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('lead to a whole snapshot if they cannot be applied, and the operator hears of it', () => {
+  it('are reported and trigger a snapshot if they cannot be applied', () => {
     const calls: unknown[] = [];
     const options = { onPassedOver: (zxid: Zxid, error: Error) => calls.push(zxid, error.name) };
     const leader = new Leader(followerOf({ renew: () => calls.push('renew') }, options));

@@ -8,7 +8,7 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const auth = (text: string, scheme = 'digest') => ({ type: OpCode.auth, authType: 0, scheme, auth: bytes(text) }) as const;
 const creatorOnly: readonly Acl[] = [{ perms: 31, id: { scheme: 'auth', id: '' } }];
 
-/** An ensemble of one: what one server does alone. */
+/** Starts a single server with one client. */
 function solo(options = {}) {
   const ensemble = new TestEnsemble(1, options).ready();
   return { ensemble, server: ensemble.leader, client: ensemble.client(ensemble.leader) };
@@ -40,7 +40,7 @@ describe('the handshake', () => {
     expect([...server.sessions]).toEqual([[sessionId, 2_000]]);
   });
 
-  it('takes another id where the one is in use', () => {
+  it('picks another session id if the first is in use', () => {
     // A server that starts twice in the same millisecond counts from the same id.
     const ensemble = new TestEnsemble(1).ready();
     const first = ensemble.client(ensemble.leader);
@@ -62,7 +62,7 @@ describe('the handshake', () => {
     expect([rude.isClosed, client.isClosed]).toEqual([true, true]);
   });
 
-  it('is ended where nothing comes', () => {
+  it('times out if the client sends nothing', () => {
     const { ensemble, server } = solo();
     const mute = new RecordedClient(server);
     ensemble.run(1_900);
@@ -73,7 +73,7 @@ describe('the handshake', () => {
 });
 
 describe('requests', () => {
-  it('are answered in their order, whatever they are', () => {
+  it('of all kinds are answered in order', () => {
     const { ensemble, client } = solo();
     const sent = [
       client.create('/a'),
@@ -141,7 +141,7 @@ describe('requests', () => {
     });
   });
 
-  it('more than may be under way wait, and the link is asked to pause', () => {
+  it('over the limit wait, and the link is paused', () => {
     const { ensemble, server } = solo();
     const calls: string[] = [];
     const client = new RecordedClient(server, { pause: () => calls.push('pause'), resume: () => calls.push('resume') }).connect();
@@ -152,7 +152,7 @@ describe('requests', () => {
     expect(calls).toEqual(['pause', 'resume']);
   });
 
-  it('of a link that answers from inside send are taken afterwards, in order', () => {
+  it('received from inside send are processed afterwards, in order', () => {
     const { ensemble, server } = solo();
     const client = new RecordedClient(server);
     let left = 5;
@@ -187,7 +187,7 @@ describe('requests', () => {
   });
 });
 
-describe('reads of what is no path', () => {
+describe('reads of an invalid path', () => {
   it.each(['', 'a', '/a/', '//', '/./a', '/a\0', '/\u0001'])('find no znode: %j', (path) => {
     const { ensemble, client } = solo();
     client.create('/a');
@@ -195,13 +195,13 @@ describe('reads of what is no path', () => {
     const [acl, exists] = [client.send({ type: OpCode.getACL, path }), client.exists(path, true)];
     ensemble.settle();
     expect([...reads, acl].map((xid) => client.err(xid))).toEqual(['NO_NODE', 'NO_NODE', 'NO_NODE', 'NO_NODE']);
-    // ZooKeeper asks for the NUL, and in exists alone.
+    // ZooKeeper checks for NUL only in exists.
     expect(client.err(exists)).toBe(path.includes('\0') ? 'BAD_ARGUMENTS' : 'NO_NODE');
   });
 });
 
 describe('addauth', () => {
-  it('holds for what comes after it on this connection', () => {
+  it('applies to later requests on this connection', () => {
     const { ensemble, server, client } = solo();
     const before = client.create('/a', { acl: creatorOnly });
     client.send(auth('alice:secret'), -4);
@@ -220,7 +220,7 @@ describe('addauth', () => {
     expect(theirs.map((xid) => stranger.err(xid))).toEqual(['NO_AUTH', 'NO_AUTH', 'NO_AUTH', 'NO_AUTH']);
   });
 
-  it('does not hold for what came before it and waits', () => {
+  it('does not apply to earlier requests that are still waiting', () => {
     const { ensemble, server, client: owner } = solo();
     owner.send(auth('alice:secret'), -4);
     owner.create('/a', { acl: creatorOnly });
@@ -255,7 +255,7 @@ describe('addauth', () => {
     expect(client.isClosed).toBe(true);
   });
 
-  it('that cannot be read is answered AUTH_FAILED as well: nobody goes on with less than it believes to have', () => {
+  it('that is malformed also gets AUTH_FAILED, so the client cannot continue unauthenticated', () => {
     const { ensemble, client } = solo();
     client.deliver({ kind: 'malformed', xid: -4, type: OpCode.auth, error: new ProtocolError('BAD_VALUE', 'the proof is null') });
     client.exists('/a');
@@ -264,7 +264,7 @@ describe('addauth', () => {
     expect(client.isClosed).toBe(true);
   });
 
-  it('by SASL is answered by no token, and the client may go on', () => {
+  it('with SASL gets a null token, and the connection stays open', () => {
     const { ensemble, client } = solo();
     client.deliver({ kind: 'malformed', xid: 1, type: OpCode.sasl, error: new ProtocolError('UNKNOWN_OPCODE', 'there is no SASL') });
     client.exists('/');
@@ -339,7 +339,7 @@ describe('watches', () => {
     expect(other.events).toEqual([]);
   });
 
-  it('tell nothing of a znode that may not be read (CVE-2024-23944)', () => {
+  it('do not report a znode that the client may not read (CVE-2024-23944)', () => {
     const { ensemble, server, client } = solo();
     const watcher = ensemble.client(server);
     const secret = [{ perms: 31, id: { scheme: 'digest', id: 'u:h' } }];
@@ -358,11 +358,11 @@ describe('watches', () => {
     client.delete('/closing');
     ensemble.settle();
     expect(client.replies.every(({ err }) => err === 0)).toBe(true);
-    // A child event is judged by the parent; the deleted znode by the ACL that it had.
+    // A child event uses the parent's ACL, and a deletion uses the znode's last ACL.
     expect(watcher.events).toEqual([`${EventType.nodeCreated} /visible`, `${EventType.nodeChildrenChanged} /open`]);
   });
 
-  it('of what one multi creates and deletes are judged by the ACL of each', () => {
+  it('use the right ACL for each znode that one multi creates and deletes', () => {
     const { ensemble, server, client } = solo();
     const watcher = ensemble.client(server);
     const secret = [{ perms: 31, id: { scheme: 'digest', id: 'u:h' } }];
@@ -393,7 +393,7 @@ describe('watches', () => {
     expect(watcher.events).toEqual(['2 /e', '4 /']);
   });
 
-  it('are set again after a reconnection, and what was missed is told', () => {
+  it('are restored after a reconnection and report missed changes', () => {
     const { ensemble, server, client } = solo();
     for (const path of ['/same', '/changed', '/gone', '/parent', '/quiet']) client.create(path);
     ensemble.settle();

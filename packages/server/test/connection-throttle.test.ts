@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { ConnectionGate } from '../src/connection-throttle.ts';
 
 const ARRIVALS = ['new', 'renewed', 'local'] as const;
-/** As ZooKeeper's. */
+/** ZooKeeper's default costs. */
 const TOKENS = { new: 3, renewed: 2, local: 1 };
 
-test('in any time, no more are let in than the bucket holds and gains', () => {
+test('admissions never exceed the capacity of the bucket plus its refill', () => {
   const arrivals = fc.array(fc.record({ afterMs: fc.integer({ min: 0, max: 400 }), arrival: fc.constantFrom(...ARRIVALS) }), {
     maxLength: 200,
   });
@@ -37,10 +37,10 @@ test('in any time, no more are let in than the bucket holds and gains', () => {
   );
 });
 
-test('while more come than are let in, ever more of them are turned away by chance; then it is forgotten', () => {
+test('the share of random rejections grows under overload and decays afterwards', () => {
   const clock = new VirtualClock();
   const gate = new ConnectionGate({ tokensMax: 30, tokensPerSecond: 30, random: new SeededRandom(1) }, clock);
-  /** Of those who come for a second, how many are let in. */
+  /** Sends handshakes for one second and returns the number admitted. */
   const second = (perSecond: number) => {
     let admitted = 0;
     for (let i = 0; i < perSecond; i++) {
@@ -51,20 +51,20 @@ test('while more come than are let in, ever more of them are turned away by chan
   };
   expect(second(5)).toBe(5);
   for (let i = 0; i < 10; i++) expect(second(1000)).toBeLessThanOrEqual(20);
-  // Few come now, and there are tokens for all: those who are missing were turned away by chance.
+  // There are enough tokens at this rate, so every rejection is a random one.
   const justAfter = [1, 2, 3].reduce((sum) => sum + second(5), 0);
   expect(justAfter).toBeLessThan(12);
   for (let i = 0; i < 300; i++) second(5);
   expect(second(5)).toBe(5);
 });
 
-test.each(ARRIVALS)('a bucket that is full has room for just so many who come with a session that is %s', (arrival) => {
+test.each(ARRIVALS)('a full bucket admits as many %s sessions as it has tokens for', (arrival) => {
   const gate = new ConnectionGate({ tokensMax: 12, tokensPerSecond: 1, random: new SeededRandom(1) }, new VirtualClock());
   const admitted = Array.from({ length: 20 }, () => gate.admits(arrival)).filter((isIn) => isIn);
   expect(admitted).toHaveLength(12 / TOKENS[arrival]);
 });
 
-test('whoever comes as fast as the bucket gains is let in', () => {
+test('clients that arrive at the refill rate are all admitted', () => {
   const clock = new VirtualClock();
   const gate = new ConnectionGate({ tokensMax: 6, tokensPerSecond: 10, random: new SeededRandom(1) }, clock);
   for (let i = 0; i < 100; i++) {

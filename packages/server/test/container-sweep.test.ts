@@ -18,7 +18,7 @@ const create = (path: string): TreeWrite => ({ type: OpCode.create, ...made(path
 const setData = (path: string): TreeWrite => ({ type: OpCode.setData, path, data: NO_DATA, version: -1 });
 const remove = (path: string): TreeWrite => ({ type: OpCode.delete, path, version: -1 });
 
-/** A leader whose proposals are applied when the test says so, on a clock that goes when it says so. */
+/** A leader whose clock and commits the test controls. */
 class Scene {
   readonly database = new Database();
   /** Everything that was proposed. */
@@ -71,7 +71,7 @@ class Scene {
     }
   }
 
-  /** Goes on by `ms`, a tick at a time; gives the paths that went by themselves. */
+  /** Advances by `ms`, one tick at a time, and returns the paths that the sweep deleted. */
   run(ms: number, apply = true): string[] {
     const before = this.proposals.length;
     for (const end = this.now + ms; this.now < end; ) {
@@ -88,7 +88,7 @@ class Scene {
 }
 
 describe('containers', () => {
-  it('go at the next look once they have had a child and have none any more', () => {
+  it('are deleted by the next scan after losing their last child', () => {
     const scene = new Scene();
     scene.write(container('/used'), create('/used/child'), container('/unused'));
     scene.apply();
@@ -101,14 +101,14 @@ describe('containers', () => {
     expect(scene.proposals.at(-1)?.header).toMatchObject({ clientId: 0n, cxid: 0, type: OpCode.deleteContainer });
   });
 
-  it('within a container go one look after the other', () => {
+  it('that are nested are deleted one level per scan', () => {
     const scene = new Scene();
     scene.write(container('/a'), container('/a/b'), container('/a/b/c'), create('/a/b/c/d'), remove('/a/b/c/d'));
     scene.apply();
     expect([1, 2, 3, 4].map(() => scene.run(CHECK_MS))).toEqual([['/a/b/c'], ['/a/b'], ['/a'], []]);
   });
 
-  it('stay while anything that concerns them is only proposed', () => {
+  it('stay while a change to them is pending', () => {
     const scene = new Scene();
     scene.write(container('/c'), create('/c/1'), remove('/c/1'));
     scene.apply();
@@ -136,7 +136,7 @@ describe('containers', () => {
     expect(scene.run(2 * CHECK_MS)).toEqual([]);
   });
 
-  it('that are made again before their turn are new ones, and those in use take no turn from others', () => {
+  it('stay if recreated before their turn, and use none of the rate limit while in use', () => {
     const scene = new Scene(600);
     for (const name of ['a', 'b']) scene.write(container(`/${name}`), create(`/${name}/x`), remove(`/${name}/x`));
     scene.write(container('/used'), create('/used/x'), withTtl('/t', 500), withTtl('/u', 500));
@@ -147,7 +147,7 @@ describe('containers', () => {
     expect([scene.run(TICK_MS), scene.run(TICK_MS), scene.run(TICK_MS)]).toEqual([[], [], ['/u']]);
   });
 
-  it('are found up to the limit of a minute in one look', () => {
+  it('are found up to the per-minute limit in one scan', () => {
     const scene = new Scene(3);
     for (const name of ['a', 'b', 'c', 'd']) scene.write(container(`/${name}`), create(`/${name}/x`), remove(`/${name}/x`));
     scene.apply();
@@ -157,7 +157,7 @@ describe('containers', () => {
 });
 
 describe('znodes with a TTL', () => {
-  it('go once it has passed since their data were changed last', () => {
+  it('are deleted once the TTL has passed since the last data change', () => {
     const scene = new Scene();
     scene.write(withTtl('/t', 2_500));
     scene.apply();
@@ -168,7 +168,7 @@ describe('znodes with a TTL', () => {
     expect(scene.run(500)).toEqual(['/t']);
   });
 
-  it('not while they have children, and then without waiting again', () => {
+  it('stay while they have children, and are then deleted without a new wait', () => {
     const scene = new Scene();
     scene.write(withTtl('/t', 100), create('/t/x'));
     scene.apply();
@@ -178,7 +178,7 @@ describe('znodes with a TTL', () => {
     expect(scene.run(CHECK_MS)).toEqual(['/t']);
   });
 
-  it('not where new data are only proposed', () => {
+  it('stay while a setData is pending', () => {
     const scene = new Scene();
     scene.write(withTtl('/t', 100));
     scene.apply();
@@ -186,7 +186,7 @@ describe('znodes with a TTL', () => {
     expect(scene.run(2 * CHECK_MS, false)).toEqual([]);
   });
 
-  it('not when the TTL is just over, but after it', () => {
+  it('are deleted only when their age exceeds the TTL', () => {
     const scene = new Scene();
     scene.write(withTtl('/t', CHECK_MS));
     scene.apply();
@@ -195,7 +195,7 @@ describe('znodes with a TTL', () => {
   });
 });
 
-// Anything that clients and time can do, against what may go and what must.
+// Random requests and delays, checked against the rules for deletion.
 const path = fc.constantFrom('/a', '/b', '/a/a', '/a/b', '/a/a/a');
 const step = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('container' as const, 'ttl' as const, 'create' as const), path }) },
@@ -205,7 +205,7 @@ const step = fc.oneof(
 );
 const TTL_MS = 700;
 
-/** What the proposals make of the tree, in their order; throws where a znode goes that may not. */
+/** Replays the proposals into a map. Throws if a znode is deleted too early. */
 function replay(proposals: Scene['proposals']): Map<string, { kind: string; created: number; mtime: number }> {
   const znodes = new Map<string, { kind: string; created: number; mtime: number }>();
   const hasChildren = (parent: string): boolean => [...znodes.keys()].some((other) => other.startsWith(`${parent}/`));
@@ -230,8 +230,8 @@ function replay(proposals: Scene['proposals']): Map<string, { kind: string; crea
   return znodes;
 }
 
-describe('whatever happens', () => {
-  it('nothing goes that may not, and in the end everything has gone that must', () => {
+describe('in random histories', () => {
+  it('no znode is deleted too early, and every expired znode is deleted eventually', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 50, size: 'max' }), (steps) => {
         const scene = new Scene(1_200);
@@ -257,7 +257,7 @@ describe('whatever happens', () => {
 });
 
 describe('an ensemble', () => {
-  it('answers each creation as the operation that it is, also where a plain create asks for a container', () => {
+  it('replies to each create with its own type, even if a plain create makes a container', () => {
     const ensemble = new TestEnsemble(3).ready();
     const client = ensemble.client(ensemble.followers[0]!);
     const asked: number[] = [];
@@ -279,7 +279,7 @@ describe('an ensemble', () => {
     expect([...ensemble.leader.tree.containersAndTtls()]).toEqual(['/1', '/15', '/19', '/t0000000003']);
   });
 
-  it('removes them on every server, tells who watches, and goes on under another leader', () => {
+  it('deletes expired znodes on every server, fires watches, and continues under a new leader', () => {
     const ensemble = new TestEnsemble(3, { containerCheckIntervalMs: CHECK_MS }).ready();
     const client = ensemble.client(ensemble.followers[0]!);
     client.send(container('/c'));
@@ -305,7 +305,7 @@ describe('an ensemble', () => {
 });
 
 describe('containers that never had a child', () => {
-  it('go once they have waited too long, where that is limited', () => {
+  it('are deleted after containerNeverUsedMaxMs, if it is set', () => {
     const scene = new Scene(60_000, 2_500);
     scene.write(container('/unused'), container('/late'), create('/plain'));
     scene.apply();
@@ -314,7 +314,7 @@ describe('containers that never had a child', () => {
     scene.apply();
     expect(scene.run(CHECK_MS)).toEqual(['/unused']);
     expect(scene.run(CHECK_MS)).toEqual([]);
-    // The data of the other one were changed, which counts as its beginning (`ContainerManager.getElapsed`).
+    // The setData on /late restarted its wait (`ContainerManager.getElapsed`).
     expect(scene.run(CHECK_MS)).toEqual(['/late']);
     expect([scene.has('/unused'), scene.has('/plain')]).toEqual([false, true]);
   });

@@ -5,7 +5,7 @@ import type { Server } from '../src/index.ts';
 import { Pipeline } from './support/pipeline.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
-/** From now on this server takes another time for that of a txn. */
+/** Makes this server apply txns with a wrong time, so that its tree diverges. */
 function lead(server: Server, astrayMs: number): void {
   const { tree } = server;
   const apply = tree.apply.bind(tree);
@@ -14,7 +14,7 @@ function lead(server: Server, astrayMs: number): void {
 
 const digestOf = ({ tree }: Server) => tree.digest && { ...tree.digest };
 
-describe('a server whose tree is not what the leader has foreseen', () => {
+describe('a server whose digest differs from the one in the txn', () => {
   it('stops before it answers, and the others go on', () => {
     const ensemble = new TestEnsemble().ready();
     const [astray, other] = ensemble.followers as [Server, Server];
@@ -33,7 +33,7 @@ describe('a server whose tree is not what the leader has foreseen', () => {
     expect(digestOf(ensemble.leader)).toEqual(digestOf(other));
   });
 
-  it('is the leader too', () => {
+  it('stops even if it is the leader', () => {
     const ensemble = new TestEnsemble().ready();
     const client = ensemble.client(ensemble.leader);
     lead(ensemble.leader, 1);
@@ -42,7 +42,7 @@ describe('a server whose tree is not what the leader has foreseen', () => {
     expect(client.reply(xid)).toBeUndefined();
   });
 
-  it('serves where no digest is kept, by the leader or by itself', () => {
+  it('keeps serving if digests are off', () => {
     const ensemble = new TestEnsemble(3, { digest: false }).ready();
     const client = ensemble.client(ensemble.followers[0] as Server);
     lead(ensemble.followers[0] as Server, 1);
@@ -53,7 +53,7 @@ describe('a server whose tree is not what the leader has foreseen', () => {
   });
 });
 
-describe('the digest that a leader foresees', () => {
+describe('the digest that a leader predicts', () => {
   it('does not change with an error, a session or a check', () => {
     const p = new Pipeline();
     const before = p.changes.digest();
@@ -95,7 +95,7 @@ describe('the digest that a leader foresees', () => {
     expect(() => ensemble.settle()).toThrow('the tree has the digest');
   });
 
-  it('is of the znodes alone: a tree that came another way has the same', () => {
+  it('depends only on the znodes, not on how the tree was built', () => {
     const p = new Pipeline();
     p.write({
       type: OpCode.create,

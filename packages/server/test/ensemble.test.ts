@@ -66,7 +66,7 @@ describe('three servers', () => {
     expect(idle.events).toEqual([`${EventType.nodeCreated} /later`]);
   });
 
-  it('answer what came while no leader was there, as soon as one is', () => {
+  it('answer requests received during an election once there is a leader', () => {
     const ensemble = new TestEnsemble().ready();
     const [follower] = ensemble.followers;
     const client = ensemble.client(follower!);
@@ -86,7 +86,7 @@ describe('three servers', () => {
     const [follower, other] = ensemble.followers;
     const client = ensemble.client(follower!);
     const xid = client.create('/survives');
-    // The leader goes before it hears an ACK: both followers hold the txn, and neither knows whether it is committed.
+    // The leader crashes before any ACK. Both followers hold the txn but have seen no commit.
     let acked = 0;
     ensemble.onEffect = (_sid, effect) => {
       if (effect.type === 'sendToLeader' && effect.message.type === 'ACK') acked++;
@@ -142,7 +142,7 @@ describe('three servers', () => {
     expect(ensemble.leader.tree.find('/e')).toBe(undefined);
   });
 
-  it('end a session at its wish: ephemerals gone, reply, then the link', () => {
+  it('close a session on request: delete its ephemerals, reply, then close the link', () => {
     const ensemble = new TestEnsemble().ready();
     for (const server of ensemble.servers.values()) {
       const client = ensemble.client(server);
@@ -177,7 +177,7 @@ describe('three servers', () => {
     const ensemble = new TestEnsemble().ready();
     const [a, b] = ensemble.followers;
     const old = ensemble.client(a!);
-    // Both are under way at once: the renewal is forwarded before the write, and the notice to close comes after both.
+    // The renewal is forwarded first, then the write. The notice to close arrives after both.
     const moved = new RecordedClient(b!).connect(renewal(old.sessionId));
     let asked = false;
     ensemble.onEffect = (sid, effect) => {
@@ -236,7 +236,7 @@ describe('three servers', () => {
     }
   });
 
-  it('give a session to its new server only when that has applied what came through the old one', () => {
+  it('resume a session only after its new server has applied the writes sent through the old one', () => {
     const ensemble = new TestEnsemble().ready();
     const [a, b] = ensemble.followers;
     const old = ensemble.client(a!);
@@ -253,7 +253,7 @@ describe('three servers', () => {
     expect(moved.isClosed).toBe(false);
   });
 
-  it('give a session at the leader only when what came in the same turn is applied', () => {
+  it('resume a session at the leader only after the writes of the same turn are applied', () => {
     const ensemble = new TestEnsemble().ready();
     const { leader } = ensemble;
     const old = ensemble.client(leader);
@@ -265,8 +265,8 @@ describe('three servers', () => {
 
   it.each([
     ['another server', false],
-    ['itself', true],
-  ])('give a session by the word of a leader, that was at %s, only while a quorum follows it', (_name, atLeader) => {
+    ['the leader', true],
+  ])('resume a session from %s only while a quorum follows the leader', (_name, atLeader) => {
     const ensemble = new TestEnsemble().ready();
     const { leader } = ensemble;
     const mover = ensemble.client(atLeader ? leader : ensemble.followers[0]!);
@@ -284,7 +284,7 @@ describe('three servers', () => {
   it.each([
     ['busy', true],
     ['idle', false],
-  ])('end a %s connection whose session has moved to another server, also where nobody is left who could tell', (_name, busy) => {
+  ])('close a %s connection whose session has moved, even if the leader that moved it is gone', (_name, busy) => {
     const ensemble = new TestEnsemble(5).ready();
     const [a, b] = ensemble.followers;
     const old = ensemble.client(a!);
@@ -292,7 +292,7 @@ describe('three servers', () => {
     ensemble.run(5);
     const moved = new RecordedClient(b!).connect(renewal(old.sessionId));
     ensemble.run(5);
-    // What the leader has told this server stands before the cut, and is gone with their channel.
+    // The partition holds back the leader's notice, which is lost when the channel closes.
     while (a!.status.serving) ensemble.clock.step();
     expect([moved.connected?.sessionId, old.isClosed]).toEqual([old.sessionId, false]);
     ensemble.crash(ensemble.leader.sid);
@@ -307,7 +307,7 @@ describe('three servers', () => {
     expect(ensemble.leader.tree.find('/late')).toBe(undefined);
   });
 
-  it('go on with handshakes and syncs that a change of leader has interrupted', () => {
+  it('resume handshakes and syncs that a change of leader has interrupted', () => {
     const ensemble = new TestEnsemble().ready();
     const [a, b] = ensemble.followers;
     const settled = ensemble.client(a!);
@@ -324,7 +324,7 @@ describe('three servers', () => {
     expect(mover.isClosed).toBe(true);
   });
 
-  it('do not believe a wrong password, and do not disturb the session by it', () => {
+  it('refuse a wrong password without disturbing the session', () => {
     const ensemble = new TestEnsemble().ready();
     const client = ensemble.client(ensemble.leader);
     const thief = ensemble.client(ensemble.followers[0]!, { sessionId: client.sessionId });
@@ -360,13 +360,13 @@ describe('three servers', () => {
     }
   });
 
-  it('sync: a write behind it does not overtake the reads between', () => {
+  it('sync: a later write does not overtake the reads in between', () => {
     const ensemble = new TestEnsemble().ready();
     for (const server of ensemble.servers.values()) {
       const others = [ensemble.client(server), ensemble.client(server)];
       const client = ensemble.client(server);
       const path = `/behind${server.sid}`;
-      // A round of heartbeats is under way, so that the sync of the client has to wait for the next.
+      // A heartbeat round is in progress, so the client's sync must wait for the next one.
       others[0]!.send({ type: OpCode.sync, path: '/' });
       ensemble.clock.step();
       others[1]!.send({ type: OpCode.sync, path: '/' });
@@ -418,7 +418,7 @@ describe('three servers', () => {
     expect(renewed.connected?.sessionId).toBe(keeper.sessionId);
   });
 
-  it('expireSession on the leader alone', () => {
+  it('allow expireSession only on the leader', () => {
     const ensemble = new TestEnsemble().ready();
     const client = ensemble.client(ensemble.followers[0]!);
     expect(ensemble.followers[0]!.expireSession(client.sessionId)).toBe(false);
@@ -433,7 +433,7 @@ describe('three servers', () => {
     ['that is cut off soon', 0, LEADER_WAIT_MS_MIN / 20],
     ['that hears a quorum for the time of an election', 1, LEADER_WAIT_MS_MIN],
   ])('send clients away from a server %s', (_name, others, waitMs) => {
-    // Those that are left vote, and cannot lead.
+    // The remaining servers can vote but cannot lead.
     const ensemble = new TestEnsemble(3, { config: { version: 0, voters: [1, 2, 3], neverLead: [1, 2] } }).ready();
     const client = ensemble.client(ensemble.server(1));
     for (const sid of [3, 2].slice(0, 2 - others)) ensemble.crash(sid);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Fifo } from '../src/fifo.js';
 
-test('a queue does what an array does, through bursts, running empty and clearing', () => {
+test('a queue behaves like an array through bursts, draining and clearing', () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.record({ kind: fc.constant('push' as const), count: fc.integer({ min: 1, max: 3_000 }) }) },
     { weight: 8, arbitrary: fc.record({ kind: fc.constant('shift' as const), count: fc.integer({ min: 1, max: 4_000 }) }) },

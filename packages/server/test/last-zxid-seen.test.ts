@@ -1,4 +1,4 @@
-/** A client goes back in time at no server (zookeeper.md 1.10): whoever has seen more than a server has applied is not taken there, and nothing is harmed by that. */
+/** A server refuses a client that has seen a newer state, and leaves its session intact. */
 import { epochOf, makeZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import type { Server } from '../src/index.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
-/** What a client may have seen, beside the last zxid of the server that it asks, and whether it is taken. */
+/** The client's lastZxidSeen, relative to the server's last zxid, and whether it is accepted. */
 const CASES: readonly (readonly [name: string, seen: (last: Zxid) => Zxid, taken: boolean])[] = [
   ['nothing', () => NO_ZXID, true],
   ['−1, of clients that have seen events of servers before 3.9', () => -1 as Zxid, true],
@@ -32,7 +32,7 @@ describe.each([
     return { ensemble, server, owner };
   }
 
-  it.each(CASES)('new, of a client that has seen %s', (_name, seen, taken) => {
+  it.each(CASES)('new, for a client that has seen %s', (_name, seen, taken) => {
     const { ensemble, server, owner } = scene();
     const sessions = [...ensemble.leader.sessions].length + server.localSessionCount;
     const client = ensemble.client(server, { lastZxidSeen: seen(server.lastZxid) });
@@ -41,12 +41,12 @@ describe.each([
     expect(owner.isClosed).toBe(false);
   });
 
-  it.each(CASES)('taken up again, by a client that has seen %s', (_name, seen, taken) => {
+  it.each(CASES)('resumed by a client that has seen %s', (_name, seen, taken) => {
     const { ensemble, server, owner } = scene();
     const again = { sessionId: owner.sessionId, passwd: sessionPassword(owner.sessionId) };
     const client = ensemble.client(server, { ...again, lastZxidSeen: seen(server.lastZxid) });
     expect([client.connected?.sessionId, client.isClosed]).toEqual([taken ? owner.sessionId : undefined, !taken]);
-    // Where it is not taken, nothing has happened to the connection that the session has.
+    // A refused handshake leaves the session's existing connection open.
     expect(owner.isClosed).toBe(taken);
     const read = owner.exists('/a');
     ensemble.settle();
@@ -54,7 +54,7 @@ describe.each([
   });
 });
 
-it('is compared when a handshake that has waited is taken, with what the server has by then', () => {
+it('a buffered handshake is compared with the state at the time it is processed', () => {
   const ensemble = new TestEnsemble().ready();
   const [server] = ensemble.followers as [Server];
   const writer = ensemble.client(ensemble.leader);
@@ -71,13 +71,13 @@ it('is compared when a handshake that has waited is taken, with what the server 
   expect(waiting.connected?.timeOut).toBe(2_000);
 });
 
-it('tells a client that its session is over, at an only server that has forgotten both', () => {
+it('a single server that has lost its state tells the client that its session has expired', () => {
   const ensemble = new TestEnsemble(1).ready();
   const client = ensemble.client(ensemble.leader);
   const renewed = { sessionId: client.sessionId, passwd: sessionPassword(client.sessionId) };
   const forgetful = new TestEnsemble(1).ready();
   const lastZxidSeen = makeZxid(7, 1);
   expect(forgetful.client(forgetful.leader, { ...renewed, lastZxidSeen }).connected?.timeOut).toBe(0);
-  // The session is there, and it is the state that went back: nothing is promised then.
+  // If the session exists but the state is older, the handshake gets no reply.
   expect(ensemble.client(ensemble.leader, { ...renewed, lastZxidSeen }).connected).toBe(undefined);
 });

@@ -7,7 +7,7 @@ import type { SessionMessage } from '../src/session-messages.ts';
 
 const TICK_MS = 100;
 
-/** A leadership over a clock that goes only where the test says, and a broadcast that keeps what is proposed. */
+/** Creates a leadership with a manual clock and a broadcast that records proposals. */
 function leadership(sessions: readonly bigint[] = []) {
   const database = new Database();
   for (const session of sessions) database.sessions.add(session, 500);
@@ -58,7 +58,7 @@ describe('a request of a local session', () => {
       local: { timeOut: 500, upgrading },
     }) as const;
 
-  it('is not taken under an id that the ensemble knows, be that session ending', () => {
+  it('is refused if a global session has its id, even one that is closing', () => {
     const { leader, told, types } = leadership([5n]);
     leader.take(2, create(5n, 0, false));
     leader.take(3, create(5n, 1, true));
@@ -68,7 +68,7 @@ describe('a request of a local session', () => {
     expect(types()).toEqual([OpCode.closeSession]);
   });
 
-  it('makes an ephemeral where it upgrades, and no other way', () => {
+  it('creates an ephemeral only together with an upgrade', () => {
     const { leader, told, types } = leadership();
     leader.take(2, create(6n, 1, false));
     leader.take(2, create(7n, 1, true));
@@ -87,7 +87,7 @@ describe('expiry', () => {
     expect(types()).toEqual([OpCode.closeSession]);
   });
 
-  it('does not count the time in which the leader itself stood still (P6)', () => {
+  it('does not count the time during which the leader was stalled', () => {
     const { types, tickAt } = leadership([5n]);
     tickAt(100);
     tickAt(60_000);
@@ -102,7 +102,7 @@ describe('expiry', () => {
 describe('requests of a session', () => {
   const write = { type: OpCode.setData, path: '/', data: null, version: -1 } as const;
 
-  it('that is not known, or closing, become error txns', () => {
+  it('that is unknown or closing become error txns', () => {
     const { leader, types } = leadership([5n]);
     leader.take(1, { session: 4n, cxid: 1, authIds: [], request: write });
     leader.take(1, { session: 5n, cxid: 1, authIds: [], request: { type: OpCode.closeSession } });
@@ -110,7 +110,7 @@ describe('requests of a session', () => {
     expect(types()).toEqual([OpCode.error, OpCode.closeSession, OpCode.error]);
   });
 
-  it('are taken from the first server that speaks for it, and from no other until it moves', () => {
+  it('are accepted only from the first server that uses it, until it moves', () => {
     const { leader, told, types } = leadership([5n]);
     const request = { session: 5n, cxid: 1, authIds: [], request: write };
     leader.take(1, request);

@@ -20,13 +20,13 @@ function upgrading(size = 3) {
   return new TestEnsemble(size, { localSessions: true, localSessionsUpgrading: true }).ready();
 }
 
-/** The sessions that every server agrees on. */
+/** Returns the sessions that every server agrees on. */
 function known(ensemble: TestEnsemble): bigint[] {
   return [...ensemble.leader.sessions].map(([id]) => id);
 }
 
 describe('a local session', () => {
-  it('is there at once, on its server alone, without a txn', () => {
+  it('opens at once, only on its server, without a txn', () => {
     const ensemble = local();
     const before = ensemble.leader.lastZxid;
     for (const server of ensemble.servers.values()) {
@@ -40,7 +40,7 @@ describe('a local session', () => {
     expect(known(ensemble)).toEqual([]);
   });
 
-  it('is none at the only server of an ensemble, so that it may own ephemerals and outlives the server', () => {
+  it('is not used on a single server, whose sessions own ephemerals and survive a restart', () => {
     const ensemble = local(1);
     const client = ensemble.client(ensemble.leader);
     const xid = client.create('/e', { flags: CreateMode.EPHEMERAL });
@@ -72,7 +72,7 @@ describe('a local session', () => {
     expect(known(ensemble)).toEqual([]);
   });
 
-  it('may own no ephemeral where it may not be upgraded, within a multi neither', () => {
+  it('cannot create an ephemeral if upgrades are off, even in a multi', () => {
     const ensemble = local();
     for (const server of ensemble.servers.values()) {
       const client = ensemble.client(server);
@@ -120,7 +120,7 @@ describe('a local session', () => {
     expect(again.connected).toMatchObject({ timeOut: 0, sessionId: 0n });
   });
 
-  it('goes on at its own server, behind all that its earlier connection has sent, and is refused by every other', () => {
+  it('resumes only on its own server, after the writes of its previous connection', () => {
     const ensemble = local();
     const [a, b] = ensemble.followers;
     const old = ensemble.client(a!);
@@ -141,7 +141,7 @@ describe('a local session', () => {
     expect(again.isClosed).toBe(false);
   });
 
-  it('ends at its wish, after the writes before it, without a txn', () => {
+  it('closes on request, after the writes before it, without a txn', () => {
     const ensemble = local();
     for (const server of ensemble.servers.values()) {
       const client = ensemble.client(server);
@@ -167,7 +167,7 @@ describe('a local session', () => {
     expect(ensemble.client(ensemble.server(sid), renewal(client.sessionId)).connected?.timeOut).toBe(0);
   });
 
-  it('outlives a change of leader: reads at once, and writes that the new leader does not know it by', () => {
+  it('survives a leader change and can still read and write', () => {
     const ensemble = local();
     const [follower] = ensemble.followers;
     const client = ensemble.client(follower!);
@@ -182,7 +182,7 @@ describe('a local session', () => {
     expect(client.events).toEqual([`${EventType.nodeCreated} /later`]);
   });
 
-  it('goes on where a write was lost with its leader, on another connection', () => {
+  it('resumes on a new connection after a write was lost with the leader', () => {
     const ensemble = local();
     const [follower] = ensemble.followers;
     const client = ensemble.client(follower!);
@@ -194,7 +194,7 @@ describe('a local session', () => {
     expect(again.connected?.sessionId).toBe(client.sessionId);
   });
 
-  it('can be ended by hand', () => {
+  it('can be expired explicitly', () => {
     const ensemble = local();
     const [follower] = ensemble.followers;
     const client = ensemble.client(follower!);
@@ -205,7 +205,7 @@ describe('a local session', () => {
     expect(follower!.expireLocalSession(client.sessionId)).toBe(false);
   });
 
-  it('has another id than a session that the ensemble knows, though the wall clock goes back', () => {
+  it('never reuses the id of a global session, even if the wall clock goes back', () => {
     const ensemble = upgrading();
     const { sid } = ensemble.followers[0]!;
     const first = ensemble.client(ensemble.server(sid));
@@ -223,7 +223,7 @@ describe('a local session', () => {
   });
 });
 
-describe('of an id that the ensemble has meanwhile given out, a local session', () => {
+describe('after its id was given to a global session, a local session', () => {
   it.each([
     ['that stays one', CreateMode.PERSISTENT],
     ['that is upgrading', CreateMode.EPHEMERAL],
@@ -240,7 +240,7 @@ describe('of an id that the ensemble has meanwhile given out, a local session', 
 });
 
 describe('an upgrade', () => {
-  it('is not done by the server of the session where its client ends it', () => {
+  it('in progress leaves closeSession to the leader', () => {
     const ensemble = upgrading();
     const client = ensemble.client(ensemble.followers[0]!);
     client.create('/e', { flags: CreateMode.EPHEMERAL });
@@ -251,7 +251,7 @@ describe('an upgrade', () => {
     expect(ensemble.leader.tree.find('/e')).toBe(undefined);
   });
 
-  it('makes a session the ensemble’s before its first ephemeral is created, in the order of its requests', () => {
+  it('makes the session global before its first ephemeral, in request order', () => {
     const ensemble = upgrading();
     for (const server of ensemble.servers.values()) {
       const client = ensemble.client(server);
@@ -274,7 +274,7 @@ describe('an upgrade', () => {
     }
   });
 
-  it('comes with an ephemeral in a multi, even where that fails', () => {
+  it('is triggered by an ephemeral in a multi, even if the multi fails', () => {
     const ensemble = upgrading();
     const client = ensemble.client(ensemble.followers[0]!);
     const op = { data: NO_DATA, acl: OPEN_ACL_UNSAFE };
@@ -313,7 +313,7 @@ describe('an upgrade', () => {
     expect(known(ensemble)).toEqual([]);
   });
 
-  it('leaves none that has ended to come back', () => {
+  it('does not revive a session that has ended', () => {
     const ensemble = upgrading();
     const [a] = ensemble.followers;
     const client = ensemble.client(a!);
@@ -349,7 +349,7 @@ describe('an upgrade', () => {
     expect(known(ensemble)).toEqual([client.sessionId]);
   });
 
-  it('that is done stays done over a change of leader, and the connection with it', () => {
+  it('survives a leader change, and so does the connection', () => {
     const ensemble = upgrading();
     const [a] = ensemble.followers;
     const client = ensemble.client(a!);
@@ -363,7 +363,7 @@ describe('an upgrade', () => {
     expect(known(ensemble)).toEqual([client.sessionId]);
   });
 
-  it('that is under way goes on over a hand-over', () => {
+  it('in progress continues across a hand-over', () => {
     for (const lead of [0, 1, 2, 3, 5, 8, 13]) {
       const ensemble = upgrading();
       const [a, b] = ensemble.followers;
@@ -386,7 +386,7 @@ describe('an upgrade', () => {
     }
   });
 
-  it('finishes behind a connection that its client has left', () => {
+  it('completes even if the client has left the connection', () => {
     const ensemble = upgrading();
     const [a] = ensemble.followers;
     const old = ensemble.client(a!);

@@ -1,4 +1,4 @@
-/** More than the server can do, under virtual time: what waits is bounded, nothing is lost, nobody expires for it. */
+/** Overload in virtual time: queues are bounded, no request is lost and no session expires. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { type ClientMessage, OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
@@ -9,11 +9,11 @@ import type { Server, ServerOptions } from '../src/index.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
-/** Takes a millisecond for each txn, one after the other: a server over it does a thousand writes in a second. */
+/** A storage that takes one millisecond per txn, which allows 1,000 writes per second. */
 class SlowStorage extends MemoryStorage {
   readonly #clock: VirtualClock;
   #busyUntil = 0;
-  /** Not before the ensemble stands. */
+  /** False until the ensemble has started. */
   isSlow = false;
 
   constructor(clock: VirtualClock) {
@@ -30,7 +30,7 @@ class SlowStorage extends MemoryStorage {
   }
 }
 
-/** A client whose link keeps what the server does not want to read yet, as a socket does. */
+/** A client whose link buffers messages while it is paused, as a socket does. */
 class PatientClient extends RecordedClient {
   readonly unread: ClientMessage[] = [];
   #paused = false;
@@ -68,14 +68,14 @@ function slowSolo(options: Partial<ServerOptions> = {}) {
   return { ensemble, server: ensemble.leader, clients, slow };
 }
 
-/** Everything was answered, in order. */
+/** Checks that every request was answered, in order. */
 function expectAllAnswered(client: RecordedClient, xids: readonly number[]): void {
   expect(client.isClosed).toBe(false);
   expect(client.replies.map(({ xid }) => xid)).toEqual(xids);
 }
 
-describe('five times what the server can do', () => {
-  it('is done at the rate of the server, out of bounded queues, and all of it is answered', () => {
+describe('a load of five times the capacity', () => {
+  it('is fully answered at the rate of the server, with bounded queues', () => {
     const bytesMax = 16 * 1024;
     const { ensemble, server, clients, slow } = slowSolo({ requestThrottle: { bytesMax }, maxSessionTimeoutMs: 60_000 });
     const crowd = clients(20, 60_000);
@@ -97,7 +97,7 @@ describe('five times what the server can do', () => {
     expect([server.outstandingCount, server.outstandingBytes]).toEqual([0, 0]);
   });
 
-  it('expires nobody whose pings lie unread because of it', () => {
+  it('does not expire a session whose pings are waiting unread', () => {
     const { ensemble, server, clients, slow } = slowSolo({ requestThrottle: { bytesMax: 200_000 } });
     const [greedy] = clients(1, 2_000) as [PatientClient];
     const [patient] = clients(1, 200) as [PatientClient];
@@ -113,12 +113,12 @@ describe('five times what the server can do', () => {
     expect([...server.sessions]).toHaveLength(2);
     ensemble.run(1_900);
     expect(patient.replies.map(({ xid }) => xid)).toEqual(xids);
-    // From here on it is silent of its own accord.
+    // From here on, the client really is silent.
     ensemble.run(1_000);
     expect([...server.sessions].map(([id]) => id)).toEqual([greedy.sessionId]);
   });
 
-  it('leaves each connection one request under way', () => {
+  it('allows each connection one outstanding request', () => {
     const { ensemble, server, clients, slow } = slowSolo({ requestThrottle: { requestsMax: 3 } });
     const crowd = clients(10);
     slow();
@@ -152,7 +152,7 @@ describe('requests that have waited for too long', () => {
     expect(server.counts.requestsHeldBack).toBe(201 - 10);
   });
 
-  it('wait for as long as it takes where nobody has said otherwise', () => {
+  it('have no time limit by default', () => {
     const { ensemble, clients, slow } = slowSolo({ requestThrottle: { requestsMax: 10 } });
     const [client] = clients(1) as [PatientClient];
     slow();
@@ -163,7 +163,7 @@ describe('requests that have waited for too long', () => {
 });
 
 describe('large requests', () => {
-  it('end their connection where they are too much together, and no other', () => {
+  it('over the total limit close only their own connection', () => {
     const throttle = { largeRequestBytes: 1_000, largeRequestsBytesMax: 3_500 };
     const { ensemble, server, clients, slow } = slowSolo({ requestThrottle: throttle });
     const [a, b, c] = clients(3) as [PatientClient, PatientClient, PatientClient];
@@ -177,7 +177,7 @@ describe('large requests', () => {
     expect([a.isClosed, b.isClosed, c.isClosed]).toEqual([false, true, false]);
     ensemble.run(10);
     expect(c.err(small)).toBe('OK');
-    // There is room again, also where a connection ended with requests under way.
+    // The space is free again, even if a connection closed with outstanding requests.
     a.setData('/n', data);
     a.drop();
     for (let i = 0; i < 3; i++) c.setData('/n', data);
@@ -187,7 +187,7 @@ describe('large requests', () => {
   });
 });
 
-describe('what waits in a port', () => {
+describe('a full port buffer', () => {
   it('ends a connection whose link does not pause', () => {
     const ensemble = new TestEnsemble(1).ready();
     const client = ensemble.client(ensemble.leader);
@@ -201,7 +201,7 @@ describe('what waits in a port', () => {
 });
 
 describe('handshakes', () => {
-  it('are let in as fast as was said, and those first who have a session', () => {
+  it('are admitted at the configured rate, existing sessions first', () => {
     const connectionThrottle = { tokensMax: 9, tokensPerSecond: 3, random: new SeededRandom(1) };
     const ensemble = new TestEnsemble(1, { connectionThrottle }).ready();
     const [first, second, third] = [0, 1, 2].map(() => ensemble.client(ensemble.leader)) as [
@@ -222,7 +222,7 @@ describe('handshakes', () => {
     expect(ensemble.leader.connectionThrottling?.deficit).toBeCloseTo(8.9);
   });
 
-  it('are let in three times as fast where they begin local sessions', () => {
+  it('for local sessions are admitted three times as fast', () => {
     const connectionThrottle = { tokensMax: 9, tokensPerSecond: 3, random: new SeededRandom(1) };
     const ensemble = new TestEnsemble(3, { connectionThrottle, localSessions: true }).ready();
     const clients = Array.from({ length: 10 }, () => ensemble.client(ensemble.leader));

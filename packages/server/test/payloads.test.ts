@@ -53,15 +53,15 @@ const messages: readonly SessionMessage[] = [
 ];
 
 describe('payloads between servers', () => {
-  it.each(forwarded)('a forwarded request comes back as it was: %#', (request) => {
+  it.each(forwarded)('a forwarded request round-trips: %#', (request) => {
     expect(decodeForwardedRequest(encodeForwardedRequest(request))).toEqual(request);
   });
 
-  it.each(messages)('a message about sessions comes back as it was: $type', (message) => {
+  it.each(messages)('a message about sessions round-trips: $type', (message) => {
     expect(decodeSessionMessage(encodeSessionMessage(message))).toEqual(message);
   });
 
-  it('touches come back as they were', () => {
+  it('touches round-trip', () => {
     const touches = [
       { id: 1n, timeOut: 2 },
       { id: -1n, timeOut: 3 },

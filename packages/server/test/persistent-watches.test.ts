@@ -20,7 +20,7 @@ const check = (client: RecordedClient, path: string, watcherType: number): numbe
   client.send({ type: OpCode.checkWatches, path, watcherType });
 const none = { dataWatches: [], existWatches: [], childWatches: [], persistentWatches: [], persistentRecursiveWatches: [] };
 
-/** Everything that can happen below /a, once. */
+/** Makes every kind of change below /a once. */
 function changeAll(client: RecordedClient): void {
   client.create('/a');
   client.create('/a/b');
@@ -33,7 +33,7 @@ function changeAll(client: RecordedClient): void {
 }
 
 describe('a watch of addWatch', () => {
-  it('is set whether there is a znode or not, and answered as the same record', () => {
+  it('is set and confirmed whether or not the znode exists', () => {
     const { client, server, settle } = solo();
     const xids = [addWatch(client, '/none'), addWatch(client, '/none'), addWatch(client, '/', recursive)];
     settle();
@@ -41,7 +41,7 @@ describe('a watch of addWatch', () => {
     expect(server.watchCount).toBe(2);
   });
 
-  it('persistent: tells of its path and of the children, again and again', () => {
+  it('persistent: repeatedly reports changes to its znode and its children', () => {
     const { client, watcher, settle } = solo();
     addWatch(watcher, '/a');
     for (let round = 0; round < 2; round++) {
@@ -52,7 +52,7 @@ describe('a watch of addWatch', () => {
     expect(watcher.events).toEqual([...once, ...once]);
   });
 
-  it('persistent recursive: tells of everything below its path, and never of children (ZOOKEEPER-4475)', () => {
+  it('persistent recursive: reports its whole subtree, without child events (ZOOKEEPER-4475)', () => {
     const { client, watcher, settle } = solo();
     addWatch(watcher, '/a', recursive);
     client.create('/ab');
@@ -64,7 +64,7 @@ describe('a watch of addWatch', () => {
     expect(watcher.events).toEqual([...once, ...once]);
   });
 
-  it('stands beside watches of all kinds at one path, and the connection hears of a change once', () => {
+  it('coexists with other kinds of watches on a path, with one event per change', () => {
     const { client, watcher, settle } = solo();
     client.create('/a');
     settle();
@@ -80,7 +80,7 @@ describe('a watch of addWatch', () => {
     expect(watcher.events).toEqual(['3 /a', '1 /a/b', '4 /a', '2 /a/b', '4 /a', '2 /a']);
   });
 
-  it('tells before any reply that shows the change', () => {
+  it('fires before any reply that shows the change', () => {
     const { client, settle } = solo();
     addWatch(client, '/', recursive);
     client.send({
@@ -96,7 +96,7 @@ describe('a watch of addWatch', () => {
     expect(new Set(client.messages.slice(2).map((message) => ('zxid' in message ? message.zxid : undefined))).size).toBe(1);
   });
 
-  it('tells nothing of a znode that may not be read, and stays (CVE-2024-23944)', () => {
+  it('does not report a znode that may not be read, and stays (CVE-2024-23944)', () => {
     const { client, watcher, settle } = solo();
     const secret = [{ perms: 31, id: { scheme: 'digest', id: 'u:h' } }];
     addWatch(watcher, '/', recursive);
@@ -140,7 +140,7 @@ describe('removeWatches and checkWatches', () => {
     [persistent, 'the persistent watch', [any, children, data, persistentRecursive]],
     [persistentRecursive, 'the recursive watch', [any, children, data, persistent]],
     [any, 'all watches', []],
-  ])('of the type %d takes back %s of its path and no other', (type, _what, left) => {
+  ])('of type %d remove %s on the path and nothing else', (type, _what, left) => {
     const { watcher, settle } = armed();
     const [before, first, second] = [check(watcher, '/a', type), remove(watcher, '/a', type), remove(watcher, '/a', type)];
     const checks = all.map((one) => [one, check(watcher, '/a', one)] as const);
@@ -149,7 +149,7 @@ describe('removeWatches and checkWatches', () => {
     expect(checks.filter(([, xid]) => watcher.err(xid) === 'OK').map(([one]) => one)).toEqual([...left].sort());
   });
 
-  it('mean the watches of their own connection, at the very path', () => {
+  it('affect only their own connection and the exact path', () => {
     const { client, watcher, settle } = armed();
     const xids = [remove(client, '/a', any), remove(watcher, '/', any), remove(watcher, '/a/b', any)];
     settle();
@@ -160,7 +160,7 @@ describe('removeWatches and checkWatches', () => {
     ]);
   });
 
-  it('and addWatch of no known type or mode are answered MARSHALLING_ERROR, and the connection goes on', () => {
+  it('and addWatch answer an unknown type or mode with MARSHALLING_ERROR and keep the connection', () => {
     const { watcher, server, settle } = solo();
     const xids = [addWatch(watcher, '/a', 2), remove(watcher, '/a', 0), check(watcher, '/a', 6), watcher.exists('/')];
     settle();
@@ -170,7 +170,7 @@ describe('removeWatches and checkWatches', () => {
 });
 
 describe('setWatches2', () => {
-  it('sets watches that stay again, and tells of nothing that they have missed', () => {
+  it('restores persistent watches without reporting missed changes', () => {
     const { ensemble, server, client, settle } = solo();
     client.create('/a');
     client.create('/b');
@@ -194,7 +194,7 @@ describe('setWatches2', () => {
     expect(back.events.slice(1)).toEqual(['3 /a/b', '1 /a/c', '4 /a', '1 /never']);
   });
 
-  it('without any is setWatches', () => {
+  it('acts like setWatches if there are no persistent watches', () => {
     const { ensemble, server, client, settle } = solo();
     client.create('/a');
     settle();

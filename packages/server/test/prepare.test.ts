@@ -43,7 +43,7 @@ function errOf(p: Pipeline, request: TreeWrite, options: { session?: bigint; ids
   return (Object.keys(ErrorCode) as (keyof typeof ErrorCode)[]).find((name) => ErrorCode[name] === err) ?? 'unknown';
 }
 
-describe('the order of checks, where more than one thing is wrong', () => {
+describe('the order of checks if more than one thing is wrong', () => {
   function prepared(): Pipeline {
     const p = new Pipeline();
     p.write(create('/open'));
@@ -145,18 +145,18 @@ describe('sequential names', () => {
 });
 
 describe('containers and znodes with a TTL', () => {
-  it('may have children, and a plain create makes one where its flag asks for it, also in a multi', () => {
+  it('may have children, and a plain create with the flag makes a container, also in a multi', () => {
     const p = new Pipeline();
     const ops = [create('/a', 4), create('/a/b'), container('/c'), withTtl('/c/t', 9), create('/c/t/x', 1)];
     const txn = p.write({ type: OpCode.multi, ops: ops as never });
     expect(txn).toMatchObject({ txns: [19, 1, 19, 21, 1].map((type) => ({ type })) });
     p.apply();
-    // As ZooKeeper 3.8.0 answers them: whatever they are, with a Stat.
+    // As in ZooKeeper 3.8.0, the results for containers and TTL znodes include a Stat.
     expect(p.results[0]?.results?.map(({ type }) => type)).toEqual([15, 1, 15, 15, 1]);
     expect(errOf(p, create('/c/t/x/y'))).toBe('NO_CHILDREN_FOR_EPHEMERALS');
   });
 
-  it('are numbered where they are sequential', () => {
+  it('are numbered if they are sequential', () => {
     const p = new Pipeline();
     expect([withTtl('/s', 9, 6), withTtl('/s', 9, 6)].map((request) => p.write(request))).toMatchObject([
       { path: '/s0000000000', ttl: 9 },
@@ -165,7 +165,7 @@ describe('containers and znodes with a TTL', () => {
     p.apply();
   });
 
-  it('go by a deleteContainer, unless something that is only proposed stands against it', () => {
+  it('are deleted by deleteContainer unless a pending change prevents it', () => {
     const p = new Pipeline();
     for (const request of [container('/c'), withTtl('/t', 9), create('/plain'), create('/e', 1)]) p.write(request);
     p.apply();
@@ -177,7 +177,7 @@ describe('containers and znodes with a TTL', () => {
     expect(outcome('/c')).toBe(ErrorCode.NOT_EMPTY);
     p.deleteContainer('/t');
     expect(outcome('/t')).toBe(ErrorCode.NO_NODE);
-    // What comes behind it finds the znode gone.
+    // Later requests find the znode gone.
     expect(p.write(setData('/t'))).toMatchObject({ err: ErrorCode.NO_NODE });
     p.write(create('/t'));
     expect(outcome('/t')).toBe(ErrorCode.BAD_VERSION);
@@ -186,8 +186,8 @@ describe('containers and znodes with a TTL', () => {
   });
 });
 
-describe('what is proposed and not applied', () => {
-  it('is what the next request meets', () => {
+describe('a pending change', () => {
+  it('is visible to the next request', () => {
     const p = new Pipeline();
     p.write(create('/a'));
     expect(p.write(create('/a')).type).toBe(OpCode.error);
@@ -204,7 +204,7 @@ describe('what is proposed and not applied', () => {
     expect(p.tree.find('/a')).toBe(undefined);
   });
 
-  it('is as the tree has it once it is applied, also where so much has changed that most of it is forgotten', () => {
+  it('matches the tree once applied, even after most records were evicted', () => {
     const p = new Pipeline();
     p.write(create('/a'));
     for (let i = 0; i < 10_000; i++) {
@@ -218,7 +218,7 @@ describe('what is proposed and not applied', () => {
     p.expectNothingPending();
   });
 
-  it('goes with a multi that fails, its parents included (ZOOKEEPER-1624)', () => {
+  it('is rolled back with a failed multi, including parents (ZOOKEEPER-1624)', () => {
     const p = new Pipeline();
     p.write(create('/s', 2));
     const txn = p.write({ type: OpCode.multi, ops: [create('/s', 2), create('/t'), remove('/none'), setData('/t')] as never });
@@ -241,7 +241,7 @@ describe('what is proposed and not applied', () => {
     p.apply();
   });
 
-  it('a closed session takes with it what it has proposed to create, and not what it has proposed to delete', () => {
+  it('counts when a session closes: proposed ephemerals are deleted, and none twice', () => {
     const p = new Pipeline();
     p.write(create('/parent'));
     p.write(create('/applied', 1));
@@ -259,7 +259,7 @@ describe('what is proposed and not applied', () => {
   });
 });
 
-// Few paths and few names, so that requests meet.
+// Few paths and few names, so that requests collide.
 const path = fc.constantFrom('/', '/a', '/b', '/a/a', '/a/b', '/b/a', '/a/a/a', '/zookeeper', '/a/', 'a', '/b//a');
 const sequentialPath = fc.constantFrom('/a', '/a/', '/a/a', '/b/');
 const version = fc.oneof({ weight: 4, arbitrary: fc.constant(-1) }, fc.integer({ min: 0, max: 2 }));

@@ -13,11 +13,11 @@ const remove = (path: string) => ({ type: OpCode.delete, path, version: -1 }) as
 const multi = (...ops: MultiOp[]): TreeWrite => ({ type: OpCode.multi, ops });
 const limitsOf = (quota: string): string => `/zookeeper/quota${quota}/zookeeper_limits`;
 const statsOf = (quota: string): string => `/zookeeper/quota${quota}/zookeeper_stats`;
-/** As zkCli's setquota does it, and delquota. */
+/** Sets a quota as zkCli's setquota does. `removeQuota` follows delquota. */
 const setQuota = (quota: string, limits: string): TreeWrite => multi(create(limitsOf(quota), limits), create(statsOf(quota)));
 const removeQuota = (quota: string): TreeWrite => multi(remove(limitsOf(quota)), remove(statsOf(quota)));
 
-/** `/a` and `/b`, and where their quotas would be. */
+/** Creates `/a`, `/b` and their quota directories. */
 function prepared(options: ConstructorParameters<typeof Pipeline>[0] = {}): Pipeline {
   const p = new Pipeline(options);
   for (const path of ['/a', '/b', '/zookeeper/quota/a', '/zookeeper/quota/b']) p.write(create(path));
@@ -28,7 +28,7 @@ function prepared(options: ConstructorParameters<typeof Pipeline>[0] = {}): Pipe
 const refused = { err: ErrorCode.QUOTA_EXCEEDED };
 
 describe('a hard limit', () => {
-  it('is kept with everything that is proposed', () => {
+  it('counts pending changes', () => {
     const p = prepared({ enforce: true });
     p.write(setQuota('/a', 'countHardLimit=3;byteHardLimit=10'));
     expect(p.write(create('/a/1', 'xxx')).type).toBe(OpCode.create);
@@ -46,7 +46,7 @@ describe('a hard limit', () => {
     expect(textAt(p.tree, statsOf('/a'))).toBe('count=3,bytes=7');
   });
 
-  it('is kept within a multi, of which nothing is done then', () => {
+  it('applies within a multi and fails all of it', () => {
     const p = prepared({ enforce: true });
     p.write(setQuota('/a', 'countHardLimit=2'));
     expect(p.write(multi(create('/a/1'), create('/a/2')))).toMatchObject({ txns: [{ err: 0 }, refused] });
@@ -55,7 +55,7 @@ describe('a hard limit', () => {
     expect(textAt(p.tree, statsOf('/a'))).toBe('count=2,bytes=0');
   });
 
-  it('comes behind existence and an ephemeral parent, and before the version', () => {
+  it('is checked after existence and an ephemeral parent, and before the version', () => {
     const p = prepared({ enforce: true });
     p.write(create('/a/e', '', 1));
     p.write(setQuota('/a', 'countHardLimit=0;byteHardLimit=0'));
@@ -65,7 +65,7 @@ describe('a hard limit', () => {
     expect(p.write(setData('/a/e', '', 9))).toMatchObject({ err: ErrorCode.BAD_VERSION });
   });
 
-  it('is told and not kept where quotas are not enforced', () => {
+  it('is only reported if quotas are not enforced', () => {
     const p = prepared();
     p.write(setQuota('/a', 'countHardLimit=1'));
     expect(p.write(create('/a/1')).type).toBe(OpCode.create);
@@ -74,7 +74,7 @@ describe('a hard limit', () => {
 });
 
 describe('a soft limit', () => {
-  it('is told, for count and bytes, and a hard one takes its place', () => {
+  it('is reported for count and bytes, and a hard limit overrides it', () => {
     const p = prepared({ enforce: true });
     p.write(setQuota('/a', 'count=1,bytes=2'));
     p.write(create('/a/1', 'xx'));
@@ -89,7 +89,7 @@ describe('a soft limit', () => {
     expect(p.excesses).toHaveLength(3);
   });
 
-  it('without limits that can be read, without stats, or with none that can be read, is none', () => {
+  it('does not apply if limits or stats are missing or unreadable', () => {
     const p = prepared({ enforce: true });
     p.write(create(limitsOf('/a'), 'countHardLimit=0'));
     expect(p.write(create('/a/1')).type).toBe(OpCode.create);
@@ -126,7 +126,7 @@ const step = fc.oneof(
 );
 
 describe('stats', () => {
-  it('are what a count from scratch finds after every txn, and what the leader has foreseen', () => {
+  it('match a full recount and the prediction of the leader after every txn', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
         const p = prepared({ enforce: true });

@@ -35,7 +35,7 @@ function readOnly() {
 }
 
 describe('a server without a leader', () => {
-  it('waits for one for two ticks before it goes on alone, and then at most one more', () => {
+  it('enters read-only mode after two to three ticks', () => {
     const { ensemble, alone } = cutOff();
     runUntil(ensemble, () => alone.status.state === 'LOOKING');
     const since = ensemble.clock.now();
@@ -44,7 +44,7 @@ describe('a server without a leader', () => {
     expect(ensemble.clock.now() - since).toBeLessThanOrEqual(3 * TICK_MS + TICK_MS / 2);
   });
 
-  it('does not where it was not told to', () => {
+  it('does not enter read-only mode unless it is enabled', () => {
     const { ensemble, alone } = cutOff({ readOnlyMode: false });
     ensemble.run(3_000);
     expect(alone.status.state).toBe('LOOKING');
@@ -54,7 +54,7 @@ describe('a server without a leader', () => {
     expect(client.connected).toBe(undefined);
   });
 
-  it('reads its store before it goes on alone, and knows its last snapshot then', () => {
+  it('loads its last snapshot before it enters read-only mode', () => {
     const ensemble = new TestEnsemble(3, { readOnlyMode: true, snapshotEvery: 5 }).ready();
     const client = ensemble.client(ensemble.leader);
     for (let i = 0; i < 12; i++) {
@@ -69,13 +69,13 @@ describe('a server without a leader', () => {
     const xids = [reader.exists('/n0'), reader.exists('/n11')];
     ensemble.settle();
     expect(xids.map((xid) => reader.err(xid))).toEqual(['OK', 'NO_NODE']);
-    // Who has seen the last one is not taken.
+    // A client that has seen the last write is refused.
     expect(ensemble.client(alone, { readOnly: true, lastZxidSeen: client.replies.at(-1)!.zxid }).isClosed).toBe(true);
   });
 });
 
 describe('read-only mode', () => {
-  it('takes those who put up with it, and closes the others', () => {
+  it('accepts clients that opt in, and disconnects the others', () => {
     const { ensemble, alone } = readOnly();
     const willing = ensemble.client(alone, { readOnly: true, timeOut: 1 });
     expect(willing.connected).toMatchObject({ readOnly: true, timeOut: 2 * TICK_MS, passwd: sessionPassword(willing.sessionId) });
@@ -83,7 +83,7 @@ describe('read-only mode', () => {
     expect([other.connected, other.isClosed]).toEqual([undefined, true]);
   });
 
-  it('reads, watches and proves, and refuses every write, and sync', () => {
+  it('allows reads, watches and addauth, and refuses writes and sync', () => {
     const { ensemble, alone } = readOnly();
     const client = ensemble.client(alone, { readOnly: true });
     const create = { data: NO_DATA, acl: OPEN_ACL_UNSAFE };
@@ -125,7 +125,7 @@ describe('read-only mode', () => {
     expect(alone.tree.serialize()).toEqual(before);
   });
 
-  it('shows nothing older than what the client has seen, and ends nothing by that', () => {
+  it('refuses a client that has seen a newer state, without ending its session', () => {
     const { ensemble, alone } = readOnly();
     const client = ensemble.client(ensemble.leader);
     const xid = client.create('/later');
@@ -144,7 +144,7 @@ describe('read-only mode', () => {
     expect(client.isClosed).toBe(false);
   });
 
-  it('takes a session of the ensemble by its password alone, though it cannot know whether it lives, and leaves it alone', () => {
+  it('accepts a global session by its password, and does not end it', () => {
     const { ensemble, alone } = readOnly();
     const owner = ensemble.client(ensemble.leader);
     owner.create('/mine', { flags: CreateMode.EPHEMERAL });
@@ -160,7 +160,7 @@ describe('read-only mode', () => {
     expect(ensemble.leader.tree.find('/mine')).not.toBe(undefined);
   });
 
-  it('ends a session that has begun here where its client wishes so', () => {
+  it('closes a session that it created if the client asks', () => {
     const { ensemble, alone } = readOnly();
     const client = ensemble.client(alone, { readOnly: true });
     const close = client.send({ type: OpCode.closeSession });
@@ -181,7 +181,7 @@ describe('read-only mode', () => {
     expect([second.isClosed, spoken.isClosed]).toEqual([true, false]);
   });
 
-  it('begins and ends with the end of every connection', () => {
+  it('closes every connection when it begins and when it ends', () => {
     const { ensemble, alone, heal } = cutOff();
     const before = ensemble.client(alone, { readOnly: true });
     const held = new RecordedClient(alone);
@@ -209,7 +209,7 @@ describe('read-only mode', () => {
     expect(ensemble.client(alone, { readOnly: true }).connected?.readOnly).toBe(true);
   });
 
-  it('tells a watch of what has changed meanwhile where its client goes on', () => {
+  it('lets a watch report missed changes once its client reconnects', () => {
     const { ensemble, alone, heal } = readOnly();
     const reader = ensemble.client(alone, { readOnly: true });
     reader.getData('/a', true);

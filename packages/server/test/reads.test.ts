@@ -24,7 +24,7 @@ describe('multiRead', () => {
   const getData = (path: string) => ({ type: OpCode.getData, path, watch: true }) as const;
   const getChildren = (path: string) => ({ type: OpCode.getChildren, path, watch: true }) as const;
 
-  it('reads each for itself, and leaves no watch', () => {
+  it('gives each read its own result, and sets no watch', () => {
     const { ensemble, ask } = withZnodes({ '/r': { data: 'hey' }, '/r/k': {}, '/secret': { acl: SECRET } });
     const ops = [getData('/r'), getChildren('/r'), getData('/none'), getChildren('/secret'), getData('/r')];
     const got = ask({ type: OpCode.multiRead, ops });
@@ -54,7 +54,7 @@ describe('multiRead', () => {
 
 describe('getEphemerals', () => {
   it.each([
-    // As ZooKeeper 3.8.0 answers, in an order that can be relied on.
+    // The results of ZooKeeper 3.8.0, but in a deterministic order.
     ['', ['/e', '/r/e3', '/e2']],
     ['/', ['/e', '/r/e3', '/e2']],
     [' / ', ['/e', '/r/e3', '/e2']],
@@ -94,11 +94,11 @@ describe('getAllChildrenNumber', () => {
   });
 });
 
-describe('who a client is', () => {
+describe('the identity of a client', () => {
   const auth = (scheme: string, text: string) => ({ type: OpCode.auth, authType: 0, scheme, auth: bytes(text) }) as const;
   const whoAmI = { type: OpCode.whoAmI } as const;
 
-  it('is its address and what it has proved, without secrets', () => {
+  it('is its address and its authenticated ids, without secrets', () => {
     const superDigest = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
     const ensemble = new TestEnsemble(1, { superDigest }).ready();
     const client = ensemble.client(ensemble.leader, {}, { address: '10.0.0.1' });
@@ -120,7 +120,7 @@ describe('who a client is', () => {
     expect(client.replies.filter(({ xid }) => xid === -4).map(({ err }) => err)).toEqual([0, 0, 0]);
   });
 
-  it('decides with its address where an ACL names one, also about writes through another server', () => {
+  it('is matched against ip ACLs, also for forwarded writes', () => {
     const ensemble = new TestEnsemble(3).ready();
     const server = ensemble.followers[0]!;
     const [near, far] = ['10.0.0.1', '10.9.0.1'].map((address) => ensemble.client(server, {}, { address }));
@@ -136,7 +136,7 @@ describe('who a client is', () => {
     ]);
   });
 
-  it('has no address in one process, and cannot prove one', () => {
+  it('has no address in process, and addauth cannot supply one', () => {
     const ensemble = new TestEnsemble(1).ready();
     const client = ensemble.client(ensemble.leader);
     client.send(auth('ip', '10.0.0.1'), -4);
@@ -153,9 +153,9 @@ describe('getACL', () => {
 
   it.each<[string, readonly Acl[], readonly Acl[] | 'NO_AUTH']>([
     // As ZooKeeper 3.8.0 answers (CVE-2019-0201).
-    ['who may read sees no digest', [digest, world(1), ip], [masked, world(1), ip]],
-    ['who may administer sees all', [world(16), digest], [world(16), digest]],
-    ['who may neither sees nothing', [world(2), digest], 'NO_AUTH'],
+    ['READ shows no digest', [digest, world(1), ip], [masked, world(1), ip]],
+    ['ADMIN shows everything', [world(16), digest], [world(16), digest]],
+    ['other permissions show nothing', [world(2), digest], 'NO_AUTH'],
   ])('%s', (_name, acl, expected) => {
     const { ask } = withZnodes({ '/a': { acl } });
     const answer = ask({ type: OpCode.getACL, path: '/a' });

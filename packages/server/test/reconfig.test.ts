@@ -2,7 +2,7 @@ import { OpCode } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
-it('is refused by a txn of its own, as by an Apache ZooKeeper where it is not enabled, and the connection stays', () => {
+it('reconfig fails with an error txn and keeps the connection, as in ZooKeeper with reconfig off', () => {
   const ensemble = new TestEnsemble().ready();
   for (const server of ensemble.servers.values()) {
     const client = ensemble.client(server);

@@ -1,4 +1,4 @@
-/** What a server counts from its start on, and how latencies are told from counts. */
+/** The server's counters and latency histograms. */
 import { OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import fc from 'fast-check';
@@ -11,14 +11,14 @@ const latency = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 3_000, noNaN: 
 const latencies = fc.array(latency, { maxLength: 200 });
 const share = fc.double({ min: 0, max: 1, noNaN: true });
 
-/** By sorting: the least value that this share of all has at most. */
+/** Computes an exact quantile by sorting. */
 function quantileOf(values: readonly number[], wanted: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(wanted * sorted.length) - 1)] ?? Number.NaN;
 }
 
 describe('latencies', () => {
-  it('have the quantiles of a sorted list, or up to an eighth more, of what came since an earlier reading', () => {
+  it('since an earlier reading have quantiles at most one eighth too high', () => {
     fc.assert(
       fc.property(latencies, latencies, share, (before, values, wanted) => {
         const counts = new LatencyCounts();
@@ -42,13 +42,13 @@ describe('latencies', () => {
     );
   });
 
-  it('that are longer than any bucket stand in the last one', () => {
+  it('beyond the last bucket are counted in it', () => {
     const counts = new LatencyCounts();
     counts.add(1e9);
     expect(quantileMs(0.5, { until: counts.read() })).toBeCloseTo(2_147_483.647, 3);
   });
 
-  it('are counted apart for what changes something, with what it has failed to change, and for all else', () => {
+  it('are counted separately for writes, including failed ones, and for other requests', () => {
     const ensemble = new TestEnsemble(3).ready();
     const [follower] = ensemble.followers as [Server];
     const client = ensemble.client(follower);
@@ -59,13 +59,13 @@ describe('latencies', () => {
     client.send({ type: OpCode.sync, path: '/' });
     ensemble.settle();
     expect([follower.counts.updates.read().count, follower.counts.reads.read().count]).toEqual([2, 3]);
-    // Those of another server's clients are that one's.
+    // Each server counts only its own clients.
     expect(ensemble.leader.counts.updates.read().count).toBe(0);
     follower.resetTraffic();
     expect(follower.counts.updates.read().count).toBe(2);
   });
 
-  it('of a request that waits go from its coming to its reply', () => {
+  it('of a buffered request run from its arrival to its reply', () => {
     const ensemble = new TestEnsemble(3).ready();
     const [follower] = ensemble.followers as [Server];
     const client = ensemble.client(follower);
@@ -123,7 +123,7 @@ describe('a server counts', () => {
     expect(server.connectionCount).toBe(1);
   });
 
-  it('clients that fail to prove something', () => {
+  it('failed authentications', () => {
     const ensemble = new TestEnsemble(1).ready();
     const client = ensemble.client(ensemble.leader);
     client.send({ type: OpCode.auth, authType: 0, scheme: 'nosuch', auth: new Uint8Array(0) });
@@ -131,7 +131,7 @@ describe('a server counts', () => {
     expect([client.isClosed, ensemble.leader.counts.authFailures]).toEqual([true, 1]);
   });
 
-  it('events by their type, and the connections that were told', () => {
+  it('events by type, and the watchers they fired', () => {
     const ensemble = new TestEnsemble(1).ready();
     const server = ensemble.leader;
     const [one, two] = [ensemble.client(server), ensemble.client(server)];
@@ -153,7 +153,7 @@ describe('a server counts', () => {
     });
   });
 
-  it('how long the txns are that it proposes', () => {
+  it('the sizes of its proposals', () => {
     const ensemble = new TestEnsemble(1).ready();
     const { counts } = ensemble.leader;
     expect(counts).toMatchObject({ proposalBytesLast: -1, proposalBytesMin: -1, proposalBytesMax: -1 });

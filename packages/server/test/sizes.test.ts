@@ -11,7 +11,7 @@ const AUTH: readonly Acl[] = [{ perms: 31, id: { scheme: 'auth', id: '' } }];
 const create = (path: string, { flags = 0, acl = OPEN_ACL_UNSAFE, bytes = 0 } = {}) =>
   ({ type: OpCode.create, path, data: new Uint8Array(bytes), acl, flags }) as const;
 
-test('a session ends whose ephemerals have more bytes of paths than a txn', () => {
+test('a session can close even if the paths of its ephemerals do not fit in a txn', () => {
   const pipeline = new Pipeline();
   const parent = `/${'x'.repeat(1_000_000)}`;
   pipeline.write(create(parent));
@@ -24,7 +24,7 @@ test('a session ends whose ephemerals have more bytes of paths than a txn', () =
   expect(pipeline.tree.childCount(pipeline.tree.find(parent) as NodeHandle)).toBe(0);
 });
 
-test('a watch hears of an ephemeral that the txn of its session does not name', () => {
+test('a watch fires for an ephemeral that the closeSession txn does not list', () => {
   const ensemble = new TestEnsemble(1).ready();
   const owner = ensemble.client(ensemble.leader);
   const watcher = ensemble.client(ensemble.leader);
@@ -85,7 +85,7 @@ test('watches of one connection have a limit in bytes', () => {
   }
   expect(new Set(answers.slice(0, -1))).toEqual(new Set([ErrorCode.NO_NODE]));
   expect(answers.at(-1)).toBe(ErrorCode.QUOTA_EXCEEDED);
-  // What was watched makes room again.
+  // Removing a watch frees its space.
   client.send({ type: OpCode.removeWatches, path: `${path}0`, watcherType: WatcherType.data });
   client.send({ type: OpCode.exists, path, watch: true });
   expect(client.messages.at(-1)).toMatchObject({ err: ErrorCode.NO_NODE });

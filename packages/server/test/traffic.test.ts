@@ -1,4 +1,4 @@
-/** What a server counts of its clients, and what it tells an audit log. */
+/** Traffic counts and audit events. */
 import { ErrorCode, OpCode } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import type { Server, SessionEnd, WriteOutcome } from '../src/index.ts';
@@ -6,7 +6,7 @@ import { Traffic } from '../src/traffic.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 describe('traffic', () => {
-  it('has no latency before anything was answered, and then the least, the mean and the greatest', () => {
+  it('reports zero latency before the first reply, then minimum, mean and maximum', () => {
     const traffic = new Traffic();
     expect(traffic.counts).toEqual({ received: 0, sent: 0, latencyMinMs: 0, latencyAverageMs: 0, latencyMaxMs: 0 });
     for (const ms of [4, 1, 7]) traffic.answered(ms);
@@ -15,7 +15,7 @@ describe('traffic', () => {
     expect(traffic.counts).toMatchObject({ latencyMinMs: 0, latencyAverageMs: 0, latencyMaxMs: 0 });
   });
 
-  it('counts what comes and goes, for each connection and for the server', () => {
+  it('counts messages, for each connection and for the server', () => {
     const ensemble = new TestEnsemble(1).ready();
     const server = ensemble.leader;
     const one = ensemble.client(server, { timeOut: 1_000 }, { address: '10.0.0.1', remotePort: 4_000 });
@@ -38,7 +38,7 @@ describe('traffic', () => {
     expect(server.traffic).toMatchObject({ received: 0, sent: 0 });
   });
 
-  it('takes the time from the coming of a request to its reply, also where it has waited for a leader', () => {
+  it('measures latency from arrival to reply, including the wait for a leader', () => {
     const ensemble = new TestEnsemble(3).ready();
     const [follower] = ensemble.followers as [Server];
     const client = ensemble.client(follower);
@@ -54,7 +54,7 @@ describe('traffic', () => {
   });
 });
 
-it('watches are counted, and told by path and session', () => {
+it('watches are counted, and listed by path and session', () => {
   const ensemble = new TestEnsemble(1).ready();
   const server = ensemble.leader;
   const one = ensemble.client(server);
@@ -80,7 +80,7 @@ describe('an audit log', () => {
     return { ensemble: new TestEnsemble(3, options).ready(), writes, ends };
   }
 
-  it('hears of each write once, from the server of its client, whether or not it was done', () => {
+  it('gets each write once, from the server of its client, whether or not it succeeded', () => {
     const { ensemble, writes, ends } = scene();
     const client = ensemble.client(ensemble.followers[0] as Server, {}, { address: '10.0.0.1' });
     client.create('/a', { flags: 1 });
@@ -97,7 +97,7 @@ describe('an audit log', () => {
     expect(ends.map(({ session, ephemerals }) => [session, ephemerals])).toEqual([[client.sessionId, ['/a']]]);
   });
 
-  it('hears of a write whose client has gone that nobody has seen its outcome', () => {
+  it('gets an unknown outcome for a write whose client disconnected', () => {
     const { ensemble, writes } = scene();
     const client = ensemble.client(ensemble.leader);
     client.create('/a');

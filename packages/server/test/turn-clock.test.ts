@@ -2,7 +2,7 @@ import { VirtualClock } from '@quorate/ports';
 import { expect, test } from 'vitest';
 import { TurnClock } from '../src/turn-clock.ts';
 
-test('time is asked for once in a turn, and anew in the next', () => {
+test('the time is read once per turn', () => {
   const virtual = new VirtualClock();
   let asked = 0;
   const clock = new TurnClock({

@@ -1,5 +1,6 @@
 /**
- * Clients that work through crashes, restarts, partitions and moves; what they are told is held against the one history that all servers have.
+ * Runs clients through crashes, restarts, partitions and session moves, and checks their replies
+ * against the history that all servers share.
  */
 import { SeededRandom } from '@quorate/ports';
 import { decodeTxn, ErrorCode, NO_ZXID, OpCode, type Txn, type TxnHeader, type Zxid } from '@quorate/protocol';
@@ -20,14 +21,14 @@ class Wanderer {
   sessionId = 0n;
   lastZxid = NO_ZXID;
   xid = 0;
-  /** What was written and in which connection's order it must appear: xids ascend within a session. */
+  /** The answered writes. In the history, their xids must ascend within each session. */
   readonly answered: { session: bigint; xid: number; zxid: Zxid; err: number }[] = [];
   #read = 0;
   #isShared = false;
-  /** Connections to servers that only read. */
+  /** The number of connections to read-only servers. */
   readOnly = 0;
 
-  /** Takes over what has come, and checks that replies come in order and that zxids do not go back. */
+  /** Collects new replies, and checks that they are in order and that zxids never decrease. */
   collect(): void {
     const { connection } = this;
     if (connection === undefined) return;
@@ -46,7 +47,7 @@ class Wanderer {
     }
     if (!connection.isClosed) return;
     this.connection = undefined;
-    // A session that has begun in read-only mode is known there alone.
+    // A session created in read-only mode exists only on that server.
     if (!this.#isShared) this.sessionId = 0n;
   }
 
@@ -65,7 +66,7 @@ function wander(
   return new RecordedClient(server).connect({ sessionId, passwd, lastZxidSeen: lastZxid, timeOut: 1_000, readOnly });
 }
 
-/** What is to happen in some of the storms, by how often it has. */
+/** The counts of events that at least some runs must reach. */
 type Seen = Record<'readOnly' | 'begun' | 'localWrites', number>;
 
 function storm(seed: number, options: Partial<ServerOptions>): Seen {
@@ -188,7 +189,7 @@ function checkHistory(history: readonly Entry[], clients: readonly Wanderer[]): 
 
 const SEEDS = Number(process.env['SEEDS'] ?? 25);
 
-describe('in any weather', () => {
+describe('under random faults', () => {
   it.each<[string, Partial<ServerOptions>, number]>([
     ['', {}, SEEDS],
     [', with local sessions and read-only servers', { localSessions: true, localSessionsUpgrading: true, readOnlyMode: true }, SEEDS / 2],

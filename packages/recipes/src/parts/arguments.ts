@@ -51,7 +51,7 @@ export function checkComponent(name: string, value: string): void {
 }
 
 /**
- * Returns data that stay as they are: the caller may go on using its buffer while the recipe still
+ * Returns a private copy of the data: the caller may go on using its buffer while the recipe still
  * has to send it.
  *
  * @throws TypeError for anything but a string or bytes.

@@ -40,7 +40,7 @@ export interface Item {
 
 /** The items of a queue at some moment. */
 export interface Listing {
-  /** The items, the first one first. */
+  /** The items in queue order. */
   readonly items: readonly Item[];
   /** The last txn that created or deleted an item. */
   readonly pzxid: Zxid;

@@ -2,10 +2,10 @@
  * A ballot: each of a known set of voters votes once, and the votes lead to one decision. Votings
  * and two-phase commits are built on it.
  *
- * Everything that is known stands in one znode, `tally`, which is only changed by compare-and-set.
- * The vote that decides also writes the decision, so no client has to stay alive to take it. The
- * same txn creates the znode `decision`, which wakes the clients that wait. Invariant: a tally with
- * a decision is never changed again.
+ * All state is in one znode, `tally`, which is only changed by compare-and-set. The vote that
+ * decides also writes the decision, so no client has to stay alive to take it. The same txn creates
+ * the znode `decision`, which wakes the clients that wait. Invariant: a tally with a decision is
+ * never changed again.
  */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
 import { type Acl, decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol';
@@ -30,7 +30,7 @@ export interface Decision {
  */
 const TALLY_BYTES_MAX = 1_000_000;
 
-/** The length that every voter's choice may have at least, in bytes. */
+/** The minimum space reserved for each voter's choice, in bytes. */
 const CHOICE_BYTES_MIN = 8;
 
 /** The rule by which votes decide. */
@@ -55,8 +55,8 @@ export interface Tally {
 /** Options of a call that waits for a decision. */
 export interface DecisionOptions extends CallOptions {
   /**
-   * The time after which this caller takes the decision from the votes that there are, in
-   * milliseconds. If absent, the caller only waits.
+   * The time after which this caller decides from the votes cast so far, in milliseconds. If
+   * absent, the caller only waits.
    */
   readonly closeAfterMs?: number | undefined;
 }
@@ -114,7 +114,7 @@ export class Ballot {
   }
 
   /**
-   * Votes, once and for all. To repeat the same vote changes nothing.
+   * Votes, once and for all. Repeating the same vote changes nothing.
    *
    * @throws TypeError if there is no such choice.
    * @throws RecipeError CONFLICT if the voter has no vote, has chosen something else, or comes
@@ -142,7 +142,7 @@ export class Ballot {
     }, options);
   }
 
-  /** Waits for the decision, and takes it if `closeAfterMs` has passed. */
+  /** Waits for the decision, and forces one if `closeAfterMs` has passed. */
   async decision(options: DecisionOptions = {}): Promise<Tally & { readonly decision: Decision }> {
     checkOptions('outcome', options, ['signal', 'closeAfterMs']);
     const { signal, closeAfterMs } = options;

@@ -44,7 +44,7 @@ export class Cell {
   readonly #watchpost: Watchpost;
   /**
    * Settles when the earlier changes of this object have settled. Two changes of one client at the
-   * same time would only refuse each other.
+   * same time would only conflict.
    */
   #previous: Promise<void> = Promise.resolve();
 
@@ -140,7 +140,7 @@ export class Cell {
     return (await persevere(this.#client, () => this.#readIfThere(options), options)) ?? NOTHING;
   }
 
-  /** Returns the content and leaves a watch, also if the znode does not exist. */
+  /** Returns the content and leaves a watch, even if the znode does not exist. */
   async #readAndWatch(options: CallOptions & { readonly watch: Watcher }): Promise<Content> {
     for (;;) {
       const content = await this.#readIfThere(options);

@@ -18,7 +18,7 @@ const WAIT_OPTIONS: readonly string[] = ['signal', 'timeoutMs', 'within', 'retry
 
 /**
  * Refuses wrong options. Other libraries take a number of milliseconds or a signal in place of
- * options. Here such an argument, like a misspelt option, would make the call wait for ever.
+ * options. Here such an argument, like a misspelt option, would make the call wait forever.
  *
  * @throws TypeError
  */
@@ -62,7 +62,7 @@ export async function beforeDeadline<T>(
 
 /**
  * Makes a controller abort when a signal does, with the signal's reason. Returns the function that
- * ends this connection.
+ * removes the listener.
  */
 export function follow(controller: AbortController, signal: AbortSignal | undefined): () => void {
   if (signal === undefined) return () => {};

@@ -52,10 +52,10 @@ export class Delivery implements AsyncDisposable {
 
   /**
    * A signal that aborts when the item may be delivered to somebody else: the session may be about
-   * to end, or `release` was called. Reading this property makes the client look at the clock.
+   * to end, or `release` was called. Reading this property makes the client check the clock.
    */
   get signal(): AbortSignal {
-    // Reading the lease signal makes the client look whether the lease is over.
+    // Reading the lease signal makes the client check for expiry.
     void this.#client.leaseSignal;
     return this.#controller.signal;
   }
@@ -102,7 +102,9 @@ export class Delivery implements AsyncDisposable {
     }
   }
 
-  /** Releases the item and never rejects, so that the caller hears of an error of its block. */
+  /**
+   * Releases the item and never rejects, so that it cannot mask an error from the `using` block.
+   */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.release().catch(() => {});
   }

@@ -11,7 +11,7 @@ import type { Watchpost } from './watchpost.js';
  * A lock, a permit of a semaphore, or a leadership that this client holds.
  *
  * The hold is safe while `signal` has not aborted. The signal cannot stop a request that is already
- * under way to another system, nor a process that stands still. If two holders at the same time
+ * under way to another system, nor a process that is stalled. If two holders at the same time
  * would do harm, send `fencingToken` along. The receiver must refuse every token that is less than
  * the greatest one that it has seen.
  *
@@ -40,13 +40,13 @@ export class Hold implements AsyncDisposable {
     this.#unfollow = follow(this.#controller, safe());
     watchpost?.untilGone(path, { signal: this.signal }).then(
       () => this.#controller.abort(new RecipeError('LOST', `${path} was removed by somebody else`)),
-      // The wait fails if the hold is not safe any more, or if the client may not read the znode.
+      // The wait fails if the hold is no longer safe, or if the client may not read the znode.
       () => {},
     );
   }
 
   /**
-   * A signal that aborts when the hold is not safe any more. Until then, nobody else holds the
+   * A signal that aborts when the hold is no longer safe. Until then, nobody else holds the
    * same.
    *
    * Its reason is
@@ -54,18 +54,18 @@ export class Hold implements AsyncDisposable {
    * - a RecipeError LOST if somebody has removed the znode,
    * - a RecipeError RELEASED if `release` was called.
    *
-   * After a process stood still, the signal is aborted before any call of the library resolves.
+   * After a process stalled, the signal is aborted before any call of the library resolves.
    * Timers of the application may run before that. They must read `held.signal.aborted`, which
-   * looks at the clock. A signal that was taken from the hold earlier does not look at it.
+   * checks the clock. A signal that was taken from the hold earlier does not look at it.
    */
   get signal(): AbortSignal {
-    // Reading the signal makes the client look whether the lease is over.
+    // Reading the signal makes the client check the lease for expiry.
     this.#safe();
     return this.#controller.signal;
   }
 
   /**
-   * Gives the hold back. Call it also if the hold is not safe any more, because the znode may still
+   * Gives the hold back. Call it also if the hold is no longer safe, because the znode may still
    * exist. A second call waits for the first one. If the signal aborts, only the wait ends.
    *
    * @throws the signal's reason.
@@ -84,8 +84,8 @@ export class Hold implements AsyncDisposable {
   }
 
   /**
-   * Releases the hold and never rejects, so that the caller hears of an error of its block. Call
-   * `release` to hear of a failure.
+   * Releases the hold and never rejects, so that it cannot mask an error from the `using` block.
+   * Call `release` to see a failure.
    */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.release().catch(() => {});
@@ -97,9 +97,9 @@ export interface HoldOptions {
   readonly path: string;
   readonly fencingToken: Zxid;
   /**
-   * Returns the signal that aborts when the hold is not safe any more. The hold follows the signal
+   * Returns the signal that aborts when the hold is no longer safe. The hold follows the signal
    * of the first call, which must come after a reply that showed the znode. Each later call makes
-   * it look at the clock.
+   * it check the clock.
    */
   readonly safe: () => AbortSignal;
   /** Notices that the znode is removed; absent if the signal of `safe` covers that. */

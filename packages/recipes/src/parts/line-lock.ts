@@ -1,6 +1,4 @@
-/**
- * The common part of all locks: a client stands in a line until no member before it is in its way.
- */
+/** The common part of all locks: a client waits in line until no earlier member blocks it. */
 import type { CallOptions, Client, Data } from '@quorate/client';
 import { joinPath } from '@quorate/protocol';
 import { ownData } from './arguments.js';
@@ -39,7 +37,7 @@ export interface LineLockOptions<Kind extends string> {
   readonly wider?: LineLock<Kind> | undefined;
 }
 
-/** A way to stand in a line: a `Lock`, or one side of a `ReadWriteLock`. */
+/** A lock built on a waiting line: a `Lock`, or one side of a `ReadWriteLock`. */
 export class LineLock<Kind extends string = string> {
   readonly client: Client;
   readonly path: string;

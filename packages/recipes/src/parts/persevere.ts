@@ -1,4 +1,4 @@
-/** Repetition of failed calls, with the same pauses in every recipe. */
+/** Retries with the backoff that all recipes share. */
 import type { CallOptions, Client } from '@quorate/client';
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
@@ -29,8 +29,7 @@ export function persevere<T>(client: Client, call: () => Promise<T>, options?: C
 }
 
 /**
- * Repeats a call that stands in a line, each time that somebody else has removed its place. Only
- * the caller decides when it wants no place any more.
+ * Retries a call that waits in line whenever its znode is deleted by another client.
  *
  * @throws any other error of the call than RecipeError LOST.
  * @throws the signal's reason.
@@ -40,11 +39,11 @@ export function standAgain<T>(client: Client, call: () => Promise<T>, options?: 
 }
 
 /**
- * Repeats a call for as long as it fails with a passing error. The pauses between the attempts
+ * Repeats a call for as long as it fails with a transient error. The pauses between the attempts
  * grow.
  *
  * @param client the client whose clock and randomness the pauses use.
- * @param mayPass returns true for an error after which the call is repeated.
+ * @param mayPass returns true for an error after which the call is retried.
  * @throws any other error of the call.
  * @throws the signal's reason.
  */

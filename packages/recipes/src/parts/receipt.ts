@@ -1,5 +1,5 @@
 /**
- * Txns that are performed exactly once, also if the connection is lost.
+ * Txns that are performed exactly once, even if the connection is lost.
  *
  * If the connection is lost during a multi, the client does not know whether the multi was
  * performed, and to repeat it might perform it twice. So each multi first writes the receipt, an

@@ -4,9 +4,9 @@ const brand: unique symbol = Symbol.for('@quorate/recipes/RecipeError') as never
 export type RecipeErrorCode =
   /** `timeoutMs` has passed. Nothing is held. */
   | 'TIMEOUT'
-  /** Somebody else removed the znode of what this client held or waited for. */
+  /** Somebody else deleted the znode that this client was holding or waiting with. */
   | 'LOST'
-  /** The reason of a signal whose owner has released what the signal belongs to. */
+  /** The abort reason after the owner has released the hold. */
   | 'RELEASED'
   /** The recipe was closed, or it was never started. */
   | 'DISPOSED'
@@ -42,7 +42,7 @@ export class RecipeError extends Error {
 }
 
 /**
- * Returns true for a `RecipeError`, also if it comes from another copy of this package. If `code`
+ * Returns true for a `RecipeError`, even if it comes from another copy of this package. If `code`
  * is given, returns true only for an error with that code.
  */
 export function isRecipeError<C extends RecipeErrorCode>(error: unknown, code?: C): error is RecipeError & { readonly code: C } {

@@ -7,37 +7,37 @@ import { unlessAborted } from './deadline.js';
 /** The number of items of one listing that are tried before the queue is listed again. */
 const TRIED_MAX = 100;
 
-/** The number of items that are looked at together after one was lost. */
+/** The number of items checked in one batch after another client took the chosen item. */
 const LOOKED_AT = 16;
 
-/** The number of items that a call may lose before it assumes that others take at the same time. */
+/** The number of races that a call may lose before it assumes that there is contention. */
 const LOSSES_BY_CHANCE = 2;
 
 /** The queue from which the items come. */
 interface ItemSource {
-  /** Returns all items that can be taken now, the first one first. */
+  /** Returns all items that can be taken now, in queue order. */
   list(options: CallOptions): Promise<Item[]>;
   /** Returns true if an item can still be taken, as far as the server knows. */
   isFree(item: Item, options: CallOptions): Promise<boolean>;
   /**
    * True if items that are put later come after all present ones. Otherwise the items are listed
-   * for every take.
+   * forevery take.
    */
   readonly isLasting: boolean;
 }
 
 /**
- * The items that could be taken when they were listed.
+ * The candidate items from the last listing.
  *
- * A client that takes alone gets the first item that is left, also if others took before it. Its
- * first losses may come from an old listing, or from a server that lags behind. Each refusal brings
- * that server up to date. Only if the client goes on losing does it choose among more items, so
- * that many takers do not all want the same item.
+ * A lone consumer gets the first remaining item, even if others consumed before it. Its first
+ * failed attempts may be due to a stale listing or a lagging server, and each refusal brings that
+ * server up to date. Only after repeated failures does it choose among more items, so that many
+ * consumers do not all compete for one.
  */
 export class Shortlist {
   readonly #random: Random;
   readonly #source: ItemSource;
-  /** The items, the first one first. An item that is tried is removed. */
+  /** The items in queue order. An item that is tried is removed. */
   #items: Item[] = [];
   /** The names of the items that calls of this object are trying to get. */
   readonly #tried = new Set<string>();

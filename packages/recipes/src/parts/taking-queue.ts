@@ -11,8 +11,8 @@ import { Watchpost } from './watchpost.js';
 
 /**
  * A queue of which each item goes to one taker at most, and is removed at that moment. If a process
- * dies with an item in its hands, the item is lost; with an `AckQueue` it is not. One object serves
- * any number of callers.
+ * dies after taking an item, the item is lost; with an `AckQueue` it is not. One object serves any
+ * number of callers.
  */
 export abstract class TakingQueue implements AsyncDisposable {
   readonly path: string;

@@ -10,10 +10,7 @@ import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { firstOf } from './first-of.js';
 import { pause, persevere } from './persevere.js';
 
-/**
- * The result of a read that leaves a watch: the caller has found what it wants, or it waits until
- * the watch fires, in the last case no longer than so many milliseconds.
- */
+/** The outcome of a read that sets a watch: stop, wait for the watch, or wait with a timeout. */
 export type ReadOutcome = 'found' | 'wait' | { readonly waitMsMax: number };
 
 export class Watchpost {
@@ -69,7 +66,7 @@ export class Watchpost {
    * Reads a path once, and then waits as the outcome of the read says. After the watch has fired,
    * the next read shows what has changed.
    *
-   * @param read reads the path with the watcher that it is given. It is repeated if the connection
+   * @param read reads the path with the watcher that it is given. It is retried if the connection
    * is lost.
    * @throws the error of the read.
    * @throws the signal's reason.

@@ -1,7 +1,8 @@
 /**
- * ZooKeeper's tree as simply as it can be said: one map, changed at once, copied whole for a multi. What is right about it can be seen.
+ * An obviously correct model of ZooKeeper's tree: one map, updated at once and copied for a multi.
  *
- * It is the twin of `prepare` and of the tree, and the tree of the model that stands in Apache ZooKeeper's place (checks/differential/model.ts).
+ * It is the reference for `prepare` and the tree. It also backs the stand-in for Apache ZooKeeper
+ * in checks/differential/model.ts.
  */
 import {
   type Acl,
@@ -21,7 +22,7 @@ import { beginStats, countInQuota, isOverQuota } from './dumb-quotas.ts';
 interface ModelNode {
   data: Uint8Array | null;
   acl: readonly Acl[];
-  /** The session whose ephemeral it is; 0 for none. */
+  /** The session that owns this ephemeral; 0 for other znodes. */
   owner: bigint;
   lasts?: 'container' | number | undefined;
   czxid: number;
@@ -41,7 +42,7 @@ export interface Caller {
   readonly ids: readonly Id[];
 }
 
-/** What one znode has become, with its ACL and its parent's then: who may not read hears of nothing. */
+/** A change to a znode, with its ACL and its parent's, which decide who gets an event. */
 export interface ModelChange {
   readonly change: 'created' | 'deleted' | 'dataChanged';
   readonly path: string;
@@ -60,7 +61,7 @@ const BUILT_IN = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
 export class DumbModel {
   nodes = new Map<string, ModelNode>();
-  /** By the last write, or by the last end of a session, in its order. */
+  /** The changes made by the last write or session close, in order. */
   changes: ModelChange[] = [];
 
   readonly #enforcesQuotas: boolean;
@@ -210,7 +211,7 @@ export class DumbModel {
     }
   }
 
-  /** What an operation of a multi is answered by. As in ZooKeeper 3.9, every create but the plain one is answered as create2. */
+  /** Returns a multi result. As in ZooKeeper 3.9, all creates but the plain one yield create2. */
   #resultOf(op: MultiOp, response: ModelResult['response']): OpResult {
     if (response === undefined) return { type: op.type } as OpResult;
     if (!('path' in response) || (op.type === OpCode.create && op.flags !== 4)) return response as OpResult;
@@ -234,7 +235,7 @@ export class DumbModel {
   }
 }
 
-/** Whether these ids have one of the permissions. */
+/** Returns true if these ids have one of the permissions. */
 export function may(acl: readonly Acl[], perms: number, ids: readonly Id[]): boolean {
   if (ids.some(({ scheme }) => scheme === 'super')) return true;
   return acl.some(
@@ -258,13 +259,13 @@ function expand(acl: readonly Acl[], ids: readonly Id[]): readonly Acl[] | undef
   return result.length > 0 ? result : undefined;
 }
 
-/** Whether a client's address lies in the IPv4 network that an entry names. */
+/** Returns true if a client's address lies in the IPv4 network that an entry names. */
 function isIn(own: Id, entry: Id): boolean {
   const [address, network] = [networkOf(own.id), networkOf(entry.id)];
   return own.scheme === 'ip' && network !== undefined && address?.bits.startsWith(network.bits.slice(0, network.length)) === true;
 }
 
-/** The 32 bits of an IPv4 address, and how many of them count. */
+/** Returns the 32 bits of an IPv4 network and its prefix length. */
 function networkOf(id: string): { readonly bits: string; readonly length: number } | undefined {
   const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)(?:\/(\d+))?$/.exec(id);
   if (found === null) return undefined;

@@ -1,10 +1,10 @@
-/** Quotas as simply as they can be said, over a map of znodes: the longest path with limits counts, and its stats are text that is read and written. */
+/** A simple model of quotas. The longest path with limits applies, and its stats are plain text. */
 
 interface QuotaNode {
   data: Uint8Array | null;
 }
 
-/** A change of what is used. */
+/** A change in usage. */
 export interface DumbUsage {
   readonly count: number;
   readonly bytes: number;
@@ -14,7 +14,7 @@ const QUOTAS = '/zookeeper/quota';
 const limitsOf = (path: string): string => `${QUOTAS}${path}/zookeeper_limits`;
 const statsOf = (path: string): string => `${QUOTAS}${path}/zookeeper_stats`;
 
-/** Whether a hard limit refuses the change. */
+/** Returns true if a hard limit refuses the change. */
 export function isOverQuota(nodes: ReadonlyMap<string, QuotaNode>, path: string, change: DumbUsage): boolean {
   const quota = quotaOver(nodes, path);
   const [limits, stats] = [numbersIn(nodes.get(limitsOf(quota))), numbersIn(nodes.get(statsOf(quota)))];
@@ -26,7 +26,7 @@ export function isOverQuota(nodes: ReadonlyMap<string, QuotaNode>, path: string,
   );
 }
 
-/** Something at `path` has changed. */
+/** Adds a change at `path` to the stats of its quota. */
 export function countInQuota(nodes: ReadonlyMap<string, QuotaNode>, path: string, change: DumbUsage): void {
   const stats = nodes.get(statsOf(quotaOver(nodes, path)));
   const numbers = numbersIn(stats);
@@ -35,7 +35,7 @@ export function countInQuota(nodes: ReadonlyMap<string, QuotaNode>, path: string
   stats.data = new TextEncoder().encode(`count=${after('count', change.count)},bytes=${after('bytes', change.bytes)}`);
 }
 
-/** A znode has come into being. Where it holds stats, it says what there is. */
+/** Initializes a new stats znode with the current usage. Ignores other znodes. */
 export function beginStats(nodes: ReadonlyMap<string, QuotaNode>, path: string): void {
   const quota = /^\/zookeeper\/quota(\/.+)\/zookeeper_stats$/.exec(path)?.[1];
   const stats = nodes.get(path);
@@ -45,13 +45,16 @@ export function beginStats(nodes: ReadonlyMap<string, QuotaNode>, path: string):
   stats.data = new TextEncoder().encode(`count=${counted.length},bytes=${bytes}`);
 }
 
-/** The longest of the paths above, or the path itself, that has limits; the root where none has. */
+/** Returns the nearest path at or above `path` that has limits, or the root if none has. */
 function quotaOver(nodes: ReadonlyMap<string, QuotaNode>, path: string): string {
   for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (nodes.has(limitsOf(at))) return at;
   return '/';
 }
 
-/** Undefined where there are none, or they cannot be read. Nothing behind the last `=` is no number, and nothing between two is −1. */
+/**
+ * Parses a quota znode. Returns undefined if it is missing or malformed. An empty value is
+ * malformed after the last `=`, and means −1 elsewhere.
+ */
 function numbersIn(node: QuotaNode | undefined): ReadonlyMap<string, bigint> | undefined {
   if (node === undefined) return undefined;
   const numbers = new Map<string, bigint>();

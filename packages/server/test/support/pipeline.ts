@@ -1,4 +1,4 @@
-/** Prepare and apply with anything in between: proposals wait until `apply` is called. */
+/** Runs prepare and apply separately: proposals wait until `apply` is called. */
 import { decodeTxn, encodeTxn, type Id, makeZxid, OpCode, parentOf, type Txn, type TxnDigest, type TxnHeader } from '@quorate/protocol';
 import { DataTree, type TxnResult } from '@quorate/tree';
 import { expect } from 'vitest';
@@ -14,7 +14,7 @@ export class Pipeline {
   readonly excesses: QuotaExcess[] = [];
   counter = 0;
   readonly #enforce: boolean;
-  /** Of all txns. */
+  /** The paths of all txns. */
   readonly #paths = new Set<string>();
 
   constructor({ enforce = false, digest = true } = {}) {
@@ -40,7 +40,7 @@ export class Pipeline {
     this.#propose(0n, txn);
   }
 
-  /** Applies what was proposed, over the wire and back, as at a follower; each txn makes of the tree what its digest says. */
+  /** Encodes, decodes and applies proposals as a follower would, and checks each digest. */
   apply(count = this.waiting.length): void {
     for (const { header, txn, digest } of this.waiting.splice(0, count)) {
       const decoded = decodeTxn(encodeTxn(header, txn, digest));
@@ -51,7 +51,7 @@ export class Pipeline {
     }
   }
 
-  /** Everything is applied, and each znode is foreseen as the tree has it, also those of which a record was kept. */
+  /** Checks that everything is applied and that every record, cached or not, matches the tree. */
   expectNothingPending(): void {
     const fresh = new PendingChanges(this.tree);
     for (const path of this.#paths) {
@@ -76,7 +76,7 @@ function pathsOf(txn: Txn): readonly string[] {
   return 'path' in txn ? [txn.path] : [];
 }
 
-/** What a record says of its znode. */
+/** Returns the fields of a record that describe its znode. */
 function withoutZxid(record: ChangeRecord | undefined) {
   return record && { ...record, zxid: undefined, data: undefined };
 }

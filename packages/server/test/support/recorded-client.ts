@@ -14,7 +14,7 @@ import type { ClientLink, ClientPort } from '../../src/index.ts';
 
 const encoder = new TextEncoder();
 
-/** A client by hand: sends what it is told to, and keeps everything that comes. */
+/** A scripted client that records every message it receives. */
 export class RecordedClient {
   readonly messages: ServerMessage[] = [];
   isClosed = false;
@@ -72,7 +72,7 @@ export class RecordedClient {
     return this.send({ type: OpCode.getData, path, watch });
   }
 
-  /** The client goes away without a word. */
+  /** Disconnects without closing the session. */
   drop(): void {
     this.#port?.closed();
   }
@@ -96,7 +96,7 @@ export class RecordedClient {
     return this.replies.find((message) => message.xid === xid);
   }
 
-  /** The error of the answer by name, or undefined where there is none yet. */
+  /** Returns the error name in a reply, or undefined if there is no reply yet. */
   err(xid: number): string | undefined {
     const reply = this.reply(xid);
     return reply === undefined

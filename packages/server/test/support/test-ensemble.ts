@@ -78,7 +78,7 @@ export class TestEnsemble {
 
   /** Runs until all servers that are up serve. */
   ready(limitMs = 60_000): this {
-    // First what is under way arrives, so that servers hear of a crash.
+    // Deliver messages in flight first, so that servers notice a crash.
     this.settle();
     const end = this.clock.now() + limitMs;
     while (![...this.servers.values()].every(({ status }) => status.serving)) {
@@ -88,7 +88,7 @@ export class TestEnsemble {
     return this;
   }
 
-  /** A client with a session. */
+  /** Connects a client and waits for its session. */
   client(server: Server, options: Parameters<RecordedClient['connect']>[0] = {}, link: Partial<ClientLink> = {}): RecordedClient {
     const client = new RecordedClient(server, link).connect(options);
     this.settle();

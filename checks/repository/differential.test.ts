@@ -98,16 +98,16 @@ describe('a run', () => {
   });
 
   test.each([
-    { title: 'repeats a history whose answer times out once', times: 1, isWithheld: true, differs: false },
-    { title: 'reports an answer that times out in every run', times: Infinity, isWithheld: true, differs: true },
-    { title: 'reports a wrong answer that is on time, even if it occurs only once', times: 1, isWithheld: false, differs: true },
-  ])('$title', async ({ times, isWithheld, differs }) => {
+    ['repeats a history whose answer times out once', { times: 1, isWithheld: true, differs: false }],
+    ['reports an answer that times out in every run', { times: Infinity, isWithheld: true, differs: true }],
+    ['reports a wrong answer that is on time, even if it occurs only once', { times: 1, isWithheld: false, differs: true }],
+  ])('%s', async (_, { times, isWithheld, differs }) => {
     let left = times;
     const faulty: Tamper = (message) => {
       if (message.kind !== 'reply' || message.err !== -110 || left-- <= 0) return message;
       return isWithheld ? undefined : { ...message, err: -111 };
     };
-    const { found, tally } = await between(untouched, faulty, { runs: 5, stepsMax: 20, shrinksMax: 0 });
+    const { found, tally } = await between(untouched, faulty, { runs: 10, stepsMax: 40, shrinksMax: 0 });
     expect([found !== undefined, tally.lateHistories]).toEqual([differs, differs ? 0 : 1]);
   });
 

@@ -1,11 +1,11 @@
 /**
- * What permissions mean (zookeeper.md 1.6), as a second opinion that shares no code with the server. As wide as the workload: the schemes `world`, `digest`
- * and `auth`; no addresses, and nobody who may do everything.
+ * A model of ACLs that shares no code with the server. It covers only what the workload uses: the
+ * schemes `world`, `digest` and `auth`, without IP addresses or a super user.
  */
 import type { Acl } from '@quorate/protocol';
 import type { ProvedIds } from './identities.js';
 
-/** Whether somebody with these ids has one of the permissions. */
+/** Returns true if a client with these ids has at least one of the permissions. */
 export function mayDo(acl: readonly Acl[], perms: number, proved: ProvedIds): boolean {
   return acl.some((entry) => {
     const { scheme, id } = entry.id;
@@ -14,7 +14,10 @@ export function mayDo(acl: readonly Acl[], perms: number, proved: ProvedIds): bo
   });
 }
 
-/** The ACL of a znode for which somebody with these ids asks for `asked`; undefined where that is none. */
+/**
+ * Returns the ACL that is stored if a client with these ids requests `asked`, or undefined if the
+ * request is invalid.
+ */
 export function aclOf(asked: readonly Acl[], proved: ProvedIds): readonly Acl[] | undefined {
   const distinct = asked.filter((entry, place) => asked.findIndex((other) => isSameEntry(entry, other)) === place);
   const acl = distinct.flatMap((entry) =>
@@ -25,7 +28,7 @@ export function aclOf(asked: readonly Acl[], proved: ProvedIds): readonly Acl[] 
   return acl.length > 0 && isProved && isKnown ? acl : undefined;
 }
 
-/** An ACL as somebody sees it who may not change it: users, and no digests (CVE-2019-0201). */
+/** Masks the digests in an ACL, as for a client without the ADMIN permission (CVE-2019-0201). */
 export function withoutDigests(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id: { scheme, id } }) => ({ perms, id: { scheme, id: scheme === 'digest' ? id.replace(/:.*/, ':x') : id } }));
 }

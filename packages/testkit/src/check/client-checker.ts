@@ -1,6 +1,6 @@
 /**
- * Holds clients' histories against G: what they were told must be what the committed log says. It sees what goes over the wire of each client, in the
- * order in which the client sees it, and the txns of G.
+ * Checks that every reply and event that clients receive agrees with the committed log. It sees the
+ * committed txns, and each client's messages in the order in which that client sees them.
  */
 import {
   type AddWatchRequest,
@@ -32,7 +32,7 @@ import {
 } from './client-history.js';
 import { ANN, BOB, type ProvedIds } from './identities.js';
 import { ReadChecker } from './read-checker.js';
-import { describeRequest } from './request-model.js';
+import { describeError, describeRequest } from './request-model.js';
 import { WatchChecker } from './watch-checker.js';
 import { type Entry, sameBytes, type Witness } from './witness.js';
 import { isWrite, WriteChecker } from './write-checker.js';
@@ -42,19 +42,19 @@ const TOUCH_BYTES = 12;
 
 export class ClientChecker {
   readonly #history: ClientHistory;
-  /** What the clock of a server shows. */
+  /** Returns the time on a server's own clock. */
   readonly #clockOf: (sid: Sid) => number;
   readonly #writes: WriteChecker;
   readonly #reads: ReadChecker;
   readonly #watches: WatchChecker;
-  /** To be asked what has come of it, as long as all is well. */
+  /** The checks that apply only while there are no faults. */
   readonly calm: CalmChecker;
   #connections = 0;
-  /** By connection: how its client has introduced itself. */
-  readonly #asked = new WeakMap<WireConnection, ConnectRequest>();
-  /** By server: its present life, of all lives of all servers. */
-  readonly #lives = new Map<Sid, number>();
-  #livesBegun = 0;
+  /** The connect request of each connection. */
+  readonly #connectRequests = new WeakMap<WireConnection, ConnectRequest>();
+  /** The current incarnation of each server. The numbers are unique across servers. */
+  readonly #incarnations = new Map<Sid, number>();
+  #incarnationCount = 0;
 
   constructor(options: {
     readonly witness: Witness;
@@ -70,7 +70,7 @@ export class ClientChecker {
     this.calm = new CalmChecker(this.#history);
   }
 
-  /** A txn has been delivered for the first time. */
+  /** Checks a txn that has just been delivered for the first time. */
   onCommitted(entry: Entry): void {
     const { header, txn } = decodeTxn(entry.payload);
     const committed: CommittedTxn = { entry, header, txn };
@@ -78,24 +78,27 @@ export class ClientChecker {
     this.#writes.onCommitted(committed);
   }
 
-  /** A server begins to live, and knows of no client. */
+  /** Notes that a server has started, without any local sessions. */
   onBegun(server: Sid): void {
-    this.#lives.set(server, ++this.#livesBegun);
+    this.#incarnations.set(server, ++this.#incarnationCount);
   }
 
-  /** A client dials a server. */
+  /** Returns the record for a connection that a client has just opened. */
   onDialled(client: number, server: Sid, isForeign = false): WireConnection {
     return new WireConnection(++this.#connections, { client, server, isForeign });
   }
 
-  /** A server has heard this client. */
+  /** Notes that a server has received a message on this connection. */
   onHeard(connection: WireConnection): void {
     connection.session?.hear(connection.server, this.#clockOf(connection.server));
-    const session = connection.session?.id ?? this.#asked.get(connection)?.sessionId ?? 0n;
+    const session = connection.session?.id ?? this.#connectRequests.get(connection)?.sessionId ?? 0n;
     if (session !== 0n) this.calm.onHeard(this.#history.session(session));
   }
 
-  /** A server has told this leader whose clients it has heard: a list of sessions and their timeouts, in the records of jute. */
+  /**
+   * Notes the active sessions that a learner reports to the leader. `touches` is a jute list of
+   * session ids and timeouts.
+   */
   onToldOf(leader: Sid, touches: Uint8Array): void {
     const now = this.#clockOf(leader);
     const view = new DataView(touches.buffer, touches.byteOffset, touches.byteLength);
@@ -103,79 +106,86 @@ export class ClientChecker {
       this.#history.session(view.getBigInt64(at)).hear(leader, now);
   }
 
-  /** This server goes on after it had stood still. */
+  /** Notes that a server has resumed after a pause. */
   onStalled(server: Sid): void {
     this.#history.stalledUntilMs.set(server, this.#clockOf(server));
   }
 
-  /** A leader is about to end a session, because its client was silent for too long. */
+  /** Checks a leader's decision to expire a session. */
   onExpiring(session: bigint, leader: Sid, epoch: number): void {
     this.#writes.onExpiring(session, { leader, epoch, atMs: this.#clockOf(leader) });
   }
 
-  /** A server that has applied all up to `lastZxid` answers a handshake. What is true by the time at which the client hears it may not be true yet. */
+  /**
+   * Checks a handshake reply from a server that has applied up to `lastZxid`. The check runs when
+   * the reply is sent, because a premature reply may have become true by the time it arrives.
+   */
   onHandshakeAnswered(connection: WireConnection, response: ConnectResponse, lastZxid: Zxid): void {
-    const asked = this.#asked.get(connection);
+    const asked = this.#connectRequests.get(connection);
     if (asked === undefined) return;
     const { timeOut } = response;
     const { sessionId, lastZxidSeen } = asked;
     if (this.#isForged(asked)) {
-      if (timeOut > 0) this.#fail('Password', `server ${connection.server} takes a client that does not know the password of its session`);
+      if (timeOut > 0) this.#fail('Password', `server ${connection.server} accepted a client with the wrong session password`);
       return;
     }
     if (timeOut <= 0) this.#checkRefused(sessionId, lastZxid);
-    else if (response.readOnly) this.#checkReader(connection, asked);
-    else this.#checkTaken(connection, asked, response.sessionId);
+    else if (response.readOnly) this.#checkReadOnlyHandshake(connection, asked);
+    else this.#checkAccepted(connection, asked, response.sessionId);
     if (timeOut > 0 && lastZxidSeen > lastZxid)
       this.#fail(
         'SingleSystemImage',
-        `server ${connection.server} is at ${formatZxid(lastZxid)} and takes a client that has seen ${formatZxid(lastZxidSeen)}`,
+        `server ${connection.server} accepted a client that has seen transaction ${formatZxid(lastZxidSeen)}, but has itself applied only up to ${formatZxid(lastZxid)}`,
       );
   }
 
-  /** A server at `lastZxid` says that a session has ended. Of one that another server alone knows it can say that as well. */
+  /**
+   * Checks a server's claim that a session has expired. The claim is also legal for a local session
+   * of another server.
+   */
   #checkRefused(sessionId: bigint, lastZxid: Zxid): void {
     if (sessionId === 0n) return;
     const session = this.#history.session(sessionId);
     const { createdIndex, closedIndex } = session;
     const applied = this.#history.witness.find(lastZxid)?.committedIndex ?? -1;
     if (createdIndex === -1 || (this.#history.rules.localSessions && createdIndex > applied)) return;
-    if (closedIndex === -1) this.#fail('ExpiredOnlyWhenClosed', `${nameOf(session)} is called expired before its end is committed`);
+    if (closedIndex === -1)
+      this.#fail('ExpiredOnlyWhenClosed', `${nameOf(session)} was reported as expired before its expiry was committed`);
   }
 
-  #checkReader({ server }: WireConnection, { readOnly }: ConnectRequest): void {
+  #checkReadOnlyHandshake({ server }: WireConnection, { readOnly }: ConnectRequest): void {
     this.#history.sometimes.note('taken by a server that only reads');
-    if (!readOnly) this.#fail('ReadOnly', `server ${server} only reads, and takes a client that does not put up with it`);
+    if (!readOnly) this.#fail('ReadOnly', `read-only server ${server} accepted a client that does not allow read-only mode`);
   }
 
-  /** A session of which no txn tells is known to the server alone that has begun it, for as long as that lives. */
-  #checkTaken({ server }: WireConnection, { sessionId: asked }: ConnectRequest, given: bigint): void {
+  /** Checks that a local session is resumed only at the server incarnation that created it. */
+  #checkAccepted({ server }: WireConnection, { sessionId: asked }: ConnectRequest, given: bigint): void {
     const session = this.#history.session(given);
-    const life = this.#lives.get(server);
+    const incarnation = this.#incarnations.get(server);
     if (session.createdIndex !== -1) return;
     if (asked === 0n) {
-      session.home = life;
+      session.home = incarnation;
       if (this.#history.rules.localSessions) this.#history.sometimes.note('local session begun');
-    } else if (session.home !== life || session.isOverAtHome) {
-      this.#fail('LocalSession', `server ${server} takes ${nameOf(session)}, of which it cannot know`);
+    } else if (session.home !== incarnation || session.isOverAtHome) {
+      this.#fail('LocalSession', `server ${server} resumed the local ${nameOf(session)}, which has ended or belongs to another server`);
     } else {
       this.#history.sometimes.note('local session taken up again');
     }
   }
 
   onSent(connection: WireConnection, message: ClientMessage): void {
-    if (message.kind === 'connect') this.#asked.set(connection, message);
+    if (message.kind === 'connect') this.#connectRequests.set(connection, message);
     if (message.kind !== 'request') return;
     const { xid, request } = message;
     const { claimed } = connection;
-    if (request.type === OpCode.auth) connection.claimed = proving(claimed, request);
+    if (request.type === OpCode.auth) connection.claimed = idsAfterAuth(claimed, request);
     const sent: SentRequest = { connection, xid, request, proved: claimed, shownBefore: this.#history.shown, reply: undefined };
     if (request.type === OpCode.setWatches || request.type === OpCode.setWatches2) this.#watches.onSetWatches(connection, request);
     else if (xid > 0) this.#watches.onPrimed(connection);
     connection.unanswered.push(sent);
     const { session } = connection;
     if (session === undefined || xid <= 0) return;
-    if (session.sent.has(xid)) this.#fail('AtMostOnce', `${nameOf(session)} sends two requests under xid ${xid}`);
+    if (session.sent.has(xid)) this.#fail('AtMostOnce', `${nameOf(session)} sent two requests with xid ${xid}`);
     session.sent.set(xid, sent);
   }
 
@@ -200,7 +210,7 @@ export class ClientChecker {
   }
 
   #onConnected(connection: WireConnection, response: ConnectResponse): void {
-    const connect = this.#asked.get(connection);
+    const connect = this.#connectRequests.get(connection);
     if (response.timeOut <= 0) {
       if (connection.isForeign && connect !== undefined && this.#isForged(connect))
         this.#history.sometimes.note('session kept from who does not');
@@ -210,13 +220,13 @@ export class ClientChecker {
     const session = this.#history.session(response.sessionId);
     session.password ??= response.passwd;
     if (asked !== 0n && asked !== response.sessionId)
-      this.#fail('SessionLifetime', `a client that asked for another is given ${nameOf(session)}`);
+      this.#fail('SessionLifetime', `a client that asked to resume a different session was given ${nameOf(session)}`);
     connection.session = session;
     connection.isReadOnly = response.readOnly;
-    // Such a server cannot keep what its clients have asked elsewhere from being done.
+    // A read-only server cannot fence off the requests that the client sent to other servers.
     if (response.readOnly) return;
     if (session.createdIndex === -1 && !this.#history.rules.localSessions)
-      this.#fail('SessionLifetime', `${nameOf(session)} is given to a client before it is committed`);
+      this.#fail('SessionLifetime', `${nameOf(session)} was given to a client before its creation was committed`);
     this.#noteMove(session, connection);
     session.established = connection;
   }
@@ -238,11 +248,14 @@ export class ClientChecker {
     const { session } = connection;
     const sent = connection.unanswered.shift();
     if (session === undefined || sent === undefined || sent.xid !== reply.xid) {
-      this.#fail('FifoClientOrder', `${nameOf(session)} is answered ${reply.xid} where ${sent?.xid ?? 'nothing'} was due`);
+      this.#fail(
+        'FifoClientOrder',
+        `${nameOf(session)} received the reply to request ${reply.xid}, but expected ${sent === undefined ? 'no reply' : `the reply to request ${sent.xid}`}`,
+      );
       return;
     }
     sent.reply = reply;
-    // Whoever takes a session over has not seen what its client has, and asks for nothing.
+    // A client that takes over a session has not seen what the owner saw, and sends no requests.
     if (connection.isForeign) return;
     const index = this.#reads.onShown(session, reply);
     if (index < 0) return;
@@ -251,7 +264,7 @@ export class ClientChecker {
     const { request } = sent;
     const { type } = request;
     if (connection.isReadOnly && needsEnsemble(type)) {
-      this.#onReaderReply(sent, reply.err);
+      this.#onReadOnlyReply(sent, reply.err);
     } else if (isWrite(type)) {
       this.#writes.onReply(sent);
     } else if (type === OpCode.sync) {
@@ -269,21 +282,27 @@ export class ClientChecker {
     }
   }
 
-  /** A server that only reads says so. It ends a session that has begun there. */
-  #onReaderReply({ connection, request }: SentRequest, err: number): void {
+  /** Checks that a read-only server refuses writes and syncs, except closing a local session. */
+  #onReadOnlyReply({ connection, request }: SentRequest, err: number): void {
     const { session } = connection;
     const isOwn = request.type === OpCode.closeSession && session?.createdIndex === -1;
     if (err !== ErrorCode.NOT_READ_ONLY && !(isOwn && err === ErrorCode.OK))
-      this.#fail('ReadOnly', `${nameOf(session)}: a server that only reads answers ${describeRequest(request)} with ${err}`);
+      this.#fail(
+        'ReadOnly',
+        `${nameOf(session)}: a read-only server answered ${describeRequest(request)} with ${describeError(err)} instead of NOT_READ_ONLY`,
+      );
     this.#history.sometimes.note('refused: NOT_READ_ONLY');
   }
 
-  /** What was decided before its answer came is looked at by now. */
+  /** Checks the reply to an auth request. From now on the new identity certainly applies. */
   #onAuthReply(connection: WireConnection, request: AuthRequest, err: number): void {
     const expected = request.scheme === 'digest' ? ErrorCode.OK : ErrorCode.AUTH_FAILED;
     if (err !== expected)
-      this.#fail('AuthRequest', `${nameOf(connection.session)}: a proof by ${request.scheme} is answered ${err} instead of ${expected}`);
-    connection.proved = proving(connection.proved, request);
+      this.#fail(
+        'AuthRequest',
+        `${nameOf(connection.session)}: auth with the scheme ${request.scheme} returned ${describeError(err)} instead of ${describeError(expected)}`,
+      );
+    connection.proved = idsAfterAuth(connection.proved, request);
     this.#history.sometimes.note(err === ErrorCode.OK ? 'identity proved' : 'proof refused');
   }
 
@@ -292,13 +311,13 @@ export class ClientChecker {
   }
 }
 
-/** Whether a server that only reads must refuse it. */
+/** Returns true if a read-only server must refuse requests of this type. */
 function needsEnsemble(type: number): boolean {
   return isWrite(type) || type === OpCode.sync;
 }
 
-/** The ids of a connection after one more proof. */
-function proving(ids: ProvedIds, { scheme, auth }: AuthRequest): ProvedIds {
+/** Returns the ids of a connection after one more auth request. */
+function idsAfterAuth(ids: ProvedIds, { scheme, auth }: AuthRequest): ProvedIds {
   const identity = scheme === 'digest' ? [ANN, BOB].find((one) => sameBytes(one.auth, auth)) : undefined;
   return identity === undefined || ids.includes(identity.id) ? ids : [...ids, identity.id];
 }

@@ -1,4 +1,7 @@
-/** What is known of the clients of a run: their connections, their sessions and what they asked, as it went over the wire. */
+/**
+ * The connections, sessions and requests of all clients of a run, as seen on the wire. An "index"
+ * is a position in the committed log, `Witness.committed`.
+ */
 import type { ReplyMessage, Request, Txn, TxnHeader } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import type { Sometimes } from '../simulation/sometimes.js';
@@ -12,9 +15,9 @@ export interface SentRequest {
   readonly connection: WireConnection;
   readonly xid: number;
   readonly request: Request;
-  /** What its connection has proved before it. */
+  /** The ids that the connection had authenticated as before this request. */
   readonly proved: ProvedIds;
-  /** The highest index of G that any client had been shown when it was sent. */
+  /** The highest index that any client had seen when the request was sent. */
   readonly shownBefore: number;
   reply: ReplyMessage | undefined;
 }
@@ -24,19 +27,19 @@ export class WireConnection {
   readonly ordinal: number;
   readonly client: number;
   readonly server: Sid;
-  /** Whether somebody else than its client has opened it, in the name of a session that it has heard of. */
+  /** True if the connection was opened for a session that belongs to another client. */
   readonly isForeign: boolean;
   session: SessionHistory | undefined;
-  /** Whether its server has said that it only reads. */
+  /** True if the server reported read-only mode in the handshake. */
   isReadOnly = false;
-  /** What the server has been sent to prove, and what it has answered. */
+  /** The ids of the auth requests that were sent (`claimed`) and answered (`proved`). */
   claimed: ProvedIds = NOBODY;
   proved: ProvedIds = NOBODY;
-  /** Whether the client's end is open. */
+  /** True if the client's end is open. */
   isOpen = true;
-  /** The server's end, once something has arrived there. */
+  /** The server's end, once the first message has arrived there. */
   serverEnd: { readonly isOpen: boolean } | undefined;
-  /** Sent and not answered, oldest first. */
+  /** The pending requests, oldest first. */
   readonly unanswered: SentRequest[] = [];
 
   constructor(ordinal: number, ends: { readonly client: number; readonly server: Sid; readonly isForeign: boolean }) {
@@ -50,23 +53,27 @@ export class WireConnection {
 /** One session, from its first mention. */
 export class SessionHistory {
   readonly id: bigint;
-  /** As a server has told it first. */
+  /** The password from the first handshake reply. */
   password: Uint8Array | undefined;
   timeoutMs = 0;
   createdIndex = -1;
   closedIndex = -1;
-  /** While no createSession of it is committed: the life of the server that alone knows it, and whether that has said that it has ended. */
+  /** The server incarnation that owns this session while it is local. */
   home: number | undefined;
+  /** True if that server has closed the local session. */
   isOverAtHome = false;
-  /** By xid: what was sent, and where in G its txn is. */
+  /** The requests, and the indexes of their txns, by xid. */
   readonly sent = new Map<number, SentRequest>();
   readonly txns = new Map<number, number>();
   lastCxid = 0;
-  /** The highest index that its client has been shown. */
+  /** The highest index that the client has seen. */
   shown = 0;
-  /** The connection on which its client was told last that the session is its own. */
+  /** The connection of the session's latest successful handshake. */
   established: WireConnection | undefined;
-  /** By server: when the client was heard there, or another server has told that it was, by its clock, ascending. */
+  /**
+   * The times at which each server learned that the client was active, directly or from a learner.
+   * They ascend, and are on that server's clock.
+   */
   readonly heardAtMs = new Map<Sid, number[]>();
 
   constructor(id: bigint) {
@@ -80,8 +87,8 @@ export class SessionHistory {
   }
 
   /**
-   * When this server had heard the client last, or had heard of it, before `atMs`; 0 where it had not. What happens at one instant may have happened in
-   * either order.
+   * Returns the last time before `atMs` at which the server learned that the client was active, or
+   * 0. `atMs` itself is excluded, because the order of events at one instant is unknown.
    */
   lastHeard(server: Sid, atMs: number): number {
     const times = this.heardAtMs.get(server) ?? [];
@@ -97,9 +104,9 @@ export interface CommittedTxn {
   readonly txn: Txn;
 }
 
-/** How the servers of a run are set up, as far as it decides what is right. */
+/** The server settings that affect which replies are correct. */
 export interface Rules {
-  /** New sessions are known to one server alone. */
+  /** True if a new session is known only to the server that created it. */
   readonly localSessions: boolean;
   readonly enforcesQuotas: boolean;
 }
@@ -111,11 +118,11 @@ export class ClientHistory {
   readonly sometimes: Sometimes;
   readonly znodes = new ZnodeHistory();
   readonly sessions = new Map<bigint, SessionHistory>();
-  /** By index in G. */
+  /** The committed txns, by index. */
   readonly txns: (CommittedTxn | undefined)[] = [undefined];
-  /** The highest index of G that any client has been shown. */
+  /** The highest index that any client has seen. */
   shown = 0;
-  /** By server: until when it had stood still last, by its clock. */
+  /** The end of each server's last pause, on its own clock. */
   readonly stalledUntilMs = new Map<Sid, number>();
 
   constructor(witness: Witness, sometimes: Sometimes, rules: Rules) {
@@ -135,7 +142,7 @@ export class ClientHistory {
   }
 }
 
-/** A session in words. */
+/** Names a session in the message of a violation. */
 export function nameOf(session: SessionHistory | undefined): string {
   return session === undefined ? 'no session' : `session 0x${session.id.toString(16)}`;
 }

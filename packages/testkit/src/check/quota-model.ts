@@ -1,6 +1,11 @@
 /**
- * What quotas mean (zookeeper.md 1.12), as a second opinion that shares no code with the server. As wide as the workload: only what stands directly below the
- * root has a quota, limits and stats come together and stay, limits can be read, and nobody writes stats. So stats are what a count from scratch finds.
+ * A model of quotas that shares no code with the server. It covers only what the workload does:
+ *
+ * - Only children of the root have quotas.
+ * - The limits and stats znodes are created together and never deleted.
+ * - Limits are well-formed, and no client writes the stats.
+ *
+ * So the stats always equal a fresh count of the subtree.
  */
 import { encodeUtf8 } from '@quorate/protocol';
 
@@ -12,7 +17,7 @@ export interface Usage {
   readonly bytes: number;
 }
 
-/** The path whose quota counts this one; there may be none. */
+/** Returns the top-level znode whose quota, if it has one, covers this path. */
 export function quotaOver(path: string): string {
   const end = path.indexOf('/', 1);
   return end === -1 ? path : path.slice(0, end);
@@ -30,7 +35,7 @@ export function statsPathOf(quota: string): string {
   return QUOTAS + quota + STATS;
 }
 
-/** The quota whose stats these are; undefined for any other path. */
+/** Returns the path whose usage a stats znode reports, or undefined for any other znode. */
 export function quotaOfStats(path: string): string | undefined {
   return path.endsWith(STATS) && path.startsWith(QUOTAS) ? path.slice(QUOTAS.length, -STATS.length) : undefined;
 }
@@ -39,7 +44,7 @@ export function statsOf({ count, bytes }: Usage): Uint8Array {
   return encodeUtf8(`count=${count},bytes=${bytes}`);
 }
 
-/** Whether a hard limit refuses a change of what is used. */
+/** Returns true if a change of usage exceeds a hard limit. */
 export function isRefused(limits: Uint8Array | null, used: Usage, change: Usage): boolean {
   return (
     isOver(numberIn(limits, 'countHardLimit'), used.count, change.count) ||

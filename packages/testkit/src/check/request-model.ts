@@ -1,9 +1,11 @@
 /**
- * What must become of a request: the txn that the leader has to make of it, told from the request, its session and the tree just before it (zookeeper.md
- * 1.4, 1.8). A second opinion, which shares no code with the server: that an answer is what its txn says does not make the txn right.
+ * Predicts the txn that the leader must create from a request, its session and the tree before it.
+ * This is needed because a reply can match its txn while the txn itself is wrong. The model shares
+ * no code with the server.
  *
- * It is as wide as the workload: the only bad paths there are those that end with a slash, and permissions are those of `acl-model.ts`. What the end of a
- * session deletes is held against the tree by `ZnodeHistory`, and so is what goes by itself.
+ * It covers only what the workload does: the only invalid paths end with a slash, and permissions
+ * follow `acl-model.ts`. `ZnodeHistory` checks the deletion of ephemerals, containers and TTL
+ * znodes.
  */
 import {
   CreateMode,
@@ -28,19 +30,19 @@ import { isRefused, limitsPathOf, quotaOver, statsPathOf, type Usage } from './q
 import { sameBytes } from './witness.js';
 import { parentOf, type Znode, type ZnodeHistory } from './znode-history.js';
 
-/** Who asks, and when. */
+/** The sender of a request, and the state in which the leader handles it. */
 export interface Moment {
   readonly znodes: ZnodeHistory;
-  /** The index in G of the last txn before. */
+  /** The index of the preceding txn in the committed log. */
   readonly before: number;
   readonly session: bigint;
-  /** What its connection had proved when it asked. */
+  /** The ids that the connection had authenticated as when it sent the request. */
   readonly proved: ProvedIds;
-  /** Whether the end of the session stands before. */
+  /** True if an earlier txn closed the session. */
   readonly isClosed: boolean;
-  /** Whether its server alone knows the session, so that it may own nothing. */
+  /** True for a local session, which cannot own ephemerals. */
   readonly isLocal: boolean;
-  /** Whether hard limits of quotas are kept. */
+  /** True if the hard limits of quotas are enforced. */
   readonly enforcesQuotas: boolean;
 }
 
@@ -50,9 +52,9 @@ type Draft = Pick<Znode, 'data' | 'acl' | 'version' | 'cversion' | 'aversion' | 
 const BUILT_IN: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']);
 const NOTHING = new Uint8Array(0);
 
-/** The txn that must stand in G. */
+/** Returns the txn that must be committed for a request. */
 export function txnOf(request: Request, moment: Moment): Txn {
-  // What comes behind the end of its session is refused whatever it is (ZOOKEEPER-1208).
+  // Every request is refused once its session is closed (ZOOKEEPER-1208).
   if (moment.isClosed) return refusal(ErrorCode.SESSION_EXPIRED);
   const tree = new DraftTree(moment);
   switch (request.type) {
@@ -74,7 +76,7 @@ export function txnOf(request: Request, moment: Moment): Txn {
   }
 }
 
-/** Whether the txn in G is the one that must stand there. */
+/** Returns true if a committed txn matches the predicted one. */
 export function isSameTxn(txn: Txn, expected: Txn): boolean {
   switch (expected.type) {
     case OpCode.create:
@@ -122,7 +124,11 @@ export function isSameTxn(txn: Txn, expected: Txn): boolean {
   }
 }
 
-/** A request in words. */
+/** Returns the name of an error code, or "OK". */
+export function describeError(err: number): string {
+  return err === ErrorCode.OK ? 'OK' : (errorName(err) ?? `error ${err}`);
+}
+
 export function describeRequest(request: Request): string {
   if (request.type === OpCode.multi) return `multi [${request.ops.map(describeRequest).join(', ')}]`;
   const path = 'path' in request ? ` ${request.path}` : '';
@@ -131,11 +137,10 @@ export function describeRequest(request: Request): string {
   return `${opCodeName(request.type) ?? request.type}${path}${version}${flags}`;
 }
 
-/** A txn in words. */
 export function describeTxn(txn: Txn): string {
   switch (txn.type) {
     case OpCode.error:
-      return txn.err === ErrorCode.OK ? 'no error of its own' : (errorName(txn.err) ?? `error ${txn.err}`);
+      return describeError(txn.err);
     case OpCode.multi:
       return `multi [${txn.txns.map(describeTxn).join(', ')}]`;
     case OpCode.create:
@@ -149,7 +154,10 @@ export function describeTxn(txn: Txn): string {
   }
 }
 
-/** All or nothing: where one fails, those before it have no error of their own, and those behind it were not tried. */
+/**
+ * Returns the txn of a multi, which is all or nothing. If an operation fails, those before it
+ * report OK and those after it report RUNTIME_INCONSISTENCY.
+ */
 function multiTxn({ ops }: MultiRequest, tree: DraftTree): Txn {
   const outcomes: Txn[] = [];
   for (const op of ops) {
@@ -195,23 +203,23 @@ function createOutcome(request: CreateRequest | CreateTtlRequest, tree: DraftTre
   const parent = tree.find(parentOf(asked));
   if (parent === undefined) return ErrorCode.NO_NODE;
   if (!tree.permits(parent, Permission.CREATE)) return ErrorCode.NO_AUTH;
-  // The number is how many children were ever created, and never how many there are (ZOOKEEPER-3249).
+  // The suffix counts all children ever created, not the current ones (ZOOKEEPER-3249).
   const path = NUMBERED.has(flags) ? asked + tenDigits(parent.cversion) : asked;
   if (path !== '/' && path.endsWith('/')) return ErrorCode.BAD_ARGUMENTS;
   if (tree.find(path) !== undefined) return ErrorCode.NODE_EXISTS;
   if (parent.ephemeralOwner !== 0n) return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
-  if (!tree.take(path, { count: 1, bytes: lengthOf(data) })) return ErrorCode.QUOTA_EXCEEDED;
+  if (!tree.tryAddUsage(path, { count: 1, bytes: lengthOf(data) })) return ErrorCode.QUOTA_EXCEEDED;
   const parentCVersion = next(parent.cversion);
   tree.set(parentOf(path), { ...parent, cversion: parentCVersion, childCount: parent.childCount + 1 });
   tree.set(path, { data, acl, version: 0, cversion: 0, aversion: 0, childCount: 0, ephemeralOwner: ephemeral ? tree.session : 0n });
   if (request.type === OpCode.createTTL) return { type: OpCode.createTTL, path, data, acl, parentCVersion, ttl: request.ttl };
-  // Whichever operation asks for it.
+  // create and create2 can make containers too.
   if (request.type === OpCode.createContainer || flags === CreateMode.CONTAINER)
     return { type: OpCode.createContainer, path, data, acl, parentCVersion };
   return { type: request.type, path, data, acl, ephemeral, parentCVersion };
 }
 
-/** A TTL comes with createTTL alone, and that with a TTL; createContainer makes containers. */
+/** Returns true if the create mode fits the opcode. TTL modes and createTTL require each other. */
 function isModeOf(request: CreateRequest | CreateTtlRequest): boolean {
   const hasTtl = request.flags === CreateMode.PERSISTENT_WITH_TTL || request.flags === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL;
   if (request.type === OpCode.createTTL) return hasTtl && request.ttl > 0;
@@ -225,7 +233,10 @@ const NUMBERED: ReadonlySet<number> = new Set([
   CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
 ]);
 
-/** The sign of a number that has passed 2^31 − 1 takes the place of a zero; the lowest of all has eleven characters. */
+/**
+ * Formats like Java's `%010d`. After an overflow, the minus sign replaces a leading zero or becomes
+ * an eleventh character.
+ */
 function tenDigits(number: number): string {
   const digits = String(Math.abs(number));
   return number < 0 ? `-${'0'.repeat(Math.max(0, 9 - digits.length))}${digits}` : `${'0'.repeat(10 - digits.length)}${digits}`;
@@ -240,7 +251,7 @@ function deleteOutcome({ path, version }: DeleteRequest, tree: DraftTree): Outco
   if (znode === undefined) return ErrorCode.NO_NODE;
   if (version !== -1 && version !== znode.version) return ErrorCode.BAD_VERSION;
   if (znode.childCount > 0) return ErrorCode.NOT_EMPTY;
-  tree.note(path, { count: -1, bytes: -lengthOf(znode.data) });
+  tree.addUsage(path, { count: -1, bytes: -lengthOf(znode.data) });
   tree.set(parentOf(path), { ...parent, childCount: parent.childCount - 1 });
   tree.set(path, undefined);
   return { type: OpCode.delete, path };
@@ -253,7 +264,7 @@ function setDataOutcome({ path, data, version }: SetDataRequest, tree: DraftTree
   const change = { count: 0, bytes: lengthOf(data) - lengthOf(znode.data) };
   if (tree.isRefused(path, change)) return ErrorCode.QUOTA_EXCEEDED;
   if (version !== -1 && version !== znode.version) return ErrorCode.BAD_VERSION;
-  tree.note(path, change);
+  tree.addUsage(path, change);
   tree.set(path, { ...znode, data, version: next(znode.version) });
   return { type: OpCode.setData, path, data, version: next(znode.version) };
 }
@@ -268,11 +279,11 @@ function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: Draft
   return { type: OpCode.setACL, path, acl, version: next(znode.aversion) };
 }
 
-/** The tree at one moment, with what the earlier operations of a multi have made of it. */
+/** The tree before a request, plus the changes by the earlier operations of a multi. */
 class DraftTree {
   readonly #moment: Moment;
   readonly #drafts = new Map<string, Draft | undefined>();
-  /** By quota, what the earlier operations have changed. */
+  /** The change of usage by the earlier operations, per quota. */
   readonly #changes = new Map<string, Usage>();
 
   constructor(moment: Moment) {
@@ -291,7 +302,7 @@ class DraftTree {
     return this.#moment.isLocal;
   }
 
-  /** Whether a quota does not bear a change at a path. */
+  /** Returns true if a change at this path would exceed an enforced quota. */
   isRefused(path: string, change: Usage): boolean {
     const { enforcesQuotas, znodes, before } = this.#moment;
     const quota = quotaOver(path);
@@ -300,16 +311,16 @@ class DraftTree {
     return isRefused(limits.data, sum(znodes.usageAt(quota, before), this.#changes.get(quota)), change);
   }
 
-  /** The next operation finds this changed. */
-  note(path: string, change: Usage): void {
+  /** Records a change of usage for the following operations. */
+  addUsage(path: string, change: Usage): void {
     const quota = quotaOver(path);
     this.#changes.set(quota, sum(change, this.#changes.get(quota)));
   }
 
-  /** Notes a change, unless a quota refuses it. */
-  take(path: string, change: Usage): boolean {
+  /** Records a change of usage and returns true, unless it would exceed a quota. */
+  tryAddUsage(path: string, change: Usage): boolean {
     if (this.isRefused(path, change)) return false;
-    this.note(path, change);
+    this.addUsage(path, change);
     return true;
   }
 
@@ -342,7 +353,7 @@ function refusal(err: number): Txn {
   return { type: OpCode.error, err };
 }
 
-/** Versions are of 32 bits. */
+/** Increments a version, wrapping at 32 bits. */
 function next(version: number): number {
   return (version + 1) | 0;
 }

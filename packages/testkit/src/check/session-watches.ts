@@ -1,16 +1,16 @@
-/** What the client of a session knows of its watches, and since when each is armed, as far as what it was told says. */
+/** The watches of a session and when each was armed, derived from the client's messages. */
 import { type EventMessage, EventType, WatcherType } from '@quorate/protocol';
 import type { WireConnection } from './client-history.js';
 import { StandingWatches } from './standing-watches.js';
 import type { TriggerType, ZnodeHistory } from './znode-history.js';
 
-/** By path: the index in G after which a change fires the watch. */
+/** Maps a path to the index in the committed log after which a change fires its watch. */
 export type Table = Map<string, number>;
 
-/** In place of that index, where the watch has fired and its client was not told. */
+/** The value in a `Table` for a watch that fired without notifying its client. */
 export const SPENT = Number.POSITIVE_INFINITY;
 
-/** The watches of one session, as its client knows of them. */
+/** The watches that the client of one session believes it has. */
 export class SessionWatches {
   readonly data: Table = new Map();
   readonly exist: Table = new Map();
@@ -18,14 +18,14 @@ export class SessionWatches {
   readonly standing: StandingWatches;
   /** The connection on which they are armed. */
   connection: WireConnection | undefined;
-  /** All that had fired up to here has been told. */
+  /** The index up to which all events have been checked for delivery. */
   checked = 0;
 
   constructor(znodes: ZnodeHistory) {
     this.standing = new StandingWatches(znodes);
   }
 
-  /** The tables of the watches that a `WatcherType` means. */
+  /** Returns the tables that a `WatcherType` selects. */
   meantBy(type: number): Table[] {
     const { data, exist, child, standing } = this;
     switch (type) {
@@ -43,7 +43,7 @@ export class SessionWatches {
   }
 }
 
-/** What an event says has happened. */
+/** The kind of change that each event type reports. */
 export const TRIGGER_TYPES: ReadonlyMap<number, TriggerType> = new Map([
   [EventType.nodeCreated, 'created'],
   [EventType.nodeDeleted, 'deleted'],
@@ -51,12 +51,12 @@ export const TRIGGER_TYPES: ReadonlyMap<number, TriggerType> = new Map([
   [EventType.nodeChildrenChanged, 'childrenChanged'],
 ]);
 
-/** A watch that is there already stays as it is. */
+/** Arms a watch, unless it is already armed. */
 export function arm(table: Table, path: string, index: number): void {
   if ((table.get(path) ?? SPENT) === SPENT) table.set(path, index);
 }
 
-/** An event takes out every watch that it fires, in the client as on the server. */
+/** Removes the one-shot watches that an event fires, as both client and server do. */
 export function takeFired(watches: SessionWatches, event: EventMessage): void {
   const type = TRIGGER_TYPES.get(event.type);
   if (type !== 'childrenChanged') {

@@ -1,6 +1,7 @@
 /**
- * The watches of one session that stay, as its client knows of them, and what they must be told: one event of each kind for every change after they were
- * set, in the order of G, however many of them it matches (zookeeper.md 1.9). It shares no code with the server's table.
+ * The persistent watches of one session, and the events that they must receive. Every change after
+ * a watch was set produces one event of each kind, in commit order, however many watches match.
+ * This model shares no code with the server.
  */
 import type { Acl } from '@quorate/protocol';
 import { type Change, parentOf, type Trigger, type ZnodeHistory } from './znode-history.js';
@@ -8,21 +9,21 @@ import { type Change, parentOf, type Trigger, type ZnodeHistory } from './znode-
 /** An event that is due. */
 export interface DueEvent extends Trigger {
   readonly path: string;
-  /** Whether it must be told; it is not known whether its watcher had proved by then that it may read the znode. */
+  /** False if the event is optional, because an auth request that permits it is still pending. */
   readonly isSure: boolean;
 }
 
-/** Whether a watcher may read a znode with this ACL; undefined where that is not known. */
+/** Returns whether the watcher may read a znode with this ACL, or undefined if that is unknown. */
 export type MayRead = (acl: readonly Acl[]) => boolean | undefined;
 
 export class StandingWatches {
-  /** By path: the index in G after which changes are told. */
+  /** The index in the committed log after which changes are reported, by path. */
   readonly persistent = new Map<string, number>();
   readonly recursive = new Map<string, number>();
   readonly #znodes: ZnodeHistory;
-  /** The first change of which not everything has been told, and how many of its events have been. */
+  /** The first change with undelivered events, and the number of its events that are done. */
   #next = 0;
-  #told = 0;
+  #delivered = 0;
 
   constructor(znodes: ZnodeHistory) {
     this.#znodes = znodes;
@@ -32,58 +33,61 @@ export class StandingWatches {
     return this.persistent.size + this.recursive.size;
   }
 
-  /** Armed from `index` on; one that is there already stays as it is. All that was due up to there has been asked for. */
+  /** Arms a watch at `index`, unless it exists. All earlier events must have been checked. */
   arm(recursive: boolean, path: string, index: number): void {
     if (this.size === 0) this.skipTo(index);
     const table = recursive ? this.recursive : this.persistent;
     if (!table.has(path)) table.set(path, index);
   }
 
-  /** What was due up to `index` is not expected any more. */
+  /** Stops expecting the events up to `index`. */
   skipTo(index: number): void {
     const next = this.#znodes.changesUpTo(index);
     if (next <= this.#next) return;
     this.#next = next;
-    this.#told = 0;
+    this.#delivered = 0;
   }
 
-  /** What is due next, if that is not later than `index`; `onWithheld` hears of what is not, because its watcher may not read it. */
+  /**
+   * Returns the next expected event up to `index`. Calls `onWithheld` for each event that it skips
+   * because the watcher may not read the znode.
+   */
   dueUpTo(index: number, mayRead: MayRead, onWithheld: () => void): DueEvent | undefined {
     if (this.size === 0) return undefined;
     const { changes } = this.#znodes;
     for (let change = changes[this.#next]; change !== undefined && change.index <= index; change = changes[this.#next]) {
-      for (const events = this.#eventsOf(change); this.#told < events.length; this.#told++) {
-        const event = events[this.#told] as Omit<DueEvent, 'isSure'>;
+      for (const events = this.#eventsOf(change); this.#delivered < events.length; this.#delivered++) {
+        const event = events[this.#delivered] as Omit<DueEvent, 'isSure'>;
         const readable = mayRead(event.acl);
         if (readable !== false) return { ...event, isSure: readable === true };
         onWithheld();
       }
       this.#next++;
-      this.#told = 0;
+      this.#delivered = 0;
     }
     return undefined;
   }
 
-  /** What is due next has been told, or will not be. */
+  /** Moves past the next expected event. */
   take(): void {
-    this.#told++;
+    this.#delivered++;
   }
 
   /**
-   * Skips what is perhaps withheld until `isMeant` is true of the next event, and returns that.
-   * Skips nothing if it is true of none: what was told then belongs to a watch that fires once.
+   * Skips optional events until `isMeant` accepts one, and returns that event. If there is none, it
+   * skips nothing: the received event then belongs to a one-shot watch.
    */
   skipUnsure(next: () => DueEvent | undefined, isMeant: (due: DueEvent) => boolean): DueEvent | undefined {
-    const place = { next: this.#next, told: this.#told };
+    const place = { next: this.#next, delivered: this.#delivered };
     let due = next();
     for (; due?.isSure === false && !isMeant(due); due = next()) this.take();
     if (due !== undefined && isMeant(due)) return due;
     this.#next = place.next;
-    this.#told = place.told;
+    this.#delivered = place.delivered;
     return undefined;
   }
 
-  /** How many of the watches match an event. */
+  /** Returns the number of watches that match an event. */
   matching({ type, path, index }: Omit<DueEvent, 'isSure'>): number {
     const armed = (at: number | undefined): boolean => at !== undefined && at < index;
     let count = armed(this.persistent.get(path)) ? 1 : 0;
@@ -93,11 +97,11 @@ export class StandingWatches {
 
   #eventsOf({ index, type, path, acl, parentAcl }: Change): Omit<DueEvent, 'isSure'>[] {
     const events: Omit<DueEvent, 'isSure'>[] = [];
-    const tell = (event: Omit<DueEvent, 'isSure'>): void => {
+    const addIfWatched = (event: Omit<DueEvent, 'isSure'>): void => {
       if (this.matching(event) > 0) events.push(event);
     };
-    tell({ index, type, path, acl });
-    if (type !== 'dataChanged') tell({ index, type: 'childrenChanged', path: parentOf(path), acl: parentAcl });
+    addIfWatched({ index, type, path, acl });
+    if (type !== 'dataChanged') addIfWatched({ index, type: 'childrenChanged', path: parentOf(path), acl: parentAcl });
     return events;
   }
 }

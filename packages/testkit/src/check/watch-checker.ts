@@ -1,12 +1,15 @@
 /**
- * Watches (reliability.md 2.2): each fires once, for the first change after it was set, with its type and its path, before anything that shows the
- * change; none fires without one; and on the next connection each is set again, or fires for what has happened meanwhile.
+ * Checks watches.
  *
- * A watch that stays is told of every change after it was set, in the order of G, each once on a connection and before anything that shows it. On the next
- * connection it is set again, and told nothing of what has happened meanwhile.
+ * A one-shot watch fires exactly once, for the first change after it was set. The event has the
+ * right type and path, and precedes any reply that shows the change. After a reconnect the watch is
+ * armed again, or fires for a change that it missed.
  *
- * Of a znode that a watcher may not read when it changes it is told nothing, and a watch that fires once has fired all the same (CVE-2024-23944): its client
- * goes on knowing of a watch that its server has not.
+ * A persistent watch receives every later change once per connection, in commit order and before
+ * any reply that shows it. After a reconnect it is armed again, without the missed changes.
+ *
+ * A watcher gets no event for a znode that it may not read at the time of the change
+ * (CVE-2024-23944). A one-shot watch is used up anyway, although its client still lists it.
  */
 import {
   type Acl,
@@ -20,15 +23,17 @@ import {
   type SetWatches2Request,
   type SetWatchesRequest,
   type WatcherRequest,
+  type Zxid,
 } from '@quorate/protocol';
 import { mayDo } from './acl-model.js';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory, type WireConnection } from './client-history.js';
 import type { ProvedIds } from './identities.js';
+import { describeError } from './request-model.js';
 import { arm, SessionWatches, SPENT, type Table, TRIGGER_TYPES, takeFired } from './session-watches.js';
 import type { DueEvent } from './standing-watches.js';
 import type { Trigger, TriggerType, Znode } from './znode-history.js';
 
-/** Watches that are being set again: what they were, for whom, and which of them have fired meanwhile. */
+/** A pending setWatches request, with the client's ids and the events received since. */
 interface Rearming {
   readonly request: SetWatchesRequest | SetWatches2Request;
   readonly proved: ProvedIds;
@@ -44,19 +49,22 @@ export class WatchChecker {
     this.#history = history;
   }
 
-  /** A client leaves its watches again. Every watch that it has must be named. */
+  /** Records a setWatches request. */
   onSetWatches(connection: WireConnection, request: SetWatchesRequest | SetWatches2Request): void {
     const pending = this.#rearming.get(connection) ?? [];
     pending.push({ request, proved: connection.claimed, events: [] });
     this.#rearming.set(connection, pending);
   }
 
-  /** The first request of the client's own, or the first answer: by now all watches are named. */
+  /**
+   * Checks that a reconnected client has registered all its watches again. It must have done so by
+   * its first ordinary request or the first reply to setWatches.
+   */
   onPrimed(connection: WireConnection): void {
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     if (watches === undefined || watches.connection === connection) return;
     const { data, exist, child, standing } = watches;
-    const takenBack = watches.connection === undefined ? [] : removalsUnanswered(watches.connection);
+    const removals = watches.connection === undefined ? [] : removalsUnanswered(watches.connection);
     watches.connection = connection;
     const requests = (this.#rearming.get(connection) ?? []).map(({ request }) => request);
     const kinds = [
@@ -69,17 +77,17 @@ export class WatchChecker {
     for (const [table, kind, pathsOf] of kinds) {
       for (const path of [...table.keys()]) {
         if (requests.some((request) => pathsOf(request).includes(path))) continue;
-        // What the client has taken back it need not set again, though it was not told that it is gone.
-        if (takenBack.some((one) => one.path === path && watches.meantBy(one.watcherType).includes(table))) table.delete(path);
-        else this.#lost(connection, kind, path);
+        // The client may omit a watch that it removed, even if the removal was never answered.
+        if (removals.some((one) => one.path === path && watches.meantBy(one.watcherType).includes(table))) table.delete(path);
+        else this.#reportLostWatch(connection, kind, path);
       }
     }
   }
 
-  /** A read is answered: where it left a watch, that is armed from here on. */
+  /** Arms the watch of a read that has been answered. */
   onRead({ connection, request, reply }: SentRequest, index: number): void {
     if (!('watch' in request) || !request.watch || reply === undefined) return;
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     if (watches === undefined) return;
     if (request.type === OpCode.exists) {
       if (reply.err === ErrorCode.OK) arm(watches.data, request.path, index);
@@ -89,15 +97,19 @@ export class WatchChecker {
     }
   }
 
-  /** A watch that stays is set from here on. */
+  /** Arms a persistent watch. */
   onAddWatch(connection: WireConnection, { path, mode }: AddWatchRequest, err: number, index: number): void {
-    if (err !== ErrorCode.OK) this.#fail('WatchRequest', `${nameOf(connection.session)}: addWatch of ${path} is answered ${err}`);
-    else this.#of(connection)?.standing.arm(mode === AddWatchMode.persistentRecursive, path, index);
+    if (err !== ErrorCode.OK)
+      this.#fail('WatchRequest', `${nameOf(connection.session)}: addWatch of ${path} failed with ${describeError(err)}`);
+    else this.#watchesOf(connection)?.standing.arm(mode === AddWatchMode.persistentRecursive, path, index);
   }
 
-  /** Watches are asked for, or taken back; told apart by what the client knows, which is all that the server has when it answers. */
+  /**
+   * Checks the reply to checkWatches or removeWatches against the client's armed watches, which are
+   * exactly those that the server had when it replied.
+   */
   onWatcher(connection: WireConnection, { type, path, watcherType }: WatcherRequest, err: number): void {
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     if (watches === undefined) return;
     const tables = watches.meantBy(watcherType).filter((table) => table.has(path));
     const isSet = tables.some((table) => table.get(path) !== SPENT);
@@ -105,18 +117,18 @@ export class WatchChecker {
     if (err !== expected)
       this.#fail(
         'WatchRequest',
-        `${nameOf(connection.session)}: ${OpName[type]} of ${path}, type ${watcherType}, is answered ${err} instead of ${expected}`,
+        `${nameOf(connection.session)}: ${OpName[type]} of ${path}, type ${watcherType}, returned ${describeError(err)} instead of ${describeError(expected)}`,
       );
     if (type === OpCode.checkWatches) return;
     if (isSet) this.#history.sometimes.note('watch taken back');
     for (const table of tables) table.delete(path);
   }
 
-  /** setWatches is answered by a server that shows `index`: each watch has fired by now, or is armed from here on. */
+  /** Checks the reply to setWatches: each watch has either fired or is armed at `index`. */
   onSetWatchesReply(connection: WireConnection, index: number): void {
     this.onPrimed(connection);
     const rearming = this.#rearming.get(connection)?.shift();
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     if (rearming === undefined || watches === undefined) return;
     const { request, proved, events } = rearming;
     const since = request.relativeZxid;
@@ -138,7 +150,7 @@ export class WatchChecker {
     for (const event of events)
       this.#fail(
         'WatchNoPhantom',
-        `${nameOf(connection.session)}: setWatches tells ${TRIGGER_TYPES.get(event.type)} of ${event.path}, for which there is no reason`,
+        `${nameOf(connection.session)}: setWatches caused an unexpected ${TRIGGER_TYPES.get(event.type)} event for ${event.path}`,
       );
     watches.checked = index;
     if (request.type === OpCode.setWatches) return;
@@ -175,36 +187,39 @@ export class WatchChecker {
     this.#history.sometimes.note('watch fired by setWatches');
     const place = events.findIndex((event) => event.path === path && TRIGGER_TYPES.get(event.type) === expected);
     if (place !== -1) events.splice(place, 1);
-    else this.#fail('WatchExactlyOnce', `${nameOf(connection.session)}: setWatches does not tell ${expected} of ${path}`);
+    else
+      this.#fail('WatchExactlyOnce', `${nameOf(connection.session)}: setWatches did not deliver the missed ${expected} event for ${path}`);
   }
 
   onEvent(connection: WireConnection, event: EventMessage): void {
     const rearming = this.#rearming.get(connection);
     if (rearming !== undefined && rearming.length > 0) {
-      // The server answers in order, so what comes before the answer to setWatches is of setWatches.
+      // The server works in order, so setWatches caused any event that precedes its reply.
       (rearming[0] as Rearming).events.push(event);
       return;
     }
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     const type = TRIGGER_TYPES.get(event.type);
     if (watches === undefined || type === undefined) return;
     const due = this.#takeStanding(connection, watches, event, type);
     const fired = [
-      ...(type === 'childrenChanged' ? [] : [this.#due(watches.data, 'data', event.path), this.#due(watches.exist, 'data', event.path)]),
-      ...(type === 'childrenChanged' || type === 'deleted' ? [this.#due(watches.child, 'child', event.path)] : []),
+      ...(type === 'childrenChanged'
+        ? []
+        : [this.#nextTrigger(watches.data, 'data', event.path), this.#nextTrigger(watches.exist, 'data', event.path)]),
+      ...(type === 'childrenChanged' || type === 'deleted' ? [this.#nextTrigger(watches.child, 'child', event.path)] : []),
     ].filter((trigger) => trigger !== undefined);
     const right = fired.find((trigger) => trigger.type === type && this.#zxidAt(trigger.index) === event.zxid);
-    if (right !== undefined && mayRead(connection, right.acl) === false) return this.#leaks(connection, event);
+    if (right !== undefined && mayRead(connection, right.acl) === false) return this.#reportLeak(connection, event);
     if (right === undefined && due === undefined) {
       const told = this.#history.znodes.triggersAt(event.path, this.#indexOf(event)).find((trigger) => trigger.type === type);
-      if (told !== undefined && mayRead(connection, told.acl) === false) return this.#leaks(connection, event);
+      if (told !== undefined && mayRead(connection, told.acl) === false) return this.#reportLeak(connection, event);
       const standing = this.#standingDue(connection, watches, this.#indexOf(event));
       const others = [...fired, ...(standing === undefined ? [] : [standing])]
-        .map((trigger) => `${trigger.type} at ${formatZxid(this.#zxidAt(trigger.index) as never)}`)
+        .map((trigger) => `${trigger.type} at ${formatZxid(this.#zxidAt(trigger.index))}`)
         .join(', ');
       this.#fail(
         'WatchNoPhantom',
-        `${nameOf(connection.session)} is told ${type} of ${event.path} at ${formatZxid(event.zxid)}; due is ${others === '' ? 'nothing' : others}`,
+        `${nameOf(connection.session)} received a ${type} event for ${event.path} at ${formatZxid(event.zxid)}; expected ${others === '' ? 'no event' : others}`,
       );
       return;
     }
@@ -216,7 +231,7 @@ export class WatchChecker {
     takeFired(watches, event);
   }
 
-  /** The event, if it is what watches that stay are due to be told next. */
+  /** Consumes and returns the next event of the persistent watches if it matches `event`. */
   #takeStanding(connection: WireConnection, watches: SessionWatches, event: EventMessage, type: TriggerType): DueEvent | undefined {
     const index = this.#indexOf(event);
     const { standing } = watches;
@@ -229,7 +244,7 @@ export class WatchChecker {
     if (due.index < index) {
       this.#fail(
         'WatchOrder',
-        `${nameOf(connection.session)} is told ${type} of ${event.path} at ${formatZxid(event.zxid)} before ${due.type} of ${due.path} at ${formatZxid(this.#zxidAt(due.index) as never)}`,
+        `${nameOf(connection.session)} received the ${type} event for ${event.path} at ${formatZxid(event.zxid)} before the earlier ${due.type} event for ${due.path} at ${formatZxid(this.#zxidAt(due.index))}`,
       );
       standing.skipTo(index - 1);
       return undefined;
@@ -239,46 +254,46 @@ export class WatchChecker {
     return due;
   }
 
-  /** An answer shows the state at `index`: every watch that fired by then must have been told. */
+  /** Checks that all events up to `index` arrived before a reply that shows that state. */
   onShown(connection: WireConnection, index: number): void {
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     if (watches === undefined || watches.connection !== connection || index <= watches.checked) return;
     if ((this.#rearming.get(connection)?.length ?? 0) > 0) return;
     watches.checked = index;
-    this.#checkAllTold(connection, { table: watches.data, kind: 'data', index });
-    this.#checkAllTold(connection, { table: watches.exist, kind: 'data', index });
-    this.#checkAllTold(connection, { table: watches.child, kind: 'child', index });
+    this.#checkAllDelivered(connection, { table: watches.data, kind: 'data', index });
+    this.#checkAllDelivered(connection, { table: watches.exist, kind: 'data', index });
+    this.#checkAllDelivered(connection, { table: watches.child, kind: 'child', index });
     let due = this.#standingDue(connection, watches, index);
     for (; due?.isSure === false; due = this.#standingDue(connection, watches, index)) watches.standing.take();
-    if (due !== undefined) this.#notTold(connection, due, due.path, index);
+    if (due !== undefined) this.#reportMissingEvent(connection, due, due.path, index);
     watches.standing.skipTo(index);
   }
 
-  /** What fired while watches were being set again has fired, though the answer to setWatches never came. */
+  /** Removes the watches that fired during a setWatches whose reply never arrived. */
   onLost(connection: WireConnection): void {
-    const watches = this.#of(connection);
+    const watches = this.#watchesOf(connection);
     for (const { events } of this.#rearming.get(connection) ?? [])
       for (const event of events) if (watches !== undefined) takeFired(watches, event);
     this.#rearming.delete(connection);
   }
 
-  /** How many watches the client of a session knows of. */
+  /** Returns the number of watches that the session's client believes it has. */
   count(session: SessionHistory): number {
     const watches = this.#sessions.get(session);
     return watches === undefined ? 0 : watches.data.size + watches.exist.size + watches.child.size + watches.standing.size;
   }
 
-  /** What has fired by now was told, or its watcher may not read it and the watch is gone. */
-  #checkAllTold(
+  /** Checks that each fired watch notified its client, unless the ACL forbids that. */
+  #checkAllDelivered(
     connection: WireConnection,
     watch: { readonly table: Table; readonly kind: 'data' | 'child'; readonly index: number },
   ): void {
     const { table, kind, index } = watch;
     for (const path of table.keys()) {
-      const trigger = this.#due(table, kind, path);
+      const trigger = this.#nextTrigger(table, kind, path);
       if (trigger === undefined || trigger.index > index) continue;
       const readable = mayRead(connection, trigger.acl);
-      if (readable === true) this.#notTold(connection, trigger, path, index);
+      if (readable === true) this.#reportMissingEvent(connection, trigger, path, index);
       if (readable === false) this.#onWithheld();
       table.set(path, SPENT);
     }
@@ -296,38 +311,38 @@ export class WatchChecker {
     this.#history.sometimes.note('event withheld from who may not read');
   }
 
-  #leaks(connection: WireConnection, event: EventMessage): void {
+  #reportLeak(connection: WireConnection, event: EventMessage): void {
     this.#fail(
       'WatchAcl',
-      `${nameOf(connection.session)} is told ${TRIGGER_TYPES.get(event.type)} of ${event.path} at ${formatZxid(event.zxid)}, and may not read it`,
+      `${nameOf(connection.session)} received a ${TRIGGER_TYPES.get(event.type)} event for ${event.path} at ${formatZxid(event.zxid)} although it may not read that znode`,
     );
   }
 
-  #notTold(connection: WireConnection, trigger: Trigger, path: string, index: number): void {
+  #reportMissingEvent(connection: WireConnection, trigger: Trigger, path: string, index: number): void {
     this.#fail(
       'WatchOrder',
-      `${nameOf(connection.session)} is shown entry ${index} of G, and was not told ${trigger.type} of ${path} at ${formatZxid(this.#zxidAt(trigger.index) as never)}`,
+      `${nameOf(connection.session)} saw the state at ${formatZxid(this.#zxidAt(index))} before it received the ${trigger.type} event for ${path} at ${formatZxid(this.#zxidAt(trigger.index))}`,
     );
   }
 
-  /** What fires this watch, if it is armed. */
-  #due(table: Table, kind: 'data' | 'child', path: string): Trigger | undefined {
+  /** Returns the change that fires this watch, if the watch is armed. */
+  #nextTrigger(table: Table, kind: 'data' | 'child', path: string): Trigger | undefined {
     const armed = table.get(path);
     if (armed === undefined) return undefined;
     const { znodes } = this.#history;
     return kind === 'data' ? znodes.dataTriggerAfter(path, armed) : znodes.childTriggerAfter(path, armed);
   }
 
-  /** Where in G the txn of an event stands; −1 where it is not committed. */
+  /** Returns the index of the event's txn in the committed log, or −1. */
   #indexOf({ zxid }: EventMessage): number {
     return this.#history.witness.find(zxid)?.committedIndex ?? -1;
   }
 
-  #zxidAt(index: number): number {
-    return this.#history.witness.committed[index]?.zxid ?? 0;
+  #zxidAt(index: number): Zxid {
+    return this.#history.witness.committed[index]?.zxid ?? (0 as Zxid);
   }
 
-  #of(connection: WireConnection): SessionWatches | undefined {
+  #watchesOf(connection: WireConnection): SessionWatches | undefined {
     const { session } = connection;
     if (session === undefined) return undefined;
     let watches = this.#sessions.get(session);
@@ -339,8 +354,11 @@ export class WatchChecker {
     return watches;
   }
 
-  #lost(connection: WireConnection, kind: string, path: string): void {
-    this.#fail('WatchExactlyOnce', `${nameOf(connection.session)}: the client does not set its ${kind} watch of ${path} again`);
+  #reportLostWatch(connection: WireConnection, kind: string, path: string): void {
+    this.#fail(
+      'WatchExactlyOnce',
+      `${nameOf(connection.session)}: the client did not restore its ${kind} watch on ${path} after reconnecting`,
+    );
   }
 
   #fail(property: string, message: string): void {
@@ -350,12 +368,12 @@ export class WatchChecker {
 
 const OpName = { [OpCode.checkWatches]: 'checkWatches', [OpCode.removeWatches]: 'removeWatches' } as const;
 
-/** What a client had asked to be taken back when its connection ended. */
+/** Returns the removeWatches requests that were pending when the connection closed. */
 function removalsUnanswered({ unanswered }: WireConnection): WatcherRequest[] {
   return unanswered.flatMap(({ request }) => (request.type === OpCode.removeWatches ? [request as WatcherRequest] : []));
 }
 
-/** Whether its server may tell a client of a znode; undefined where the proof that decides is on its way. */
+/** Returns whether the client may read, or undefined if that depends on a pending auth request. */
 function mayRead({ proved, claimed }: WireConnection, acl: readonly Acl[]): boolean | undefined {
   if (mayDo(acl, Permission.READ, proved)) return true;
   return mayDo(acl, Permission.READ, claimed) ? undefined : false;

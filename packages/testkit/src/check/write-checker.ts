@@ -1,6 +1,7 @@
 /**
- * Writes (reliability.md 2.2): linearizable, at most once, in the order of their client, with the result that G gives them. Sessions too, as far as they
- * are txns: they begin, they end with all their ephemerals, and never before their time.
+ * Checks writes: they are linearizable, happen at most once and in their client's order, and return
+ * the result of their committed txn. Also checks the txns of sessions: a session never expires
+ * early, and its ephemerals are deleted with it.
  */
 import {
   type CreateContainerTxn,
@@ -17,7 +18,7 @@ import {
 import type { Sid } from '@quorate/zab';
 import type { Condition } from '../simulation/sometimes.js';
 import { type ClientHistory, type CommittedTxn, nameOf, type SentRequest, type SessionHistory } from './client-history.js';
-import { describeRequest, describeTxn, isSameTxn, txnOf } from './request-model.js';
+import { describeError, describeRequest, describeTxn, isSameTxn, txnOf } from './request-model.js';
 import { parentOf, statFault } from './znode-history.js';
 
 export class WriteChecker {
@@ -27,18 +28,18 @@ export class WriteChecker {
     this.#history = history;
   }
 
-  /** A txn has become the newest of G. */
+  /** Checks a newly committed txn and applies it to the model. */
   onCommitted(committed: CommittedTxn): void {
     const { entry, header, txn } = committed;
     const index = entry.committedIndex;
     const session = this.#history.session(header.clientId);
     if (txn.type !== OpCode.error && session.closedIndex !== -1)
-      this.#fail('SessionLifetime', `${nameOf(session)} changes something at ${formatZxid(header.zxid)} after its end`);
+      this.#fail('SessionLifetime', `${nameOf(session)} made a change in transaction ${formatZxid(header.zxid)} after it was closed`);
     if (header.cxid !== 0) this.#checkRequest(session, committed);
     const ephemerals = txn.type === OpCode.closeSession ? this.#history.znodes.ephemeralsOf(header.clientId).size : 0;
     if (txn.type === OpCode.deleteContainer) this.#noteGone(txn.path, index - 1);
     const fault = this.#history.znodes.apply(index, header, txn);
-    if (fault !== undefined) this.#fail('TreeModel', `${formatZxid(header.zxid)}: ${fault}`);
+    if (fault !== undefined) this.#fail('TreeModel', `transaction ${formatZxid(header.zxid)} does not fit the tree: ${fault}`);
     if (txn.type === OpCode.createSession) {
       session.createdIndex = index;
       session.timeoutMs = txn.timeOut;
@@ -51,30 +52,30 @@ export class WriteChecker {
     }
   }
 
-  /** What is in G under the name of a client is what that client has asked, once, in its order. */
+  /** Checks that a client's txn comes from a request of that client, once and in order. */
   #checkRequest(session: SessionHistory, { entry, header, txn }: CommittedTxn): void {
     const what = `request ${header.cxid} of ${nameOf(session)}, committed as ${formatZxid(header.zxid)},`;
     const sent = session.sent.get(header.cxid);
     if (sent === undefined) return this.#fail('Integrity', `${what} was never sent`);
     if (session.txns.has(header.cxid)) return this.#fail('AtMostOnce', `${what} had been committed before`);
     session.txns.set(header.cxid, entry.committedIndex);
-    if (sent.connection.isReadOnly) this.#fail('ReadOnly', `${what} was sent to a server that only reads`);
-    // Behind the end of its session it is refused, whatever way it has come, and its order means nothing.
+    if (sent.connection.isReadOnly) this.#fail('ReadOnly', `${what} was sent to a read-only server`);
+    // A request of a closed session is refused, so its connection and order do not matter.
     const isOver = session.closedIndex !== -1;
     if (header.cxid > session.lastCxid) session.lastCxid = header.cxid;
-    else if (!isOver) this.#fail('FifoClientOrder', `${what} comes after request ${session.lastCxid}`);
+    else if (!isOver) this.#fail('FifoClientOrder', `${what} was overtaken by the later request ${session.lastCxid}`);
     if (txn.type !== OpCode.error && txn.type !== sent.request.type && txn.type !== OpCode.createContainer)
-      this.#fail('Integrity', `${what} is of another type than what was sent`);
-    // What anybody had seen before it was sent comes before it in G; it cannot have happened before it was asked for.
+      this.#fail('Integrity', `${what} became a transaction of a different type`);
+    // The txn must follow everything that any client had seen when the request was sent.
     if (entry.committedIndex <= sent.shownBefore)
-      this.#fail('Linearizability', `${what} stands before an entry that a client had seen when it was sent`);
-    // A request of a connection that the client has left must not be met by those that it makes on the next one.
+      this.#fail('Linearizability', `${what} is ordered before a transaction that a client had already seen when the request was sent`);
+    // A request from an old connection must not interleave with those from the new connection.
     if (!isOver && session.established !== undefined && session.established.ordinal > sent.connection.ordinal)
-      this.#fail('SessionExclusivity', `${what} was sent on a connection that its client had left for another`);
+      this.#fail('SessionExclusivity', `${what} took effect after its session had moved to another connection`);
     this.#checkModel(what, { session, sent, txn, before: entry.committedIndex - 1 });
   }
 
-  /** What is in G is the right answer to what was asked. */
+  /** Compares the committed txn with the one that the model predicts. */
   #checkModel(
     what: string,
     made: { readonly session: SessionHistory; readonly sent: SentRequest; readonly txn: Txn; readonly before: number },
@@ -88,7 +89,7 @@ export class WriteChecker {
     });
     if (!isSameTxn(txn, expected)) {
       const asked = describeRequest(sent.request);
-      return this.#fail('RequestModel', `${what} asks for ${asked}; in G stands ${describeTxn(txn)}; right is ${describeTxn(expected)}`);
+      return this.#fail('RequestModel', `${what} was ${asked}; its result is ${describeTxn(txn)}, but should be ${describeTxn(expected)}`);
     }
     if (txn.type === OpCode.error) this.#noteRefusal(txn.err);
     else if (txn.type === OpCode.multi) this.#noteMulti(txn.txns);
@@ -113,8 +114,10 @@ export class WriteChecker {
   }
 
   /**
-   * NoEarlyExpiry: a leader gives each session its full time by its own clock: from its own start, from what it hears itself and is told by other servers, and
-   * from the end of a time in which it stood still. That counts when it decides, also where it is no leader any more and nothing comes of it.
+   * Checks NoEarlyExpiry: a leader gives each session its full timeout, on its own clock. The
+   * timeout restarts when the leader takes office, learns that the client is active, or resumes
+   * after a pause. The decision itself is checked, even if the leader is deposed and never commits
+   * it.
    */
   onExpiring(id: bigint, { leader, epoch, atMs }: { readonly leader: Sid; readonly epoch: number; readonly atMs: number }): void {
     const session = this.#history.session(id);
@@ -127,11 +130,11 @@ export class WriteChecker {
     if (silentMs < session.timeoutMs)
       this.#fail(
         'NoEarlyExpiry',
-        `${nameOf(session)} is expired after ${silentMs} ms by server ${leader}; its timeout is ${session.timeoutMs} ms`,
+        `server ${leader} expired ${nameOf(session)} after ${silentMs} ms of silence, but its timeout is ${session.timeoutMs} ms`,
       );
   }
 
-  /** A write is answered. */
+  /** Checks the reply to a write against its committed txn. */
   onReply(sent: SentRequest): void {
     const { reply, connection, xid, request } = sent;
     const session = connection.session as SessionHistory;
@@ -139,21 +142,22 @@ export class WriteChecker {
     if (reply === undefined) return;
     const index = session.txns.get(xid);
     if (index === undefined && request.type === OpCode.closeSession && session.createdIndex === -1) {
-      // Its server alone has known of it.
+      // Closing a local session needs no txn.
       session.isOverAtHome = true;
       if (reply.err !== ErrorCode.OK)
-        this.#fail('LocalSession', `${what}, the end of a local session, is answered with error ${reply.err}`);
+        this.#fail('LocalSession', `${what} closes a local session, but failed with ${describeError(reply.err)}`);
       return;
     }
     if (index === undefined) {
-      this.#fail('Durability', `${what} is answered with ${formatZxid(reply.zxid)} and is not committed`);
+      this.#fail('Durability', `${what} was answered with zxid ${formatZxid(reply.zxid)} although it is not committed`);
       return;
     }
     const { header, txn } = this.#history.txns[index] as CommittedTxn;
     if (reply.zxid !== header.zxid)
-      this.#fail('WriteResult', `${what} is answered with ${formatZxid(reply.zxid)}; it was committed as ${formatZxid(header.zxid)}`);
+      this.#fail('WriteResult', `${what} was answered with zxid ${formatZxid(reply.zxid)}, but committed as ${formatZxid(header.zxid)}`);
     const err = txn.type === OpCode.error ? txn.err : ErrorCode.OK;
-    if (reply.err !== err) return this.#fail('WriteResult', `${what} is answered with error ${reply.err}; its txn says ${err}`);
+    if (reply.err !== err)
+      return this.#fail('WriteResult', `${what} returned ${describeError(reply.err)}, but the committed result is ${describeError(err)}`);
     this.#history.sometimes.note(err === ErrorCode.OK ? 'write acknowledged' : 'write refused');
     if (err !== ErrorCode.OK) return;
     const { response } = reply;
@@ -161,7 +165,7 @@ export class WriteChecker {
       this.#checkMulti(what, response as MultiResponse, txn, index);
     } else if (isCreation(txn)) {
       const { path } = response as { readonly path: string };
-      if (path !== txn.path) this.#fail('WriteResult', `${what} is told ${path}; created was ${txn.path}`);
+      if (path !== txn.path) this.#fail('WriteResult', `${what} returned the path ${path}, but created ${txn.path}`);
       if (path !== (request as { readonly path: string }).path) this.#history.sometimes.note('sequential znode created');
       if (request.type !== OpCode.create) this.#checkStat(what, txn.path, index, (response as { readonly stat: Stat }).stat);
     } else if (txn.type === OpCode.setData || txn.type === OpCode.setACL) {
@@ -171,16 +175,19 @@ export class WriteChecker {
 
   #checkMulti(what: string, { results }: MultiResponse, txn: Txn, index: number): void {
     if (txn.type !== OpCode.multi || results.length !== txn.txns.length)
-      return this.#fail('WriteResult', `${what} is answered with another number of results`);
+      return this.#fail('WriteResult', `${what} returned ${results.length} results, which does not match its transaction`);
     for (let i = 0; i < results.length; i++) {
       const result = results[i] as MultiResponse['results'][number];
       const op = txn.txns[i] as Txn;
       if (result.type !== resultType(op))
-        this.#fail('WriteResult', `${what}: result ${i} is of type ${result.type}, its txn of type ${op.type}`);
+        this.#fail('WriteResult', `${what}: result ${i} has type ${result.type} instead of ${resultType(op)}`);
       else if (result.type === OpCode.error && op.type === OpCode.error && result.err !== op.err)
-        this.#fail('WriteResult', `${what}: result ${i} is error ${result.err}; its txn says ${op.err}`);
+        this.#fail(
+          'WriteResult',
+          `${what}: result ${i} is ${describeError(result.err)}, but the committed result is ${describeError(op.err)}`,
+        );
       else if ((result.type === OpCode.create || result.type === OpCode.create2) && 'path' in op && result.path !== op.path)
-        this.#fail('WriteResult', `${what}: result ${i} tells ${result.path}; created was ${op.path}`);
+        this.#fail('WriteResult', `${what}: result ${i} has the path ${result.path}, but ${op.path} was created`);
       else if ('stat' in result && 'path' in op && !isTouched(txn.txns.slice(i + 1), op.path))
         this.#checkStat(what, op.path, index, result.stat);
     }
@@ -189,10 +196,10 @@ export class WriteChecker {
   #checkStat(what: string, path: string, index: number, stat: Stat): void {
     const znode = this.#history.znodes.at(path, index);
     const fault = znode === undefined ? 'existence' : statFault(stat, znode);
-    if (fault !== undefined) this.#fail('WriteResult', `${what} is told another ${fault} of ${path} than it has`);
+    if (fault !== undefined) this.#fail('WriteResult', `${what} returned a Stat that is wrong about the ${fault} of ${path}`);
   }
 
-  /** At the end: what became of the writes that were never answered. */
+  /** Counts the outcomes of the writes that were never answered. */
   finish(): void {
     for (const session of this.#history.sessions.values()) {
       for (const sent of session.sent.values()) {
@@ -210,7 +217,7 @@ export class WriteChecker {
   }
 }
 
-/** Whether one of these operations changes the znode, or counts its children anew. */
+/** Returns true if any of the operations changes the znode or one of its children. */
 function isTouched(ops: readonly Txn[], path: string): boolean {
   return ops.some((op) => 'path' in op && op.type !== OpCode.check && (op.path === path || parentOf(op.path) === path));
 }
@@ -221,23 +228,23 @@ function isCreation(txn: Txn): txn is Creation {
   return [OpCode.create, OpCode.create2, OpCode.createContainer, OpCode.createTTL].some((type) => type === txn.type);
 }
 
-/** Within a multi, every creation but a plain one is answered as create2. */
+/**
+ * Returns the result type of an operation in a multi. All creates but the plain one use create2.
+ */
 function resultType(op: Txn): number {
   return isCreation(op) && op.type !== OpCode.create ? OpCode.create2 : op.type;
 }
 
 const WRITES: ReadonlySet<number> = new Set([
-  ...[
-    OpCode.create,
-    OpCode.create2,
-    OpCode.createContainer,
-    OpCode.createTTL,
-    OpCode.delete,
-    OpCode.setData,
-    OpCode.setACL,
-    OpCode.multi,
-    OpCode.closeSession,
-  ],
+  OpCode.create,
+  OpCode.create2,
+  OpCode.createContainer,
+  OpCode.createTTL,
+  OpCode.delete,
+  OpCode.setData,
+  OpCode.setACL,
+  OpCode.multi,
+  OpCode.closeSession,
 ]);
 
 const REFUSALS: ReadonlyMap<number, Condition> = new Map([
@@ -254,7 +261,7 @@ const REFUSALS: ReadonlyMap<number, Condition> = new Map([
   [ErrorCode.QUOTA_EXCEEDED, 'refused: QUOTA_EXCEEDED'],
 ]);
 
-/** Whether a request becomes a txn. */
+/** Returns true if requests of this type become txns. */
 export function isWrite(type: number): boolean {
   return WRITES.has(type);
 }

@@ -1,6 +1,7 @@
 /**
- * The dumb twin of the data tree: every version of every znode, by the index in G of the txn that made it. A read at any index is one binary search,
- * and what would have fired a watch is a list beside it. It shares no code with the tree that it checks.
+ * A simple model of the data tree that shares no code with it. It keeps every version of every
+ * znode, keyed by the index of its txn in the committed log. So a read at any index is one binary
+ * search. It also lists the changes that fire watches.
  */
 import {
   type Acl,
@@ -18,7 +19,7 @@ import {
 } from '@quorate/protocol';
 import { quotaOfStats, statsOf, type Usage } from './quota-model.js';
 
-/** A znode between two changes. */
+/** One version of a znode. */
 export interface Znode {
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
@@ -28,26 +29,26 @@ export interface Znode {
   readonly ctime: number;
   readonly mtime: number;
   readonly version: number;
-  /** ZooKeeper's internal one: how many children were ever created. */
+  /** ZooKeeper's internal cversion: the number of children that were ever created. */
   readonly cversion: number;
   readonly aversion: number;
   readonly ephemeralOwner: bigint;
-  /** What ends it by itself, where that is no session: that it is an empty container, or a TTL in milliseconds. */
+  /** 'container' for a container, or the TTL in milliseconds. */
   readonly lifetime?: 'container' | number | undefined;
   readonly childCount: number;
 }
 
 export type TriggerType = 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';
 
-/** Something that fires watches. */
+/** A change that fires watches. */
 export interface Trigger {
   readonly index: number;
   readonly type: TriggerType;
-  /** Of the znode that its event is about: whoever may not read it is not told (CVE-2024-23944). */
+  /** The ACL of the event's znode. Only clients that may read it get the event (CVE-2024-23944). */
   readonly acl: readonly Acl[];
 }
 
-/** What a txn has done to one znode. */
+/** The effect of a txn on one znode. */
 export interface Change {
   readonly index: number;
   readonly type: Exclude<TriggerType, 'childrenChanged'>;
@@ -56,13 +57,13 @@ export interface Change {
   readonly parentAcl: readonly Acl[];
 }
 
-/** All that ever was at one path. */
+/** All versions of the znodes that ever had one path. */
 class PathHistory {
   readonly indexes: number[] = [];
   readonly znodes: (Znode | undefined)[] = [];
   readonly dataTriggers: Trigger[] = [];
   readonly childTriggers: Trigger[] = [];
-  /** The paths of all that ever were its children. */
+  /** The paths of all past and present children. */
   readonly children = new Set<string>();
 
   get current(): Znode | undefined {
@@ -88,28 +89,28 @@ class PathHistory {
 
 export class ZnodeHistory {
   readonly #paths = new Map<string, PathHistory>();
-  /** In the order of G, and within a txn of its operations. */
+  /** All changes in commit order, and within a multi in the order of its operations. */
   readonly changes: Change[] = [];
-  /** By owner, the ephemerals that exist after the last txn, and the paths of all that it ever had. */
+  /** The current ephemerals of each session, and all that it ever had. */
   readonly #ephemerals = new Map<bigint, Set<string>>();
   readonly #everEphemeral = new Map<bigint, Set<string>>();
   /** The containers and the znodes with a TTL that exist after the last txn. */
   readonly #mortal = new Set<string>();
 
   constructor() {
-    for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']) this.#path(path).set(0, builtIn(path));
-    this.#path('/').children.add('/zookeeper');
-    this.#path('/zookeeper').children.add('/zookeeper/quota').add('/zookeeper/config');
+    for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']) this.#historyOf(path).set(0, builtIn(path));
+    this.#historyOf('/').children.add('/zookeeper');
+    this.#historyOf('/zookeeper').children.add('/zookeeper/quota').add('/zookeeper/config');
   }
 
-  /** The znode as it is after the txn at `index`. */
+  /** Returns the znode as it is after the txn at `index`. */
   at(path: string, index: number): Znode | undefined {
     const znode = this.#paths.get(path)?.at(index);
     const quota = quotaOfStats(path);
     return znode === undefined || quota === undefined ? znode : { ...znode, data: statsOf(this.usageAt(quota, index)) };
   }
 
-  /** What there is at a path and below it after the txn at `index`. */
+  /** Returns the size of a subtree after the txn at `index`. */
   usageAt(path: string, index: number): Usage {
     const znode = this.at(path, index);
     if (znode === undefined) return { count: 0, bytes: 0 };
@@ -122,7 +123,7 @@ export class ZnodeHistory {
     return { count, bytes };
   }
 
-  /** The names of the children after the txn at `index`. */
+  /** Returns the names of the children after the txn at `index`. */
   childrenAt(path: string, index: number): string[] {
     const names: string[] = [];
     for (const child of this.#paths.get(path)?.children ?? [])
@@ -130,7 +131,7 @@ export class ZnodeHistory {
     return names;
   }
 
-  /** How many znodes there are below it after the txn at `index`. */
+  /** Returns the number of descendants after the txn at `index`. */
   countBelow(path: string, index: number): number {
     const prefix = path === '/' ? '/' : `${path}/`;
     return this.childrenAt(path, index).reduce((count, name) => count + 1 + this.countBelow(prefix + name, index), 0);
@@ -140,12 +141,12 @@ export class ZnodeHistory {
     return this.#ephemerals.get(session) ?? NO_PATHS;
   }
 
-  /** The session's ephemerals after the txn at `index`. */
+  /** Returns the session's ephemerals after the txn at `index`. */
   ephemeralsAt(session: bigint, index: number): string[] {
     return [...(this.#everEphemeral.get(session) ?? NO_PATHS)].filter((path) => this.at(path, index)?.ephemeralOwner === session);
   }
 
-  /** The containers and the znodes with a TTL whose time has come by `wallMs`, after the last txn. */
+  /** Returns the current containers and TTL znodes that are due for deletion at `wallMs`. */
   overBy(wallMs: number): [path: string, znode: Znode][] {
     const over: [string, Znode][] = [];
     for (const path of this.#mortal) {
@@ -155,7 +156,7 @@ export class ZnodeHistory {
     return over;
   }
 
-  /** The first change after `index` that fires a data watch, or an exist watch, at this path. */
+  /** Returns the first change after `index` that fires a data or exist watch on this path. */
   dataTriggerAfter(path: string, index: number): Trigger | undefined {
     return firstAfter(this.#paths.get(path)?.dataTriggers, index);
   }
@@ -164,13 +165,13 @@ export class ZnodeHistory {
     return firstAfter(this.#paths.get(path)?.childTriggers, index);
   }
 
-  /** What the txn at `index` fires at this path. */
+  /** Returns the triggers of the txn at `index` on this path. */
   triggersAt(path: string, index: number): Trigger[] {
     const { dataTriggers = [], childTriggers = [] } = this.#paths.get(path) ?? {};
     return [...dataTriggers, ...childTriggers].filter((trigger) => trigger.index === index);
   }
 
-  /** How many of the changes are not later than `index`. */
+  /** Returns the number of changes up to and including `index`. */
   changesUpTo(index: number): number {
     let low = 0;
     let high = this.changes.length;
@@ -182,7 +183,7 @@ export class ZnodeHistory {
     return low;
   }
 
-  /** Applies the txn at `index`; gives what is wrong with it, in words. */
+  /** Applies the txn at `index`. Returns a description of the problem if the txn is invalid. */
   apply(index: number, header: TxnHeader, txn: Txn): string | undefined {
     switch (txn.type) {
       case OpCode.create:
@@ -197,7 +198,7 @@ export class ZnodeHistory {
       case OpCode.setData: {
         const history = this.#paths.get(txn.path);
         const znode = history?.current;
-        if (history === undefined || znode === undefined) return `setData of ${txn.path}, which is not there`;
+        if (history === undefined || znode === undefined) return `setData of ${txn.path}, which does not exist`;
         if (txn.version !== ((znode.version + 1) | 0)) return `setData of ${txn.path} from version ${znode.version} to ${txn.version}`;
         history.set(index, { ...znode, data: txn.data, version: txn.version, mzxid: header.zxid, mtime: header.time });
         const { acl } = znode;
@@ -208,7 +209,7 @@ export class ZnodeHistory {
       case OpCode.setACL: {
         const history = this.#paths.get(txn.path);
         const znode = history?.current;
-        if (history === undefined || znode === undefined) return `setACL of ${txn.path}, which is not there`;
+        if (history === undefined || znode === undefined) return `setACL of ${txn.path}, which does not exist`;
         if (txn.version !== ((znode.aversion + 1) | 0)) return `setACL of ${txn.path} from version ${znode.aversion} to ${txn.version}`;
         history.set(index, { ...znode, acl: txn.acl, aversion: txn.version });
         return undefined;
@@ -234,10 +235,10 @@ export class ZnodeHistory {
     const parentZnode = parent?.current;
     if (parent === undefined || parentZnode === undefined) return `create of ${path} without a parent`;
     if (parentZnode.ephemeralOwner !== 0n) return `create of ${path} below an ephemeral`;
-    const history = this.#path(path);
-    if (history.current !== undefined) return `create of ${path}, which is there`;
+    const history = this.#historyOf(path);
+    if (history.current !== undefined) return `create of ${path}, which already exists`;
     if (parentCVersion !== ((parentZnode.cversion + 1) | 0))
-      return `create of ${path} counts ${parentCVersion} after ${parentZnode.cversion}`;
+      return `create of ${path} changes the parent's cversion from ${parentZnode.cversion} to ${parentCVersion}`;
     const ephemeralOwner = ephemeral ? clientId : 0n;
     history.set(index, {
       ...{ data, acl, czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, version: 0, cversion: 0, aversion: 0 },
@@ -258,9 +259,9 @@ export class ZnodeHistory {
   #delete(index: number, zxid: Zxid, path: string): string | undefined {
     const history = this.#paths.get(path);
     const znode = history?.current;
-    if (history === undefined || znode === undefined) return `delete of ${path}, which is not there`;
+    if (history === undefined || znode === undefined) return `delete of ${path}, which does not exist`;
     if (znode.childCount > 0) return `delete of ${path}, which has ${znode.childCount} children`;
-    const parent = this.#path(parentOf(path));
+    const parent = this.#historyOf(parentOf(path));
     const parentZnode = parent.current as Znode;
     history.set(index, undefined);
     parent.set(index, { ...parentZnode, pzxid: zxid, childCount: parentZnode.childCount - 1 });
@@ -274,7 +275,7 @@ export class ZnodeHistory {
     return undefined;
   }
 
-  /** What goes by itself was a container that has had children, or a znode whose TTL has passed since its data were changed last. */
+  /** Deletes a container that has had children, or a znode that was unchanged for its TTL. */
   #deleteContainer(index: number, { zxid, time }: TxnHeader, path: string): string | undefined {
     const znode = this.#paths.get(path)?.current;
     if (znode?.lifetime === undefined) return `deleteContainer of ${path}, which is neither a container nor has a TTL`;
@@ -282,7 +283,7 @@ export class ZnodeHistory {
     return reason === undefined ? this.#delete(index, zxid, path) : `deleteContainer of ${path}, ${reason}`;
   }
 
-  /** Removes all ephemerals of the session. A txn that names them names all, and nothing else. */
+  /** Deletes the session's ephemerals. If the txn lists paths, the list must match exactly. */
   #closeSession(index: number, { clientId, zxid }: TxnHeader, { paths }: CloseSessionTxn): string | undefined {
     const own = [...this.ephemeralsOf(clientId)].sort();
     const named = paths === null ? own : [...paths].sort();
@@ -295,7 +296,7 @@ export class ZnodeHistory {
     return undefined;
   }
 
-  #path(path: string): PathHistory {
+  #historyOf(path: string): PathHistory {
     let history = this.#paths.get(path);
     if (history === undefined) {
       history = new PathHistory();
@@ -313,14 +314,14 @@ function addTo(table: Map<bigint, Set<string>>, session: bigint, path: string): 
   else paths.add(path);
 }
 
-/** Why a container or a znode with a TTL must not go yet, children apart; undefined where its time has come. */
+/** Returns why an empty container or TTL znode must not be deleted yet, or undefined. */
 function reasonToStay({ lifetime, cversion, mtime }: Znode, wallMs: number): string | undefined {
   if (lifetime === 'container') return cversion === 0 ? 'which never had a child' : undefined;
   const aloneMs = wallMs - mtime;
   return typeof lifetime === 'number' && aloneMs <= lifetime ? `after ${aloneMs} ms of its TTL of ${lifetime} ms` : undefined;
 }
 
-/** The Stat that a client is shown (zookeeper.md 1.4); undefined where it is as it should be, else the name of the field that differs. */
+/** Returns the name of the first field of a Stat that contradicts the model, or undefined. */
 export function statFault(stat: Stat, znode: Znode): string | undefined {
   if (stat.czxid !== znode.czxid) return 'czxid';
   if (stat.mzxid !== znode.mzxid) return 'mzxid';
@@ -328,7 +329,7 @@ export function statFault(stat: Stat, znode: Znode): string | undefined {
   if (stat.ctime !== znode.ctime) return 'ctime';
   if (stat.mtime !== znode.mtime) return 'mtime';
   if (stat.version !== znode.version) return 'version';
-  // What is shown counts deletions as well as creations.
+  // The cversion that clients see counts deletions as well as creations.
   if (stat.cversion !== ((znode.cversion * 2 - znode.childCount) | 0)) return 'cversion';
   if (stat.aversion !== znode.aversion) return 'aversion';
   if (stat.ephemeralOwner !== znode.ephemeralOwner) return 'ephemeralOwner';
@@ -358,7 +359,6 @@ function builtIn(path: string): Znode {
   };
 }
 
-/** The path above. */
 export function parentOf(path: string): string {
   const slash = path.lastIndexOf('/');
   return slash === 0 ? '/' : path.slice(0, slash);
@@ -377,7 +377,7 @@ function firstAfter(triggers: readonly Trigger[] | undefined, index: number): Tr
   return triggers[low];
 }
 
-/** The first place whose value is at least `value`. */
+/** Returns the first position whose value is at least `value`. */
 function lowerBound(values: readonly number[], value: number): number {
   let low = 0;
   let high = values.length;

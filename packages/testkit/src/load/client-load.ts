@@ -1,4 +1,4 @@
-/** Work for servers: clients that read, write, watch, come and go, and what goes wrong on their side. */
+/** The load for whole servers: clients that read, write and watch, and the faults on their side. */
 import type { Random, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
@@ -16,8 +16,8 @@ import { SimClient } from './sim-client.js';
 import { Stranger } from './stranger.js';
 import { TreeSketch } from './tree-sketch.js';
 
-/** What each client asks for when all is well. */
-const ASKED_WHILE_ALL_IS_WELL = 4;
+/** The number of requests that each client sends when a calm begins (see `CalmChecker`). */
+const REQUESTS_IN_CALM = 4;
 
 export interface ClientLoadOptions {
   readonly knobs: Knobs;
@@ -33,9 +33,9 @@ export interface ClientLoadOptions {
 
 export class ClientLoad implements Load {
   readonly #options: ClientLoadOptions;
-  readonly #weather: Random;
+  readonly #faultRandom: Random;
   readonly #clients: SimClient[] = [];
-  /** Clients whose connection ends with the next event that they are told of. */
+  /** The clients whose connection is cut when they receive their next watch event. */
   readonly #ambushed = new Set<number>();
   readonly #stranger: Stranger;
   #settled = false;
@@ -44,16 +44,16 @@ export class ClientLoad implements Load {
     this.#options = options;
     const { knobs, clock, streams, wire, sids, verdict } = options;
     this.#stranger = new Stranger({ id: knobs.clients + 1, knobs, clock, random: streams.stream('stranger'), wire });
-    this.#weather = streams.stream('client weather');
+    this.#faultRandom = streams.stream('client weather');
     wire.onExpiring = (session) => {
-      if (!this.#settled) this.#wake(session);
+      if (!this.#settled) this.#resumeAtExpiry(session);
     };
     wire.onHolding = (server, numbers) => {
-      if (!this.#settled) for (const number of numbers) this.#strand(server, this.#clients[number - 1]);
+      if (!this.#settled) for (const number of numbers) this.#strandRequests(server, this.#clients[number - 1]);
     };
     wire.onReadOnly = (server) => {
-      if (!this.#settled && chance(this.#weather, 500))
-        this.#visit(pick(this.#weather, this.#clients), chance(this.#weather, 300), [server]);
+      if (!this.#settled && chance(this.#faultRandom, 500))
+        this.#sendStranger(pick(this.#faultRandom, this.#clients), chance(this.#faultRandom, 300), [server]);
     };
     const machineRandom = streams.stream('client machines');
     const sketch = new TreeSketch();
@@ -65,7 +65,7 @@ export class ClientLoad implements Load {
 
   start(): void {
     for (const client of this.#clients) client.start();
-    this.#next();
+    this.#scheduleFault();
   }
 
   settle(): void {
@@ -85,7 +85,7 @@ export class ClientLoad implements Load {
       if (client === undefined) return askLater();
       const { disturbances } = this.#options.wire;
       client.submit({ type: OpCode.create, path: '/probe', data: null, acl: OPEN_ACL_UNSAFE, flags: 0 }, (reply) => {
-        // One whose answer was lost may have made it.
+        // An earlier attempt whose reply was lost may have created the znode.
         if (reply === undefined || (reply.err !== ErrorCode.OK && reply.err !== ErrorCode.NODE_EXISTS)) return askLater();
         done();
         this.#awaitCalm(reply.zxid, disturbances);
@@ -94,7 +94,10 @@ export class ClientLoad implements Load {
     ask();
   }
 
-  /** What began in bad weather may take its time yet, a flush for example, until every server that serves has applied what was written since. */
+  /**
+   * Waits until every serving server has applied `zxid`. Until then, slow operations from the fault
+   * phase, such as a flush, may still be in progress.
+   */
   #awaitCalm(zxid: Zxid, disturbances: number): void {
     const { clock, knobs, wire } = this.#options;
     if (wire.disturbances !== disturbances) return;
@@ -102,7 +105,10 @@ export class ClientLoad implements Load {
     else clock.setTimer(knobs.tickTimeMs, () => this.#awaitCalm(zxid, disturbances));
   }
 
-  /** All is well, as long as no server stops serving: everybody asks for something, and must be answered; and whoever says nothing loses its session. */
+  /**
+   * Begins a calm, which lasts until a server stops serving. Every client sends requests that must
+   * be answered, and silent sessions must expire.
+   */
   #beginCalm(disturbances: number): void {
     const { checker, wire, clock, knobs } = this.#options;
     const afterTicks = (ticks: number, check: () => void): void => {
@@ -110,13 +116,13 @@ export class ClientLoad implements Load {
         if (wire.disturbances === disturbances) check();
       });
     };
-    for (const client of this.#clients) client.askFor(ASKED_WHILE_ALL_IS_WELL);
+    for (const client of this.#clients) client.askFor(REQUESTS_IN_CALM);
     checker.calm.begin(wire.accounts());
-    this.#visit(pick(this.#weather, this.#clients), false);
+    this.#sendStranger(pick(this.#faultRandom, this.#clients), false);
     afterTicks(TICKS_TO_ANSWER, () => {
       checker.checkAnswered(wire.accounts());
       checker.calm.beginTakeover();
-      this.#visit(pick(this.#weather, this.#clients), true);
+      this.#sendStranger(pick(this.#faultRandom, this.#clients), true);
     });
     afterTicks(2 * TICKS_TO_ANSWER, () => checker.calm.noteTaken());
     afterTicks(3 * TICKS_TO_ANSWER, () => checker.calm.checkTaken());
@@ -124,7 +130,9 @@ export class ClientLoad implements Load {
     afterTicks(knobs.sessionTimeoutTicks + TICKS_TO_EXPIRE, () => checker.calm.checkExpired());
   }
 
-  /** A connection that ends between two events of one txn is the hardest for watches. */
+  /**
+   * Cuts an ambushed connection. A cut between two events of one txn is the hardest for watches.
+   */
   onEvent(client: number): void {
     if (!this.#ambushed.delete(client)) return;
     if (this.#clients[client - 1]?.cut() === true) this.#options.sometimes.note('client connection cut at an event');
@@ -134,19 +142,19 @@ export class ClientLoad implements Load {
     this.#options.checker.finish();
   }
 
-  // Weather on the clients' side
+  // Client faults
 
-  #next(): void {
-    this.#options.clock.setTimer(millis(this.#weather, 200, 5000), () => {
+  #scheduleFault(): void {
+    this.#options.clock.setTimer(millis(this.#faultRandom, 200, 5000), () => {
       if (this.#settled) return;
-      this.#strike(pick(this.#weather, this.#clients));
-      this.#next();
+      this.#injectFault(pick(this.#faultRandom, this.#clients));
+      this.#scheduleFault();
     });
   }
 
-  #strike(client: SimClient): void {
+  #injectFault(client: SimClient): void {
     const { sometimes } = this.#options;
-    const draw = between(this.#weather, 0, 99);
+    const draw = between(this.#faultRandom, 0, 99);
     if (draw < 14) {
       if (client.cut()) sometimes.note('client connection cut');
     } else if (draw < 30) {
@@ -159,13 +167,13 @@ export class ClientLoad implements Load {
     } else if (draw < 69) {
       this.#isolate(client);
     } else if (draw < 82) {
-      this.#outrun(client);
+      this.#outrunRequests(client);
     } else {
-      this.#visit(client, draw < 92);
+      this.#sendStranger(client, draw < 92);
     }
   }
 
-  #visit({ session }: SimClient, knowsPassword: boolean, sids = this.#options.sids): void {
+  #sendStranger({ session }: SimClient, knowsPassword: boolean, sids = this.#options.sids): void {
     if (session !== undefined) this.#stranger.visit(session, knowsPassword, sids);
   }
 
@@ -174,75 +182,79 @@ export class ClientLoad implements Load {
     if (process === undefined || process.isPaused) return;
     this.#options.sometimes.note('client paused');
     process.pause();
-    this.#options.clock.setTimer(millis(this.#weather, 50, 3000), () => process.resume());
+    this.#options.clock.setTimer(millis(this.#faultRandom, 50, 3000), () => process.resume());
   }
 
   /**
-   * A client that goes on at the moment at which its session ends: what it asks for, on its connection or on another one, comes too late, or just not
-   * (ZOOKEEPER-1208).
+   * Resumes a paused client just as its session expires, so that its requests race with the expiry,
+   * on the old connection or a new one (ZOOKEEPER-1208).
    */
-  #wake(session: bigint): void {
+  #resumeAtExpiry(session: bigint): void {
     const client = this.#clients.find(({ sessionId }) => sessionId === session);
-    if (client?.process?.isPaused !== true || chance(this.#weather, 300)) return;
+    if (client?.process?.isPaused !== true || chance(this.#faultRandom, 300)) return;
     client.process.resume();
-    if (chance(this.#weather, 500)) client.cut();
+    if (chance(this.#faultRandom, 500)) client.cut();
     client.askFor(2);
   }
 
   /**
-   * Requests wait at a server that has lost its leader, on a connection that their client leaves without the server noticing. When the server has a leader
-   * again, the session is another's; and perhaps that one is gone by then, and the client out of reach.
+   * Leaves requests waiting at a server that has lost its leader, while the client moves away
+   * unnoticed. When the server has a leader again, the session belongs to another server. By then
+   * that other server may be down and the client unreachable.
    */
-  #strand(server: Sid, client: SimClient | undefined): void {
-    if (client === undefined || !chance(this.#weather, 600)) return;
+  #strandRequests(server: Sid, client: SimClient | undefined): void {
+    if (client === undefined || !chance(this.#faultRandom, 600)) return;
     const { clock, sids } = this.#options;
     client.askFor(2);
-    clock.setTimer(millis(this.#weather, 10, 60), () => {
+    clock.setTimer(millis(this.#faultRandom, 10, 60), () => {
       if (this.#settled) return;
-      this.#cutOff(client, [server], millis(this.#weather, 500, 5000));
-      if (chance(this.#weather, 200)) return;
+      this.#cutOff(client, [server], millis(this.#faultRandom, 500, 5000));
+      if (chance(this.#faultRandom, 200)) return;
       client.cut();
-      // What it writes elsewhere would tell the server.
-      client.rest(millis(this.#weather, 200, 1500));
-      if (chance(this.#weather, 400)) return;
-      clock.setTimer(millis(this.#weather, 80, 400), () => {
-        if (!this.#settled) this.#cutOff(client, sids, millis(this.#weather, 300, 3000));
+      // A write through another server would reveal the move to the old server.
+      client.rest(millis(this.#faultRandom, 200, 1500));
+      if (chance(this.#faultRandom, 400)) return;
+      clock.setTimer(millis(this.#faultRandom, 80, 400), () => {
+        if (!this.#settled) this.#cutOff(client, sids, millis(this.#faultRandom, 300, 3000));
       });
     });
   }
 
-  /** None of these servers is within a client's reach, nor the client within theirs. */
+  /** Cuts both directions between a client and these servers. */
   #cutOff(client: SimClient, servers: readonly Sid[], forMs: number): void {
     const host = ClientWire.hostOf(client.id);
     const directions = servers.flatMap((sid) => [[host, hostOf(sid)] as const, [hostOf(sid), host] as const]);
     this.#options.clock.setTimer(forMs, this.#options.network.cut(directions));
   }
 
-  /** A client goes on elsewhere, and what it has asked for comes to the leader behind it (ZOOKEEPER-710). */
-  #outrun(client: SimClient): void {
+  /** Moves a client to another server before its requests reach the leader (ZOOKEEPER-710). */
+  #outrunRequests(client: SimClient): void {
     const { clock, network, sids, knobs, sometimes } = this.#options;
     const { serverHost } = client;
     if (serverHost === undefined) return;
     const away = sids.map(hostOf).filter((host) => host !== serverHost);
-    clock.setTimer(millis(this.#weather, knobs.tickTimeMs / 2, knobs.tickTimeMs * 3), network.cut(away.map((host) => [serverHost, host])));
+    clock.setTimer(
+      millis(this.#faultRandom, knobs.tickTimeMs / 2, knobs.tickTimeMs * 3),
+      network.cut(away.map((host) => [serverHost, host])),
+    );
     client.askFor(3);
-    clock.setTimer(millis(this.#weather, 5, 20), () => {
+    clock.setTimer(millis(this.#faultRandom, 5, 20), () => {
       if (!this.#settled && client.cut()) sometimes.note('session moved before its requests were heard');
     });
   }
 
-  /** One or all servers are out of reach, in one or both directions. */
+  /** Cuts a client off from one or all servers, in one or both directions. */
   #isolate(client: SimClient): void {
     const { network, sids, clock } = this.#options;
     const host = ClientWire.hostOf(client.id);
-    const servers = chance(this.#weather, 500) ? sids : [pick(this.#weather, sids)];
-    const both = chance(this.#weather, 600);
-    const forth = both || chance(this.#weather, 500);
+    const servers = chance(this.#faultRandom, 500) ? sids : [pick(this.#faultRandom, sids)];
+    const both = chance(this.#faultRandom, 600);
+    const forth = both || chance(this.#faultRandom, 500);
     const back = both || !forth;
     const directions = servers.flatMap((sid) => [
       ...(forth ? [[host, hostOf(sid)] as const] : []),
       ...(back ? [[hostOf(sid), host] as const] : []),
     ]);
-    clock.setTimer(millis(this.#weather, 20, 3000), network.cut(directions));
+    clock.setTimer(millis(this.#faultRandom, 20, 3000), network.cut(directions));
   }
 }

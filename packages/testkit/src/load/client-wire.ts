@@ -1,6 +1,6 @@
 /**
- * The way between clients and servers: the unchanged `Connector` of a client at one end, the unchanged `ClientLink` of a server at the other, and a
- * simulated stream between them. In half of the seeds every message passes through the shipped codecs on its way.
+ * Connects a client's `Connector` to a server's `ClientLink` through a simulated stream. In half of
+ * the seeds, every message also passes through the real codecs.
  */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import {
@@ -28,7 +28,7 @@ import type { SimProcess } from '../world/sim-process.js';
 import { hostOf } from '../world/sim-transport.js';
 import type { StreamEnd } from '../world/stream.js';
 
-/** What goes along a stream: with the connection, so that the checker knows whose it is, and as bytes where codecs are on. */
+/** A message in flight, encoded if codecs are on. It names its connection for the checker. */
 interface Parcel<M> {
   readonly wire: WireConnection;
   readonly content: M | Uint8Array;
@@ -39,9 +39,9 @@ export type ClientEnd = StreamEnd<Parcel<ClientMessage>, Parcel<ServerMessage>>;
 /** A server's end. */
 export type ServerEnd = StreamEnd<Parcel<ServerMessage>, Parcel<ClientMessage>>;
 
-/** A server as its clients meet it. */
+/** The client-facing side of a server. */
 export interface Door {
-  /** The last txn that it has applied. */
+  /** The last txn that the server has applied. */
   readonly lastZxid: Zxid;
   readonly serves: boolean;
   readonly watchCount: number;
@@ -49,36 +49,36 @@ export interface Door {
   onConnect(request: ConnectRequest): void;
 }
 
-/** One life of a server. */
-interface Life {
+/** One server process. */
+interface Incarnation {
   readonly sid: Sid;
   readonly process: SimProcess;
   readonly door: Door;
-  /** Whose connections are open at this end. */
+  /** The connections that are open at the server. */
   readonly connections: Set<WireConnection>;
 }
 
 export interface ClientWireOptions {
   readonly network: SimNetwork;
   readonly checker: ClientChecker;
-  /** A client has been told of an event. */
+  /** Called when a client has received a watch event. */
   readonly onEvent: (client: number) => void;
   readonly trace: Trace;
-  /** Whether messages pass through the shipped codecs. */
+  /** True if messages pass through the real codecs. */
   readonly codecs: boolean;
 }
 
 export class ClientWire {
   readonly #options: ClientWireOptions;
   readonly #writer = new JuteWriter();
-  readonly #lives = new Map<Sid, Life>();
+  readonly #incarnations = new Map<Sid, Incarnation>();
   #disturbances = 0;
-  /** A leader is about to end this session, because its client was silent for too long. */
+  /** Called when a leader is about to expire a session. */
   onExpiring: ((session: bigint) => void) | undefined;
-  /** A server that served does so no more, and keeps the connections of these clients. */
+  /** Called when a server stops serving but keeps the connections of these clients. */
   onHolding: ((server: Sid, clients: readonly number[]) => void) | undefined;
 
-  /** A server begins to answer reads without a leader. */
+  /** Called when a server enters read-only mode. */
   onReadOnly: ((server: Sid) => void) | undefined;
 
   constructor(options: ClientWireOptions) {
@@ -89,7 +89,7 @@ export class ClientWire {
     return this.#options.checker;
   }
 
-  /** How often a server that served has stopped serving, or has begun another epoch. */
+  /** The number of times that a serving server has stopped serving or changed its epoch. */
   get disturbances(): number {
     return this.#disturbances;
   }
@@ -98,23 +98,23 @@ export class ClientWire {
     this.#disturbances++;
   }
 
-  /** A server has stopped serving and goes on living. */
+  /** Reports that a server has stopped serving but is still running. */
   hold(server: Sid): void {
-    const { connections = [] } = this.#lives.get(server) ?? {};
+    const { connections = [] } = this.#incarnations.get(server) ?? {};
     this.onHolding?.(
       server,
       [...connections].map(({ client }) => client),
     );
   }
 
-  /** Whether every server that serves has applied all up to `zxid`. */
+  /** Returns true if every serving server has applied `zxid`. */
   serversHave(zxid: Zxid): boolean {
-    return this.#serving().every(({ door }) => door.lastZxid >= zxid);
+    return this.#servingServers().every(({ door }) => door.lastZxid >= zxid);
   }
 
-  /** Every server that serves. */
+  /** Returns the account of every serving server. */
   accounts(): ServerAccount[] {
-    return this.#serving().map(({ sid, door, connections }) => ({
+    return this.#servingServers().map(({ sid, door, connections }) => ({
       sid,
       connections,
       watchCount: door.watchCount,
@@ -122,16 +122,16 @@ export class ClientWire {
     }));
   }
 
-  #serving(): Life[] {
-    return [...this.#lives.values()].filter(({ process, door }) => !process.hasEnded && door.serves);
+  #servingServers(): Incarnation[] {
+    return [...this.#incarnations.values()].filter(({ process, door }) => !process.hasEnded && door.serves);
   }
 
-  /** The name of a client's host. */
+  /** Returns the network name of a client's host. */
   static hostOf(client: number): string {
     return `c${client}`;
   }
 
-  /** For one life of a client, or of somebody in its name. `ends` holds what is open, so that a crash can take it away. */
+  /** Returns a connector for one client process. It tracks open streams in `ends`, for a crash. */
   connector(options: {
     readonly client: number;
     readonly isForeign?: boolean;
@@ -191,11 +191,11 @@ export class ClientWire {
     };
   }
 
-  /** Lets a server be reached by clients for one of its lives; gives the ends that are open. */
+  /** Accepts client connections for one server process. Returns the live set of open ends. */
   listen(sid: Sid, process: SimProcess, door: Door): Set<ServerEnd> {
     const ends = new Set<ServerEnd>();
     const connections = new Set<WireConnection>();
-    this.#lives.set(sid, { sid, process, door, connections });
+    this.#incarnations.set(sid, { sid, process, door, connections });
     const { network, checker, codecs } = this.#options;
     checker.onBegun(sid);
     network.listen<Parcel<ServerMessage>, Parcel<ClientMessage>>(`${hostOf(sid)}/client`, process, (_from, end) => {
@@ -204,7 +204,7 @@ export class ClientWire {
       const codec = new ServerCodec();
       const port = door.accept({
         send: (message) => {
-          // A server speaks only after its client has.
+          // A server sends nothing before the client's first message.
           if (wire === undefined) return;
           if (message.kind === 'connected') checker.onHandshakeAnswered(wire, message, door.lastZxid);
           end.send({ wire, content: codecs ? encodeServerMessage(message, this.#writer) : message });
@@ -245,7 +245,7 @@ export class ClientWire {
 /** The client's end of a byte stream. */
 class ClientCodec {
   readonly #splitter = new FrameSplitter();
-  /** Types of the requests under way, by xid. */
+  /** The types of the pending requests, by xid. */
   readonly #types = new Map<number, number>();
   readonly #writer: JuteWriter;
   #handshake = true;
@@ -285,7 +285,7 @@ class ServerCodec {
 }
 
 function oneFrame(splitter: FrameSplitter, bytes: Uint8Array): Uint8Array {
-  // Cut somewhere, as a network would.
+  // Split the frame, as a network might.
   const cut = bytes.length >> 1;
   splitter.push(bytes.subarray(0, cut));
   splitter.push(bytes.subarray(cut));

@@ -1,4 +1,4 @@
-/** Work for ledgers: proposals at the leader, requests at its learners, and syncs everywhere. */
+/** The load for Zab alone: proposals at the leader, requests at learners, and syncs everywhere. */
 import type { Random, VirtualClock } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
@@ -17,7 +17,7 @@ export class LedgerLoad implements Load {
   readonly #ensemble: SimEnsemble<LedgerMachine>;
   readonly #witness: Witness;
   readonly #sometimes: Sometimes;
-  /** By tag: how long G was when the sync was asked for. */
+  /** The length of the committed log when each sync was requested, by tag. */
   readonly #syncs = new Map<number, number>();
   #settled = false;
   #count = 0;
@@ -39,7 +39,7 @@ export class LedgerLoad implements Load {
   }
 
   start(): void {
-    this.#work();
+    this.#issueOperations();
   }
 
   settle(): void {
@@ -47,7 +47,7 @@ export class LedgerLoad implements Load {
   }
 
   probe(done: () => void): void {
-    const payload = this.#payload();
+    const payload = this.#nextPayload();
     const ask = (): void => {
       if (this.#witness.committed.some((entry) => entry.payload === payload)) return done();
       const leader = this.#ensemble.leader;
@@ -60,7 +60,10 @@ export class LedgerLoad implements Load {
 
   finish(): void {}
 
-  /** SyncFreshness: whatever was delivered anywhere when the sync was asked for has been delivered here when it is answered. */
+  /**
+   * Checks SyncFreshness: a server completes a sync only after delivering every txn that was
+   * committed when the sync was requested.
+   */
   onSynced(sid: Sid, tag: number): void {
     const length = this.#syncs.get(tag);
     if (length === undefined) return;
@@ -70,14 +73,15 @@ export class LedgerLoad implements Load {
     if (delivered < length - 1)
       this.#witness.verdict.fail(
         'SyncFreshness',
-        `server ${sid} answers a sync at entry ${delivered} of G; it had ${length - 1} when it was asked`,
+        `server ${sid} completed a sync with ${delivered} transactions applied, but ${length - 1} were committed before the sync began`,
+        21,
       );
   }
 
-  #work(): void {
+  #issueOperations(): void {
     if (this.#settled) return;
-    this.#clock.setTimer(millis(this.#random, 1, this.#knobs.thinkMs), () => this.#work());
-    // One that still believes that it leads is asked by all means: there the answer is hardest.
+    this.#clock.setTimer(millis(this.#random, 1, this.#knobs.thinkMs), () => this.#issueOperations());
+    // Always sync at a deposed leader, which is the most likely server to answer with stale state.
     for (const sid of this.#ensemble.sids) if (this.#isDeposed(sid)) this.#sync(this.#ensemble.machine(sid) as LedgerMachine);
     const sid = pick(this.#random, this.#ensemble.sids);
     const machine = this.#ensemble.machine(sid);
@@ -86,8 +90,8 @@ export class LedgerLoad implements Load {
     const { replica } = machine;
     const count = between(this.#random, 1, 4);
     for (let i = 0; i < count; i++) {
-      if (replica.isServingLeader) machine.propose(this.#payload());
-      else replica.request(this.#payload());
+      if (replica.isServingLeader) machine.propose(this.#nextPayload());
+      else replica.request(this.#nextPayload());
     }
   }
 
@@ -103,7 +107,7 @@ export class LedgerLoad implements Load {
     replica.sync(tag);
   }
 
-  #payload(): Uint8Array {
+  #nextPayload(): Uint8Array {
     const writer = new JuteWriter();
     writer.int(++this.#count);
     return writer.finish();

@@ -1,17 +1,17 @@
-/** The smallest replicated state machine: it remembers how many txns it was given and a digest of them in their order. */
+/** A minimal replicated state machine: a count of txns and an order-sensitive digest of them. */
 import { assert, JuteReader, JuteWriter, type Zxid } from '@quorate/protocol';
 import { type Application, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab';
 import { joined } from '../check/witness.js';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
 
-/** A server without anything above Zab. */
+/** A server that runs only Zab and the ledger. */
 export class LedgerMachine implements Machine, Application {
   readonly replica: Replica;
   readonly #onSynced: (tag: number) => void;
   #count = 0;
   #digest = 0;
   #last = 0 as Zxid;
-  /** What it has proposed last as the leader that it is. */
+  /** The last txn that this server has proposed since it became the leader. */
   #lastProposed = 0 as Zxid;
 
   constructor(context: MachineContext, onSynced: (sid: Sid, tag: number) => void) {
@@ -67,7 +67,7 @@ export class LedgerMachine implements Machine, Application {
     this.#last = lastZxidOf(run);
   }
 
-  /** In several pieces, few as its bytes are. */
+  /** Returns the state in three pieces, to exercise multi-piece snapshots. */
   snapshot(): Uint8Array[] {
     const bytes = this.state();
     return [bytes.subarray(0, 4), bytes.subarray(4, 8), bytes.subarray(8)];
@@ -88,11 +88,10 @@ export class LedgerMachine implements Machine, Application {
     this.#lastProposed = this.replica.propose(payload);
   }
 
-  /** Between two epochs of one leader nothing that was proposed is lost. */
+  /** Asserts that a leader loses no proposal when it moves on to its next epoch. */
   onStatus({ state, serving }: Status): void {
     if (state !== 'LEADING') this.#lastProposed = 0 as Zxid;
-    else if (serving)
-      assert(this.#last >= this.#lastProposed, 'a leader that goes on in its next epoch has delivered all that it had proposed');
+    else if (serving) assert(this.#last >= this.#lastProposed, 'a leader delivers all its proposals before it serves in its next epoch');
   }
 
   onRequest(_from: Sid, payload: Uint8Array): void {

@@ -1,11 +1,11 @@
-/** The work that an ensemble is given during a run. */
+/** The workload of a simulation. */
 export interface Load {
-  /** Begins, in the first moment of the run. */
+  /** Starts the workload at the beginning of the run. */
   start(): void;
-  /** Takes up nothing new; what is under way goes on. */
+  /** Stops issuing operations. Pending ones continue. */
   settle(): void;
-  /** Asks for one write, in a healed world: `done` once it is acknowledged. It tries for as long as it is let. */
+  /** Retries one write after the faults have ended, and calls `done` when it is acknowledged. */
   probe(done: () => void): void;
-  /** The last word: what can only be told when all is quiet. */
+  /** Runs the checks that are possible only at the end of the run. */
   finish(): void;
 }

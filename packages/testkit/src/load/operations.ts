@@ -1,4 +1,4 @@
-/** What clients ask for: small trees, few paths, so that requests of different clients meet. */
+/** Generates client requests. They use few paths, so that different clients conflict. */
 import type { Random } from '@quorate/ports';
 import {
   type Acl,
@@ -22,7 +22,7 @@ import { between, chance, pick } from '../world/random-streams.js';
 import { largeRequests } from './large-requests.js';
 import type { TreeSketch } from './tree-sketch.js';
 
-/** What tells data from all others. */
+/** The length of the prefix that makes each value unique. */
 const DATA_BYTES_MIN = 6;
 
 const DIRECTORIES = 4;
@@ -38,7 +38,7 @@ const DIRECTORY_MODES = [CreateMode.PERSISTENT, CreateMode.PERSISTENT, CreateMod
 
 const { READ, WRITE, CREATE, DELETE, ADMIN, ALL } = Permission;
 
-/** What is not open to everybody: somebody can always take it away again, and it is read by some, or changed by some, or by nobody. */
+/** Restrictive ACLs with various readers and writers. Some client can always replace each one. */
 const ACLS: readonly (readonly Acl[])[] = [
   CREATOR_ALL_ACL,
   [by(ANN.id, ALL), anybody(READ)],
@@ -59,13 +59,13 @@ const LIMITS: readonly string[] = [
   'count=-1,bytes=-1',
 ];
 
-/** Nobody can have these. */
+/** ACLs that the server must reject. */
 const WRONG_ACLS: readonly (readonly Acl[])[] = [[], [{ perms: ALL, id: { scheme: 'nobody', id: 'knows' } }]];
 
 export class Operations {
   readonly #random: Random;
   readonly #sketch: TreeSketch;
-  /** The shortest TTL of those that are asked for. */
+  /** The shortest TTL to request. */
   readonly #ttlMs: number;
   readonly #quotas: boolean;
   #count = 0;
@@ -82,19 +82,19 @@ export class Operations {
     const draw = between(this.#random, 0, 99);
     if (draw < 20) return this.#create();
     if (draw < 32) return { type: OpCode.setData, path: this.#path(), data: this.#data(), version: this.#version() };
-    if (draw < 43) return { type: OpCode.delete, path: this.#deletable(), version: this.#version() };
+    if (draw < 43) return { type: OpCode.delete, path: this.#pathToDelete(), version: this.#version() };
     if (draw < 67) return this.#read();
-    if (draw < 70) return { type: OpCode.addWatch, path: this.#watched(), mode: pick(this.#random, Object.values(AddWatchMode)) };
-    if (draw < 74) return this.#watcher();
+    if (draw < 70) return { type: OpCode.addWatch, path: this.#watchedPath(), mode: pick(this.#random, Object.values(AddWatchMode)) };
+    if (draw < 74) return this.#checkOrRemoveWatches();
     if (draw < 78) return { type: OpCode.getACL, path: this.#path() };
     if (draw < 82) return { type: OpCode.setACL, path: this.#path(), acl: this.#acl(600), version: this.#version() };
-    if (draw < 90) return chance(this.#random, 200) ? this.#chain() : this.#multi();
+    if (draw < 90) return chance(this.#random, 200) ? this.#dependentMulti() : this.#multi();
     if (draw < 94) return { type: OpCode.sync, path: this.#path() };
-    if (draw < 98) return this.#question();
-    return this.#wrong();
+    if (draw < 98) return this.#otherRead();
+    return this.#invalidRequest();
   }
 
-  /** What may depend on the order in which it is judged: a change of what is permitted, and what that may not permit any more. */
+  /** Returns a setACL followed by requests that it may forbid, so that their order matters. */
   restriction(): readonly Request[] {
     const path = this.#path();
     return [
@@ -104,13 +104,13 @@ export class Operations {
     ];
   }
 
-  /** Reads that wait behind a write. */
+  /** Returns a write and some reads that must wait for it. */
   beforeProof(): readonly Request[] {
     const write: Request = { type: OpCode.setData, path: this.#path(), data: this.#data(), version: -1 };
     return [write, ...[1, 2, 3].map((): Request => ({ type: OpCode.getData, path: this.#path(), watch: false }))];
   }
 
-  /** A znode that belongs to the client's session. */
+  /** Returns a request that creates an ephemeral znode. */
   ephemeral(): Request {
     const sequential = chance(this.#random, 500);
     const path = sequential ? `${this.#directory()}/s-` : this.#child();
@@ -118,12 +118,12 @@ export class Operations {
     return { type: OpCode.create, path, data: this.#data(), acl: OPEN_ACL_UNSAFE, flags };
   }
 
-  /** Something that is large in one way. */
+  /** Returns requests that are large in one respect. */
   large(): readonly Request[] {
     return largeRequests(this.#random, this.#directory(), `large-${++this.#count}`);
   }
 
-  /** Sets the quota of a directory, changes it, or looks at what is used. */
+  /** Returns a request that creates or changes a directory's quota, or reads its usage. */
   #quota(): Request {
     const directory = `/d${between(this.#random, 0, 1)}`;
     const draw = between(this.#random, 0, 9);
@@ -139,7 +139,7 @@ export class Operations {
     const directory = this.#directory();
     if (!this.#sketch.has(directory) || chance(this.#random, 80)) {
       const flags = pick(this.#random, DIRECTORY_MODES);
-      return { type: this.#creation(flags), path: directory, data: this.#data(), acl: this.#acl(100), flags };
+      return { type: this.#createOpCode(flags), path: directory, data: this.#data(), acl: this.#acl(100), flags };
     }
     const flags = pick(this.#random, CHILD_MODES);
     const sequential =
@@ -150,44 +150,44 @@ export class Operations {
     const path = sequential ? `${parent}/s-` : chance(this.#random, 200) ? this.#grandchild() : this.#missingChild();
     const made = { path, data: this.#data(), acl: this.#acl(300), flags };
     if (flags !== CreateMode.PERSISTENT_WITH_TTL && flags !== CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL)
-      return { type: this.#creation(flags), ...made };
+      return { type: this.#createOpCode(flags), ...made };
     return { type: OpCode.createTTL, ...made, ttl: between(this.#random, this.#ttlMs, this.#ttlMs * 8) };
   }
 
-  /** The operations that can make a znode of this mode. */
-  #creation(flags: CreateMode): CreateRequest['type'] {
+  /** Picks an opcode that can create a znode of this mode. */
+  #createOpCode(flags: CreateMode): CreateRequest['type'] {
     const types = [OpCode.create, OpCode.create2] as const;
     return flags === CreateMode.CONTAINER ? pick(this.#random, [...types, OpCode.createContainer]) : pick(this.#random, types);
   }
 
   #read(): Request {
     const draw = between(this.#random, 0, 99);
-    if (draw < 8) return { type: OpCode.getAllChildrenNumber, path: this.#readable() };
+    if (draw < 8) return { type: OpCode.getAllChildrenNumber, path: this.#pathToRead() };
     const type =
       draw < 42 ? OpCode.getData : draw < 68 ? OpCode.exists : pick(this.#random, [OpCode.getChildren, OpCode.getChildren2] as const);
-    return { type, path: this.#readable(), watch: chance(this.#random, 350) };
+    return { type, path: this.#pathToRead(), watch: chance(this.#random, 350) };
   }
 
-  /** Several reads at once, or what is no znode's affair. */
-  #question(): Request {
+  /** Returns a whoAmI, getEphemerals or multiRead request. */
+  #otherRead(): Request {
     const draw = between(this.#random, 0, 3);
     if (draw === 0) return { type: OpCode.whoAmI };
     if (draw === 1) return { type: OpCode.getEphemerals, prefixPath: chance(this.#random, 300) ? '/' : this.#directory() };
     const ops = Array.from({ length: between(this.#random, 0, 4) }, (): MultiReadOp => {
       const type = pick(this.#random, [OpCode.getData, OpCode.getChildren] as const);
-      return { type, path: this.#readable(), watch: chance(this.#random, 100) };
+      return { type, path: this.#pathToRead(), watch: chance(this.#random, 100) };
     });
     return { type: OpCode.multiRead, ops };
   }
 
-  /** Asks for watches, or takes them back, where there are some or not. */
-  #watcher(): Request {
+  /** Returns a request about watches that may or may not exist. */
+  #checkOrRemoveWatches(): Request {
     const type = chance(this.#random, 300) ? OpCode.checkWatches : OpCode.removeWatches;
-    return { type, path: this.#watched(), watcherType: pick(this.#random, Object.values(WatcherType)) };
+    return { type, path: this.#watchedPath(), watcherType: pick(this.#random, Object.values(WatcherType)) };
   }
 
-  /** Few, so that what was set is taken back. */
-  #watched(): string {
+  /** Picks from only a few paths, so that removeWatches often finds a watch. */
+  #watchedPath(): string {
     return chance(this.#random, 150) ? '/' : this.#directory();
   }
 
@@ -198,14 +198,14 @@ export class Operations {
       const draw = between(this.#random, 0, 3);
       if (draw === 0) ops.push(this.#create());
       else if (draw === 1) ops.push({ type: OpCode.setData, path: this.#path(), data: this.#data(), version: -1 });
-      else if (draw === 2) ops.push({ type: OpCode.delete, path: this.#deletable(), version: -1 });
+      else if (draw === 2) ops.push({ type: OpCode.delete, path: this.#pathToDelete(), version: -1 });
       else ops.push({ type: OpCode.check, path: this.#path(), version: this.#version() });
     }
     return { type: OpCode.multi, ops };
   }
 
-  /** A multi in which each operation needs those before it. */
-  #chain(): Request {
+  /** Returns a multi in which each operation depends on the earlier ones. */
+  #dependentMulti(): Request {
     const path = this.#missingChild();
     const { data, acl } = { data: this.#data(), acl: OPEN_ACL_UNSAFE };
     const numbered = { type: OpCode.create, path: `${path}/s-`, data, acl, flags: CreateMode.PERSISTENT_SEQUENTIAL } as const;
@@ -222,8 +222,8 @@ export class Operations {
     return { type: OpCode.multi, ops: ops.slice(0, between(this.#random, 2, ops.length)) };
   }
 
-  /** What nobody should ask for. */
-  #wrong(): Request {
+  /** Returns a request that the server must reject. */
+  #invalidRequest(): Request {
     const draw = between(this.#random, 0, 5);
     const path = this.#child();
     const { data, acl } = { data: this.#data(), acl: OPEN_ACL_UNSAFE };
@@ -236,7 +236,7 @@ export class Operations {
     return { type: OpCode.createContainer, path, data, acl, flags: pick(this.#random, [CreateMode.PERSISTENT, CreateMode.EPHEMERAL]) };
   }
 
-  #deletable(): string {
+  #pathToDelete(): string {
     const leaf = chance(this.#random, 700) ? this.#sketch.pick(this.#random, (path) => this.#sketch.isLeaf(path)) : undefined;
     return leaf ?? this.#path();
   }
@@ -249,7 +249,7 @@ export class Operations {
     return `${this.#directory()}/c${between(this.#random, 0, CHILDREN - 1)}`;
   }
 
-  /** Below a directory that is there, as far as is known, where it is not, as far as is known. */
+  /** Picks a path that probably does not exist, in a directory that probably does. */
   #missingChild(): string {
     for (let tries = 0; tries < CHILDREN; tries++) {
       const child = this.#child();
@@ -258,12 +258,12 @@ export class Operations {
     return this.#child();
   }
 
-  /** Where its parent is an ephemeral, or is not there, it cannot be. */
+  /** Picks a path at depth three. Its parent may be missing or ephemeral, so creation may fail. */
   #grandchild(): string {
     return `${this.#sketch.pick(this.#random, (path) => path.includes('/c') && !path.endsWith('/g')) ?? this.#child()}/g`;
   }
 
-  /** Most often one that is there, as far as is known. */
+  /** Picks a path, usually one that is believed to exist. */
   #path(): string {
     const known = chance(this.#random, 650) ? this.#sketch.pick(this.#random, () => true) : undefined;
     if (known !== undefined) return known;
@@ -272,16 +272,16 @@ export class Operations {
     return draw < 90 ? this.#child() : `${this.#child()}/g`;
   }
 
-  #readable(): string {
+  #pathToRead(): string {
     return chance(this.#random, 30) ? '/' : this.#path();
   }
 
-  /** Restricted in so many of a thousand. */
+  /** Returns a restrictive ACL with the given probability, or else the open ACL. */
   #acl(permille: number): readonly Acl[] {
     return chance(this.#random, permille) ? pick(this.#random, ACLS) : OPEN_ACL_UNSAFE;
   }
 
-  /** Any, or one that may be right. */
+  /** Returns −1 (any version) or a guess. */
   #version(): number {
     return chance(this.#random, 600) ? -1 : between(this.#random, 0, 4);
   }
@@ -296,7 +296,7 @@ export class Operations {
   }
 }
 
-/** Returns 6 for most draws. One of 256 gives a length of any magnitude up to 256 KiB, the larger the rarer. */
+/** Returns 6, except for one draw in 256, which gives a length of any magnitude up to 256 KiB. */
 function lengthOf(draw: number): number {
   if ((draw & 0xff) !== 0) return DATA_BYTES_MIN;
   return DATA_BYTES_MIN + ((draw >>> 14) >>> ((draw >>> 8) & 0xf));

@@ -1,4 +1,4 @@
-/** A whole server as a machine of the simulation: unchanged, over simulated ports, with a door for its clients. */
+/** Runs the real `Server` on simulated ports and connects it to the simulated clients. */
 import { OpCode, type Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
 import type { Input, Sid, Status } from '@quorate/zab';
@@ -7,10 +7,13 @@ import type { Sometimes } from '../simulation/sometimes.js';
 import { between, chance, millis } from '../world/random-streams.js';
 import type { ClientWire, Door, ServerEnd } from './client-wire.js';
 
-/** A leader whose timer of half a tick has not come for so long has stood still for more than two ticks, by which it knows it. */
+/**
+ * The gap between two firings of the leader's half-tick timer that proves a pause of more than two
+ * ticks. The leader must notice such a pause.
+ */
 const TICKS_OF_A_STALL = 3;
 
-/** Where these stand in the header of a txn. */
+/** Byte offsets in the header of a txn. */
 const CXID_AT = 8;
 const TYPE_AT = 28;
 
@@ -21,7 +24,7 @@ export class ServerMachine implements Machine {
   readonly #sometimes: Sometimes;
   #ends: Set<ServerEnd> = new Set();
   #serves = false;
-  /** When the leader's timer has come last, while it served. */
+  /** The time of the last tick since the server's status changed. */
   #lastTickMs: number | undefined;
 
   constructor(context: MachineContext, wire: ClientWire, sometimes: Sometimes) {
@@ -76,7 +79,7 @@ export class ServerMachine implements Machine {
     this.server.start();
   }
 
-  /** Its clients may not get all that it has sent, and learn of its end late. */
+  /** Simulates a crash. Some replies may be lost, and some clients see the close only late. */
   stop(): void {
     const { random, process } = this.#context;
     if (this.#serves) this.#wire.disturb();
@@ -138,7 +141,7 @@ export class ServerMachine implements Machine {
     if (process.now() - this.#lastTickMs > TICKS_OF_A_STALL * knobs.tickTimeMs) this.#wire.checker.onStalled(this.sid);
   }
 
-  /** Looks only as far as it must, for there are many. */
+  /** Detects a txn that expires a session. For speed, it reads only the header. */
   #onProposed(payload: Uint8Array): void {
     const header = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
     if (header.getInt32(TYPE_AT) !== OpCode.closeSession || header.getInt32(CXID_AT) !== 0) return;

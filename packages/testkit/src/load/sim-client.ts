@@ -1,4 +1,4 @@
-/** One client of the simulation: an unchanged `ClientMachine`, what it asks for, and what becomes of it. */
+/** A simulated client: the real `ClientMachine`, with its workload and its faults. */
 import { Call, ClientMachine, type SessionIdentity } from '@quorate/client';
 import type { Random, VirtualClock } from '@quorate/ports';
 import { type AuthRequest, type ErrorName, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
@@ -12,25 +12,25 @@ import type { ClientEnd, ClientWire } from './client-wire.js';
 import { Operations } from './operations.js';
 import type { TreeSketch } from './tree-sketch.js';
 
-/** Requests that a client lets stand unanswered before it waits. */
+/** The number of pending requests at which a client stops sending more. */
 const UNANSWERED_MAX = 12;
 
-/** How often a client asks for something large: about once in two seeds. */
+/** The probability of a large request, which comes to about one in two seeds. */
 const LARGE_PERMILLE = 2;
 
-/** What a client proves from the start. */
-const WHO: readonly (readonly Identity[])[] = [[], [], [ANN], [ANN], [BOB], [ANN, BOB]];
+/** The sets of identities that a new client may authenticate as. */
+const INITIAL_IDENTITIES: readonly (readonly Identity[])[] = [[], [], [ANN], [ANN], [BOB], [ANN, BOB]];
 
 export interface SimClientOptions {
   readonly id: number;
   readonly knobs: Knobs;
   readonly clock: VirtualClock;
   readonly random: Random;
-  /** For the machine itself, so that the work does not change with it. */
+  /** A separate stream for the `ClientMachine`, so that its draws do not change the workload. */
   readonly machineRandom: Random;
   readonly wire: ClientWire;
   readonly sids: readonly Sid[];
-  /** What all clients believe together. */
+  /** The clients' shared guess at the tree. */
   readonly sketch: TreeSketch;
   readonly verdict: Verdict;
 }
@@ -45,7 +45,7 @@ export class SimClient {
   #ends = new Set<ClientEnd>();
   #closing = false;
   #settled = false;
-  /** Until then it asks for nothing by itself. */
+  /** The time until which the client's own workload is suspended. */
   #quietUntilMs = 0;
 
   constructor(options: SimClientOptions) {
@@ -64,33 +64,33 @@ export class SimClient {
     return this.#machine?.sessionId ?? 0n;
   }
 
-  /** What proves the session its own; undefined while it has none. */
+  /** The id and password of the session, if there is one. */
   get session(): SessionIdentity | undefined {
     const machine = this.#machine;
     return machine === undefined || machine.sessionId === 0n ? undefined : { id: machine.sessionId, password: machine.password };
   }
 
-  /** Where its newest connection goes, open or not yet; undefined while it has none. */
+  /** The host of the newest connection, which may still be opening. */
   get serverHost(): string | undefined {
     return [...this.#ends].at(-1)?.peerHost;
   }
 
-  /** Whether it is connected and not about to leave. */
+  /** True if the client is connected and is not closing its session. */
   get isReady(): boolean {
     return this.#machine?.state === 'CONNECTED' && !this.#closing;
   }
 
   start(): void {
-    this.#open();
-    this.#work();
+    this.#startSession();
+    this.#issueRequests();
   }
 
-  /** Takes up nothing new. */
+  /** Stops issuing requests. */
   settle(): void {
     this.#settled = true;
   }
 
-  /** Ends without a goodbye; a new client comes after a while, with a session of its own. */
+  /** Ends the client without closing its session. A new client with a new session starts later. */
   crash(): void {
     if (this.#process === undefined) return;
     for (const end of this.#ends)
@@ -100,104 +100,107 @@ export class SimClient {
       });
     this.#machine?.abandon();
     this.#process.end();
-    this.#gone();
+    this.#restartLater();
   }
 
-  /** Loses its connection, by no fault of its own. */
+  /** Resets the client's connection. Returns false if it has none. */
   cut(): boolean {
     const open = [...this.#ends];
     for (const end of open) end.reset();
     return open.length > 0;
   }
 
-  /** Asks for so many things at once, where it is connected. */
+  /** Sends `count` requests at once, if the client is connected. */
   askFor(count: number): void {
-    if (this.isReady) for (let i = 0; i < count; i++) this.#ask(this.#operations.next());
+    if (this.isReady) for (let i = 0; i < count; i++) this.#sendRequest(this.#operations.next());
   }
 
-  /** Asks for nothing by itself for a while. */
+  /** Suspends the client's own workload for a while. */
   rest(ms: number): void {
     this.#quietUntilMs = this.#options.clock.now() + ms;
   }
 
-  /** Submits one request; `done` hears the reply, or that none will come. */
+  /** Submits a request. `done` gets the reply, or undefined if none will come. */
   submit(request: Request, done: (reply: ReplyMessage | undefined) => void): void {
     this.#machine?.submit(new SimCall(request, this.#options.verdict, done));
   }
 
-  #open(): void {
+  #startSession(): void {
     const { clock, knobs, wire, id, machineRandom } = this.#options;
     const process = new SimProcess(clock);
     this.#ends = new Set();
     this.#closing = false;
     this.#process = process;
     this.#machine = new ClientMachine({
-      connector: wire.connector({ client: id, process, sids: this.#known(), ends: this.#ends }),
+      connector: wire.connector({ client: id, process, sids: this.#chooseServers(), ends: this.#ends }),
       clock: process,
       random: machineRandom,
       sessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs,
       canBeReadOnly: knobs.readOnlyMode && chance(this.#random, 700),
       onState: (state) => {
-        if (state === 'EXPIRED' || state === 'CLOSED' || state === 'AUTH_FAILED') process.defer(() => this.#gone());
+        if (state === 'EXPIRED' || state === 'CLOSED' || state === 'AUTH_FAILED') process.defer(() => this.#restartLater());
       },
     });
     this.#machine.start();
-    for (const identity of pick(this.#random, WHO)) this.#prove(identity);
+    for (const identity of pick(this.#random, INITIAL_IDENTITIES)) this.#authenticate(identity);
   }
 
-  /** The servers that it tries. Where its own server alone knows its session, it had better come back to that. */
-  #known(): readonly Sid[] {
+  /** Returns the servers to try. Favours one server if a local session is known only there. */
+  #chooseServers(): readonly Sid[] {
     const { knobs, sids } = this.#options;
     if (knobs.sessions === 'ensemble' || chance(this.#random, 300)) return sids;
     const home = pick(this.#random, sids);
     return [...sids, ...sids.map(() => home)];
   }
 
-  #gone(): void {
+  #restartLater(): void {
     if (this.#machine === undefined) return;
     this.#machine = undefined;
     this.#process = undefined;
     this.#options.clock.setTimer(millis(this.#random, 1, 500), () => {
-      if (this.#machine === undefined) this.#open();
+      if (this.#machine === undefined) this.#startSession();
     });
   }
 
-  #work(): void {
+  #issueRequests(): void {
     const { clock, knobs } = this.#options;
     if (this.#settled) return;
-    clock.setTimer(millis(this.#random, 1, knobs.thinkMs * 2), () => this.#work());
+    clock.setTimer(millis(this.#random, 1, knobs.thinkMs * 2), () => this.#issueRequests());
     const machine = this.#machine;
     if (machine === undefined || this.#process?.isPaused === true || this.#closing || machine.pending >= UNANSWERED_MAX) return;
     if (clock.now() < this.#quietUntilMs) return;
     if (chance(this.#random, 3)) {
-      // What was asked for just before is still on its way when the session ends, and must go with it (ZOOKEEPER-1208).
-      for (let i = between(this.#random, 0, 3); i > 0; i--) this.#ask(this.#operations.ephemeral());
+      // Ephemerals that are still in flight must be deleted with the session (ZOOKEEPER-1208).
+      for (let i = between(this.#random, 0, 3); i > 0; i--) this.#sendRequest(this.#operations.ephemeral());
       this.#closing = true;
       machine.close(() => {});
       return;
     }
-    // What comes of it stays out of the sketch, which has room for few paths.
+    // Large requests bypass the sketch, which holds only a few paths.
     if (chance(this.#random, LARGE_PERMILLE)) for (const request of this.#operations.large()) this.submit(request, () => {});
-    if (chance(this.#random, 15)) for (const request of this.#operations.restriction()) this.#ask(request);
+    if (chance(this.#random, 15)) for (const request of this.#operations.restriction()) this.#sendRequest(request);
     if (chance(this.#random, 12)) {
-      // What is asked before a proof, and waits, is not judged by it.
-      for (const request of this.#operations.beforeProof()) this.#ask(request);
-      this.#prove(pick(this.#random, [ANN, BOB]));
+      // The new identity must not apply to earlier requests that are still queued.
+      for (const request of this.#operations.beforeProof()) this.#sendRequest(request);
+      this.#authenticate(pick(this.#random, [ANN, BOB]));
     }
-    if (chance(this.#random, 1)) this.#prove(undefined);
-    // Some speak in bursts, so that requests are on their way together.
+    if (chance(this.#random, 1)) this.#authenticate(undefined);
+    // Bursts put several requests in flight at once.
     const count = chance(this.#random, 150) ? between(this.#random, 2, 5) : 1;
-    for (let i = 0; i < count; i++) this.#ask(this.#operations.next());
+    for (let i = 0; i < count; i++) this.#sendRequest(this.#operations.next());
   }
 
-  /** On this connection and every later one; by a scheme that nobody knows where there is nothing to prove, which ends the client. */
-  #prove(identity: Identity | undefined): void {
+  /**
+   * Authenticates on this and every later connection. Without an identity it uses an unknown
+   * scheme, which ends the client.
+   */
+  #authenticate(identity: Identity | undefined): void {
     const auth = identity?.auth ?? new Uint8Array(0);
     const request: AuthRequest = { type: OpCode.auth, authType: 0, scheme: identity === undefined ? 'nobody' : 'digest', auth };
     this.#machine?.addAuth(new SimCall(request, this.#options.verdict, () => {}) as SimCall & { readonly request: AuthRequest });
   }
 
-  #ask(request: Request): void {
+  #sendRequest(request: Request): void {
     this.submit(request, (reply) => {
       if (reply === undefined) return;
       this.#options.sketch.heard(request, reply);
@@ -206,9 +209,9 @@ export class SimClient {
   }
 }
 
-function hearNothing(): void {}
+function ignoreEvent(): void {}
 
-/** A call that is told its outcome exactly once, and is not lied to about whether it was sent. */
+/** A call that checks that it gets only one outcome, and no "had no effect" once it was sent. */
 class SimCall extends Call {
   readonly #verdict: Verdict;
   readonly #done: (reply: ReplyMessage | undefined) => void;
@@ -216,24 +219,24 @@ class SimCall extends Call {
 
   constructor(request: Request, verdict: Verdict, done: (reply: ReplyMessage | undefined) => void) {
     // The watcher does nothing; the client registers the watch for it.
-    super(request, request.type === OpCode.addWatch || ('watch' in request && request.watch) ? hearNothing : undefined);
+    super(request, request.type === OpCode.addWatch || ('watch' in request && request.watch) ? ignoreEvent : undefined);
     this.#verdict = verdict;
     this.#done = done;
   }
 
   override onReply(reply: ReplyMessage): void {
-    this.#once();
+    this.#countOutcome();
     this.#done(reply);
   }
 
   override onFailure(code: ErrorName): void {
-    this.#once();
+    this.#countOutcome();
     if (code !== 'CONNECTION_LOSS' && this.xid !== 0)
-      this.#verdict.fail('KnownOutcome', `request ${this.xid} was sent, and its caller is told ${code}, which says that it had no effect`);
+      this.#verdict.fail('KnownOutcome', `request ${this.xid} was sent, but failed with ${code}, which promises that it had no effect`);
     this.#done(undefined);
   }
 
-  #once(): void {
-    if (++this.#outcomes > 1) this.#verdict.fail('KnownOutcome', `request ${this.xid} has two outcomes`);
+  #countOutcome(): void {
+    if (++this.#outcomes > 1) this.#verdict.fail('KnownOutcome', `request ${this.xid} completed twice`);
   }
 }

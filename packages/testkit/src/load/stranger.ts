@@ -1,6 +1,7 @@
 /**
- * Somebody who comes in the name of a session that is not its own: an unchanged `ClientMachine` that was told of it. Without the right password it must be
- * sent away, and the session must not notice; with it, it has the session, as a second process of its client would, until the client takes it back.
+ * A real `ClientMachine` that tries to resume another client's session. With a wrong password it
+ * must be refused, without any effect on the session. With the right password it holds the session,
+ * like a second process of the owner, until the owner takes it back.
  */
 import { ClientMachine, type SessionIdentity } from '@quorate/client';
 import type { Random, VirtualClock } from '@quorate/ports';
@@ -11,7 +12,7 @@ import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';
 
 export interface StrangerOptions {
-  /** Its number among the clients. */
+  /** The stranger's client number. */
   readonly id: number;
   readonly knobs: Knobs;
   readonly clock: VirtualClock;
@@ -29,7 +30,7 @@ export class Stranger {
     this.#options = options;
   }
 
-  /** Comes to one of these servers for this session, with its password or with another one; not while it is with another session yet. */
+  /** Tries to resume the session at one of the servers. Does nothing during an earlier visit. */
   visit(session: SessionIdentity, knowsPassword: boolean, sids: readonly Sid[]): void {
     if (this.#machine !== undefined) return;
     const { id, knobs, clock, random, wire } = this.#options;
@@ -50,7 +51,7 @@ export class Stranger {
     this.#machine.start();
   }
 
-  /** Goes, without a goodbye. */
+  /** Disconnects without closing the session. */
   leave(): void {
     const { random } = this.#options;
     if (chance(random, 300)) for (const end of this.#ends) end.vanish({ unsent: 0, delayMs: millis(random, 0, 2000) });
@@ -62,7 +63,7 @@ export class Stranger {
   }
 }
 
-/** One bit of it is another. */
+/** Returns a copy of the password with one bit flipped. */
 function spoilt(random: Random, password: Uint8Array): Uint8Array {
   const bytes = password.slice();
   const at = between(random, 0, bytes.length - 1);

@@ -1,13 +1,13 @@
 /**
- * What the clients of a run, taken together, believe to be in the tree: enough for most requests to make sense, and wrong often enough, for answers get lost,
- * sessions end and others are quicker.
+ * The clients' shared guess at which znodes exist. It is good enough for most requests to make
+ * sense. Lost replies, expired sessions and races still make it wrong often.
  */
 
 import type { Random } from '@quorate/ports';
 import { ErrorCode, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
 import { pick } from '../world/random-streams.js';
 
-/** Paths that are remembered; the oldest goes first. */
+/** The number of paths to remember. The oldest is evicted first. */
 const PATHS_MAX = 40;
 
 export class TreeSketch {
@@ -17,7 +17,7 @@ export class TreeSketch {
     return this.#paths.has(path);
   }
 
-  /** One of the paths that fit; undefined where there is none. */
+  /** Picks a path that satisfies `fits`, or returns undefined if there is none. */
   pick(random: Random, fits: (path: string) => boolean): string | undefined {
     const paths = [...this.#paths].filter(fits);
     return paths.length === 0 ? undefined : pick(random, paths);
@@ -28,7 +28,7 @@ export class TreeSketch {
     return true;
   }
 
-  /** An answer says what was there when it was given. */
+  /** Updates the sketch from a reply. */
   heard(request: Request, { err, response }: ReplyMessage): void {
     if (response?.type === OpCode.multi) {
       for (const result of response.results) if ('path' in result) this.#add(result.path);

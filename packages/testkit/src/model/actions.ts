@@ -1,4 +1,4 @@
-/** What may happen next in a world, and what comes of it. */
+/** The transitions of the model: which actions are enabled in a world, and their results. */
 import type { Sid, TimerName } from '@quorate/zab';
 import { Draft } from './draft.js';
 import { elect } from './elect.js';
@@ -7,30 +7,30 @@ import type { Scope } from './scope.js';
 import type { Server, Wire, World } from './world.js';
 
 export type Action =
-  /** The oldest thing on a channel arrives at one of its ends: the opening, or a message. */
+  /** The oldest item on a channel, its opening or a message, arrives at one end. */
   | { readonly type: 'receive'; readonly wire: number; readonly end: 'learner' | 'leader' }
-  /** One end learns that the other has closed, and never gets what was still on the way. */
+  /** One end learns that the other has closed. Messages in flight to it are lost. */
   | { readonly type: 'close'; readonly wire: number; readonly end: 'learner' | 'leader' }
   | { readonly type: 'notify'; readonly from: Sid; readonly to: Sid }
   /** The oldest `count` orders are flushed and completed. */
   | { readonly type: 'complete'; readonly sid: Sid; readonly count: number }
-  /** The application has answered `takeSnapshot`. */
+  /** The server receives the oldest pending answer to an effect such as `readSnapshot`. */
   | { readonly type: 'answer'; readonly sid: Sid }
   | { readonly type: 'timer'; readonly sid: Sid; readonly name: TimerName; readonly spends: boolean }
   | { readonly type: 'propose'; readonly sid: Sid }
-  /** A leader ticks, and has just heard all that follow it. */
+  /** A leader ticks right after hearing from all its learners. */
   | { readonly type: 'beat'; readonly sid: Sid }
   | { readonly type: 'handOver'; readonly sid: Sid }
-  /** The oldest `flushed` orders are on the disk, and the server is gone. */
+  /** The server crashes, and only its oldest `flushed` pending orders reach the disk. */
   | { readonly type: 'crash'; readonly sid: Sid; readonly flushed: number }
   /** A server that is down loses its store. */
   | { readonly type: 'wipe'; readonly sid: Sid }
   | { readonly type: 'restart'; readonly sid: Sid }
   | { readonly type: 'cut'; readonly wire: number }
-  /** Some servers hold an election, or let others join what they have elected, in one step. */
+  /** Some servers elect a leader, or join an elected one, in a single step. */
   | { readonly type: 'elect'; readonly members: readonly Sid[] };
 
-/** Everything that may happen, in an order that depends on the world alone. */
+/** Returns all enabled actions, in a deterministic order. */
 export function actionsOf(world: World, scope: Scope): Action[] {
   const actions: Action[] = [];
   world.wires.forEach((wire, index) => addWireActions(actions, { wire, index, canCut: world.used.cuts < scope.cuts }));
@@ -65,7 +65,7 @@ function addServerActions(actions: Action[], { server, world, scope }: { server:
   if (timers.election === 'paced' && scope.from === 'start') actions.push({ type: 'timer', sid, name: 'election', spends: false });
   if (used.timeouts < scope.timeouts) {
     if (timers.election === 'again' && scope.from === 'start') actions.push({ type: 'timer', sid, name: 'election', spends: true });
-    // The pause before all are asked again, or whoever is asked does not answer.
+    // This timer ends the pause between two rounds of MEND, or the wait for an answer.
     if (timers.mend) actions.push({ type: 'timer', sid, name: 'mend', spends: true });
     if (timers.init) actions.push({ type: 'timer', sid, name: 'init', spends: true });
     if (timers.tick) actions.push({ type: 'timer', sid, name: 'tick', spends: true });
@@ -92,9 +92,9 @@ function bits(mask: number): number {
 }
 
 /**
- * The world after an action; undefined where it comes to nothing.
+ * Returns the world after an action, or undefined if the action has no effect.
  *
- * @throws PropertyViolation where a property does not hold.
+ * @throws PropertyViolation if a property does not hold.
  */
 export function perform(
   world: World,

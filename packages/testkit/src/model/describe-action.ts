@@ -1,4 +1,4 @@
-/** A step in words. */
+/** Describes the steps of a counterexample. */
 import type { Notification, Sid } from '@quorate/zab';
 import { describeMessage, describeRun } from '../trace/describe-message.js';
 import type { Action } from './actions.js';
@@ -10,15 +10,15 @@ export function describeAction(world: World, action: Action): string {
   switch (action.type) {
     case 'receive':
     case 'close':
-      return onWire(world, action);
+      return describeChannelAction(world, action);
     case 'notify': {
       const notification = world.mail[(action.from - 1) * world.servers.length + action.to - 1];
-      return `S${action.from} → S${action.to} ${notification === undefined ? '' : inWords(notification)}`;
+      return `S${action.from} → S${action.to} ${notification === undefined ? '' : describeNotification(notification)}`;
     }
     case 'complete':
       return `S${action.sid} flushed: ${ordersOf(world, action.sid).slice(0, action.count).map(describeOrder).join(', ')}`;
     case 'answer':
-      return `S${action.sid} takes what it has asked for`;
+      return `S${action.sid} receives an answer from its driver`;
     case 'timer':
       return `S${action.sid} timer ${action.name}`;
     case 'propose':
@@ -28,12 +28,12 @@ export function describeAction(world: World, action: Action): string {
       const kept = orders.slice(0, action.flushed).join(', ') || 'nothing';
       return orders.length === 0
         ? `S${action.sid} crashes`
-        : `S${action.sid} crashes; of what was ordered it has flushed ${kept}, and not ${orders.slice(action.flushed).join(', ') || 'nothing'}`;
+        : `S${action.sid} crashes; flushed: ${kept}; lost: ${orders.slice(action.flushed).join(', ') || 'nothing'}`;
     }
     case 'beat':
       return `S${action.sid} ticks`;
     case 'handOver':
-      return `S${action.sid} shall hand over`;
+      return `S${action.sid} is asked to hand over`;
     case 'wipe':
       return `the store of S${action.sid} is lost`;
     case 'restart':
@@ -47,7 +47,7 @@ export function describeAction(world: World, action: Action): string {
   }
 }
 
-function onWire(world: World, action: Action & { readonly type: 'receive' | 'close' }): string {
+function describeChannelAction(world: World, action: Action & { readonly type: 'receive' | 'close' }): string {
   const wire = world.wires[action.wire];
   if (wire === undefined) return 'no such channel';
   const { learner, leader, opened } = wire;
@@ -64,7 +64,7 @@ function ordersOf(world: World, sid: Sid): readonly LaneOrder[] {
   return world.servers[sid - 1]?.lane ?? [];
 }
 
-function inWords({ state, electionEpoch, vote }: Notification): string {
+function describeNotification({ state, electionEpoch, vote }: Notification): string {
   return `${state} round ${electionEpoch} vote ${vote.leader} (${name(vote.zxid)} of epoch ${vote.peerEpoch})`;
 }
 

@@ -1,5 +1,6 @@
 /**
- * One step of a world: the parts that it touches are copied, inputs go to the shipped core, its effects are performed, and the properties are asked.
+ * A world during one step. The draft copies the parts that the step changes, feeds inputs to the
+ * real `Peer`, performs its effects and checks the properties.
  */
 import { InvariantError } from '@quorate/protocol';
 import {
@@ -30,7 +31,7 @@ import { EMPTY_STORE, type Entry, entriesOf, flushed, imageOf, type LaneOrder, l
 import { fail } from './violation.js';
 import { NO_TIMERS, printOfServer, printOfWire, type Server, type Wire, type World } from './world.js';
 
-/** Limits of zero: a tick that fires is one too many, so `tick` stands for silence of any length. */
+/** Timing with limits of zero. One tick exceeds them, so it stands for silence of any length. */
 const TIMING = { tickTimeMs: 2, initLimit: 0, syncLimit: 0 };
 
 export class Draft implements Ghosts {
@@ -43,7 +44,7 @@ export class Draft implements Ghosts {
   established: World['established'];
   proposed: readonly Entry[];
   used: Used;
-  /** Where an election is one step: what has been said in it. Undefined in every other step. */
+  /** The notifications in flight during a single-step election. Undefined in other steps. */
   notifications: { readonly from: Sid; readonly to: Sid; readonly notification: Notification }[] | undefined;
 
   constructor(world: World, scope: Scope) {
@@ -67,7 +68,7 @@ export class Draft implements Ghosts {
     this.used = { ...this.used, [what]: this.used[what] + 1 };
   }
 
-  /** The copy of a server that this step may change. */
+  /** Returns the copy of a server that this step may change. */
   server(sid: Sid): Server {
     const server = this.servers[sid - 1] as Server;
     if (this.#copied.has(server)) return server;
@@ -97,7 +98,7 @@ export class Draft implements Ghosts {
     return notification;
   }
 
-  // What happens to a server
+  // Server actions
 
   start(sid: Sid): void {
     const server = this.server(sid);
@@ -114,21 +115,21 @@ export class Draft implements Ghosts {
     this.input(sid, { type: 'start' });
   }
 
-  /** Drops a server. Of what it had ordered the first `flushedOrders` are on its disk. */
+  /** Crashes a server. Only its first `flushedOrders` pending orders reach the disk. */
   crash(sid: Sid, flushedOrders: number): void {
     for (let i = 0; i < flushedOrders; i++) this.#flush(sid);
     const server = this.server(sid);
     Object.assign(server, { peer: undefined, lane: [], timers: NO_TIMERS, answers: [], applied: server.store.covered });
     for (let index = this.#wires.length - 1; index >= 0; index--) {
       const { learner, leader } = this.#wires[index] as Wire;
-      if (learner === sid) this.#shut(index, 'learner');
-      else if (leader === sid) this.#shut(index, 'leader');
+      if (learner === sid) this.#closeEnd(index, 'learner');
+      else if (leader === sid) this.#closeEnd(index, 'leader');
     }
     const { servers } = this.scope;
     this.#mail = this.#mail.map((one, at) => (at % servers === sid - 1 ? undefined : one));
   }
 
-  /** A server that is down loses what it has stored. */
+  /** Erases the store of a server that is down. */
   wipe(sid: Sid): void {
     const server = this.server(sid);
     server.lost = [...server.lost, server.store];
@@ -136,7 +137,7 @@ export class Draft implements Ghosts {
     server.applied = 0;
   }
 
-  /** The oldest orders of a server are flushed, and it is told so. */
+  /** Flushes a server's oldest orders and reports their completion to it. */
   complete(sid: Sid, count: number): void {
     for (let i = 0; i < count; i++) this.#flush(sid);
     this.input(sid, { type: 'completed', count });
@@ -150,7 +151,7 @@ export class Draft implements Ghosts {
     checkFlushed(this, server, before);
   }
 
-  /** Ticks with a limit of zero are silence; here nobody has been silent. */
+  /** Fires a leader's tick without timing out any learner. */
   beat(sid: Sid): void {
     const { learners } = leaderState(this.server(sid));
     for (const learner of learners.values()) learner.silentHalfTicks = -1;
@@ -194,7 +195,7 @@ export class Draft implements Ghosts {
     }
   }
 
-  /** The oldest thing on a channel arrives at one of its ends: its opening, or a message. */
+  /** Delivers the oldest item on a channel, its opening or a message, to one end. */
   receive(index: number, end: 'learner' | 'leader'): void {
     const wire = this.wire(index);
     const { learner, leader, near, far } = wire;
@@ -213,10 +214,10 @@ export class Draft implements Ghosts {
     }
   }
 
-  /** One end is told that the other has closed, or that it was never reached. */
+  /** Tells one end that the other has closed or was never reached. */
   close(index: number, end: 'learner' | 'leader'): void {
     const { learner, leader, near, far, opened } = this.wire(index);
-    this.#shut(index, end);
+    this.#closeEnd(index, end);
     if (end === 'learner') this.input(learner, { type: 'leaderClosed', channel: near });
     else if (opened) this.input(leader, { type: 'learnerClosed', channel: far });
   }
@@ -234,13 +235,13 @@ export class Draft implements Ghosts {
         this.#sendToLeader(server, effect.channel, effect.message);
         return;
       case 'closeToLeader':
-        this.#shutWhere((wire) => wire.learner === sid && wire.near === effect.channel && wire.learnerOpen, 'learner');
+        this.#closeMatching((wire) => wire.learner === sid && wire.near === effect.channel && wire.learnerOpen, 'learner');
         return;
       case 'sendToLearner':
         this.#sendToLearner(server, effect.channel, effect.message);
         return;
       case 'closeToLearner':
-        this.#shutWhere((wire) => wire.leader === sid && wire.far === effect.channel && wire.leaderOpen, 'leader');
+        this.#closeMatching((wire) => wire.leader === sid && wire.far === effect.channel && wire.leaderOpen, 'leader');
         return;
       case 'append':
       case 'truncate':
@@ -271,7 +272,7 @@ export class Draft implements Ghosts {
         else checkServes(this, server, effect.status.epoch);
         return;
       case 'readSnapshot': {
-        // What the application has now, in one piece; the core takes the answer after whatever else has come meanwhile.
+        // The snapshot is taken now, in one piece. Other inputs may reach the core before it does.
         const zxid = lastZxidOfEntries(this.committed.slice(0, server.applied));
         const bytes = Uint8Array.of(server.applied);
         server.answers = [...server.answers, { type: 'snapshotRead', channel: effect.channel, zxid, bytes, last: true }];
@@ -281,7 +282,7 @@ export class Draft implements Ghosts {
         server.answers = [...server.answers, { type: 'room', channel: effect.channel }];
         return;
       case 'readLog':
-        // The log in memory is whole here: stores are never compacted.
+        // The model never compacts a log, so the whole log is always in memory.
         fail('Invariant', `server ${sid} reads its log above ${effect.after}`);
         return;
       case 'heartbeat':
@@ -303,7 +304,7 @@ export class Draft implements Ghosts {
   }
 
   #open(learner: Sid, leader: Sid, near: ChannelId): void {
-    // The smallest number that no channel between the two bears: numbers only name.
+    // The number is only a name, so reuse the smallest one that is free between the two servers.
     let far = learner;
     while (this.#wires.some((wire) => wire.leader === leader && wire.far === far)) far += 100;
     const wire: Wire = {
@@ -337,13 +338,13 @@ export class Draft implements Ghosts {
     if (wire.learnerOpen && !wire.cut) wire.toLearner = [...wire.toLearner, message];
   }
 
-  #shutWhere(isMeant: (wire: Wire) => boolean, end: 'learner' | 'leader'): void {
+  #closeMatching(isMeant: (wire: Wire) => boolean, end: 'learner' | 'leader'): void {
     const index = this.#wires.findIndex(isMeant);
-    if (index !== -1) this.#shut(index, end);
+    if (index !== -1) this.#closeEnd(index, end);
   }
 
-  /** One end closes, or is told that the other has: nothing more comes to it. */
-  #shut(index: number, end: 'learner' | 'leader'): void {
+  /** Closes one end of a channel and drops the messages in flight to it. */
+  #closeEnd(index: number, end: 'learner' | 'leader'): void {
     const wire = this.wire(index);
     if (end === 'learner') {
       wire.learnerOpen = false;
@@ -358,14 +359,14 @@ export class Draft implements Ghosts {
   }
 }
 
-/** What has been said on a channel, as far as the learner knows it. */
+/** Records what the learner has received on a channel, for the properties. */
 function noteReceived(wire: Wire, message: Message): void {
   if (message.type === 'LEADERINFO') Object.assign(wire, { invited: message.epoch, newLeaderReceived: false, newLeaderAcked: false });
   else if (message.type === 'NEWLEADER') wire.newLeaderReceived = true;
   else if (!wire.newLeaderReceived) wire.historyEnd = historyEndAfter(wire, message);
 }
 
-/** What the model has to know of a leader's record. */
+/** The fields of a leader's state that the model needs. */
 interface LeaderState {
   readonly pausing: boolean;
   readonly learners: ReadonlyMap<ChannelId, { silentHalfTicks: number }>;
@@ -375,7 +376,7 @@ function leaderState({ peer }: Server): LeaderState {
   return (peer as Peer).role.state as LeaderState;
 }
 
-/** Whether a leader that has served tells its application to propose nothing more. */
+/** Returns true if the leader is telling its application to stop proposing. */
 function pauses(server: Server): boolean {
   const { state, serving } = (server.peer as Peer).status;
   return state === 'LEADING' && !serving && leaderState(server).pausing;

@@ -1,20 +1,21 @@
 /**
- * An election as one step: some servers tell one another what they have to tell, in the order of their numbers and to the end, and nobody else hears of
- * it. Where the scope begins later, their discovery is part of the step, up to the promises, which are on their way then. The shipped core decides;
- * only the interleavings within the step are left out.
+ * Runs an election as a single step. The members exchange notifications in a fixed order until none
+ * is left, and no other server receives any. If the scope starts from `discovered`, the step
+ * includes discovery, up to the sending of the promises. The real core makes all decisions; only
+ * the interleavings within the step are omitted.
  */
 import type { Sid } from '@quorate/zab';
 import type { Draft } from './draft.js';
 
 const NOTIFICATIONS_MAX = 1_000;
 
-/** False where nobody who was looking has decided: the step comes to nothing. */
+/** Runs the election. Returns false if no LOOKING member reached a decision. */
 export function elect(draft: Draft, members: readonly Sid[]): boolean {
   const looking = members.filter((sid) => isLooking(draft, sid));
   draft.notifications = [];
   for (const sid of looking) if (isLooking(draft, sid) && draft.server(sid).timers.election !== 'off') draft.fire(sid, 'election');
   for (let said = 0; ; said++) {
-    if (said > NOTIFICATIONS_MAX) throw new Error('an election does not come to its end');
+    if (said > NOTIFICATIONS_MAX) throw new Error(`an election did not end within ${NOTIFICATIONS_MAX} notifications`);
     const next = draft.notifications.shift();
     if (next !== undefined) {
       if (members.includes(next.to)) draft.input(next.to, { type: 'notification', from: next.from, notification: next.notification });

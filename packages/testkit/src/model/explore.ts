@@ -1,8 +1,9 @@
 /**
- * Explores every world that a scope allows, breadth-first or depth-first, and stops at the first property that does not hold.
+ * Explores every world (state of the model) within a scope, and stops at the first violation.
  *
- * Breadth-first finds the shortest way to a violation. It keeps the worlds of one level, and 6 bytes a world to find the way back; depth-first keeps the
- * worlds of one path. Both visit each world once, so that of a scope that is explored to the end both count the same.
+ * Breadth-first search finds the shortest counterexample. It keeps one level of worlds, plus 6
+ * bytes per world to reconstruct the path. Depth-first search keeps only the current path. Both
+ * visit each world once, so their counts agree if the scope is exhausted.
  */
 import { type Action, actionsOf, perform } from './actions.js';
 import { describeAction } from './describe-action.js';
@@ -18,7 +19,7 @@ export interface ExploreOptions {
   readonly scope: Scope;
   readonly order: 'breadth' | 'depth';
   readonly statesMax: number;
-  /** Called now and then. */
+  /** Called periodically during the search. */
   readonly onProgress?: (progress: Progress) => void;
 }
 
@@ -29,13 +30,13 @@ export interface Progress {
 }
 
 export interface Exploration extends Progress {
-  /** False where it ended early: at a violation, or at `statesMax`. */
+  /** False if the search stopped early, at a violation or at `statesMax`. */
   readonly exhausted: boolean;
-  /** Worlds that were reached and, by the bound on elections, not followed. */
+  /** The number of worlds that were not expanded because they exceed the bound on elections. */
   readonly bounded: number;
-  /** Worlds in which nothing more can happen within the scope. */
+  /** The number of worlds in which no action is enabled. */
   readonly ends: number;
-  /** What the set of fingerprints takes. */
+  /** The memory that the set of fingerprints uses. */
   readonly setBytes: number;
   /** How often each kind of action was taken, and each kind of message arrived. */
   readonly happened: ReadonlyMap<string, number>;
@@ -46,7 +47,7 @@ export interface Violated {
   readonly property: string;
   readonly message: string;
   readonly depth: number;
-  /** The way there, a line for each step. */
+  /** The steps that lead to the violation, one per line. */
   readonly trace: readonly string[];
 }
 
@@ -81,12 +82,12 @@ class Search {
   }
 
   breadthFirst(): Exploration {
-    const ways = new Ways();
+    const paths = new Paths();
     let level: World[] = [];
     this.#beginnings.forEach(({ world }, index) => {
       if (!this.#seen.add(printOfWorld(this.#printer, world))) return;
       level.push(world);
-      ways.add(index, 0);
+      paths.add(index, 0);
     });
     let first = 0;
     for (let depth = 0; level.length > 0; depth++) {
@@ -95,15 +96,15 @@ class Search {
       for (let i = 0; i < level.length; i++) {
         if (this.#seen.size >= this.#options.statesMax) return this.#result(undefined, false);
         const world = level[i] as World;
-        // The level is let go of as it is used up.
+        // Release each world as soon as it is expanded.
         level[i] = undefined as unknown as World;
         const parent = first + i;
         const violation = this.#expand(world, (child, choice) => {
           next.push(child);
-          ways.add(parent, choice);
+          paths.add(parent, choice);
         });
         if (violation !== undefined) {
-          const [beginning, ...choices] = ways.to(parent, this.#beginnings.length);
+          const [beginning, ...choices] = paths.to(parent, this.#beginnings.length);
           return this.#result(this.#explain(beginning as number, [...choices, violation.choice], violation.error), false);
         }
       }
@@ -125,7 +126,7 @@ class Search {
           continue;
         }
         if (this.#seen.size >= this.#options.statesMax) return this.#result(undefined, false);
-        const child = this.#take(branch.world, action);
+        const child = this.#performAction(branch.world, action);
         if (child instanceof PropertyViolation) {
           const choices = path.map(({ next }) => next - 1);
           return this.#result(this.#explain(index, choices, child), false);
@@ -139,10 +140,10 @@ class Search {
   }
 
   #branch(world: World): Branch {
-    return { world, actions: this.#actions(world), next: 0 };
+    return { world, actions: this.#enabledActions(world), next: 0 };
   }
 
-  #actions(world: World): readonly Action[] {
+  #enabledActions(world: World): readonly Action[] {
     if (isBeyond(world, this.#scope)) {
       this.#bounded++;
       return [];
@@ -153,16 +154,16 @@ class Search {
   }
 
   #expand(world: World, onNew: (child: World, choice: number) => void): { choice: number; error: PropertyViolation } | undefined {
-    const actions = this.#actions(world);
+    const actions = this.#enabledActions(world);
     for (let choice = 0; choice < actions.length; choice++) {
-      const child = this.#take(world, actions[choice] as Action);
+      const child = this.#performAction(world, actions[choice] as Action);
       if (child instanceof PropertyViolation) return { choice, error: child };
       if (child !== undefined && this.#seen.add(printOfWorld(this.#printer, child))) onNew(child, choice);
     }
     return undefined;
   }
 
-  #take(world: World, action: Action): World | PropertyViolation | undefined {
+  #performAction(world: World, action: Action): World | PropertyViolation | undefined {
     this.#transitions++;
     if (this.#transitions % PROGRESS_EVERY === 0) this.#options.onProgress?.(this.#progress());
     const kind = kindOf(world, action);
@@ -187,7 +188,7 @@ class Search {
     };
   }
 
-  /** Goes the way once more and says what happens on it. */
+  /** Replays the path to a violation and describes its steps. */
   #explain(beginning: number, choices: readonly number[], error: PropertyViolation): Violated {
     const { name, world: start } = this.#beginnings[beginning] as Beginning;
     const trace = [`begins with ${name}`];
@@ -195,7 +196,7 @@ class Search {
     for (const choice of choices) {
       const action = actionsOf(world, this.#scope)[choice] as Action;
       const line = describeAction(world, action);
-      const child = this.#take(world, action);
+      const child = this.#performAction(world, action);
       if (child === undefined || child instanceof PropertyViolation) {
         trace.push(line);
         break;
@@ -213,8 +214,8 @@ interface Branch {
   next: number;
 }
 
-/** How each world was reached first: from which, and by which of its actions. */
-class Ways {
+/** The parent and the action through which each world was first reached. */
+class Paths {
   #parents = new Uint32Array(1 << 16);
   #choices = new Uint16Array(1 << 16);
   #length = 0;
@@ -232,16 +233,16 @@ class Ways {
     this.#choices[this.#length++] = choice;
   }
 
-  /** The beginning, and the choices from there on. The first worlds are the beginnings. */
+  /** Returns the initial world's index and the choices from there. Initial worlds come first. */
   to(index: number, beginnings: number): number[] {
-    const way: number[] = [];
+    const path: number[] = [];
     let at = index;
     while (at >= beginnings) {
-      way.push(this.#choices[at] as number);
+      path.push(this.#choices[at] as number);
       at = this.#parents[at] as number;
     }
-    way.push(this.#parents[at] as number);
-    return way.reverse();
+    path.push(this.#parents[at] as number);
+    return path.reverse();
   }
 }
 
@@ -255,7 +256,7 @@ function beginnings(scope: Scope, printer: Printer): Beginning[] {
   });
 }
 
-/** A round of an election may always be followed by one more: somewhere it has to end. */
+/** Returns true if a server exceeds the bound on election rounds, which are otherwise endless. */
 function isBeyond(world: World, scope: Scope): boolean {
   return scope.from === 'start' && world.servers.some(({ peer }) => peer !== undefined && peer.state.electionEpoch > scope.elections);
 }
@@ -271,7 +272,7 @@ function kindOf(world: World, action: Action): string {
   return message?.type ?? 'OPEN';
 }
 
-/** What a step has changed, where that is not to be seen from the step itself. */
+/** Describes the changes of status and the commits that a step caused. */
 function changes(before: World, after: World): string[] {
   const lines: string[] = [];
   for (const { sid, peer } of after.servers) {

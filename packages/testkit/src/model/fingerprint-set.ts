@@ -1,4 +1,7 @@
-/** A set of 64-bit fingerprints in two flat arrays with open addressing: 8 bytes a slot, at most 0.6 of the slots in use. */
+/**
+ * A set of 64-bit fingerprints with open addressing. It uses two flat arrays, 8 bytes per slot, and
+ * fills at most 60% of the slots.
+ */
 import type { Print } from './print.js';
 
 const FILL_MAX = 0.6;
@@ -21,14 +24,14 @@ export class FingerprintSet {
     return this.#low.byteLength * 2;
   }
 
-  /** False where it was there already. */
+  /** Adds a fingerprint. Returns false if it was already present. */
   add({ low, high }: Print): boolean {
     if (this.#size >= this.#low.length * FILL_MAX) this.#grow();
     return this.#insert(low, high);
   }
 
   #insert(low: number, given: number): boolean {
-    // An empty slot is two zeros, which therefore stand for no fingerprint.
+    // Two zeros mark an empty slot, so that fingerprint is stored as another value.
     const high = low === 0 && given === 0 ? 1 : given;
     const mask = this.#low.length - 1;
     for (let slot = low & mask; ; slot = (slot + 1) & mask) {

@@ -1,6 +1,6 @@
 /**
- * The histories with which the servers of a model begin: what an epoch or two may have left behind, for every way to give it to the servers. Elections,
- * crashes and lost messages of the past need no budget then.
+ * The initial histories of the model: stores as one or two earlier epochs may have left them.
+ * Starting from these saves the scope the elections, crashes and lost messages that produce them.
  */
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
@@ -10,11 +10,11 @@ import { NO_TIMERS, type Server, type World } from './world.js';
 
 interface Past {
   readonly name: string;
-  /** One for each server; a shorter list is filled up with the last. */
+  /** The store of each server. The last one is repeated if there are more servers. */
   readonly stores: readonly PastStore[];
-  /** What has been delivered. */
+  /** The txns that have been delivered. */
   readonly committed: readonly Zxid[];
-  /** The fewest servers that could have come to this. */
+  /** The smallest ensemble that can reach this state. */
   readonly servers: number;
 }
 
@@ -27,7 +27,8 @@ const z = makeZxid;
 
 const PASTS: readonly Past[] = [
   { name: 'nothing', servers: 1, committed: [], stores: [{ epochs: [0, 0], zxids: [] }] },
-  // The leader of epoch 1 proposed 1.1, and it is on one disk only, or on all but one: then it may be committed, and here it is.
+  // The leader of epoch 1 proposed 1.1. It reached only one disk, or it reached all but one and was
+  // committed.
   {
     name: '1.1 on one',
     servers: 2,
@@ -46,7 +47,7 @@ const PASTS: readonly Past[] = [
       { epochs: [1, 1], zxids: [z(1, 1)] },
     ],
   },
-  // 1.1 is committed, and one has 1.2 besides, which may be cut off.
+  // 1.1 is committed. One server also has 1.2, which may be truncated.
   {
     name: '1.2 on one',
     servers: 2,
@@ -56,7 +57,8 @@ const PASTS: readonly Past[] = [
       { epochs: [1, 1], zxids: [z(1, 1)] },
     ],
   },
-  // The leader of epoch 1 kept 1.1 for itself; the others went on to epoch 2, whose leader kept 2.1 for itself.
+  // 1.1 reached only the leader of epoch 1. The others began epoch 2, and 2.1 reached only their
+  // leader.
   {
     name: '1.1 on one, 2.1 on another',
     servers: 3,
@@ -77,7 +79,8 @@ const PASTS: readonly Past[] = [
       { epochs: [2, 2], zxids: [z(2, 1)] },
     ],
   },
-  // 1.1 is committed, and the leader of epoch 2 kept 2.1 for itself: where it comes back it needs a snapshot, and what it loses by that was committed.
+  // 1.1 is committed, and 2.1 reached only the leader of epoch 2. If that server rejoins later, it
+  // needs a snapshot, which replaces a log that has a committed txn.
   {
     name: '1.1 on all, 2.1 on one',
     servers: 3,
@@ -88,7 +91,7 @@ const PASTS: readonly Past[] = [
       { epochs: [1, 1], zxids: [z(1, 1)] },
     ],
   },
-  // A learner of epoch 2 lost its power between its history and its currentEpoch.
+  // A learner of epoch 2 crashed after saving the history but before saving currentEpoch.
   {
     name: 'history before epoch',
     servers: 3,
@@ -102,8 +105,8 @@ const PASTS: readonly Past[] = [
 ];
 
 /**
- * Every past, its stores given to the servers in order, or in every order that makes a difference. Orders are the same but for names, and for the ties that an
- * election decides by the greater number.
+ * Returns the initial worlds: each past, with its stores assigned to the servers in one order or in
+ * all distinct orders. The order matters only because elections break ties by sid.
  */
 export function pastWorlds({ servers, txns, orders, damaged = 0 }: Scope): { readonly name: string; readonly world: World }[] {
   const worlds: { name: string; world: World }[] = [];
@@ -131,7 +134,7 @@ interface Copy {
   readonly zxid: Zxid;
 }
 
-/** Every choice of so many copies at most. */
+/** Returns every set of at most `most` copies. */
 function choices({ servers }: World, most: number): Copy[][] {
   let chosen: Copy[][] = [[]];
   for (const { sid, store } of servers)
@@ -140,7 +143,7 @@ function choices({ servers }: World, most: number): Copy[][] {
   return chosen;
 }
 
-/** The same world where these copies cannot be read. */
+/** Returns the world with these copies made unreadable. */
 function without(world: World, copies: readonly Copy[]): World {
   const servers = world.servers.map((server) => {
     const unreadable = copies.filter(({ sid }) => sid === server.sid).map(({ zxid }) => zxid);

@@ -1,10 +1,11 @@
 /**
- * Fingerprints of plain values, 64 bits in two halves: what `Fingerprint` of zab does for a peer, for many more values and faster, because every string is
- * known after the first time. Equal values have equal prints; the order of the entries of a Map, and of the fields of a record, counts for the record only.
+ * Computes 64-bit fingerprints of plain values. It is like `Fingerprint` in `@quorate/zab`, but
+ * accepts more kinds of values and is faster because it interns strings. Equal values have equal
+ * fingerprints. The order of a record's fields matters; the order of a Map's entries does not.
  */
 import { Log } from '@quorate/zab';
 
-/** Two halves of 64 bits. */
+/** A 64-bit fingerprint as two 32-bit halves. */
 export interface Print {
   readonly low: number;
   readonly high: number;
@@ -15,7 +16,7 @@ export class Printer {
   #low = 0;
   #high = 0;
 
-  /** The print of values in this order. */
+  /** Returns the fingerprint of a sequence of values. */
   print(...values: readonly unknown[]): Print {
     this.#low = 0x9e3779b9;
     this.#high = 0x7f4a7c15;
@@ -27,43 +28,43 @@ export class Printer {
     switch (typeof value) {
       case 'number':
         // A zxid fills both words.
-        this.#word(value | 0);
-        this.#word(Math.floor(value / 0x1_0000_0000) | 0);
+        this.#addWord(value | 0);
+        this.#addWord(Math.floor(value / 0x1_0000_0000) | 0);
         return;
       case 'string':
-        this.#word(this.#wordOf(value));
+        this.#addWord(this.#wordOf(value));
         return;
       case 'boolean':
-        this.#word(value ? 0x3c6ef372 : 0x510e527f);
+        this.#addWord(value ? 0x3c6ef372 : 0x510e527f);
         return;
       case 'undefined':
-        this.#word(0x1f83d9ab);
+        this.#addWord(0x1f83d9ab);
         return;
       default:
-        this.#object(value as object);
+        this.#addObject(value as object);
     }
   }
 
-  #object(value: object): void {
+  #addObject(value: object): void {
     if (Array.isArray(value) || value instanceof Uint8Array) {
-      this.#word(value.length);
+      this.#addWord(value.length);
       for (let i = 0; i < value.length; i++) this.#add(value[i]);
     } else if (value instanceof Log) {
       this.#add(value.base);
       this.#add(value.runs(value.base, value.lastZxid));
     } else if (value instanceof Map) {
-      this.#map(value);
+      this.#addMap(value);
     } else {
-      // Records of one kind have their fields in one order, and no inherited ones.
+      // Records of the same kind have the same field order and no inherited fields.
       for (const name in value) {
-        this.#word(this.#wordOf(name));
+        this.#addWord(this.#wordOf(name));
         this.#add((value as Record<string, unknown>)[name]);
       }
     }
   }
 
-  /** A Map's entries come in any order: their prints are summed. */
-  #map(entries: ReadonlyMap<unknown, unknown>): void {
+  /** Adds the sum of the entries' fingerprints, which does not depend on their order. */
+  #addMap(entries: ReadonlyMap<unknown, unknown>): void {
     const outerLow = this.#low;
     const outerHigh = this.#high;
     let low = 0;
@@ -78,12 +79,12 @@ export class Printer {
     }
     this.#low = outerLow;
     this.#high = outerHigh;
-    this.#word(entries.size);
-    this.#word(low);
-    this.#word(high);
+    this.#addWord(entries.size);
+    this.#addWord(low);
+    this.#addWord(high);
   }
 
-  /** A number for a string: any will do that no other string has. */
+  /** Returns a number that is unique to the string. */
   #wordOf(text: string): number {
     let word = this.#words.get(text);
     if (word === undefined) {
@@ -93,7 +94,7 @@ export class Printer {
     return word;
   }
 
-  #word(word: number): void {
+  #addWord(word: number): void {
     let low = Math.imul(this.#low ^ word, 0x85ebca6b);
     low ^= low >>> 13;
     let high = Math.imul(this.#high ^ (word + low), 0xc2b2ae35);

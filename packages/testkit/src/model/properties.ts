@@ -1,14 +1,16 @@
 /**
- * What must hold, asked at the moment when something could break it, of orders and effects alone (reliability.md 2.1). The global log `committed` is
- * what was delivered anywhere, in the order of the first delivery; a store is what is flushed.
+ * The properties that the model checks. Each is checked at the step that could break it, using only
+ * storage orders and effects. `committed` is the global log: all delivered txns in the order of
+ * their first delivery. A store contains only flushed data.
  */
 import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
 import type { Message, Run, Sid, Snapshot } from '@quorate/zab';
+import { describeQuorum } from '../check/describe-quorum.js';
 import { beginsWith, containsZxid, coveredBy, type Entry, entriesOf, flushed, lastZxidOfEntries, type Store, sameEntry } from './store.js';
 import { fail } from './violation.js';
 import type { Establishment, Server, Wire } from './world.js';
 
-/** The part of a world that the properties look at, while a step is being made. */
+/** The servers, and the ghost variables that exist only for checking the properties. */
 export interface Ghosts {
   readonly servers: readonly Server[];
   committed: readonly Entry[];
@@ -16,63 +18,93 @@ export interface Ghosts {
   proposed: readonly Entry[];
 }
 
-/** The history that a server has ordered to be stored. */
+/** Returns a server's store as it will be once all pending orders are flushed. */
 function ordered(ghosts: Ghosts, server: Server): Store {
   return server.lane.reduce((store, order) => flushed(store, order, ghosts.committed), server.store);
 }
 
-/** Whether this holds of a quorum's stores, of those that count and of those that were lost: such a server had acknowledged, and has no vote any more. */
-function isQuorum(ghosts: Ghosts, holds: (store: Store) => boolean): boolean {
+/**
+ * Describes the shortfall if `holds` is not true of a quorum of stores; otherwise returns
+ * undefined. A lost store counts too: its server had acknowledged, and has since lost its vote.
+ */
+function quorumShortfall(ghosts: Ghosts, holds: (store: Store) => boolean): string | undefined {
   const counted = ghosts.servers.filter(
     ({ store, lost }) => (store.marked && store.behind.length === 0 && holds(store)) || lost.some(holds),
   );
-  return counted.length * 2 > ghosts.servers.length;
+  if (counted.length * 2 > ghosts.servers.length) return undefined;
+  const config = { version: 0, voters: ghosts.servers.map(({ sid }) => sid) };
+  return describeQuorum(
+    config,
+    counted.map(({ sid }) => sid),
+  );
 }
 
 /**
- * A server gives a run to its application. Agreement and Total order: it is what stands next in the global log, or becomes it. Integrity: it was
- * proposed. QuorumDurability: at the first delivery a quorum has it, and all before it, in flushed bytes. AppliedDurable: so has the server itself.
+ * Checks each txn that a server delivers.
+ *
+ * - Agreement, Total order: it is, or becomes, the next entry of the global log.
+ * - Integrity: it was proposed.
+ * - QuorumDurability: at its first delivery, a quorum has flushed it and all earlier txns.
+ * - AppliedDurable: the delivering server has flushed them too.
  */
 export function checkDelivery(ghosts: Ghosts, server: Server, run: Run): void {
   for (const entry of entriesOf([run])) {
     const next = ghosts.committed[server.applied];
     if (next === undefined) checkCommit(ghosts, entry);
     else if (!sameEntry(next, entry))
-      fail('Agreement', `server ${server.sid} delivers ${name(entry.zxid)} where others have ${name(next.zxid)}`);
+      fail(
+        'Agreement',
+        `server ${server.sid} applied transaction ${name(entry.zxid)}, but other servers applied ${name(next.zxid)} at that position`,
+      );
     server.applied++;
     if (!beginsWith(server.store.entries, ghosts.committed.slice(0, server.applied)))
-      fail('AppliedDurable', `server ${server.sid} delivers ${name(entry.zxid)}, which it has not flushed`);
+      fail('AppliedDurable', `server ${server.sid} applied transaction ${name(entry.zxid)} before it was on its own disk`, 19);
   }
 }
 
 function checkCommit(ghosts: Ghosts, entry: Entry): void {
   const { zxid, content } = entry;
   const last = lastZxidOfEntries(ghosts.committed);
-  if (ghosts.proposed[content]?.zxid !== zxid) fail('Integrity', `${name(zxid)} was not proposed so`);
-  if (zxid <= last) fail('GlobalPrimaryOrder', `${name(zxid)} is delivered after ${name(last)}`);
+  if (ghosts.proposed[content]?.zxid !== zxid)
+    fail('Integrity', `transaction ${name(zxid)} was committed with content that no leader proposed`);
+  if (zxid <= last) fail('GlobalPrimaryOrder', `transaction ${name(zxid)} was committed out of order, after ${name(last)}`);
   if (counterOf(zxid) !== (epochOf(zxid) === epochOf(last) ? counterOf(last) + 1 : 1))
-    fail('LocalPrimaryOrder', `${name(zxid)} is delivered after ${name(last)}`);
+    fail('LocalPrimaryOrder', `transaction ${name(zxid)} was committed right after ${name(last)}, which leaves a gap`, 17);
   for (const { epoch, leader, initial } of ghosts.established) {
     if (epochOf(zxid) < epoch && !initial.some((one) => sameEntry(one, entry)))
-      fail('InitialHistoryIntegrity', `${name(zxid)} is committed, but server ${leader} began epoch ${epoch} without it`);
+      fail(
+        'InitialHistoryIntegrity',
+        `transaction ${name(zxid)} was committed, but a later leader (server ${leader}, epoch ${epoch}) started without it`,
+      );
   }
   ghosts.committed = [...ghosts.committed, entry];
-  if (!isQuorum(ghosts, ({ entries }) => beginsWith(entries, ghosts.committed)))
-    fail('QuorumDurability', `${name(zxid)} is delivered before a quorum has flushed it and all before it`);
+  const holders = quorumShortfall(ghosts, ({ entries }) => beginsWith(entries, ghosts.committed));
+  if (holders !== undefined)
+    fail(
+      'QuorumDurability',
+      `transaction ${name(zxid)} was committed too early, so a crash could lose it: it was on disk at ${holders}`,
+      18,
+    );
 }
 
-/** The application gets the state of a snapshot: one that was committed, that is durable here, and that takes nothing back. */
+/** Checks that a restored snapshot holds a committed state and is durable on this server. */
 export function checkRestore(ghosts: Ghosts, server: Server, snapshot: Snapshot): void {
   const applied = coveredBy(snapshot);
   if (snapshot.zxid !== lastZxidOfEntries(ghosts.committed.slice(0, applied)))
-    fail('CommitConsistency', 'a snapshot does not hold what its zxid says');
-  if (server.store.covered < applied) fail('AppliedDurable', `server ${server.sid} restores a snapshot that it has not flushed`);
+    fail(
+      'CommitConsistency',
+      `server ${server.sid} restored a snapshot whose content does not match its last transaction, ${name(snapshot.zxid)}`,
+    );
+  if (server.store.covered < applied) fail('AppliedDurable', `server ${server.sid} restored a snapshot before it was on its own disk`, 15);
   server.applied = applied;
 }
 
 /**
- * Every step of the storage. CommittedLogDurability: it takes no entry of the global log off the store; with QuorumDurability, at every moment a quorum
- * of stores holds each. HistoryConsistency: two stores that share a zxid share all up to it.
+ * Checks a store after each flush.
+ *
+ * - CommittedLogDurability: the store lost no committed txn. Together with QuorumDurability, this
+ *   keeps every committed txn on a quorum at all times.
+ * - HistoryConsistency: two stores that share a zxid share everything before it.
  */
 export function checkFlushed(ghosts: Ghosts, server: Server, before: Store): void {
   const { store } = server;
@@ -80,7 +112,11 @@ export function checkFlushed(ghosts: Ghosts, server: Server, before: Store): voi
     (entry, index) => before.entries[index] === undefined || !sameEntry(before.entries[index], entry),
   );
   if (!beginsWith(store.entries, held === -1 ? ghosts.committed : ghosts.committed.slice(0, held)))
-    fail('CommittedLogDurability', `the store of server ${server.sid} loses what was committed`);
+    fail(
+      'CommittedLogDurability',
+      `server ${server.sid} removed a committed transaction from its disk`,
+      store.snapshot === before.snapshot ? 16 : 15,
+    );
   for (const other of ghosts.servers) checkConsistent(server.sid, store.entries, other.sid, other.store.entries);
 }
 
@@ -90,71 +126,109 @@ function checkConsistent(sid: Sid, a: readonly Entry[], other: Sid, b: readonly 
   const common = a.slice(0, shared + 1);
   const at = b.findIndex(({ zxid }) => zxid === a[shared]?.zxid);
   if (at !== shared || !beginsWith(b, common))
-    fail('HistoryConsistency', `servers ${sid} and ${other} both have ${name(a[shared]?.zxid as Zxid)}, and not the same before it`);
+    fail(
+      'HistoryConsistency',
+      `servers ${sid} and ${other} both have transaction ${name(a[shared]?.zxid as Zxid)}, but their logs differ before it`,
+    );
 }
 
 /**
- * A leader begins to serve. PrimaryUniqueness: no other ever did in its epoch. LeaderCompleteness: its history holds all that was committed of earlier
- * epochs. QuorumSynchronization: a quorum has that history and this epoch, or a later one, in flushed bytes.
+ * Checks a leader that begins to serve.
+ *
+ * - PrimaryUniqueness: its epoch has had no other leader.
+ * - LeaderCompleteness: its history has all committed txns of earlier epochs.
+ * - QuorumSynchronization: a quorum has flushed that history, and this epoch or a later one.
  */
 export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number): void {
   const other = ghosts.established.find((one) => one.epoch === epoch);
-  if (other !== undefined) fail('PrimaryUniqueness', `servers ${other.leader} and ${server.sid} both lead epoch ${epoch}`);
+  if (other !== undefined)
+    fail('PrimaryUniqueness', `epoch ${epoch} got a leader twice: first server ${other.leader}, then server ${server.sid}`, 7);
   const initial = ordered(ghosts, server).entries;
   const earlier = ghosts.committed.filter(({ zxid }) => epochOf(zxid) < epoch);
   if (!beginsWith(initial, earlier))
-    fail('LeaderCompleteness', `server ${server.sid} leads epoch ${epoch} without all that was committed before it`);
-  if (!isQuorum(ghosts, ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial)))
-    fail('QuorumSynchronization', `server ${server.sid} leads epoch ${epoch} before a quorum has flushed its history and its epoch`);
+    fail('LeaderCompleteness', `server ${server.sid} became the leader of epoch ${epoch} although it lacks a committed transaction`, 8);
+  const holders = quorumShortfall(ghosts, ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial));
+  if (holders !== undefined)
+    fail(
+      'QuorumSynchronization',
+      `server ${server.sid} began to serve as the leader of epoch ${epoch} when its log and epoch were on disk at ${holders}`,
+      20,
+    );
   ghosts.established = [...ghosts.established, { epoch, leader: server.sid, initial }];
 }
 
-/** ServesInitialHistory: a follower serves once its application has all with which its leader began (ZOOKEEPER-3023). */
+/** Checks that a follower applies its leader's initial history before serving (ZOOKEEPER-3023). */
 export function checkServes(ghosts: Ghosts, server: Server, epoch: number): void {
   const leader = ghosts.established.find((one) => one.epoch === epoch);
-  if (leader === undefined) fail('ServesInitialHistory', `server ${server.sid} serves in epoch ${epoch}, which nobody leads`);
+  if (leader === undefined)
+    fail('ServesInitialHistory', `server ${server.sid} began to serve in epoch ${epoch}, which has no established leader`);
   if (server.applied < leader.initial.length)
-    fail('ServesInitialHistory', `server ${server.sid} serves in epoch ${epoch} with ${server.applied} of ${leader.initial.length} txns`);
+    fail(
+      'ServesInitialHistory',
+      `server ${server.sid} began to serve in epoch ${epoch} with only ${server.applied} of its leader's ${leader.initial.length} transactions applied`,
+      13,
+    );
 }
 
-/** A serving leader has given a payload a zxid. */
+/** Checks and records a proposal. */
 export function checkProposal(ghosts: Ghosts, server: Server, entry: Entry): void {
   const { zxid } = entry;
   if (ghosts.established.find(({ epoch }) => epoch === epochOf(zxid))?.leader !== server.sid)
-    fail('PrimaryIntegrity', `server ${server.sid} proposes ${name(zxid)} in an epoch that it does not lead`);
-  if (ghosts.proposed.some((one) => one.zxid === zxid)) fail('PrimaryIntegrity', `${name(zxid)} is proposed twice`);
+    fail(
+      'PrimaryIntegrity',
+      `server ${server.sid} proposed transaction ${name(zxid)} although it is not the established leader of that epoch`,
+      20,
+    );
+  if (ghosts.proposed.some((one) => one.zxid === zxid))
+    fail('PrimaryIntegrity', `two transactions were proposed with the number ${name(zxid)}`);
   ghosts.proposed = [...ghosts.proposed, entry];
 }
 
 /**
- * AckHonesty, PromiseHonesty and AckOrder: nothing is promised or acknowledged that is not flushed, nothing twice, NEWLEADER before any proposal.
- * HistoryConsistency: who acknowledges NEWLEADER has the history that it was sent, and above it nothing but of the new epoch.
+ * Checks a learner's message to its leader.
+ *
+ * - AckHonesty, PromiseHonesty: the learner acknowledges and promises only what it has flushed, and
+ *   promises no epoch twice.
+ * - AckOrder: it acknowledges NEWLEADER once, and before any proposal.
+ * - HistoryConsistency: at that point it has the leader's history, followed only by txns of the new
+ *   epoch.
  */
 export function checkSentToLeader(server: Server, wire: Wire, message: Message): void {
   const { store, sid } = server;
   if (message.type === 'ACKEPOCH') {
     if (store.marked ? store.acceptedEpoch !== wire.invited : store.acceptedEpoch < wire.invited)
-      fail('PromiseHonesty', `server ${sid} promises epoch ${wire.invited} and has not flushed that`);
+      fail('PromiseHonesty', `server ${sid} promised to follow the leader of epoch ${wire.invited} before saving that promise`, 6);
     if (message.currentEpoch === -1 || !store.marked) return;
-    if (wire.invited <= server.promised) fail('PromiseHonesty', `server ${sid} promises epoch ${wire.invited} twice`);
+    if (wire.invited <= server.promised)
+      fail('PromiseHonesty', `server ${sid} gave a promise for epoch ${wire.invited} after one for epoch ${server.promised}`, 7);
     server.promised = wire.invited;
   } else if (message.type === 'ACK' && counterOf(message.zxid) === 0) {
     const epoch = epochOf(message.zxid);
     if (!wire.newLeaderReceived || wire.newLeaderAcked || epoch !== wire.invited)
-      fail('AckOrder', `server ${sid} acknowledges NEWLEADER of epoch ${epoch} unasked`);
+      fail('AckOrder', `server ${sid} confirmed the new leader of epoch ${epoch} without being asked to`);
     if (store.currentEpoch !== epoch || !containsZxid(store.entries, wire.historyEnd))
-      fail('AckHonesty', `server ${sid} acknowledges NEWLEADER before its history and epoch are flushed`);
+      fail('AckHonesty', `server ${sid} confirmed the new leader before that leader's log and epoch were on its disk`, 10);
     const other = store.entries.find(({ zxid }) => zxid > wire.historyEnd && epochOf(zxid) !== epoch);
     if (other !== undefined)
-      fail('HistoryConsistency', `server ${sid} acknowledges NEWLEADER with ${name(other.zxid)}, which its leader does not have`);
+      fail(
+        'HistoryConsistency',
+        `server ${sid} confirmed the new leader but kept transaction ${name(other.zxid)}, which that leader does not have`,
+        16,
+      );
   } else if (message.type === 'ACK') {
-    if (!wire.newLeaderAcked) fail('AckOrder', `server ${sid} acknowledges ${name(message.zxid)} before NEWLEADER`);
+    if (!wire.newLeaderAcked)
+      fail('AckOrder', `server ${sid} acknowledged transaction ${name(message.zxid)} before it confirmed the new leader`, 11);
     if (!containsZxid(store.entries, message.zxid))
-      fail('AckHonesty', `server ${sid} acknowledges ${name(message.zxid)} and has not flushed it`);
+      fail('AckHonesty', `server ${sid} acknowledged transaction ${name(message.zxid)} before it was on its disk`, 18);
   }
 }
 
-/** PromiseHonesty: a leader invites to an epoch that it has promised itself. HistoryConsistency: DIFF is for those whose history it has. */
+/**
+ * Checks a leader's message to a learner.
+ *
+ * - PromiseHonesty: the leader has flushed its own promise before it announces an epoch.
+ * - HistoryConsistency: it sends DIFF only if it has the learner's last txn.
+ */
 export function checkSentToLearner(
   ghosts: Ghosts,
   server: Server,
@@ -162,12 +236,16 @@ export function checkSentToLearner(
 ): void {
   const { sid, store } = server;
   if (message.type === 'LEADERINFO' && store.acceptedEpoch !== message.epoch)
-    fail('PromiseHonesty', `server ${sid} invites to epoch ${message.epoch} and has not flushed that`);
+    fail('PromiseHonesty', `leader ${sid} announced epoch ${message.epoch} before saving it`, 6);
   if (message.type === 'DIFF' && !containsZxid(ordered(ghosts, server).entries, wire.historyEnd))
-    fail('HistoryConsistency', `server ${sid} sends DIFF to server ${wire.learner}, whose ${name(wire.historyEnd)} it does not have`);
+    fail(
+      'HistoryConsistency',
+      `leader ${sid} told server ${wire.learner} to keep its log (DIFF), but does not have that log's transaction ${name(wire.historyEnd)}`,
+      16,
+    );
 }
 
-/** Epoch and counter. */
+/** Formats a zxid as "epoch.counter". */
 export function name(zxid: Zxid): string {
   return `${epochOf(zxid)}.${counterOf(zxid)}`;
 }

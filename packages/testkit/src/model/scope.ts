@@ -1,38 +1,41 @@
-/** How much of the infinite tree of executions is explored. */
+/** The bounds that make the set of executions finite. */
 
 export interface Scope {
   readonly servers: number;
-  /** Txns, over all leaders; those in a history of the beginning are counted. */
+  /** The number of txns of all leaders, including those in the initial history. */
   readonly txns: number;
   readonly crashes: number;
-  /** Firings of `init` and `tick`, and of `election` where it only says a vote again: somebody gives up waiting. */
+  /** The number of timeouts: `init`, `tick`, `mend`, and `election` if it only resends a vote. */
   readonly timeouts: number;
-  /** Cuts of a learner channel while both ends live. */
+  /** The number of learner channels that are cut while both servers run. */
   readonly cuts: number;
-  /** Crashes after which the server comes back without its store. */
+  /** The number of times that a crashed server loses its store. */
   readonly wipes: number;
-  /** Entries on the servers' disks that cannot be read at the beginning, that many at most, in every choice of them; none when absent. */
+  /** The most entries that are unreadable at the start, in every combination; 0 if absent. */
   readonly damaged?: number;
-  /** Ticks of a leader with which nobody has been silent: it does then what it does from time to time. */
+  /** The number of leader ticks that time out no learner and only do periodic work. */
   readonly beats: number;
   readonly handOvers: number;
-  /** Txns after which an epoch ends; no end when absent. */
+  /** The number of txns after which an epoch ends; unlimited if absent. */
   readonly epochTxnsMax?: number;
   /**
-   * Elections that take place, each one step; from `start` the highest round of an election, beyond which a world is not followed; a server
-   * that begins anew begins at round 1.
+   * The number of single-step elections. With `from: 'start'` it is instead the highest election
+   * round that is explored. A restarted server begins at round 1 again.
    */
   readonly elections: number;
   /**
-   * `start`: every server is looking for the first time and every notification is a step of its own. `elected`: an election is one step, and the
-   * servers begin with each of the histories of `histories.ts`. `discovered`: so is the discovery of those who take part in it, up to their promises.
+   * The starting point and granularity of the search.
+   *
+   * - `start`: all servers are new, and every notification is a separate step.
+   * - `elected`: an election is one step, and the search starts from each past in `histories.ts`.
+   * - `discovered`: like `elected`, but the step includes discovery, up to the promises.
    */
   readonly from: 'start' | 'elected' | 'discovered';
-  /** But for `start`: whether the stores of each history are given to the servers in one order, or in all. */
+  /** The assignments of initial stores to servers that are tried. Ignored with `from: 'start'`. */
   readonly orders: 'one' | 'all';
 }
 
-/** What has been used up of a scope. */
+/** The part of a scope's budget that has been spent. */
 export interface Used {
   readonly txns: number;
   readonly crashes: number;

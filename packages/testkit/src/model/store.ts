@@ -1,21 +1,21 @@
-/** What the storage of a server in the model holds: plain values, so that worlds share what they have in common. */
+/** The store of a server in the model. It is immutable, so worlds can share it. */
 import type { Zxid } from '@quorate/protocol';
 import { type Effect, extendChain, type Gap, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab';
 import { fail } from './violation.js';
 
-/** One txn. Its content is one number, which no other proposal of a world has. */
+/** A txn. Its content is a number that is unique within a world. */
 export interface Entry {
   readonly zxid: Zxid;
   readonly content: number;
 }
 
-/** An order of the log lane. */
+/** A write on the ordered lane of the `Storage` port. */
 export type LaneOrder = Extract<
   Effect,
   { readonly type: 'append' | 'truncate' | 'saveAcceptedEpoch' | 'saveCurrentEpoch' | 'installSnapshot' | 'mend' | 'saveMark' }
 >;
 
-/** What would survive the loss of power. */
+/** The data that would survive a crash. */
 export interface Store {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -23,10 +23,10 @@ export interface Store {
   /** The whole history; the snapshot covers its first `covered` entries. */
   readonly entries: readonly Entry[];
   readonly covered: number;
-  /** What stands above these where some of it cannot be read, and which of it; nothing while all can be. */
+  /** The entries from the first unreadable one onwards. Empty if the store is undamaged. */
   readonly behind: readonly Entry[];
   readonly unreadable: readonly Zxid[];
-  /** Whether its server counts, unless there is damage. */
+  /** True if the store has its mark. Its server may then vote, unless the store is damaged. */
   readonly marked: boolean;
 }
 
@@ -36,18 +36,18 @@ export const EMPTY_STORE: Store = {
   ...{ behind: [], unreadable: [], marked: true },
 };
 
-/** The same with some entries that cannot be read. */
+/** Returns the store with the given entries made unreadable. */
 export function damaged(store: Store, unreadable: readonly Zxid[]): Store {
   const from = store.entries.findIndex(({ zxid }) => unreadable.includes(zxid));
   return { ...store, entries: store.entries.slice(0, from), behind: store.entries.slice(from), unreadable };
 }
 
-/** The end of a history; 0 of an empty one. */
+/** Returns the last zxid of a history, or 0 if it is empty. */
 export function lastZxidOfEntries(entries: readonly Entry[]): Zxid {
   return entries[entries.length - 1]?.zxid ?? (0 as Zxid);
 }
 
-/** Whether `zxid` is in a history, the empty one's end included. */
+/** Returns true if `zxid` is 0 or in the history. */
 export function containsZxid(entries: readonly Entry[], zxid: Zxid): boolean {
   return zxid === 0 || entries.some((entry) => entry.zxid === zxid);
 }
@@ -56,7 +56,6 @@ export function sameEntry(a: Entry, b: Entry): boolean {
   return a.zxid === b.zxid && a.content === b.content;
 }
 
-/** Whether `entries` begins with `prefix`. */
 export function beginsWith(entries: readonly Entry[], prefix: readonly Entry[]): boolean {
   return prefix.length <= entries.length && prefix.every((entry, index) => sameEntry(entry, entries[index] as Entry));
 }
@@ -69,26 +68,42 @@ export function entriesOf(runs: readonly Run[]): Entry[] {
 }
 
 /**
- * The store after one more order has been flushed.
+ * Returns the store after one more order has been flushed.
  *
- * @param committed the global log: an application's snapshot is the number of its first entries that it has.
+ * @param committed the global log. A snapshot is just the length of a prefix of it.
  */
 export function flushed(store: Store, order: LaneOrder, committed: readonly Entry[]): Store {
   switch (order.type) {
     case 'append':
-      if (order.run.zxid <= lastZxidOfEntries(store.entries)) fail('HistoryConsistency', 'a run is stored behind a later txn');
-      if (store.behind.length > 0) fail('HistoryConsistency', 'a run is stored behind what cannot be read');
+      if (order.run.zxid <= lastZxidOfEntries(store.entries)) fail('HistoryConsistency', 'a transaction was stored after a later one', 17);
+      if (store.behind.length > 0) fail('HistoryConsistency', 'a transaction was appended to a damaged log', 17);
       return { ...store, entries: [...store.entries, ...entriesOf([order.run])] };
     case 'truncate':
-      if (!containsZxid(store.entries, order.zxid)) fail('HistoryConsistency', 'a log is cut at a place that is not in it');
-      if (order.zxid < (store.snapshot?.zxid ?? 0)) fail('HistoryConsistency', 'a log is cut below its snapshot');
+      if (!containsZxid(store.entries, order.zxid))
+        fail('HistoryConsistency', 'a log was truncated to a transaction that is not in it', 16);
+      if (order.zxid < (store.snapshot?.zxid ?? 0)) fail('HistoryConsistency', 'a log was truncated to a point before its snapshot', 16);
       return { ...store, entries: store.entries.filter(({ zxid }) => zxid <= order.zxid), behind: [], unreadable: [] };
     case 'saveAcceptedEpoch':
-      if (order.epoch < store.acceptedEpoch) fail('PersistMonotonicity', 'acceptedEpoch descends');
+      if (order.epoch < store.acceptedEpoch)
+        fail(
+          'PersistMonotonicity',
+          `a server took back a promise: it lowered acceptedEpoch from ${store.acceptedEpoch} to ${order.epoch}`,
+          7,
+        );
       return { ...store, acceptedEpoch: order.epoch };
     case 'saveCurrentEpoch':
-      if (order.epoch < store.currentEpoch) fail('PersistMonotonicity', 'currentEpoch descends');
-      if (order.epoch > store.acceptedEpoch) fail('PersistMonotonicity', 'currentEpoch is above acceptedEpoch');
+      if (order.epoch < store.currentEpoch)
+        fail(
+          'PersistMonotonicity',
+          `a server went back to an earlier leader: it lowered currentEpoch from ${store.currentEpoch} to ${order.epoch}`,
+          7,
+        );
+      if (order.epoch > store.acceptedEpoch)
+        fail(
+          'PersistMonotonicity',
+          `a server joined epoch ${order.epoch}, but the latest promise on its disk is for epoch ${store.acceptedEpoch}`,
+          6,
+        );
       return { ...store, currentEpoch: order.epoch };
     case 'installSnapshot': {
       const covered = coveredBy(order.snapshot);
@@ -98,7 +113,7 @@ export function flushed(store: Store, order: LaneOrder, committed: readonly Entr
     case 'mend': {
       const mended = entriesOf(order.runs);
       if (mended.length !== store.behind.length || !beginsWith(mended, store.behind))
-        fail('MendedWhole', 'a store is mended with something else than stood there');
+        fail('MendedWhole', 'a damaged log was repaired with other transactions than it had before', 31);
       return { ...store, entries: [...store.entries, ...mended], behind: [], unreadable: [] };
     }
     case 'saveMark':
@@ -106,12 +121,12 @@ export function flushed(store: Store, order: LaneOrder, committed: readonly Entr
   }
 }
 
-/** How many entries of the global log an application had when it gave this snapshot. */
+/** Returns the number of committed txns that a snapshot covers. */
 export function coveredBy({ pieces }: Snapshot): number {
   return (pieces[0] as Uint8Array)[0] as number;
 }
 
-/** What a new life of the server reads. */
+/** Returns the image that recovery finds. */
 export function imageOf(store: Store): StoredImage {
   const { acceptedEpoch, currentEpoch, snapshot, entries, covered, marked } = store;
   const mark = marked ? { ensembleId: 'model' } : undefined;
@@ -119,7 +134,7 @@ export function imageOf(store: Store): StoredImage {
   return store.behind.length === 0 ? image : { ...image, damage: 'an entry cannot be read', salvage: salvageOf(store) };
 }
 
-/** Each entry that cannot be read, or several side by side, is a gap. */
+/** Describes the damage: each range of unreadable entries is one gap. */
 function salvageOf({ entries, behind, unreadable }: Store): Salvage {
   const gaps: Gap[] = [];
   let chain = entries.reduce((before, { zxid, content }) => extendChain(before, zxid, Uint8Array.of(content)), 0);

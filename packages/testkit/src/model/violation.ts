@@ -1,5 +1,6 @@
-/** A property that does not hold, as an exception: it ends the transition that broke it, and the search. */
+import { citeRule } from '../check/verdict.js';
 
+/** Thrown when a property does not hold. It aborts the transition and ends the search. */
 export class PropertyViolation extends Error {
   override readonly name = 'PropertyViolation';
   readonly property: string;
@@ -10,7 +11,7 @@ export class PropertyViolation extends Error {
   }
 }
 
-/** @throws PropertyViolation always. */
-export function fail(property: string, message: string): never {
-  throw new PropertyViolation(property, message);
+/** Throws a `PropertyViolation`. `rule` is the number of the broken rule in docs/zab.md. */
+export function fail(property: string, message: string, rule?: number): never {
+  throw new PropertyViolation(property, citeRule(message, rule));
 }

@@ -1,9 +1,11 @@
 /**
- * A world of the model: a few servers, the channels between them, their stores, and what the properties have to remember.
+ * A world is one state of the model: servers, channels, stores, and the ghost variables of the
+ * properties.
  *
- * Worlds are immutable and share what they have in common; a step copies the server and the channels that it touches. Equal worlds have equal
- * fingerprints: what only paces a timer, or numbers a channel, is left out of them, because here any timer may fire at any time and a server is
- * never given a message of a channel that it has left.
+ * Worlds are immutable and share structure; a step copies only the servers and channels that it
+ * changes. Equivalent worlds have equal fingerprints. Timer lengths are left out, because any timer
+ * may fire at any time. A learner's channel numbers are left out, because a closed channel delivers
+ * nothing.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { ChannelId, Input, Message, Notification, Peer, Sid, TimerName } from '@quorate/zab';
@@ -13,29 +15,32 @@ import type { Entry, LaneOrder, Store } from './store.js';
 
 export interface Server {
   readonly sid: Sid;
-  /** Undefined while it is down. */
+  /** The core, or undefined while the server is down. */
   peer: Peer | undefined;
   store: Store;
-  /** Ordered and not completed. */
+  /** The pending storage orders. */
   lane: readonly LaneOrder[];
   timers: Timers;
-  /** What its application has answered and it has not yet taken. */
+  /** The driver's answers that the core has not received yet. */
   answers: readonly Input[];
-  /** How many entries of the global log its application has. */
+  /** The number of committed txns that the application has applied. */
   applied: number;
-  /** What its stores had when they were lost. What was acknowledged by then counts, though it is nowhere any more. */
+  /** The stores that this server has lost. Its earlier acknowledgements still count. */
   lost: readonly Store[];
-  /** The highest epoch that it has promised to an own, counted ACKEPOCH; over all its lives. */
+  /** The highest epoch for which it sent an ACKEPOCH that counts. Kept across restarts. */
   promised: number;
   print: Print;
 }
 
-/** `paced`: the first word of a try that follows a failed one; the timer has to fire for anything to happen. */
+/**
+ * The timers that are set. `paced` is the back-off after a failed attempt: the server does not
+ * announce its vote until that timer fires.
+ */
 export type Timers = Readonly<Record<Exclude<TimerName, 'election'>, boolean> & { election: 'off' | 'paced' | 'again' }>;
 
 export const NO_TIMERS: Timers = { election: 'off', finalize: false, init: false, mend: false, tick: false };
 
-/** A learner channel. An end that has closed, or has been told, is shut; the other may still be given a prefix of what was sent. */
+/** A learner channel. After one end closes, the other may still get a prefix of what was sent. */
 export interface Wire {
   readonly learner: Sid;
   readonly leader: Sid;
@@ -43,15 +48,15 @@ export interface Wire {
   readonly far: ChannelId;
   toLeader: readonly Message[];
   toLearner: readonly Message[];
-  /** Whether the leader has been told of it. */
+  /** True once the leader has received the opening. */
   opened: boolean;
   learnerOpen: boolean;
   leaderOpen: boolean;
   cut: boolean;
-  // What the learner has been told on it, for the properties.
+  // The learner's view of the synchronization, for the properties.
   /** The epoch of LEADERINFO. */
   invited: number;
-  /** The end of the history that has come; fixed by NEWLEADER. */
+  /** The end of the history received so far. Final after NEWLEADER. */
   historyEnd: Zxid;
   newLeaderReceived: boolean;
   newLeaderAcked: boolean;
@@ -66,16 +71,16 @@ export interface Establishment {
 }
 
 export interface World {
-  /** By sid − 1. */
+  /** The servers, indexed by sid − 1. */
   readonly servers: readonly Server[];
-  /** By learner, leader, and number at the leader. */
+  /** The channels, sorted by learner, leader and the leader's channel number. */
   readonly wires: readonly Wire[];
   /** The latest notification from one server to another, at (from − 1) × servers + to − 1. */
   readonly mail: readonly (Notification | undefined)[];
-  /** What has been delivered anywhere, in the order of the first delivery. */
+  /** All delivered txns, in the order of their first delivery. */
   readonly committed: readonly Entry[];
   readonly established: readonly Establishment[];
-  /** What was ever proposed, by its content. */
+  /** All proposed txns, indexed by content. */
   readonly proposed: readonly Entry[];
   readonly used: Used;
 }
@@ -84,9 +89,9 @@ export function printOfServer(printer: Printer, server: Server): Print {
   const { store, lane, timers, answers, applied, promised, lost, peer } = server;
   if (peer === undefined) return printer.print(store, promised, lost);
   const { role, state, status } = peer;
-  // Timers fire whenever they like here, so the lengths of pauses, and counts that only set them, decide nothing. A learner is given nothing but of its one
-  // channel, so the number of that is only a name.
-  // Whom a server asks for what its store lacks comes round again, and every second round is another.
+  // Timers may fire at any time, so counters that only set their lengths are irrelevant. A learner
+  // listens to only one channel, so its number is irrelevant too. A mending server asks its peers
+  // in rotation and alternates between two kinds of rounds, so its counter is periodic.
   const { mending } = state;
   const turn = 2 * Math.max(1, peer.config.voters.length - 1);
   const canonicalMending = mending && { ...mending, asked: mending.asked % turn, channel: mending.channel === undefined ? undefined : 0 };

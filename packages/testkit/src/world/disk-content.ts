@@ -1,12 +1,14 @@
 /**
- * What is on a disk: a snapshot, a log with one entry per txn, two epochs and a mark; dumber than the store and the log that it checks.
+ * The contents of a simulated disk: a snapshot, a log with one entry per txn, two epochs and a
+ * mark. It is deliberately simpler than the real store.
  *
- * A part may be rotten. Whoever reads the disk is told, as by a storage with checksums: never is a rotten part taken for what it was.
+ * A part may be rotten, which means unreadable. As with checksums, a reader always detects that and
+ * never gets wrong data.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import { extendChain, type Gap, type Mark, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab';
 
-/** An order of the log lane. */
+/** A write on the ordered lane of the `Storage` port. */
 export type DiskOrder =
   | { readonly type: 'append'; readonly run: Run }
   | { readonly type: 'truncate'; readonly zxid: Zxid }
@@ -16,7 +18,7 @@ export type DiskOrder =
   | { readonly type: 'mend'; readonly runs: readonly Run[] }
   | { readonly type: 'saveMark'; readonly mark: Mark | undefined };
 
-/** What can rot. */
+/** The parts of a store that can become unreadable. */
 export type Part = 'entry' | 'snapshot' | 'acceptedEpoch' | 'currentEpoch' | 'mark';
 
 export class DiskContent {
@@ -24,13 +26,16 @@ export class DiskContent {
   #currentEpoch = 0;
   #mark: Mark | undefined;
   #snapshot: Snapshot | undefined;
-  /** Where the log begins: the last entry that was dropped, 0 where none was. */
+  /** The zxid of the last entry that was dropped from the start of the log, or 0. */
   #base = 0 as Zxid;
   #zxids: Zxid[] = [];
   #payloads: Uint8Array[] = [];
   /** The zxids of entries that cannot be read. */
   #rottenEntries = new Set<Zxid>();
-  /** Whether what was lost at the end behind other damage is not known of, as where what told of it was lost too. */
+  /**
+   * True if a damaged tail that follows other damage goes unreported, as if the record of the log's
+   * end had been lost too.
+   */
   #forgetsEnd = false;
   readonly #rotten = new Set<Part>();
 
@@ -38,7 +43,7 @@ export class DiskContent {
     this.#mark = mark;
   }
 
-  /** The same as it is now, for a disk that goes back to this moment later on. */
+  /** Returns an independent copy, in which no part is rotten. */
   copy(): DiskContent {
     const copy = new DiskContent(this.#mark);
     copy.#acceptedEpoch = this.#acceptedEpoch;
@@ -54,12 +59,12 @@ export class DiskContent {
     return this.#rottenEntries.size > 0 || this.#rotten.size > 0;
   }
 
-  /** Whether a reader finds the mark of a founder, or of one who has been given its vote. */
+  /** True if the store has a readable mark: its server is a founder or has been given its vote. */
   get isMarked(): boolean {
     return this.#mark !== undefined && !this.#rotten.has('mark');
   }
 
-  /** How many entries the log has. */
+  /** The number of log entries. */
   get entries(): number {
     return this.#zxids.length;
   }
@@ -74,8 +79,8 @@ export class DiskContent {
         this.#append(order.run);
         return;
       case 'truncate':
-        this.#cut(order.zxid);
-        // A store whose snapshot cannot be read is cut to nothing, and begins anew.
+        this.#truncate(order.zxid);
+        // A store whose snapshot is unreadable is truncated to nothing and starts over.
         if (order.zxid < this.#base) {
           this.#base = 0 as Zxid;
           this.#snapshot = undefined;
@@ -100,7 +105,7 @@ export class DiskContent {
         for (const run of order.runs) this.#append(run);
         return;
       case 'mend':
-        this.#cut(this.#lastBelowDamage);
+        this.#truncate(this.#lastBelowDamage);
         for (const run of order.runs) this.#append(run);
         return;
       case 'saveMark':
@@ -110,7 +115,7 @@ export class DiskContent {
     }
   }
 
-  #cut(zxid: Zxid): void {
+  #truncate(zxid: Zxid): void {
     for (const rotten of this.#rottenEntries) if (rotten > zxid) this.#rottenEntries.delete(rotten);
     while (this.#zxids.length > 0 && (this.#zxids[this.#zxids.length - 1] as Zxid) > zxid) {
       this.#zxids.pop();
@@ -125,7 +130,9 @@ export class DiskContent {
     }
   }
 
-  /** An own snapshot is safe. Entries that it covers are dropped, or stay: both are met by a reader. */
+  /**
+   * Stores the server's own snapshot. Recovery must work whether or not old entries are dropped.
+   */
   keepSnapshot(snapshot: Snapshot, drop: boolean): void {
     this.#snapshot = snapshot;
     this.#rotten.delete('snapshot');
@@ -139,7 +146,7 @@ export class DiskContent {
     for (const rotten of this.#rottenEntries) if (rotten <= this.#base) this.#rottenEntries.delete(rotten);
   }
 
-  /** Something becomes unreadable; `at` names an entry by its place. */
+  /** Makes a part unreadable. For an entry, `at` is its position in the log. */
   rot(part: Part, at: number, forgetsEnd: boolean): void {
     this.#forgetsEnd = forgetsEnd;
     if (part === 'entry') this.#rottenEntries.add(this.#zxids[at] as Zxid);
@@ -147,9 +154,9 @@ export class DiskContent {
   }
 
   /**
-   * What a reader finds.
+   * Returns the image that recovery finds.
    *
-   * @param runLength how many entries the next run that is read gets at most.
+   * @param runLength returns the maximum number of entries after the first in the next run.
    */
   image(runLength: () => number): StoredImage {
     const damage: string[] = [];
@@ -157,7 +164,7 @@ export class DiskContent {
     let snapshot = this.#snapshot;
     let end = this.#zxids.length;
     if (this.#rotten.has('snapshot')) {
-      // A whole log tells as much as a snapshot.
+      // A complete log makes up for the snapshot.
       if (this.#base !== 0) {
         damage.push('the snapshot cannot be read');
         end = 0;
@@ -174,14 +181,14 @@ export class DiskContent {
       acceptedEpoch: this.#rotten.has('acceptedEpoch') ? 0 : this.#acceptedEpoch,
       currentEpoch: this.#rotten.has('currentEpoch') ? 0 : this.#currentEpoch,
       snapshot,
-      runs: this.#runs({ above: snapshot?.zxid ?? (0 as Zxid), end }, runLength),
+      runs: this.#collectRuns({ above: snapshot?.zxid ?? (0 as Zxid), end }, runLength),
       mark: this.#rotten.has('mark') ? undefined : this.#mark,
       ...(damage.length > 0 && { damage: damage.join('; ') }),
       ...(salvage !== undefined && { salvage }),
     };
   }
 
-  /** The place of the first entry above a place that cannot be read; −1 where all can. */
+  /** Returns the position of the first unreadable entry above a zxid, or −1. */
   #firstRotten(above: Zxid): number {
     return this.#zxids.findIndex((zxid) => zxid > above && this.#rottenEntries.has(zxid));
   }
@@ -191,7 +198,7 @@ export class DiskContent {
     return this.#zxids[at - 1] ?? this.#base;
   }
 
-  /** What is known of the entries that cannot be read, and those behind the first of them that can. */
+  /** Returns the gaps in the log, and the readable entries after the first gap. */
   #salvage(above: Zxid, runLength: () => number): Salvage {
     const gaps: Gap[] = [];
     const runs: Run[] = [];
@@ -207,7 +214,7 @@ export class DiskContent {
         open = undefined;
         from = i;
       } else if (open === undefined && (isRotten || zxid === undefined)) {
-        if (gaps.length > 0) runs.push(...this.#runs({ above, from, end: i }, runLength));
+        if (gaps.length > 0) runs.push(...this.#collectRuns({ above, from, end: i }, runLength));
         if (isRotten) open = { after: last, chain };
       }
       if (zxid !== undefined) chain = extendChain(chain, zxid, this.#payloads[i] as Uint8Array);
@@ -217,8 +224,11 @@ export class DiskContent {
     return { gaps, runs, endIsKnown };
   }
 
-  /** The entries above a place, cut where an epoch ends and at the given lengths. */
-  #runs({ above, from = 0, end }: { readonly above: Zxid; readonly from?: number; readonly end: number }, runLength: () => number): Run[] {
+  /** Returns the entries above a zxid as runs, split between epochs and at the given lengths. */
+  #collectRuns(
+    { above, from = 0, end }: { readonly above: Zxid; readonly from?: number; readonly end: number },
+    runLength: () => number,
+  ): Run[] {
     const runs: { zxid: Zxid; payloads: Uint8Array[] }[] = [];
     let room = 0;
     for (let i = from; i < end; i++) {
@@ -236,7 +246,10 @@ export class DiskContent {
     return runs;
   }
 
-  /** The next entries above a place, few at a time; undefined where the log does not have the place, or cannot be read from there on. */
+  /**
+   * Returns up to `count` entries after a zxid. Returns undefined if the log lacks that zxid or the
+   * next entry is unreadable.
+   */
   read(after: Zxid, count: number): Run[] | undefined {
     const at = this.#zxids.indexOf(after);
     if (at === -1 && after !== this.#base) return undefined;
@@ -244,6 +257,6 @@ export class DiskContent {
     const rotten = this.#zxids.findIndex((zxid, i) => i >= from && this.#rottenEntries.has(zxid));
     const end = Math.min(this.#zxids.length, from + count, rotten === -1 ? Number.POSITIVE_INFINITY : rotten);
     if (end <= from && this.#zxids.length > from) return undefined;
-    return this.#runs({ above: after, end }, () => count);
+    return this.#collectRuns({ above: after, end }, () => count);
   }
 }

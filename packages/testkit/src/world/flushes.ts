@@ -1,4 +1,4 @@
-/** How long a simulated disk takes: whatever it is at takes some flushes, of which a few are much slower. */
+/** The timing of a simulated disk. Operations are measured in flushes, and a few are very slow. */
 import type { Random, Timer, VirtualClock } from '@quorate/ports';
 import { chance, millis } from './random-streams.js';
 
@@ -7,11 +7,11 @@ export interface FlushTimes {
   readonly random: Random;
   readonly flushMinMs: number;
   readonly flushMaxMs: number;
-  /** How many of a thousand flushes take up to forty times as long. */
+  /** The share of flushes that take up to forty times as long, per thousand. */
   readonly spikePermille: number;
 }
 
-/** Something that the disk is at. */
+/** A disk operation in progress. */
 interface Work {
   readonly flushes: number;
   readonly task: () => void;
@@ -19,11 +19,11 @@ interface Work {
   isSlow: boolean;
 }
 
-/** A flush that takes so many times the longest usual time is slow. */
+/** The multiple of `flushMaxMs` above which a flush counts as slow. */
 const SLOW = 4;
 
 export class Flushes {
-  /** Times the usual duration. */
+  /** The factor on the normal duration. */
   slowness = 1;
   readonly #times: FlushTimes;
   readonly #works = new Set<Work>();
@@ -33,35 +33,35 @@ export class Flushes {
     this.#times = times;
   }
 
-  /** Whether the disk is slow, or still does something that it began when it was. */
+  /** True if the disk is slowed down, or a slow operation is still in progress. */
   get isSlow(): boolean {
     return this.slowness !== 1 || [...this.#works].some((work) => work.isSlow);
   }
 
-  /** Does the task after the time that so many flushes take; a part of one will do. */
+  /** Runs the task after the duration of `flushes` flushes, which may be a fraction. */
   after(flushes: number, task: () => void): void {
     const work: Work = { flushes, task, timer: undefined, isSlow: false };
     this.#works.add(work);
-    this.#wait(work);
+    this.#scheduleWork(work);
   }
 
-  /** From now on no flush is slow, and what is under way begins anew. */
+  /** Ends all slowness for good, and restarts the pending operations at normal speed. */
   calm(): void {
     this.#calm = true;
     this.slowness = 1;
     for (const work of this.#works) {
       work.timer?.cancel();
-      this.#wait(work);
+      this.#scheduleWork(work);
     }
   }
 
-  /** Nothing that is under way comes to its end. */
+  /** Cancels all pending operations. */
   drop(): void {
     for (const { timer } of this.#works) timer?.cancel();
     this.#works.clear();
   }
 
-  #wait(work: Work): void {
+  #scheduleWork(work: Work): void {
     const flushMs = this.#drawMs();
     work.isSlow = flushMs > this.#times.flushMaxMs * SLOW;
     work.timer = this.#times.clock.setTimer(flushMs * work.flushes, () => {

@@ -1,20 +1,20 @@
-/** One direction between two hosts: how long it takes, whether it is cut, and what stands before the cut. */
+/** One direction between two hosts: its latency, its cuts, and the traffic that a cut holds up. */
 import type { Random, VirtualClock } from '@quorate/ports';
 import { chance, millis } from './random-streams.js';
 
-/** How the network is at the moment. All links share one, so that it can calm down. */
+/** The current network conditions. All links share one object, so they can be healed together. */
 export interface Climate {
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
-  /** How many of a thousand messages take up to thirty times as long. */
+  /** The share of messages that take up to thirty times as long, per thousand. */
   spikePermille: number;
-  /** How many of a thousand datagrams are lost, how many arrive twice, and how many long after their time. */
+  /** The shares of datagrams that are lost, duplicated or very late, per thousand. */
   datagramLossPermille: number;
   datagramCopyPermille: number;
   datagramLatePermille: number;
 }
 
-/** Of a thousand datagrams so many may be lost or late on a link that works. */
+/** The highest share of lost or late datagrams at which a link counts as healthy. */
 const LOST_PERMILLE_MAX = 100;
 
 export class Link {
@@ -23,13 +23,13 @@ export class Link {
   readonly #clock: VirtualClock;
   readonly #random: Random;
   readonly #climate: Climate;
-  /** How many faults cut this direction at the moment. */
+  /** The number of faults that currently cut this direction. */
   #cuts = 0;
-  /** Times the usual latency. */
+  /** The factor on the normal latency. */
   slowness = 1;
-  /** When it was mended last, or what went over it was broken off. */
+  /** The time at which the link was last restored or had a connection reset. */
   #disturbedAt = 0;
-  /** What goes on when the cut is mended. */
+  /** The callbacks to run when the link is restored. */
   #blocked: (() => void)[] = [];
 
   constructor(ends: { readonly from: string; readonly to: string }, clock: VirtualClock, random: Random, climate: Climate) {
@@ -44,14 +44,14 @@ export class Link {
     return this.#cuts > 0;
   }
 
-  /** Since when this link has worked as it should; undefined while it does not. */
+  /** The time since which this link has been healthy, or undefined if it is not. */
   get worksSince(): number | undefined {
     const { datagramLossPermille, datagramLatePermille } = this.#climate;
     const loses = datagramLossPermille + datagramLatePermille > LOST_PERMILLE_MAX;
     return this.isCut || this.slowness !== 1 || loses ? undefined : this.#disturbedAt;
   }
 
-  /** The connections over it are broken off. */
+  /** Records a disruption, such as a connection reset. */
   disturb(): void {
     this.#disturbedAt = this.#clock.now();
   }

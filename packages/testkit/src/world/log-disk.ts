@@ -1,8 +1,9 @@
 /**
- * The disk of one server with the shipped store on it: `LogStorage` over a disk in memory, which loses any part of what is not flushed when the power fails.
+ * A simulated disk with the real store: `LogStorage` on a `MemoryDisk`, which may lose any
+ * unflushed data in a crash.
  *
- * What survives of orders that had not completed is read from the disk after each life, and told to the observer; so the checkers see the same facts as from `SimDisk`,
- * and the store's own recovery is what they are compared with.
+ * After a crash, this class inspects the disk and reports which pending orders survived. So the
+ * checkers get the same events as from `SimDisk`, and can verify the store's own recovery.
  */
 import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
@@ -15,17 +16,17 @@ import type { EarlierContent, ServerDisk } from './server-disk.js';
 import { DiskError, type SimDiskOptions } from './sim-disk.js';
 import type { SimProcess } from './sim-process.js';
 
-/** The room for the records of a segment: a run begins many. */
+/** The capacity of a segment. It is small, so that a run fills many segments. */
 const SEGMENT_BYTES = 2048;
 const SECTOR_BYTES = 512;
-/** An order may need four flushes, where `SimDisk` takes one. */
+/** The duration of one flush. An order may need four flushes here, but only one in `SimDisk`. */
 const PART_OF_A_FLUSH = 1 / 4;
 
-/** What is known of the store without reading it. */
+/** A summary of the store that saves reading it. */
 interface Known {
   marked: boolean;
   damaged: boolean;
-  /** The last entry of what is safe. */
+  /** The last durable entry. */
   last: Zxid;
 }
 
@@ -35,7 +36,7 @@ export class LogDisk implements ServerDisk {
   #disk: MemoryDisk;
   #known: Known;
   #storage: LogStorage | undefined;
-  /** The life that has the disk open. */
+  /** The process that has the disk open. */
   #process: SimProcess | undefined;
   /** Orders that have not completed. */
   #lane: DiskOrder[] = [];
@@ -89,11 +90,11 @@ export class LogDisk implements ServerDisk {
       },
     });
     this.#storage = storage;
-    return this.#observed(storage, process);
+    return this.#observeStorage(storage, process);
   }
 
-  /** The store, with everything told that it has completed. */
-  #observed(storage: LogStorage, process: SimProcess): Storage {
+  /** Wraps the store so that every completion is reported to the observer. */
+  #observeStorage(storage: LogStorage, process: SimProcess): Storage {
     const { sid, observer, random } = this.options;
     const order = (next: DiskOrder, done: Completion): Completion => {
       if (next.type === 'installSnapshot') for (const pending of this.#saving) pending.superseded = true;
@@ -101,7 +102,7 @@ export class LogDisk implements ServerDisk {
       return (error) => {
         if (error !== undefined) return done(new DiskError(error.message));
         this.#lane.shift();
-        this.#perform(next);
+        this.#noteFlushed(next);
         done();
       };
     };
@@ -128,7 +129,7 @@ export class LogDisk implements ServerDisk {
         storage.saveSnapshot(zxid, copied(pieces, taken), (error) => {
           this.#saving.delete(pending);
           if (error !== undefined) return done(new DiskError(error.message));
-          // One that was skipped is told of before it completes.
+          // The notice of a skipped snapshot comes before its completion.
           if (!pending.superseded && this.#snapshotsSkipped === skipped) observer.onSnapshotSaved(sid, { zxid, pieces: taken });
           done();
         });
@@ -172,7 +173,7 @@ export class LogDisk implements ServerDisk {
       this.#failure = undefined;
       return 'IO';
     }
-    // As where the file system copies what is written over, so that no room that was taken before helps.
+    // As on a copy-on-write file system, even a write into reserved space needs free space.
     const grows = operation === 'create' || operation === 'reserve' || operation === 'write';
     return this.isFull && grows ? 'NO_SPACE' : undefined;
   }
@@ -187,7 +188,7 @@ export class LogDisk implements ServerDisk {
     this.#replace(founded(undefined));
   }
 
-  /** A sector of a file that has such parts turns to something else. */
+  /** Overwrites one sector of a file of the given kind with zeros or random bytes. */
   rot(part: Part): void {
     const { random } = this.options;
     const files = this.#disk.files();
@@ -205,8 +206,10 @@ export class LogDisk implements ServerDisk {
     const disk = MemoryDisk.of(files, { clock: new VirtualClock() });
     const after = imageOf(disk);
     assert(after.damage !== undefined || isSame(before, after), 'a store notices what it has lost');
-    // Where the power took the note on the last batch, that batch looks torn: two faults at once, which a store does not notice (decision 18); behind other damage the others
-    // do, but for one that all of them have forgotten (decision 25): so this comes to one disk alone.
+    // If a power loss also took the note on the last batch, that batch looks torn and the store
+    // cannot notice the loss (docs/decisions/0018-what-a-store-can-tell.md). If the store has other
+    // damage too, the other servers repair the loss, unless all of them have lost the batch
+    // (docs/decisions/0025-mending.md). So only server 1's disk gets this fault.
     const isNoticed = after.damage !== undefined && after.salvage?.endIsKnown !== true && this.options.sid === 1;
     const isUnnoticed = endOf(after) < endOf(before) && !isNoticed;
     if (!isUnnoticed) this.#replace(disk);
@@ -220,21 +223,21 @@ export class LogDisk implements ServerDisk {
   }
 
   #replace(disk: MemoryDisk): void {
-    assert(this.#process === undefined, 'a disk is lost while nobody has it open');
+    assert(this.#process === undefined, 'a disk is replaced only while it is closed');
     this.#disk = disk;
     const image = imageOf(disk);
     this.#known = knownOf(image);
     this.options.observer.onStoreLost(this.options.sid, image);
   }
 
-  // What is flushed, and when
+  // Flushes
 
-  #perform(order: DiskOrder): void {
+  #noteFlushed(order: DiskOrder): void {
     this.#known = { ...this.#known, ...resultOf(order, this.#known) };
     this.options.observer.onFlushed(this.options.sid, order);
   }
 
-  // The end of a life
+  // Crashes
 
   #losePower(): void {
     const { sid, random, observer } = this.options;
@@ -246,14 +249,17 @@ export class LogDisk implements ServerDisk {
     const lane = this.#lane;
     this.#lane = [];
     const survivors = survivorsOf(lane, this.#known.last, imageOf(this.#disk));
-    for (const order of survivors) this.#perform(order);
+    for (const order of survivors) this.#noteFlushed(order);
     const torn = survivors.some((order) => !lane.includes(order));
     observer.onPowerLost(sid, { unflushed: lane.length, survived: survivors.length, torn, snapshots: this.#saving.size });
     this.#saving.clear();
   }
 }
 
-/** Which orders are on a disk that had not completed: a prefix of the history's, the last perhaps in part, and of the others those that can be seen. */
+/**
+ * Returns the pending orders that survived a crash. These are a prefix of the log writes, the last
+ * of which may be partial, and any epochs and marks that show in the image.
+ */
 function survivorsOf(lane: readonly DiskOrder[], last: Zxid, image: StoredImage): DiskOrder[] {
   const end = lastOf(image);
   let best: DiskOrder[] = [];
@@ -278,7 +284,7 @@ function survivorsOf(lane: readonly DiskOrder[], last: Zxid, image: StoredImage)
   return best;
 }
 
-/** What changes by an order. */
+/** Returns the fields of the summary that an order changes. */
 function resultOf(order: DiskOrder, { last }: Pick<Known, 'last'>): Partial<Known> {
   switch (order.type) {
     case 'append':
@@ -309,7 +315,7 @@ function lastOf({ snapshot, runs }: StoredImage): Zxid {
   return run === undefined ? (snapshot?.zxid ?? (0 as Zxid)) : lastZxidOf(run);
 }
 
-/** The pieces, each kept as it is taken. */
+/** Wraps an iterable of pieces so that each piece is also pushed to `taken` when it is read. */
 function copied(pieces: Iterable<Uint8Array>, taken: Uint8Array[]): Iterable<Uint8Array> {
   return {
     [Symbol.iterator]: () => {
@@ -326,7 +332,7 @@ function copied(pieces: Iterable<Uint8Array>, taken: Uint8Array[]): Iterable<Uin
   };
 }
 
-/** A new disk, of a founder where there is a mark. */
+/** Returns a new disk, which is formatted if a mark is given. */
 function founded(mark: Mark | undefined): MemoryDisk {
   const clock = new VirtualClock();
   const disk = new MemoryDisk({ clock, sectorBytes: SECTOR_BYTES });
@@ -342,7 +348,7 @@ function founded(mark: Mark | undefined): MemoryDisk {
   return disk;
 }
 
-/** What the next life will find. */
+/** Returns the image that the next recovery will find. */
 function imageOf(disk: MemoryDisk): StoredImage {
   const clock = new VirtualClock();
   let image: StoredImage | undefined;
@@ -358,7 +364,7 @@ function isSame(a: StoredImage, b: StoredImage): boolean {
   return a.acceptedEpoch === b.acceptedEpoch && a.currentEpoch === b.currentEpoch && a.mark?.ensembleId === b.mark?.ensembleId;
 }
 
-/** The last entry, one that cannot be read included. */
+/** Returns the zxid of the last entry, even if that entry is unreadable. */
 function endOf(image: StoredImage): number {
   const { gaps = [], runs = [] } = image.salvage ?? {};
   return Math.max(lastOf(image), ...gaps.map(({ before }) => before - 1), ...runs.map(lastZxidOf));

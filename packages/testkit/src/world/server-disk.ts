@@ -1,38 +1,38 @@
-/** The disk of a simulated server, whatever it is made of, and what can be done to it. */
+/** The interface of a simulated server's disk, including its faults. */
 import type { Storage } from '@quorate/zab';
 import type { Part } from './disk-content.js';
 import type { SimProcess } from './sim-process.js';
 
 export interface ServerDisk {
-  /** Times the usual duration of a flush. */
+  /** The factor on the normal duration of a flush. */
   slowness: number;
-  /** Whether it is slow, or still does something that it began when it was. */
+  /** True if the disk is slowed down, or a slow operation is still in progress. */
   readonly isSlow: boolean;
-  /** Nothing can be added that needs more room. */
+  /** True if writes that need more space fail. */
   isFull: boolean;
   readonly hasSnapshot: boolean;
-  /** How many entries of its log can be named to `rot`. */
+  /** The number of log positions that can be passed to `rot`. */
   readonly entries: number;
-  /** Whether a server that starts from this counts. */
+  /** True if the store is marked and undamaged, so that its server may vote. */
   readonly counts: boolean;
-  /** Opens the disk for a new life of its server. */
+  /** Opens the disk for a new process of its server. */
   open(process: SimProcess): Storage;
-  /** From now on the disk is as good as it should be, also with what it is at. */
+  /** Ends failures, slowness and lack of space, including for pending operations. */
   calm(): void;
-  /** The next flush fails. */
+  /** Makes the next flush fail. */
   failOnce(error: string): void;
-  /** The disk of a server that is down comes back empty. */
+  /** Erases the disk. The server must be down. */
   wipe(): void;
-  /** A part of the disk of a server that is down becomes unreadable; `at` is the place of an entry. */
+  /** Makes a part unreadable; `at` is the position of an entry. The server must be down. */
   rot(part: Part, at?: number): void;
-  /** What is safe now, to come back later. */
+  /** Returns a backup of the durable contents. */
   remember(): EarlierContent;
 }
 
-/** What a disk had, as in a backup. */
+/** A backup of a disk. */
 export interface EarlierContent {
   readonly isRotten: boolean;
   readonly isMarked: boolean;
-  /** The disk of a server that is down has this again; nobody can tell from it alone. */
+  /** Restores the backup, leaving no sign of the rollback. The server must be down. */
   restore(): void;
 }

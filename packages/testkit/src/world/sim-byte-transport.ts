@@ -1,8 +1,9 @@
 /**
- * Byte channels over the simulated network, for one life of one server, and the transport for Zab that `framed` makes of them.
+ * Byte channels over the simulated network for one server process, and the Zab transport that
+ * `framed` builds on them.
  *
- * The bytes of one turn travel together, cut at random places, so that a connection which ends can end within a frame. Beyond that the channels keep their
- * contract, unless they are spoilt.
+ * The bytes of one turn are joined and split at random positions, so a connection can end in the
+ * middle of a frame. The channels keep their contract unless `spoil` is set.
  */
 import { type Random, randomBelow } from '@quorate/ports';
 import {
@@ -26,21 +27,21 @@ export interface SimByteTransportOptions {
   readonly network: SimNetwork;
   readonly process: SimProcess;
   readonly random: Random;
-  /** Legal channels where absent. */
+  /** The rate of contract violations; none if absent. */
   readonly spoil?: Spoil;
-  /** Something illegal is done. */
+  /** Called when a channel breaks its contract. */
   readonly onSpoilt?: (fault: SpoilFault) => void;
 }
 
 export interface SimFramedOptions extends SimByteTransportOptions {
-  /** Not known where absent. */
+  /** The id of the ensemble; unknown if absent. */
   readonly ensembleId?: string;
   /** As in `FramedOptions`. */
   readonly answerTimeoutMs?: number;
   readonly onViolation?: (violation: WireViolation) => void;
 }
 
-/** The port Transport over simulated byte channels: every message passes the codec, frames and handshakes that are shipped. */
+/** Returns a `Transport` that uses the real codec, frames and handshakes on simulated bytes. */
 export function simFramedTransport(options: SimFramedOptions): Transport {
   const { sid, process, random, ensembleId, answerTimeoutMs, onViolation } = options;
   return framed(new SimByteTransport(options), {
@@ -57,7 +58,7 @@ type Stream = StreamEnd<Uint8Array, Uint8Array>;
 
 const SERVICE = 'wire';
 
-/** How many of a thousand connections of spoilt transports give their last bytes once more after their close. */
+/** The share of faulty channels that repeat their last chunk after closing, per thousand. */
 const LATE_PERMILLE = 250;
 
 export class SimByteTransport implements ByteTransport {
@@ -76,8 +77,8 @@ export class SimByteTransport implements ByteTransport {
   start(accept: (channel: ByteChannel) => ByteChannelHandler): void {
     const { network, process } = this.#options;
     network.listen<Uint8Array, Uint8Array>(this.#address, process, (_from, end) => {
-      const channel = this.#add(end);
-      return this.#receiver(channel, accept(channel));
+      const channel = this.#addChannel(end);
+      return this.#createReceiver(channel, accept(channel));
     });
   }
 
@@ -89,12 +90,12 @@ export class SimByteTransport implements ByteTransport {
       onClose: () => inner.onClose(),
     };
     const end = network.dial<Uint8Array, Uint8Array>({ from: hostOf(sid), process, to: hostOf(to), service: SERVICE, handler: receiver });
-    const channel = this.#add(end);
-    const inner = this.#receiver(channel, handler);
+    const channel = this.#addChannel(end);
+    const inner = this.#createReceiver(channel, handler);
     return channel;
   }
 
-  /** The server is gone: its peers may not have got all that it sent, and some of them learn of its end only by its silence. */
+  /** Simulates a crash. Some sent bytes may be lost, and some peers see the close only late. */
   stop(): void {
     const { network, process, random } = this.#options;
     network.unlisten(this.#address, process);
@@ -106,14 +107,14 @@ export class SimByteTransport implements ByteTransport {
     this.#channels.clear();
   }
 
-  #add(end: Stream): SimByteChannel {
+  #addChannel(end: Stream): SimByteChannel {
     const channel = new SimByteChannel(end, this.#channels, this.#options);
     this.#channels.add(channel);
     return channel;
   }
 
-  /** What the stream tells, and bytes after its close where the transport is spoilt. */
-  #receiver(channel: SimByteChannel, handler: ByteChannelHandler): StreamHandler<Uint8Array> {
+  /** Forwards a stream's events to the handler. A faulty channel may add bytes after the close. */
+  #createReceiver(channel: SimByteChannel, handler: ByteChannelHandler): StreamHandler<Uint8Array> {
     const { spoil, random, process, onSpoilt } = this.#options;
     let last: Uint8Array | undefined;
     return {
@@ -137,9 +138,9 @@ class SimByteChannel implements ByteChannel {
   readonly end: Stream;
   readonly #siblings: Set<SimByteChannel>;
   readonly #options: SimByteTransportOptions;
-  /** What was sent in this turn. */
+  /** The bytes that were sent in this turn. */
   #pending: Uint8Array[] = [];
-  /** What the next chunk overtakes. */
+  /** A chunk that is held back so that the next one overtakes it. */
   #held: Uint8Array | undefined;
   #isSilenced = false;
 
@@ -170,13 +171,13 @@ class SimByteChannel implements ByteChannel {
     if (this.#pending.length === 0) return;
     const bytes = concat(this.#pending);
     this.#pending = [];
-    for (const chunk of cut(this.#options.random, bytes)) this.#put(chunk);
+    for (const chunk of cut(this.#options.random, bytes)) this.#sendChunk(chunk);
   }
 
-  #put(chunk: Uint8Array): void {
+  #sendChunk(chunk: Uint8Array): void {
     const { spoil, random } = this.#options;
     const fault = spoil === undefined ? undefined : drawFault(random, spoil);
-    // Transports that have become well are silent no more.
+    // The silence ends when the faults end.
     if (this.#isSilenced && spoil?.permille !== 0) return;
     this.#isSilenced = false;
     const held = this.#held;
@@ -201,7 +202,7 @@ class SimByteChannel implements ByteChannel {
         this.end.send(flipped(random, chunk));
         return;
       case 'cross-wired':
-        this.#another()?.end.send(chunk);
+        this.#pickOtherChannel()?.end.send(chunk);
         return;
       case 'split wrongly':
         for (const part of splitWrongly(random, chunk)) this.end.send(part);
@@ -215,7 +216,7 @@ class SimByteChannel implements ByteChannel {
     }
   }
 
-  #another(): SimByteChannel | undefined {
+  #pickOtherChannel(): SimByteChannel | undefined {
     const others = [...this.#siblings].filter((sibling) => sibling !== this);
     return others.length === 0 ? undefined : pick(this.#options.random, others);
   }
@@ -233,10 +234,10 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
   return bytes;
 }
 
-/** How many of a thousand turns leave in more than one chunk. */
+/** The share of turns whose bytes are split into several chunks, per thousand. */
 const CUT_PERMILLE = 300;
 
-/** The bytes in one to four chunks. */
+/** Splits the bytes into one to four chunks. */
 function cut(random: Random, bytes: Uint8Array): readonly Uint8Array[] {
   const chunks: Uint8Array[] = [];
   let rest = bytes;

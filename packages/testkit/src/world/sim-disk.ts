@@ -1,9 +1,11 @@
 /**
- * The disk of one server: what is flushed survives, what is not may be lost.
+ * A model of a server's disk: flushed data survives a crash, and unflushed data may be lost.
  *
- * The disk outlives its server. Each life opens it and is given a Storage; when that life ends, of the orders that had not been flushed a part survives: of
- * those that concern the history a prefix (the last of them perhaps in part), each epoch and the mark or not; every unfinished snapshot of the background
- * lane is lost. Disks also fail, fill up, become slow, rot, go back to an earlier state, or come back empty.
+ * The disk outlives the server's processes, each of which opens it as a `Storage`. In a crash, a
+ * random prefix of the pending log writes survives, and the last of them may be partial. Each
+ * pending epoch or mark survives independently. Unfinished background snapshots are lost.
+ *
+ * The disk can also fail, fill up, slow down, rot, roll back or be wiped.
  */
 import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Run, type Sid, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
@@ -13,22 +15,22 @@ import { between, chance } from './random-streams.js';
 import type { EarlierContent, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
-/** What a disk did that a disk may do: the server stops by itself, and that is right. */
+/** An injected disk error. A server that stops because of it behaves correctly. */
 export class DiskError extends Error {
   override readonly name = 'DiskError';
 }
 
-/** Who is told what is on the disk: the facts against which promises are checked. */
+/** Receives the true state of the disk, against which a server's promises are checked. */
 export interface DiskObserver {
-  /** This order would now survive the loss of power. */
+  /** Called when an order has become durable. */
   onFlushed(sid: Sid, order: DiskOrder): void;
-  /** A snapshot of the server's own is safe. */
+  /** Called when the server's own snapshot has become durable. */
   onSnapshotSaved(sid: Sid, snapshot: Snapshot): void;
-  /** A new life has read this. */
+  /** Called when a starting server has read its store. */
   onRecovered(sid: Sid, image: StoredImage): void;
-  /** The disk has no longer what it had, but this. */
+  /** Called when a fault has destroyed durable data. `image` is what remains. */
   onStoreLost(sid: Sid, image: StoredImage): void;
-  /** A life has ended with this many unflushed orders, of which so many survived; `torn` where one of them did in part. */
+  /** Called after a crash with the counts of pending orders. `torn` is true for a partial write. */
   onPowerLost(
     sid: Sid,
     loss: { readonly unflushed: number; readonly survived: number; readonly torn: boolean; readonly snapshots: number },
@@ -38,7 +40,7 @@ export interface DiskObserver {
 export interface SimDiskOptions extends FlushTimes {
   readonly sid: Sid;
   readonly observer: DiskObserver;
-  /** With which the disk of a founder begins. */
+  /** The initial mark, if the server is a founder. */
   readonly mark: Mark | undefined;
 }
 
@@ -47,12 +49,12 @@ interface Pending {
   readonly done: Completion;
 }
 
-/** How much longer a snapshot takes than a flush. */
+/** The duration of saving a snapshot, in flushes. */
 const SNAPSHOT_FLUSHES = 8;
 
 interface PendingSnapshot {
   readonly zxid: Zxid;
-  /** An own snapshot that was ordered before the leader's was installed is no longer of this history. */
+  /** True if a snapshot from the leader has replaced the history that this one belongs to. */
   superseded: boolean;
 }
 
@@ -63,10 +65,10 @@ export class SimDisk implements ServerDisk {
   #flushing = 0;
   #saving = new Set<PendingSnapshot>();
   readonly #flushes: Flushes;
-  /** The next flush fails with this. */
+  /** The error message with which the next flush fails. */
   #failure: string | undefined;
   isFull = false;
-  /** The life that has the disk open. */
+  /** The process that has the disk open. */
   #process: SimProcess | undefined;
 
   constructor(options: SimDiskOptions) {
@@ -78,14 +80,14 @@ export class SimDisk implements ServerDisk {
   open(process: SimProcess): Storage {
     assert(this.#process === undefined, 'a disk has one user at a time');
     this.#process = process;
-    const mine = (): void => assert(this.#process === process, 'storage is not used after close');
+    const assertOpen = (): void => assert(this.#process === process, 'storage is not used after close');
     const order = (next: DiskOrder, done: Completion): void => {
-      mine();
-      this.#order(next, done);
+      assertOpen();
+      this.#enqueueOrder(next, done);
     };
     return {
       recover: (done) => {
-        mine();
+        assertOpen();
         this.#flushes.after(1, () => process.enter(() => this.#recover(done)));
       },
       append: (run, done) => order({ type: 'append', run }, done),
@@ -96,11 +98,11 @@ export class SimDisk implements ServerDisk {
       mend: (runs, done) => order({ type: 'mend', runs }, done),
       saveMark: (mark, done) => order({ type: 'saveMark', mark }, done),
       saveSnapshot: (zxid, pieces, done) => {
-        mine();
+        assertOpen();
         this.#saveSnapshot({ zxid, pieces }, done, process);
       },
       readLog: (after, _bytesMax, done) => {
-        mine();
+        assertOpen();
         this.#readLog(after, done, process);
       },
       close: () => {
@@ -161,13 +163,14 @@ export class SimDisk implements ServerDisk {
   }
 
   rot(part: Part, at = 0): void {
-    // One disk of an ensemble does: where the end is forgotten by all who had it, nobody can know of it (decision 25).
+    // Only server 1's disk forgets the end of its log. If every disk did, the loss would be
+    // undetectable (docs/decisions/0025-mending.md).
     this.#content.rot(part, at, this.options.sid === 1);
     this.#replace(this.#content);
   }
 
   #replace(content: DiskContent): void {
-    assert(this.#process === undefined, 'a disk is lost while nobody has it open');
+    assert(this.#process === undefined, 'a disk is replaced only while it is closed');
     this.#content = content;
     this.options.observer.onStoreLost(
       this.options.sid,
@@ -177,12 +180,12 @@ export class SimDisk implements ServerDisk {
 
   // The log lane
 
-  #order(order: DiskOrder, done: Completion): void {
+  #enqueueOrder(order: DiskOrder, done: Completion): void {
     if (order.type === 'installSnapshot') for (const pending of this.#saving) pending.superseded = true;
     this.#lane.push({ order, done });
     if (this.#flushing === 0) {
       this.#flushing = -1;
-      // What one turn orders is flushed together.
+      // All orders of one turn share a flush.
       this.options.clock.defer(this.#beginFlush);
     }
   }
@@ -202,7 +205,7 @@ export class SimDisk implements ServerDisk {
     const failure = this.#failureOf(flushed);
     if (failure !== undefined) {
       this.#failure = undefined;
-      this.#survive([...flushed, ...this.#lane.splice(0)]);
+      this.#keepSurvivors([...flushed, ...this.#lane.splice(0)]);
       process.enter(() => (flushed[0] as Pending).done(new DiskError(failure)));
       return;
     }
@@ -228,10 +231,10 @@ export class SimDisk implements ServerDisk {
     this.options.observer.onFlushed(this.options.sid, order);
   }
 
-  // Beside it
+  // Reads and background snapshots
 
   #readLog(after: Zxid, done: (result: readonly Run[] | undefined) => void, process: SimProcess): void {
-    // What was ordered before is in the log that is read, also where it is not flushed yet.
+    // A read sees all earlier orders, including those that are not flushed yet.
     const content = this.#lane.length === 0 ? this.#content : this.#content.copy();
     for (const { order } of this.#lane) content.perform(order);
     const runs = content.read(after, between(this.options.random, 1, 40));
@@ -251,7 +254,7 @@ export class SimDisk implements ServerDisk {
       if (!this.#saving.delete(pending)) return;
       process.enter(() => {
         if (this.#process !== process) return;
-        // The pieces are taken long after the snapshot was ordered.
+        // The pieces are read long after the snapshot was requested.
         if (!pending.superseded) this.#keepSnapshot({ zxid, pieces: [...pieces] });
         done();
       });
@@ -263,21 +266,21 @@ export class SimDisk implements ServerDisk {
     this.options.observer.onSnapshotSaved(this.options.sid, snapshot);
   }
 
-  // The end of a life
+  // Crashes
 
   #losePower(): void {
     const lane = this.#lane;
     this.#lane = [];
     this.#flushing = 0;
-    const { survived, torn } = this.#survive(lane);
+    const { survived, torn } = this.#keepSurvivors(lane);
     const snapshots = this.#saving.size;
     this.#saving.clear();
     this.#process = undefined;
     this.options.observer.onPowerLost(this.options.sid, { unflushed: lane.length, survived, torn, snapshots });
   }
 
-  /** What becomes of orders that were not flushed: a prefix of the history's, any of the others'. */
-  #survive(lane: readonly Pending[]): { readonly survived: number; readonly torn: boolean } {
+  /** Makes some unflushed orders durable: a prefix of the log writes, and any of the others. */
+  #keepSurvivors(lane: readonly Pending[]): { readonly survived: number; readonly torn: boolean } {
     const { random } = this.options;
     const history = lane.filter(({ order }) => isHistory(order));
     let left = history.length === 0 ? 0 : between(random, 0, history.length);
@@ -297,7 +300,7 @@ export class SimDisk implements ServerDisk {
     return { survived, torn: torn === true };
   }
 
-  /** The first order that did not survive may have been under way: of a run, some txns are there. */
+  /** Sometimes keeps the first txns of an interrupted append. Returns true if it did. */
   #tear(order: DiskOrder): boolean {
     if (order.type !== 'append' || order.run.payloads.length < 2 || chance(this.options.random, 500)) return false;
     const count = between(this.options.random, 1, order.run.payloads.length - 1);
@@ -308,7 +311,7 @@ export class SimDisk implements ServerDisk {
   }
 }
 
-/** Orders that stand in one file and are lost from one place on; the others are files of their own. */
+/** Returns true for writes to the log, which are lost as a suffix. Others have their own files. */
 function isHistory({ type }: DiskOrder): boolean {
   return type === 'append' || type === 'truncate' || type === 'installSnapshot' || type === 'mend';
 }

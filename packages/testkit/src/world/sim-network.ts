@@ -4,7 +4,7 @@ import { chance, millis } from './random-streams.js';
 import type { SimProcess } from './sim-process.js';
 import { Direction, StreamEnd, type StreamHandler } from './stream.js';
 
-/** Takes a stream at a listening host. The stream may be used at once. */
+/** Accepts a stream at a listening host. The stream can be used at once. */
 export type StreamListener<Out, In> = (from: string, end: StreamEnd<Out, In>) => StreamHandler<In>;
 
 export interface SimNetworkOptions {
@@ -20,8 +20,9 @@ interface Listening {
 }
 
 /**
- * Hosts and the links between them. Streams keep the contract of a connection under every fault; datagrams may be lost, doubled and
- * overtake one another. What stands before a cut waits; it never arrives at an end that has closed.
+ * Hosts and the links between them. Streams keep the contract of a connection under every fault.
+ * Datagrams may be lost, duplicated and reordered. Stream traffic waits at a cut link, and is never
+ * delivered to a closed end.
  */
 export class SimNetwork {
   readonly #options: SimNetworkOptions;
@@ -30,7 +31,7 @@ export class SimNetwork {
   readonly #listening = new Map<string, Listening>();
   readonly #ends = new Set<StreamEnd<never, never>>();
   #healed = false;
-  /** Undoes the faults that last. */
+  /** The functions that undo the active faults. */
   #faults = new Set<() => void>();
 
   constructor(options: SimNetworkOptions) {
@@ -52,13 +53,14 @@ export class SimNetwork {
     this.#listening.set(address, { process, listener: listener as unknown as StreamListener<never, never> });
   }
 
-  /** Ends the listening of this process, if it is still the one. */
+  /** Removes the listener at an address if it still belongs to this process. */
   unlisten(address: string, process: SimProcess): void {
     if (this.#listening.get(address)?.process === process) this.#listening.delete(address);
   }
 
   /**
-   * Opens a stream from a host to `service` of another. Where nobody listens, `onClose` tells it; nothing is called back before this returns.
+   * Opens a stream to a service on another host. If nothing listens there, the handler gets
+   * `onClose`. No callback runs before this method returns.
    */
   dial<Out, In>(options: {
     readonly from: string;
@@ -78,7 +80,7 @@ export class SimNetwork {
         peerHost: from,
         process: listening.process,
         outgoing: back,
-        onEnd: this.#forget,
+        onEnd: this.#forgetEnd,
       });
       this.#ends.add(far);
       listening.process.enter(() => far.handle(listening.listener(from, far)));
@@ -92,7 +94,7 @@ export class SimNetwork {
       process,
       outgoing: forth,
       onEnd: (end) => {
-        this.#forget(end as unknown as StreamEnd<never, never>);
+        this.#forgetEnd(end as unknown as StreamEnd<never, never>);
         options.onEnd?.(end);
       },
     });
@@ -103,14 +105,14 @@ export class SimNetwork {
     return near;
   }
 
-  /** Sends something that may be lost, doubled or overtaken. */
+  /** Sends a datagram, which may be lost, duplicated or reordered. */
   datagram(link: Link, deliver: () => void): void {
     const { random } = this.#options;
     const { datagramLossPermille, datagramCopyPermille } = this.#climate;
     if (chance(random, datagramLossPermille)) return;
     const copies = chance(random, datagramCopyPermille) ? 2 : 1;
     for (let i = 0; i < copies; i++) {
-      // One that has been overtaken by hundreds of others may still come.
+      // A datagram can still arrive after hundreds of later ones.
       const lateMs = chance(random, this.#climate.datagramLatePermille) ? millis(random, 0, 4000) : 0;
       this.#options.clock.setTimer(link.drawLatencyMs() + lateMs, () => {
         if (!link.isCut) deliver();
@@ -121,7 +123,10 @@ export class SimNetwork {
 
   // Faults
 
-  /** Cuts these directions; gives what mends them. Some of the streams across the cut are given up by their hosts, in their own time. */
+  /**
+   * Cuts these directions and returns a function that restores them. Some streams across the cut
+   * are reset after a random delay.
+   */
   cut(directions: readonly (readonly [from: string, to: string])[], random: Random = this.#options.random): () => void {
     const links = directions.map(([from, to]) => this.link(from, to));
     for (const link of links) link.cut();
@@ -133,7 +138,7 @@ export class SimNetwork {
         });
       }
     }
-    return this.#lasting(() => {
+    return this.#registerFault(() => {
       for (const link of links) link.mend();
     });
   }
@@ -143,11 +148,11 @@ export class SimNetwork {
     for (const [from, to] of directions) this.link(from, to).cut();
   }
 
-  /** Makes these directions slow; gives what ends it. */
+  /** Slows these directions down and returns a function that undoes that. */
   slow(directions: readonly (readonly [from: string, to: string])[], factor: number): () => void {
     const links = directions.map(([from, to]) => this.link(from, to));
     for (const link of links) link.slowness = factor;
-    return this.#lasting(() => {
+    return this.#registerFault(() => {
       for (const link of links) {
         link.slowness = 1;
         link.disturb();
@@ -171,7 +176,7 @@ export class SimNetwork {
     end.reset();
   }
 
-  /** Ends every fault, those that were to come included, for good: nothing is lost or delayed any more. */
+  /** Ends all active and scheduled faults. Nothing is lost or delayed afterwards. */
   heal(): void {
     this.#healed = true;
     for (const undo of [...this.#faults]) undo();
@@ -182,7 +187,7 @@ export class SimNetwork {
     for (const link of this.#links.values()) link.disturb();
   }
 
-  #lasting(undo: () => void): () => void {
+  #registerFault(undo: () => void): () => void {
     const once = (): void => {
       if (this.#faults.delete(once)) undo();
     };
@@ -190,7 +195,7 @@ export class SimNetwork {
     return once;
   }
 
-  readonly #forget = (end: StreamEnd<never, never>): void => {
+  readonly #forgetEnd = (end: StreamEnd<never, never>): void => {
     this.#ends.delete(end);
   };
 }

@@ -1,12 +1,12 @@
 import type { Clock, Timer } from '@quorate/ports';
 
-/** The clocks of a machine: they outlive its processes, and may be wrong. */
+/** The clocks of a host. They outlive its processes, and may drift or jump. */
 export class HostClock {
   readonly #clock: Clock;
   /** Added to the wall clock. */
   wallSkewMs: number;
   #rate = 1;
-  /** What the monotonic clock showed when its rate was set, and when that was. */
+  /** The reading of the monotonic clock at its last change of rate, and the true time then. */
   #shown = 0;
   #sinceMs = 0;
   readonly #timers = new Set<HostTimer>();
@@ -16,7 +16,7 @@ export class HostClock {
     this.wallSkewMs = wallSkewMs;
   }
 
-  /** How fast the monotonic clock runs; timers that are set already go with it. */
+  /** The speed of the monotonic clock. A change also affects pending timers. */
   get rate(): number {
     return this.#rate;
   }
@@ -27,7 +27,7 @@ export class HostClock {
     this.#rate = rate;
     for (const timer of this.#timers) {
       timer.inner?.cancel();
-      this.#wait(timer, timer.due - this.#shown);
+      this.#scheduleTimer(timer, timer.due - this.#shown);
     }
   }
 
@@ -38,17 +38,17 @@ export class HostClock {
   setTimer(delayMs: number, task: () => void): HostTimer {
     const timer = new HostTimer(this.#timers, this.now() + delayMs, task);
     this.#timers.add(timer);
-    this.#wait(timer, delayMs);
+    this.#scheduleTimer(timer, delayMs);
     return timer;
   }
 
-  #wait(timer: HostTimer, delayMs: number): void {
+  #scheduleTimer(timer: HostTimer, delayMs: number): void {
     timer.inner = this.#clock.setTimer(delayMs / this.#rate, () => timer.fire());
   }
 }
 
 class HostTimer implements Timer {
-  /** By the clock of its host. */
+  /** The due time on the host's clock. */
   readonly due: number;
   readonly #pending: Set<HostTimer>;
   readonly #task: () => void;
@@ -74,15 +74,15 @@ class HostTimer implements Timer {
 }
 
 /**
- * One life of one process: the clock that its server or client is given, and the door through which everything from outside enters.
+ * One process, from its start to its end. It is the clock of its server or client, and all external
+ * events pass through `enter`.
  *
- * A paused process (a long garbage collection, a suspended machine) runs nothing; what comes meanwhile, timers included, waits at the
- * door and enters in its order when the process goes on. A process that has ended lets nothing in any more.
+ * A paused process runs nothing, as in a long garbage collection or on a suspended machine. Events
+ * and timers are queued, and run in order when it resumes. An ended process drops all events.
  */
 export class SimProcess implements Clock {
   readonly #clock: Clock;
-  readonly #clockOf: HostClock;
-  /** Since when it has run without standing still, by the clock of the world. */
+  readonly #hostClock: HostClock;
   #runsSince: number;
   #paused = false;
   #ended = false;
@@ -90,11 +90,11 @@ export class SimProcess implements Clock {
 
   constructor(clock: Clock, host: HostClock = new HostClock(clock)) {
     this.#clock = clock;
-    this.#clockOf = host;
+    this.#hostClock = host;
     this.#runsSince = clock.now();
   }
 
-  /** Since when this process has run without standing still; undefined while it stands still. */
+  /** The true time at which this process started or last resumed; undefined while it is paused. */
   get runsSince(): number | undefined {
     return this.#paused ? undefined : this.#runsSince;
   }
@@ -108,16 +108,16 @@ export class SimProcess implements Clock {
   }
 
   now(): number {
-    return this.#clockOf.now();
+    return this.#hostClock.now();
   }
 
   wallNow(): number {
-    return this.#clock.wallNow() + this.#clockOf.wallSkewMs;
+    return this.#clock.wallNow() + this.#hostClock.wallSkewMs;
   }
 
   setTimer(delayMs: number, task: () => void): Timer {
-    // It may be cancelled while it waits at the door.
-    const timer = this.#clockOf.setTimer(delayMs, () => {
+    // The timer may be cancelled while it is queued in a paused process.
+    const timer = this.#hostClock.setTimer(delayMs, () => {
       this.enter(() => {
         if (!timer.isCancelled) task();
       });
@@ -129,7 +129,9 @@ export class SimProcess implements Clock {
     this.#clock.defer(() => this.enter(task));
   }
 
-  /** Runs the task now, when the process goes on, or never. */
+  /**
+   * Runs the task now, queues it if the process is paused, or drops it if the process has ended.
+   */
   enter(task: () => void): void {
     if (this.#ended) return;
     if (this.#paused) this.#waiting.push(task);

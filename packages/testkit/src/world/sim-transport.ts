@@ -6,17 +6,17 @@ import type { SimNetwork } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
 import type { StreamEnd } from './stream.js';
 
-/** The name of a server's host in the network. */
+/** Returns the network name of a server's host. */
 export function hostOf(sid: Sid): string {
   return `s${sid}`;
 }
 
-/** Finds the transport that a server has at the moment; none while it is down. */
+/** The current transport of each running server. */
 export interface TransportDirectory {
   readonly current: Map<Sid, SimTransport>;
 }
 
-/** The port Transport over the simulated network, for one life of one server. */
+/** A `Transport` over the simulated network, for one server process. */
 export class SimTransport implements Transport {
   readonly #sid: Sid;
   readonly #network: SimNetwork;
@@ -77,7 +77,7 @@ export class SimTransport implements Transport {
     this.#process.enter(() => this.#handler?.onNotification(from, notification));
   }
 
-  /** The server is gone: its peers may not have got all that it sent, and some of them learn of its end only by its silence. */
+  /** Simulates a crash. Some sent messages may be lost, and some peers see the close only late. */
   stop(): void {
     this.#handler = undefined;
     this.#network.unlisten(`${hostOf(this.#sid)}/peer`, this.#process);

@@ -1,23 +1,23 @@
 /**
- * A two-way stream between two hosts, the legal kind: each direction delivers a prefix of what was sent, in order, and nothing after
- * either end has closed. Learner channels and client connections are both made of it.
+ * A reliable two-way stream between two hosts. Each direction delivers a prefix of what was sent,
+ * in order, and a closed end receives nothing. Learner channels and client connections use it.
  */
 import type { Link } from './link.js';
 import type { SimProcess } from './sim-process.js';
 
 export interface StreamHandler<In> {
-  /** The far side has taken the stream. Only the dialling end is told. */
+  /** Called at the dialling end when the other side has accepted the stream. */
   onOpen?(): void;
   onMessage(message: In): void;
   onClose(): void;
 }
 
-/** What travels besides messages. */
+/** Control items, which travel in order with the messages. */
 const CONNECT = Symbol('connect');
 const OPENED = Symbol('opened');
 const CLOSE = Symbol('close');
 
-/** Not a message: what its sender wants to know is that all before it has arrived. */
+/** A marker that notifies its sender when everything before it has arrived. */
 class RoomMark {
   readonly ready: () => void;
 
@@ -26,10 +26,10 @@ class RoomMark {
   }
 }
 
-/** Takes a stream that was dialled, or refuses it by giving nothing. */
+/** Accepts a stream by returning its other end, or refuses it by returning undefined. */
 export type Acceptor = (near: StreamEnd<unknown, unknown>) => StreamEnd<unknown, unknown> | undefined;
 
-/** One end. */
+/** One end of a stream. */
 export class StreamEnd<Out, In> {
   readonly host: string;
   readonly peerHost: string;
@@ -69,42 +69,42 @@ export class StreamEnd<Out, In> {
     if (this.#open) this.#outgoing.push(message);
   }
 
-  /** There is room again when everything has arrived that was sent before. */
+  /** Calls `ready` when everything that was sent so far has arrived. */
   awaitRoom(ready: () => void): void {
-    const tell = (): void => {
+    const notifyIfOpen = (): void => {
       if (this.#open) ready();
     };
-    if (this.#open) this.#outgoing.push(new RoomMark(() => this.process.enter(tell)));
+    if (this.#open) this.#outgoing.push(new RoomMark(() => this.process.enter(notifyIfOpen)));
   }
 
-  /** This end is done; the other one is told once all that was sent before has arrived. */
+  /** Closes this end. The other end sees the close after all earlier messages. */
   close(): void {
     if (!this.#open) return;
-    this.#end();
+    this.#markClosed();
     this.#outgoing.push(CLOSE);
   }
 
-  /** The host of this end has given the connection up: both ends are told, each when it can be. */
+  /** Resets the connection from this host. Both ends get `onClose`, each as soon as it can. */
   reset(): void {
     if (!this.#open) return;
-    this.#end();
+    this.#markClosed();
     this.#outgoing.push(CLOSE);
     this.process.enter(() => this.#handler?.onClose());
   }
 
-  /** The process of this end is gone. What it had sent may not all have left the host; the other end learns of it late. */
+  /** Closes this end as in a crash: the newest messages are lost, and the close arrives late. */
   vanish(options: { readonly unsent: number; readonly delayMs: number }): void {
     if (!this.#open) return;
-    this.#end();
+    this.#markClosed();
     this.#outgoing.dropNewest(options.unsent);
     this.#outgoing.push(CLOSE, options.delayMs);
   }
 
-  /** Something has arrived and is inside the process now. */
+  /** Passes an item that has arrived to the handler. */
   take(item: unknown): void {
     if (!this.#open) return;
     if (item === CLOSE) {
-      this.#end();
+      this.#markClosed();
       this.#handler?.onClose();
     } else if (item === OPENED) {
       this.#handler?.onOpen?.();
@@ -113,12 +113,12 @@ export class StreamEnd<Out, In> {
     }
   }
 
-  /** Asks the far side to take the stream; messages may follow at once. */
+  /** Asks the other side to accept the stream. Messages may follow at once. */
   dial(): void {
     this.#outgoing.push(CONNECT);
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.#open = false;
     this.#onEnd?.(this);
   }
@@ -152,10 +152,10 @@ export class Direction {
     this.#lastDue = due > this.#lastDue ? due : this.#lastDue;
     this.#items.push(item);
     this.#dues.push(this.#lastDue);
-    if (!this.#waiting) this.#wait();
+    if (!this.#waiting) this.#scheduleDelivery();
   }
 
-  /** Forgets the newest messages that are still on their way; what opens the stream stays. */
+  /** Drops the newest items in flight, except the one that opens the stream. */
   dropNewest(count: number): void {
     const kept = Math.max(this.#head, this.#items.length - count);
     const from = this.#items[this.#head] === CONNECT ? Math.max(kept, this.#head + 1) : kept;
@@ -163,20 +163,20 @@ export class Direction {
     this.#dues.length = this.#items.length;
   }
 
-  #wait(): void {
+  #scheduleDelivery(): void {
     this.#waiting = true;
     if (this.#link.isCut) this.#link.whenMended(this.#resume);
     else this.#link.clock.setTimer((this.#dues[this.#head] as number) - this.#link.clock.now(), this.#deliver);
   }
 
-  /** After a cut what had waited sets out anew. */
+  /** Resends the items that a cut has held up. */
   readonly #resume = (): void => {
     this.#waiting = false;
     if (this.length === 0) return;
     const due = this.#link.clock.now() + this.#link.drawLatencyMs();
     for (let i = this.#head; i < this.#dues.length; i++) if ((this.#dues[i] as number) < due) this.#dues[i] = due;
     if (this.#lastDue < due) this.#lastDue = due;
-    this.#wait();
+    this.#scheduleDelivery();
   };
 
   readonly #deliver = (): void => {
@@ -191,7 +191,7 @@ export class Direction {
       }
       this.#arrive(item);
     }
-    if (this.length > 0 && !this.#waiting) this.#wait();
+    if (this.length > 0 && !this.#waiting) this.#scheduleDelivery();
   };
 
   #arrive(item: unknown): void {
@@ -218,7 +218,7 @@ export class Direction {
     else far.outgoing.push(OPENED);
   }
 
-  /** The way back, on which a refusal travels. */
+  /** The opposite direction, which carries a refusal. */
   #refusal: Direction | undefined;
 
   set refusal(direction: Direction) {

@@ -1,4 +1,4 @@
-/** The example that moves by its connection string alone: what it prints is the same wherever it runs. */
+/** The example `anywhere` prints the same with every kind of connection string. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -14,7 +14,7 @@ const PRINTED = `the colour was blue, then green, then gone
 1 order; the second one was refused: BAD_VERSION
 `;
 
-/** What the program prints there. */
+/** Runs the example and returns its output. */
 async function run(connectString: string): Promise<string> {
   const program = ['--conditions=@quorate/source', '--import', 'tsx', 'examples/src/anywhere.ts', connectString];
   const child = spawn(process.execPath, program, { cwd: resolve(import.meta.dirname, '../..'), stdio: ['ignore', 'pipe', 'inherit'] });
@@ -22,11 +22,11 @@ async function run(connectString: string): Promise<string> {
   return printed;
 }
 
-test('within its own process', async () => {
+test('with in-process servers', async () => {
   expect(await run('memory:3/app')).toBe(PRINTED);
 });
 
-test('at our servers over TCP', async () => {
+test('with Quorate servers over TCP', async () => {
   const served = await ServedEnsemble.start();
   try {
     expect(await run(`${served.connectString}/app/deeper`)).toBe(PRINTED);
@@ -35,7 +35,7 @@ test('at our servers over TCP', async () => {
   }
 });
 
-test('at Apache ZooKeeper', async () => {
+test('with Apache ZooKeeper', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'quorate-anywhere-'));
   const server = await startOn(directory);
   try {

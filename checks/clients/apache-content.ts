@@ -1,8 +1,11 @@
-/** What is put into an Apache ZooKeeper, and what one that serves has, so that two of them can be compared. */
+/** Fills a server with sample znodes and reads its tree, so that two servers can be compared. */
 import type { Client } from '@quorate/client';
 import { CreateMode } from '@quorate/protocol';
 
-/** Znodes of every kind, changed and deleted again; enough txns that a snapshot is taken among them where `snapCount` is small. */
+/**
+ * Creates, changes and deletes znodes of every kind. With a small `snapCount`, these txns are
+ * enough to cause a snapshot.
+ */
 export async function fill(client: Client): Promise<void> {
   await client.addAuth('digest', 'ann:secret');
   await client.create('/a', 'first');
@@ -40,7 +43,7 @@ export async function fill(client: Client): Promise<void> {
   await client.create('/a/s-', 'last', { mode: CreateMode.PERSISTENT_SEQUENTIAL });
 }
 
-/** Every znode that there is, with its data, ACL and Stat. */
+/** Returns the data, ACL and Stat of every znode. */
 export async function contentOf(client: Client): Promise<ReadonlyMap<string, unknown>> {
   await client.addAuth('digest', 'ann:secret');
   const all = new Map<string, unknown>();

@@ -1,4 +1,7 @@
-/** What Apache ZooKeeper 3.8.0 has kept, taken over and given back: every znode's data, ACL and Stat. Needs Debian's `zookeeper` and a Java. */
+/**
+ * Imports the files of Apache ZooKeeper 3.8.0 and exports them again. The data, ACL and Stat of
+ * every znode must survive. Needs Debian's `zookeeper` and Java.
+ */
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +15,7 @@ import { startOn } from './apache-server.ts';
 const root = await mkdtemp(join(tmpdir(), 'quorate-apache-files-'));
 afterAll(() => rm(root, { recursive: true }));
 
-/** So few txns that snapshots are written while others are applied. */
+/** Takes snapshots so often that they overlap with txns. */
 const OFTEN = ['-Dzookeeper.snapCount=20'];
 const SESSION_TIMEOUT_MS = 40_000;
 
@@ -24,7 +27,7 @@ async function folder(name: string): Promise<string> {
 
 const open = (connectString: string) => connect(connectString, { sessionTimeoutMs: SESSION_TIMEOUT_MS });
 
-test('what Apache has written comes to the same in a server of Apache that starts on what we have written', {
+test('Apache serves the same tree after an import and an export', {
   timeout: 180_000,
 }, async () => {
   const [theirs, store, written] = [await folder('theirs'), await folder('store'), join(root, 'written')];
@@ -32,7 +35,7 @@ test('what Apache has written comes to the same in a server of Apache that start
   const client = await open(first.connectString);
   await fill(client);
   const before = await contentOf(client);
-  // The session of the ephemeral does not end with its server.
+  // Kill the server first, so that the session and its ephemeral survive.
   await first.kill();
   await client.close({ signal: AbortSignal.timeout(100) }).catch(() => {});
 
@@ -47,7 +50,7 @@ test('what Apache has written comes to the same in a server of Apache that start
   expect(before.size).toBeGreaterThan(25);
   expect([...(await contentOf(again))]).toEqual([...before]);
 
-  // It goes on from there, and all of that can be taken over again.
+  // Apache can write to the exported directory, and the result can be imported again.
   for (let i = 0; i < 40; i++) await again.create('/more-', `${i}`, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
   await again.close();
   await second.kill();
@@ -59,7 +62,7 @@ test('what Apache has written comes to the same in a server of Apache that start
   expect(await examineDataDirectory({ directory: written })).toMatchObject({ verdict: 'OK', state: { lastZxid: back.lastZxid } });
 });
 
-test('what an ensemble of Apache has written has its epochs', { timeout: 180_000 }, async () => {
+test('an import from an Apache ensemble keeps its epochs', { timeout: 180_000 }, async () => {
   const apache = await startApache(3, { ...COMPARABLE, under: root });
   const written = join(root, 'from-ensemble');
   try {
@@ -75,7 +78,7 @@ test('what an ensemble of Apache has written has its epochs', { timeout: 180_000
     await exportApache({ dataDir: store, directory: written });
     const alone = await startOn(written);
     const again = await open(alone.connectString);
-    // The session has ended, and its ephemeral with it. An import forgets the members of the old ensemble.
+    // The ephemeral was deleted with its session. An import drops the old ensemble's membership.
     const [expected, found] = [before, await contentOf(again)].map((all) =>
       [...all].filter(([path]) => !['/session', '/', '/zookeeper/config'].includes(path)),
     );

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper alone, on a directory that outlives it. */
+/** A standalone Apache ZooKeeper on a data directory that the caller owns. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { JAR, launch, srvr, stop } from '../harness/apache.ts';
@@ -7,14 +7,13 @@ import { freePorts } from '../harness/free-ports.ts';
 const START_TIMEOUT_MS = 60_000;
 
 export interface ApacheServer {
-  /** What a client is told. */
   readonly connectString: string;
-  /** Ends it without a goodbye. */
+  /** Kills the server with SIGKILL. */
   kill(): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Resolves once it serves. */
+/** Starts the server, and resolves when it serves. */
 export async function startOn(dataDir: string, java: readonly string[] = []): Promise<ApacheServer> {
   const [port = 0] = await freePorts(1);
   const file = join(dataDir, 'zoo.cfg');

@@ -1,4 +1,7 @@
-/** ZooKeeper's C client: its command line from Debian's `zookeeper-bin`, and its library for multi, which the command line does not have. */
+/**
+ * Tests ZooKeeper's C client: its shell from Debian's `zookeeper-bin`, and its library for multi,
+ * which the shell lacks.
+ */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +11,7 @@ import { ServedEnsemble } from './served-ensemble.ts';
 
 const CLI = '/usr/lib/zookeeper/bin/cli_mt';
 
-/** How long a line of the command line is waited for. */
+/** The timeout for expected output. */
 const WAIT_MS = 15_000;
 
 let served: ServedEnsemble;
@@ -23,7 +26,7 @@ afterAll(async () => {
   rmSync(scratch, { recursive: true });
 });
 
-/** The command line as a person would use it: a command, then what it printed. */
+/** Drives the shell: types a command and waits for its output. */
 class CommandLine {
   readonly #process: ChildProcess;
   #output = '';
@@ -43,7 +46,7 @@ class CommandLine {
     this.#process.stdin?.write(`${command}\n`);
   }
 
-  /** What was printed up to and with the first match from here on; the rest stays for the next call. */
+  /** Waits for a match, and consumes and returns the output up to the end of it. */
   async until(pattern: RegExp): Promise<string> {
     const deadline = performance.now() + WAIT_MS;
     for (;;) {
@@ -95,7 +98,7 @@ test('the command line creates, reads, lists, sets, watches and deletes', async 
   await line.quit();
 });
 
-test('an ephemeral goes when its command line goes', async () => {
+test('an ephemeral is deleted when the command line quits or is killed', async () => {
   const observer = new CommandLine(served.connectString);
   await observer.until(/CONNECTED_STATE/);
   for (const [path, end] of [
@@ -105,7 +108,7 @@ test('an ephemeral goes when its command line goes', async () => {
     const line = new CommandLine(served.connectString);
     await line.until(/CONNECTED_STATE/);
     await line.run(`create +e ${path}`, /rc = 0/);
-    // It prints nothing of a znode that it finds; the sync behind it says that the watch is set.
+    // wexists prints nothing if the znode exists. The reply to a sync shows that the watch is set.
     observer.type(`wexists ${path}`);
     await observer.run(`sync ${path}`, /rc = 0/);
     await end(line);
@@ -132,7 +135,7 @@ test('the command line lives through a crash of the leader', async () => {
 test('the library does a multi, and none of it when one part fails', () => {
   const program = join(scratch, 'multi');
   execFileSync('cc', ['-DTHREADED', '-o', program, join(import.meta.dirname, 'multi.c'), '-lzookeeper_mt']);
-  // execFileSync would stop this process, and the servers with it.
+  // execFileSync would block this process, and the servers in it.
   return new Promise<void>((resolve, reject) => {
     let output = '';
     const child = spawn(program, [served.connectString], { stdio: ['ignore', 'pipe', 'ignore'] });

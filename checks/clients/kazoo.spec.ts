@@ -1,4 +1,4 @@
-/** kazoo, the client of Python, from Debian's `python3-kazoo`. */
+/** Tests kazoo, the Python client, from Debian's `python3-kazoo`. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { ServedEnsemble } from './served-ensemble.ts';
 
 test('the lock of kazoo: one holds it, the other waits', async () => {
   const served = await ServedEnsemble.start();
-  // The interpreter of Debian, which has Debian's packages, wherever else there may be one.
+  // Use Debian's interpreter, because another on the PATH may lack Debian's packages.
   const child = spawn('/usr/bin/python3', ['-u', join(import.meta.dirname, 'kazoo_lock.py'), served.connectString]);
   let output = '';
   let errors = '';

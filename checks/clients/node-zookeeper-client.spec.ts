@@ -1,4 +1,4 @@
-/** `node-zookeeper-client` from npm: the most used client of Node, unmaintained and unchanged. */
+/** Tests the unmodified `node-zookeeper-client`, the most used Node client (now unmaintained). */
 import { promisify } from 'node:util';
 import zookeeper, { type ACL, type Client, type Event, type Stat } from 'node-zookeeper-client';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
@@ -24,7 +24,7 @@ async function connect(): Promise<Client> {
   return client;
 }
 
-/** It is there; its published types do not know. */
+/** The package exports this constant, but its types omit it. */
 const openAclUnsafe = (zookeeper.ACL as unknown as { OPEN_ACL_UNSAFE: ACL[] }).OPEN_ACL_UNSAFE;
 
 const create = (client: Client, path: string, data = '', mode = zookeeper.CreateMode.PERSISTENT) =>
@@ -69,7 +69,7 @@ test('creates, reads, lists, sets and deletes', async () => {
   await expect(getData(client, '/app')).rejects.toMatchObject({ name: 'NO_NODE' });
 });
 
-test('a watch tells of a change', async () => {
+test('a watch reports a change', async () => {
   const [reader, writer] = [await connect(), await connect()];
   await create(writer, '/watched', 'old');
   const fired = new Promise<Event>((resolve) => void getData(reader, '/watched', resolve));
@@ -95,7 +95,7 @@ test('multi does all or nothing', async () => {
   expect(await children(client, '/multi')).toEqual(['child']);
 });
 
-test('an ephemeral goes when its client goes: at once when it says goodbye, after its timeout when it does not', async () => {
+test('an ephemeral is deleted at once if its client closes, and after the timeout if the client vanishes', async () => {
   const [observer, polite, silent] = [await connect(), await connect(), await connect()];
   await create(polite, '/polite', '', zookeeper.CreateMode.EPHEMERAL);
   await create(silent, '/silent', '', zookeeper.CreateMode.EPHEMERAL);
@@ -107,7 +107,7 @@ test('an ephemeral goes when its client goes: at once when it says goodbye, afte
   const silentGone = gone('/silent');
   polite.close();
   expect(await politeGone).toBe('NODE_DELETED');
-  // Its socket is destroyed under it and it may not connect again: the server only sees silence.
+  // Destroy its socket and prevent a reconnect, so that the server sees only silence.
   const manager = (silent as unknown as { connectionManager: { socket: { destroy(): void }; findNextServer(done: unknown): void } })
     .connectionManager;
   manager.findNextServer = () => {};
@@ -131,7 +131,7 @@ test('the leader crashes under load: no acknowledged write is lost', async () =>
       try {
         acknowledged.push(await create(client, path, 'x'));
       } catch {
-        // CONNECTION_LOSS: whether it was created is not known. The client comes back by itself.
+        // CONNECTION_LOSS: the outcome is unknown. The client reconnects by itself.
         failed++;
         await new Promise((resolve) => setTimeout(resolve, 5));
       }

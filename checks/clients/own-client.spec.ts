@@ -1,4 +1,4 @@
-/** What our own client has on top of ZooKeeper's calls, over TCP, against our servers and against Apache ZooKeeper 3.8: the same program, another connection string. */
+/** Tests our client's higher-level features over TCP, against Quorate and Apache ZooKeeper 3.8. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ const SERVERS: [string, () => Promise<{ readonly connectString: string; stop(): 
   ],
 ];
 
-/** Connections that are cut as soon as they have sent what is to be lost. */
+/** Cuts its connection right after a chosen request, so that the reply is lost. */
 class LossyConnector implements Connector {
   readonly servers: number;
   readonly chroot: string | undefined;
@@ -161,7 +161,7 @@ describe.each(SERVERS)('%s', (_name, start) => {
     await expect(value.set(7 as never)).rejects.toBeInstanceOf(InvalidValueError);
   });
 
-  test('a lease, for longer than it lasts without an answer', async () => {
+  test('a lease is renewed for longer than the session timeout', async () => {
     const { client } = await lossy();
     const { leaseSignal } = client;
     await new Promise((resolve) => setTimeout(resolve, client.sessionTimeoutMs));

@@ -1,4 +1,4 @@
-/** The clients of this language that scenario.txt is run by. */
+/** Adapts the JavaScript clients to scenario.txt. */
 import { connect } from '@quorate/node';
 import zookeeper, { type Event, type Stat } from 'node-zookeeper-client';
 import { type Client, CreateMode } from 'quorate';
@@ -6,7 +6,7 @@ import type { ScenarioAcl, ScenarioClient, ScenarioOperation, Watch } from './sc
 
 const TTL_MS = 60_000;
 
-/** Ours. */
+/** Opens Quorate's client. */
 export async function openOurs(servers: string): Promise<ScenarioClient> {
   const client = await connect(servers);
   return {
@@ -54,7 +54,7 @@ function ourWatch(watch: Watch | undefined) {
   return watch && (({ type, path }: { readonly type: string; readonly path: string }) => watch(EVENTS[type] ?? 'unknown', path));
 }
 
-/** node-zookeeper-client, whose published types do not know all that is there. */
+/** Opens node-zookeeper-client. The casts are needed because its types are incomplete. */
 export async function openNodeZooKeeperClient(servers: string): Promise<ScenarioClient> {
   const client = zookeeper.createClient(servers, { sessionTimeout: 10_000, spinDelay: 50, retries: 0 });
   const connected = new Promise<void>((resolve) => client.once('connected', resolve));
@@ -110,6 +110,6 @@ function call<T>(start: (done: (error: unknown, result: T) => void) => void): Pr
 }
 
 function theirWatch(watch: Watch | undefined): (event: Event) => void {
-  // Undefined is what it takes for none, whatever its types say.
+  // The client accepts undefined for "no watch", although its types do not.
   return (watch && ((event: Event) => watch(EVENTS[event.name] ?? 'unknown', event.path))) as (event: Event) => void;
 }

@@ -1,4 +1,4 @@
-/** One scenario, run by the clients of several makers, against Apache ZooKeeper and against Quorate: the same outcomes, step by step. */
+/** Four clients run one scenario against Apache ZooKeeper and Quorate, with the same outcomes. */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,7 +28,7 @@ const runners: readonly Runner[] = [
   { client: 'our client', features: ALL, run: (steps, servers) => runScenario(steps, () => openOurs(servers)) },
   { client: 'node-zookeeper-client', features: [], run: (steps, servers) => runScenario(steps, () => openNodeZooKeeperClient(servers)) },
   { client: 'the C client', features: ALL, run: (steps, servers) => runProgram(join(scratch, 'scenario'), [servers], steps) },
-  // The interpreter of Debian, which has Debian's packages, wherever else there may be one.
+  // Use Debian's interpreter, because another on the PATH may lack Debian's packages.
   {
     client: 'kazoo',
     features: ['sync'],
@@ -36,7 +36,7 @@ const runners: readonly Runner[] = [
   },
 ];
 
-/** Gives a program the steps and takes the lines that it prints. */
+/** Writes the steps to a program's stdin, and returns the lines that it prints. */
 function runProgram(program: string, args: readonly string[], steps: readonly string[]): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
     let output = '';
@@ -69,7 +69,7 @@ describe.each(servers)('$server', ({ start }) => {
   });
   afterAll(() => running.stop());
 
-  // They leave everything as it was, so that each finds what the one before it has found.
+  // The scenario cleans up after itself, so every client starts with the same tree.
   test.each(runners)('$client', async ({ run, features }) => {
     const steps = scenario(features);
     expect(await run(steps, running.connectString)).toEqual(steps);

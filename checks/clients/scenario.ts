@@ -1,20 +1,20 @@
-/** Runs scenario.txt by a client of this language: see there what the steps mean. */
+/** Runs scenario.txt with a JavaScript client. That file explains the steps. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What a client has to be able to do. A refusal throws an error whose `code` or `name` is that of scenario.txt. */
+/** The calls that the scenario needs. An error's `code` or `name` must be as in scenario.txt. */
 export interface ScenarioClient {
   create(path: string, data: string, mode: string, acl: ScenarioAcl | undefined): Promise<string>;
   get(path: string, watch: Watch | undefined): Promise<{ readonly data: string; readonly version: number }>;
   set(path: string, data: string, version: number): Promise<{ readonly version: number }>;
   delete(path: string, version: number): Promise<void>;
-  /** Undefined where there is no znode. */
+  /** Returns undefined if the znode does not exist. */
   exists(path: string, watch: Watch | undefined): Promise<{ readonly version: number } | undefined>;
   children(path: string, watch: Watch | undefined): Promise<readonly string[]>;
   acl(path: string): Promise<ScenarioAcl>;
   setAcl(path: string, acl: ScenarioAcl, version: number): Promise<{ readonly aversion: number }>;
   auth(scheme: string, proof: string): Promise<void>;
-  /** Never asked for where the client lacks the feature. */
+  /** Called only if the client has the feature `sync`. */
   sync(path: string): Promise<void>;
   multi(operations: readonly ScenarioOperation[]): Promise<void>;
   close(): Promise<void>;
@@ -37,7 +37,7 @@ export type Feature = 'container' | 'ttl' | 'sync';
 
 const EVENT_TIMEOUT_MS = 10_000;
 
-/** The steps with their outcomes, as a client with these features is to give them. */
+/** Returns the steps, with their expected outcomes, that a client with these features can run. */
 export function scenario(features: readonly Feature[]): string[] {
   const lines = readFileSync(join(import.meta.dirname, 'scenario.txt'), 'utf8').split('\n');
   return lines.filter((line) => {
@@ -46,7 +46,7 @@ export function scenario(features: readonly Feature[]): string[] {
   });
 }
 
-/** Performs the steps one after the other. Gives each with what came of it. */
+/** Runs the steps in order, and returns each with its actual outcome. */
 export async function runScenario(steps: readonly string[], open: () => Promise<ScenarioClient>): Promise<string[]> {
   const sessions = new Map<string, Session>();
   const lines: string[] = [];

@@ -12,12 +12,11 @@ export class ServedEnsemble {
   }
 
   static async start(servers = 3): Promise<ServedEnsemble> {
-    // Clients ask for up to half a minute; nobody wants to wait that long for what a silent one leaves behind.
+    // Clients ask for up to 30 s. A short limit makes the ephemerals of a dead client expire soon.
     const ensemble = await Ensemble.start({ servers, maxSessionTimeoutMs: 2_000 });
     return new ServedEnsemble(ensemble, await listen(ensemble, { host: '127.0.0.1', port: 0 }));
   }
 
-  /** What a client of any maker is told. */
   get connectString(): string {
     return `127.0.0.1:${this.#listener.port}`;
   }

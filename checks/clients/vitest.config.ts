@@ -1,4 +1,7 @@
-/** Clients of other makers against a served ensemble: `pnpm test:clients`. They need Debian's packages, so `npm test` leaves them out. */
+/**
+ * `npm run test:clients` tests third-party clients against our servers. They need Debian's
+ * packages, so `npm test` leaves them out.
+ */
 import { defineConfig } from 'vitest/config';
 import base from '../../vitest.config.ts';
 

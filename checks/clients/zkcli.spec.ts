@@ -1,4 +1,4 @@
-/** ZooKeeper's own shell (Debian's `zookeeper`, Java) against a server of ours in a process of its own. */
+/** Tests ZooKeeper's Java shell, from Debian's `zookeeper`, against a Quorate server process. */
 import { execFile } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
@@ -33,7 +33,7 @@ afterAll(async () => {
   await stopped;
 });
 
-/** What the shell says to these lines: answers, the events of its watches, and what went wrong. */
+/** The output of the shell, split into answers, watch events and stderr. */
 interface Said {
   readonly answers: string;
   readonly events: readonly string[];
@@ -52,7 +52,7 @@ function type(...lines: readonly string[]): Promise<Said> {
   });
 }
 
-/** Events come when they come, between the answers; what differs from run to run has a name. */
+/** Separates the events, which can appear anywhere, and masks zxids and times. */
 function said(stdout: string, stderr: string): Said {
   const events = [...stdout.matchAll(EVENT)].filter(([, , kind]) => kind !== 'None').map(([, , kind, path]) => `${kind} ${path}`);
   const answers = stdout
@@ -64,7 +64,7 @@ function said(stdout: string, stderr: string): Said {
 }
 
 test(
-  'reads, writes, makes ephemerals and sequentials, watches, and is told what is wrong',
+  'reads, writes, creates ephemerals and sequentials, watches, and reports errors',
   async () => {
     const { answers, events, errors } = await type(
       ...['create /shop shoes', 'create -e -s /shop/visit- me', 'get -s /shop', 'set -v 0 /shop boots', 'set -v 0 /shop hats', 'ls -R /'],

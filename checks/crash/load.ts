@@ -1,4 +1,4 @@
-/** Clients that write all the time and keep what was acknowledged to them. */
+/** Clients that write continuously and record which writes were acknowledged. */
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
@@ -6,7 +6,7 @@ import { CreateMode } from 'quorate';
 
 /** Far longer than a restart: no session may end. */
 export const SESSION_TIMEOUT_MS = 60_000;
-/** Creates that a writer has under way. */
+/** The number of creates that a writer keeps in flight. */
 const CREATES = 4;
 
 /** Znodes that were created below one folder. */
@@ -17,15 +17,15 @@ export interface Created {
 
 export interface Counts {
   acknowledged: number;
-  /** Their connection ended before the answer. */
+  /** The number of writes whose connection was lost before the reply. */
   unknown: number;
 }
 
-/** One session: a znode with a number that grows, an ephemeral that stays, and znodes with names of their own. */
+/** A session that increments a counter, keeps an ephemeral, and creates uniquely named znodes. */
 export class Writer {
   readonly name: string;
   readonly client: Client;
-  /** The number that was asked for last, and the one that was acknowledged last. */
+  /** The last value of the counter that was sent, and the last that was acknowledged. */
   asked = 0;
   acknowledged = 0;
   readonly #load: Load;
@@ -52,19 +52,19 @@ export class Writer {
     return `/alive/${this.name}`;
   }
 
-  /** Until the load stops. */
+  /** Writes until the load stops. */
   async run(): Promise<void> {
-    await Promise.all([this.#count(), ...Array.from({ length: CREATES }, () => this.#create())]);
+    await Promise.all([this.#incrementCounter(), ...Array.from({ length: CREATES }, () => this.#createZnodes())]);
   }
 
-  async #count(): Promise<void> {
+  async #incrementCounter(): Promise<void> {
     while (this.#load.isRunning) {
       const number = ++this.asked;
       if (await this.#load.write(this.client.setData(this.numberPath, String(number)))) this.acknowledged = number;
     }
   }
 
-  async #create(): Promise<void> {
+  async #createZnodes(): Promise<void> {
     while (this.#load.isRunning) {
       const { folder, created } = this.#load.current;
       const name = `${this.name}-${this.#serial++}`;
@@ -80,7 +80,7 @@ export class Load {
   readonly folders = new Map<string, Created>();
   current: { readonly folder: string; readonly created: Created };
   isRunning = true;
-  /** Set when a write was answered with what it cannot be answered with. */
+  /** The first unexpected error of a write. */
   failure: Error | undefined;
   #runs: Promise<unknown> | undefined;
 
@@ -88,7 +88,7 @@ export class Load {
     this.current = { folder: '/', created: { asked: new Set(), acknowledged: new Set() } };
   }
 
-  /** Makes the folders and connects so many writers; `run` lets them write. */
+  /** Creates the folders and connects the writers. `run` starts them. */
   static async connect(hosts: string, writers: number): Promise<Load> {
     const load = new Load();
     await using client = await connect(hosts);
@@ -101,13 +101,13 @@ export class Load {
     this.#runs = Promise.all(this.writers.map((writer) => writer.run()));
   }
 
-  /** From now on znodes are created in a folder that there is already. */
+  /** Directs further creates to this folder, which must exist. */
   turnTo(folder: string): void {
     this.current = { folder, created: { asked: new Set(), acknowledged: new Set() } };
     this.folders.set(folder, this.current.created);
   }
 
-  /** Resolves when nothing is under way any more. */
+  /** Stops the writers, and resolves when no write is in flight. */
   async stop(): Promise<void> {
     this.isRunning = false;
     await this.#runs;
@@ -117,7 +117,7 @@ export class Load {
     await Promise.all(this.writers.map(({ client }) => client.close()));
   }
 
-  /** Whether a write was acknowledged. Any other answer than a lost connection ends the load. */
+  /** Returns true if a write was acknowledged. Any error but CONNECTION_LOSS stops the load. */
   async write(call: Promise<unknown>): Promise<boolean> {
     try {
       await call;

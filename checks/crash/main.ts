@@ -1,13 +1,14 @@
 /**
- * `npm run test:crash`: servers in processes of their own, on disk and with TLS between them, which are killed by kill -9 under load, one, a quorum or all, and start again by themselves.
+ * `npm run test:crash` kills one, a quorum or all of three server processes with SIGKILL under
+ * load. The servers use files and TLS, and must recover without help.
  *
- *     npm run test:crash                          1,000 rounds
- *     npm run test:crash -- --rounds 25           what CI does
- *     npm run test:crash -- --rounds 50 --seed 7
- *     npm run test:crash -- --trace               no kills: the system calls of three servers, in their order; needs Linux and strace
- *     npm run test:crash -- --mutants             bugs put in: each has to be found; with --trace those that only system calls show
+ *     --rounds 1000   the number of rounds
+ *     --seed 1        the seed for the choice of victims and moments
+ *     --trace         checks the order of system calls instead; needs Linux and strace
+ *     --mutants       injects bugs, which must all be found; also works with --trace
  *
- * Exit status 1 where something acknowledged is lost, a number goes back, a session ends, a server does not serve again, or the trees differ; 2 for a command line that makes no sense.
+ * Exits with 1 if an acknowledged write is lost, a counter decreases, a session expires, a server
+ * does not recover, or the trees differ. Exits with 2 if the command line is invalid.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
@@ -25,10 +26,10 @@ const ROUNDS_PER_LINE = 50;
 const FAULTS_SHOWN = 10;
 const SETTINGS: readonly string[] = [
   `tickTime=${TICK_TIME_MS}`,
-  // A busy machine must not end an ensemble.
+  // A busy machine must not make the ensemble lose its leader.
   ...['initLimit=50', 'syncLimit=20'],
   'maxSessionTimeout=60000',
-  // So that there are many snapshots.
+  // Take snapshots often.
   'snapCount=2000',
 ];
 

@@ -1,21 +1,21 @@
-/** Bugs that `npm run test:crash -- --mutants` has to find, each. */
+/** The bugs that `npm run test:crash -- --mutants` must find. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
-  return { id, title, origin: 'reliability: crashes', level: 'server', edits };
+  return { id, title, origin: 'this code: crashes', level: 'server', edits };
 }
 
 const DISK = 'packages/node/src/store/file-disk.ts';
 const RECOVERY = 'packages/log/src/recovery.ts';
 
-/** Bugs that only the order of the system calls shows: each has to be found by `npm run test:crash -- --trace --mutants`. The page cache survives a killed process. */
+/** Bugs that only `--trace` can find, because the page cache survives a killed process. */
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
     find: `(tell) => fs.fdatasync(this.#descriptor, (error) => tell(error, undefined))`,
     replace: `(tell) => setImmediate(() => tell(null, undefined))`,
   }),
-  mutant('flush-late', 'a flush is told as done when it begins', {
+  mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
     find: `(tell) => fs.fdatasync(this.#descriptor, (error) => tell(error, undefined))`,
     replace: `(tell) => {
@@ -25,9 +25,9 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
 ];
 
-/** Bugs that kill -9 shows. */
+/** Bugs that SIGKILL reveals. */
 export const MUTANTS: readonly Mutant[] = [
-  mutant('write-behind', 'a write is told as done a while before the system has it', {
+  mutant('write-behind', 'a write completes before it reaches the kernel', {
     file: DISK,
     find: `    this.#call<undefined>(done as Answered<undefined>, (tell) => this.#writeFrom(bytes, 0, offset, tell));`,
     replace: `    this.#call<undefined>(done as Answered<undefined>, (tell) => {
@@ -39,10 +39,11 @@ export const MUTANTS: readonly Mutant[] = [
       tell(null, undefined);
     });`,
   }),
-  // Every server starts, all agree with each other, and each number that a client reads grows: only what was acknowledged tells.
+  // All servers start and agree, and no reader sees a counter decrease. Only the record of
+  // acknowledged writes reveals this bug.
   mutant(
     'short-memory',
-    'a server that starts takes the log to end eight records before its end',
+    'recovery drops the last eight records of the log',
     {
       file: RECOVERY,
       find: `      const read = yield* reader.next(place);`,

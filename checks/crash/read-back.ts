@@ -1,4 +1,4 @@
-/** What each server says after a round: everything acknowledged is there, no number has gone back, no session has ended. */
+/** Verifies a server after a round: no lost write, no decreased counter, no expired session. */
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
@@ -10,7 +10,7 @@ const LOST_SHOWN = 5;
 export class Reader {
   readonly #server: ServeProcess;
   readonly #client: Client;
-  /** The greatest number that was read of each writer. */
+  /** The last value read from each writer's counter. */
   readonly #seen = new Map<Writer, number>();
 
   private constructor(server: ServeProcess, client: Client) {
@@ -18,7 +18,7 @@ export class Reader {
     this.#client = client;
   }
 
-  /** It knows no other server than this one. */
+  /** Connects to this server only. */
   static async connect(server: ServeProcess): Promise<Reader> {
     return new Reader(server, await connect(server.address, { sessionTimeoutMs: SESSION_TIMEOUT_MS }));
   }
@@ -27,7 +27,7 @@ export class Reader {
     return this.#client.close();
   }
 
-  /** What is wrong with the folders and with all numbers and sessions; nothing where all is well. */
+  /** Checks the given folders and all counters and sessions, and returns the faults. */
   async faults(load: Load, folders: Iterable<readonly [string, Created]>): Promise<readonly string[]> {
     const expected = load.writers.map((writer) => ({ writer, acknowledged: writer.acknowledged }));
     const created = [...folders].map(([folder, { asked, acknowledged }]) => ({ folder, asked, acknowledged: [...acknowledged] }));
@@ -35,7 +35,7 @@ export class Reader {
     const faults: string[] = [];
     for (const { folder, asked, acknowledged } of created) {
       const children = await this.#childrenOf(folder);
-      if (children === undefined) faults.push(`${folder} is lost, which was acknowledged, with ${acknowledged.length} acknowledged znodes`);
+      if (children === undefined) faults.push(`the acknowledged folder ${folder} is lost, with ${acknowledged.length} acknowledged znodes`);
       else faults.push(...compareFolder(folder, { children, asked, acknowledged }));
     }
     for (const { writer, acknowledged } of expected) {
@@ -45,7 +45,7 @@ export class Reader {
     return faults.map((fault) => `server ${this.#server.sid}: ${fault}`);
   }
 
-  /** Undefined where there is no such folder. */
+  /** Returns undefined if the folder does not exist. */
   async #childrenOf(folder: string): Promise<readonly string[] | undefined> {
     try {
       return (await again(() => this.#client.getChildren(folder))).children;
@@ -76,7 +76,7 @@ export class Reader {
   }
 }
 
-/** What is lost with its connection is asked again; the bound is the time-out of the session. */
+/** Retries a call after each connection loss, until it succeeds or the session expires. */
 export async function again<T>(ask: (isFirst: boolean) => Promise<T>): Promise<T> {
   for (let isFirst = true; ; isFirst = false) {
     try {
@@ -99,6 +99,6 @@ function compareFolder(folder: string, { children, asked, acknowledged }: Folder
   const strange = children.filter((name) => !asked.has(name));
   const faults: string[] = [];
   if (lost.length > 0) faults.push(`${lost.length} acknowledged znodes of ${folder} are lost: ${lost.slice(0, LOST_SHOWN).join(', ')}`);
-  if (strange.length > 0) faults.push(`${folder} has what nobody asked for: ${strange.slice(0, LOST_SHOWN).join(', ')}`);
+  if (strange.length > 0) faults.push(`${folder} has znodes that no client created: ${strange.slice(0, LOST_SHOWN).join(', ')}`);
   return faults;
 }

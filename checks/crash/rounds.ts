@@ -1,4 +1,4 @@
-/** Rounds of kill -9 under load: each ends with all servers back by themselves, and with nothing lost. */
+/** Rounds of SIGKILL under load. After each, all servers must be back, with nothing lost. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
@@ -10,21 +10,21 @@ import { type Created, Load, SESSION_TIMEOUT_MS } from './load.ts';
 import { again, Reader } from './read-back.ts';
 
 const WRITERS = 4;
-/** How long the load runs before the kill, and how long who was killed is away, in milliseconds. */
+/** The longest time before the kill, and the longest time that a victim stays down. */
 const BEFORE_MS_MAX = 300;
 const AWAY_MS_MAX = 300;
-/** Within this a server that was killed serves again, in milliseconds. */
+/** The time within which a restarted server must serve. */
 export const RESTART_MS_MAX = 20_000;
-/** An older folder is read once more and removed: a tree that grew with every round would make the rounds ever longer. */
+/** Older folders are verified once more and deleted, so that the rounds do not get slower. */
 const FOLDERS_KEPT = 8;
-/** Znodes that a txn removes at a time. */
+/** The number of znodes that one multi deletes. */
 const REMOVED_AT_A_TIME = 1_000;
 
 export interface RoundsOptions {
   readonly servers: readonly ServeProcess[];
   readonly rounds: number;
   readonly seed: number;
-  /** Told of each round that was good. */
+  /** Called after each successful round. */
   readonly onRound?: ((round: number) => void) | undefined;
 }
 
@@ -35,11 +35,11 @@ export interface RoundsResult {
   /** How long each restart took until the server served, in milliseconds. */
   readonly restartsMs: readonly number[];
   readonly faults: readonly string[];
-  /** Of all trees at the end. */
+  /** The final digest, on which all servers agree. */
   readonly hash: string | undefined;
 }
 
-/** Starts the servers and leaves them running. Ends with the first round in which something was wrong. */
+/** Starts the servers and runs rounds until the first fault. Leaves the servers running. */
 export async function runRounds({ servers, rounds, seed, onRound }: RoundsOptions): Promise<RoundsResult> {
   const random = new SeededRandom(seed);
   await Promise.all(servers.map((server) => server.start(RESTART_MS_MAX)));
@@ -87,7 +87,7 @@ async function killAndRestart(servers: readonly ServeProcess[], random: Random, 
   return results.filter((result) => result.status === 'rejected').map(({ reason }) => (reason as Error).message);
 }
 
-/** Mostly one; every fifth time the quorum goes, every tenth time everybody. */
+/** Chooses all servers in a tenth of the rounds, a quorum in about a fifth, and otherwise one. */
 function chooseVictims(servers: readonly ServeProcess[], random: Random): readonly ServeProcess[] {
   if (oneIn(random, 10)) return servers;
   const count = oneIn(random, 4) ? Math.floor(servers.length / 2) + 1 : 1;
@@ -95,7 +95,7 @@ function chooseVictims(servers: readonly ServeProcess[], random: Random): readon
   return Array.from({ length: count }, () => left.splice(randomBelow(random, left.length), 1)[0] as ServeProcess);
 }
 
-/** The last folders, on all servers. */
+/** Verifies the most recent folders on all servers. */
 export function readBack(load: Load, readers: readonly Reader[], folders: number): Promise<readonly string[]> {
   return readFolders(load, readers, [...load.folders].slice(-folders));
 }
@@ -107,13 +107,13 @@ async function removeOldest(load: Load, readers: readonly Reader[], keeper: Clie
   if (faults.length > 0) return faults;
   const [folder] = oldest;
   load.folders.delete(folder);
-  await make(() => empty(keeper, folder));
-  await make(() => keeper.delete(folder));
+  await applyOnce(() => empty(keeper, folder));
+  await applyOnce(() => keeper.delete(folder));
   return [];
 }
 
 async function empty(client: Client, folder: string): Promise<void> {
-  // Whichever server the client is at, it knows what is gone already.
+  // Sync, so that the list has no znode that an earlier attempt deleted.
   await client.sync(folder);
   const { children } = await client.getChildren(folder);
   for (let begin = 0; begin < children.length; begin += REMOVED_AT_A_TIME) {
@@ -133,11 +133,11 @@ async function readFolders(
 }
 
 export function ensure(client: Client, path: string): Promise<void> {
-  return make(() => client.create(path));
+  return applyOnce(() => client.create(path));
 }
 
-/** A change whose connection ends is made again; the second time it may find that it was made. */
-async function make(change: () => Promise<unknown>): Promise<void> {
+/** Retries a create or delete after a connection loss. A retry may find it already done. */
+async function applyOnce(change: () => Promise<unknown>): Promise<void> {
   await again((isFirst) =>
     change().catch((error: unknown) => {
       if (isFirst || !(isZooKeeperError(error, 'NODE_EXISTS') || isZooKeeperError(error, 'NO_NODE'))) throw error;
@@ -145,7 +145,7 @@ async function make(change: () => Promise<unknown>): Promise<void> {
   );
 }
 
-/** A server that is just starting says nothing. */
+/** Returns a server's answer to `hash`, or an empty string while it is starting. */
 export function hashOf(address: string): Promise<string> {
   return ask(address, 'hash').catch(() => '');
 }

@@ -1,12 +1,12 @@
-/** What `strace -f -yy` has written of a server, put in order: when each call was begun and when it was done. */
+/** Parses the output of `strace -f -yy` into calls, each with its start and end. */
 
 export interface SystemCall {
   readonly name: string;
   /** The file or the connection, as strace names it: `<…>`. */
   readonly target: string;
-  /** The line as a whole. */
+  /** The whole line. */
   readonly text: string;
-  /** Numbers of lines: the place in the order of all that happened. */
+  /** The line numbers of the call's start and end, which order it among all calls. */
   readonly begun: number;
   readonly done: number;
   readonly succeeded: boolean;
@@ -16,7 +16,7 @@ const CALL = /^(\d+) +(\w+)\(\d+<(TCP\w*:\[[^\]]*\]|[^>]*)>/;
 const RESUMED = /^(\d+) +<\.\.\. (\w+) resumed>/;
 const UNFINISHED = '<unfinished ...>';
 
-/** Calls that were never done are left out. */
+/** Parses a trace. Leaves out calls that never returned. */
 export function readSystemCalls(trace: string): readonly SystemCall[] {
   const calls: SystemCall[] = [];
   const underWay = new Map<string, SystemCall>();

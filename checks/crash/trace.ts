@@ -1,6 +1,6 @@
 /**
- * What reaches the system, and in which order: a server of ours is run under strace, one write at a time is under way, and each has to be written to the log and
- * flushed before a byte about it goes to the leader or to the client.
+ * Runs servers under strace and sends one write at a time. Each write must be appended to the log
+ * and flushed before it is acknowledged to the leader or the client.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,9 +15,12 @@ const WRITES = 50;
 /** strace slows a server down. */
 const START_MS_MAX = 60_000;
 const SETTINGS: readonly string[] = ['tickTime=4000'];
-/** Of the writes of a follower, those during whose flush something may be sent to the leader: a heartbeat is that, every other second. */
+/**
+ * The most writes during whose flush a follower may send something. A heartbeat, sent every two
+ * seconds, can fall into a flush.
+ */
 const HEARTBEATS_MAX = WRITES / 10;
-/** Of a call, in characters. */
+/** The number of characters of a call that a report shows. */
 const TEXT_SHOWN = 200;
 const TRACED_CALLS = 'fdatasync,fsync,pwrite64,pwritev,pwritev2,write,writev,sendto,sendmsg';
 const SOCKET_CALLS: ReadonlySet<string> = new Set(['write', 'writev', 'sendto', 'sendmsg']);
@@ -25,14 +28,14 @@ const LOG_CALLS: ReadonlySet<string> = new Set(['pwrite64', 'pwritev', 'pwritev2
 const FLUSH_CALLS: ReadonlySet<string> = new Set(['fdatasync', 'fsync']);
 
 export interface TraceResult {
-  /** What the traced servers were. */
+  /** The role of each traced server. */
   readonly modes: readonly string[];
-  /** Writes whose way was followed, on all servers together. */
+  /** The number of writes checked, over all servers. */
   readonly writes: number;
   readonly faults: readonly string[];
 }
 
-/** A leader and a follower at the least are looked at: all are traced, and each has a client of its own. */
+/** Traces every server with a client of its own, which covers both leader and followers. */
 export async function traceWrites(program: string, folder: string): Promise<TraceResult> {
   const traceOf = (sid: Sid): string => join(folder, `trace-${sid}`);
   const launcher = (sid: Sid): readonly string[] => [
@@ -71,7 +74,7 @@ export async function traceWrites(program: string, folder: string): Promise<Trac
   return { modes, writes: SERVERS * WRITES, faults };
 }
 
-/** The path stands in the txn, and in the answer as well. */
+/** Returns a unique path, which identifies a write both in the log and in the reply. */
 function pathOf({ sid }: ServeProcess, write: number): string {
   return `/traced-${sid}-${write}-`;
 }
@@ -88,14 +91,17 @@ interface Way {
   readonly isLeader: boolean;
 }
 
-/** What is wrong with the way of a write; undefined where it is as it must be. What a follower sends before the end of the flush goes to `earlySends`. */
+/**
+ * Returns the fault in the system calls of one write, if any. Adds to `earlySends` if a follower
+ * sent something before the flush ended.
+ */
 function faultOf({ calls, path, clientPort, isLeader }: Way, earlySends: string[]): string | undefined {
   const append = calls.find((call) => LOG_CALLS.has(call.name) && call.target.includes('/segment-') && call.text.includes(path));
   if (append === undefined) return `${path} was not written to the log`;
   const flush = calls.find((call) => FLUSH_CALLS.has(call.name) && call.target === append.target && call.begun > append.done);
   if (flush?.succeeded !== true) return `${path} was written to the log, which was not flushed`;
   const sent = calls.filter((call) => SOCKET_CALLS.has(call.name) && call.target.startsWith('TCP'));
-  // A follower's acknowledgement. What a leader sends meanwhile says what others hold.
+  // A follower's message may be its ACK. A leader may send meanwhile, based on the others' ACKs.
   const early = sent.find((call) => !isLeader && call.begun > append.begun && call.begun < flush.done);
   if (early !== undefined) earlySends.push(`${path} was not flushed when this was sent: ${early.text.slice(0, TEXT_SHOWN)}`);
   const reply = sent.find((call) => call.target.includes(`:${clientPort}->`) && call.text.includes(path));

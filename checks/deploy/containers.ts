@@ -1,4 +1,4 @@
-/** Runs the services of compose.yaml from an image, each on a machine of its own, as Docker Compose does. */
+/** Runs each service of compose.yaml on its own machine, as Docker Compose would. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -13,7 +13,7 @@ export interface Files {
   readonly kubernetes: string;
 }
 
-/** Fails unless the servers become healthy, serve, and may be stopped and end as the files say. */
+/** Checks that the servers become healthy, serve, pass the preStop hook and exit cleanly. */
 export async function tryContainers(image: Image, files: Files): Promise<void> {
   assert.equal(image.user, 'node', 'the image does not run as root');
   const { services } = parse(readFileSync(files.compose, 'utf8'), { merge: true });

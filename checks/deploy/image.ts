@@ -1,6 +1,6 @@
 /**
- * Builds an image as Docker does, without Docker: each instruction of a Dockerfile is carried out in
- * an empty root, which has the programs of this system and its Node in place of a base image.
+ * Builds an image without Docker. The Dockerfile's instructions run in an empty root, with the
+ * host's programs and Node standing in for the base image.
  */
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdirSync, readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { basename, join, resolve } from 'node:path';
 import { type Copy, DockerfileParser, type Env, type Instruction } from 'dockerfile-ast';
 import { makeRoot, PATH } from './roots.ts';
 
-/** What a container needs to know of its image. */
+/** A built image and the settings for running it. */
 export interface Image {
   readonly root: string;
   readonly env: Record<string, string>;
@@ -20,16 +20,16 @@ export interface Image {
 }
 
 export interface BuildOptions {
-  /** What the Dockerfile copies from. */
+  /** The folder that the Dockerfile copies from. */
   readonly context: string;
   readonly dockerfile: string;
-  /** Where the stages go. */
+  /** The folder for the roots of the stages. */
   readonly folder: string;
 }
 
 /** The user of the base image. */
 export const NODE_UID = 1000;
-/** Settings of the network, which Docker hands on in its own way. */
+/** The proxy and CA settings, which Docker has its own way to pass to a build. */
 const NETWORK_SETTINGS = Object.entries(process.env).filter(([name]) => /^(?:.*_proxy|NODE_EXTRA_CA_CERTS)$/i.test(name));
 
 /** Builds every stage of a Dockerfile, and returns the last one. */
@@ -53,7 +53,7 @@ export function buildImage({ context, dockerfile, folder }: BuildOptions): Image
 }
 
 function baseImage(name: string, root: string): Image {
-  if (!/^node:\d+-slim$/.test(name)) throw new Error(`only Debian with Node stands for a base image, not ${name}`);
+  if (!/^node:\d+-slim$/.test(name)) throw new Error(`the base image must be node:VERSION-slim, not ${name}`);
   makeRoot(root);
   appendFileSync(join(root, 'etc/passwd'), `node:x:${NODE_UID}:${NODE_UID}::/home/node:/bin/sh\n`);
   appendFileSync(join(root, 'etc/group'), `node:x:${NODE_UID}:\n`);
@@ -86,7 +86,7 @@ function carryOut(instruction: Instruction, image: Image): void {
     case 'VOLUME':
       return;
     default:
-      throw new Error(`${instruction.getKeyword()} is not known here`);
+      throw new Error(`the instruction ${instruction.getKeyword()} is not supported`);
   }
 }
 
@@ -99,7 +99,7 @@ function run(script: string, { root, env, workdir }: Image): void {
   if (status !== 0) throw new Error(`status ${status} of RUN ${script}`);
 }
 
-/** Returns where a copy goes: into the target if that ends with a slash. */
+/** Returns the destination of a COPY. A target that ends with a slash is a folder. */
 function placeOf({ root, workdir }: Image, source: string, target: string): string {
   return join(root, resolve(workdir, target), target.endsWith('/') ? basename(source) : '');
 }
@@ -109,7 +109,7 @@ function copy(source: string, target: string, ignored: ReadonlySet<string>): voi
   cpSync(source, target, { recursive: true, verbatimSymlinks: true, filter });
 }
 
-/** Returns names of files and folders that are left out wherever they are. */
+/** Returns the names that the .dockerignore file excludes at any depth. */
 function ignoredBy(dockerfile: string): ReadonlySet<string> {
   const lines = readFileSync(`${dockerfile}.dockerignore`, 'utf8').trim().split('\n');
   return new Set(lines.map((line) => line.replace('**/', '')));

@@ -1,7 +1,7 @@
 /**
- * Machines on one network, for tests. Each has a name, an address, a network namespace and a root of
- * its own, in which anything may be written. They need Linux, and root or user namespaces; when the
- * process ends, the kernel removes all of it.
+ * Emulates machines on one network. Each has its own name, address, network namespace and writable
+ * root. Needs Linux, and root or user namespaces. The kernel removes everything when the process
+ * exits.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readlinkSync, writeFileSync } from 'node:fs';
@@ -9,17 +9,17 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { copyContent, makeRoot, PATH, run } from './roots.ts';
 
-/** This system does not let the process make namespaces. */
+/** Thrown if the process may not create namespaces. */
 export class NoMachines extends Error {}
 
-/** One of the networks for tests (RFC 2544). It exists only within this process. */
+/** A subnet reserved for tests (RFC 2544). It exists only in this process's namespace. */
 const SUBNET = '198.18.0';
-/** Where the roots are: an empty directory of every Linux, over which each process mounts its own. */
+/** The parent of the roots. Every Linux has it, and each run mounts a private tmpfs over it. */
 const ROOTS = '/mnt';
 
 /**
- * Runs this program again, with other arguments, where it may mount and, with `net`, has a network of
- * its own. Returns whether it has ended well.
+ * Runs this program again with other arguments, in a new mount namespace and, with `net`, a new
+ * network namespace. Returns true if it exits with 0.
  *
  * @throws NoMachines
  */
@@ -31,7 +31,7 @@ export async function runApart(args: readonly string[], { net }: { readonly net:
     throw new NoMachines(`needs Linux, iproute2, and root or user namespaces: ${trial.stderr ?? 'there is no unshare'}`);
   const program = [process.execPath, ...process.execArgv, process.argv[1] as string, ...args];
   const child = spawn('unshare', [...namespaces, ...program], { stdio: 'inherit' });
-  // `--kill-child` ends everything in the namespaces with it.
+  // Because of `--kill-child`, this kills every process in the namespaces.
   const end = (): void => void child.kill('SIGKILL');
   process.once('exit', end);
   const status = await new Promise((resolve) => child.once('exit', resolve));
@@ -41,12 +41,12 @@ export async function runApart(args: readonly string[], { net }: { readonly net:
 
 export interface MachineOptions {
   readonly name: string;
-  /** Programs that it has beside the system's own, by their names. */
+  /** The text of extra programs, by name. */
   readonly programs?: Readonly<Record<string, string>>;
-  /** A root whose files it has too. */
+  /** Another root whose files are copied to this machine. */
   readonly content?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** The number of the user who runs its scripts: root unless given. */
+  /** The uid that runs the machine's scripts. Default: root. */
   readonly uid?: number;
 }
 
@@ -76,7 +76,7 @@ export class Machine {
     writeFileSync(join(this.root, 'etc/hosts'), `127.0.0.1 localhost\n${hosts}`);
     for (const [program, script] of Object.entries(programs))
       writeFileSync(join(this.root, 'usr/local/bin', program), script, { mode: 0o755 });
-    // The namespaces last as long as a process in them.
+    // A namespace exists only while a process is in it.
     this.#holder = spawn('unshare', ['--net', '--uts', 'sleep', 'infinity'], { stdio: 'ignore' });
     this.#holder.unref();
     const pid = `${this.#holder.pid}`;

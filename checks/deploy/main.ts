@@ -1,9 +1,9 @@
 /**
- * `npm run test:deploy`: what the documentation says about running servers, tried on machines that
- * are network namespaces. It needs Linux, iproute2, and root or user namespaces.
+ * `npm run test:deploy` follows the deployment guides on machines that are network namespaces.
+ * Needs Linux, iproute2, and root or user namespaces.
  *
- *     npm run test:deploy               the page on three servers, line by line: what CI does
- *     npm run test:deploy -- --image    the Dockerfile, and the three servers of compose.yaml; as root
+ *     npm run test:deploy              docs/operating/three-servers.md, line by line
+ *     npm run test:deploy -- --image   the Dockerfile and compose.yaml; needs root
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ async function followPage(folder: string): Promise<void> {
   await follow(stepsOf(readFileSync(fileOf('docs/operating/three-servers.md'), 'utf8')), machines);
 }
 
-/** What this program does when it runs itself apart. */
+/** The parts that run inside the namespaces, selected by `--part`. */
 const parts: Readonly<Record<string, (folder: string) => Promise<void>>> = {
   page: followPage,
   async build(folder) {

@@ -3,15 +3,15 @@ import assert from 'node:assert/strict';
 import type { ChildProcess } from 'node:child_process';
 import type { Machine } from './machines.ts';
 
-/** What a reader does next. */
+/** One instruction of the page. */
 export type Step =
   | { readonly kind: 'RUN'; readonly on: readonly string[]; readonly script: string }
   | { readonly kind: 'EXPECT'; readonly output: string }
   | { readonly kind: 'INTERRUPT'; readonly on: readonly string[] };
 
 /**
- * Reads the steps of a page. A block of `sh` is run on the machines that the line before it names; a
- * block of `text` shows what the last one printed; `Press Ctrl-C` ends what runs on a machine.
+ * Parses the steps of a page. An `sh` block runs on the machines named in the line before it. A
+ * `text` block is the expected output of the last command. `Press Ctrl-C` stops a server.
  */
 export function stepsOf(page: string): readonly Step[] {
   const steps: Step[] = [];
@@ -34,13 +34,13 @@ function machinesOf(line: string): readonly string[] {
   return [...line.matchAll(/`(zk\d)`/g)].map(([, name = '']) => name);
 }
 
-/** What runs on a machine until it is interrupted. */
+/** A server that runs until it is interrupted. */
 interface Running {
   readonly process: ChildProcess;
   readonly ended: Promise<number | null>;
 }
 
-/** Does each step, and fails if something prints what the page does not show. */
+/** Runs the steps, and fails if an output differs from the page. */
 export async function follow(steps: readonly Step[], machines: readonly Machine[]): Promise<void> {
   const running = new Map<string, Running>();
   const named = (names: readonly string[]): readonly Machine[] => {
@@ -49,7 +49,7 @@ export async function follow(steps: readonly Step[], machines: readonly Machine[
   };
   const interrupt = async (name: string): Promise<void> => {
     running.get(name)?.process.kill('SIGINT');
-    assert.equal(await running.get(name)?.ended, 0, `the server of ${name} ends well`);
+    assert.equal(await running.get(name)?.ended, 0, `the server on ${name} exits with 0`);
     running.delete(name);
   };
   let output = '';

@@ -1,13 +1,13 @@
-/** Roots for processes that shall find a machine of their own: `chroot` begins with them. */
+/** Creates root directories for `chroot`, so that a process seems to have its own machine. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, readdirSync, readlinkSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 export const PATH = '/usr/local/bin:/node-js/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-/** What a root has from this system. */
+/** The directories that a root shares with the host. */
 const SYSTEM = ['bin', 'dev', 'lib', 'lib32', 'lib64', 'node-js', 'proc', 'sbin', 'usr'];
 
-/** Makes a root that has the programs of this system, a copy of its settings, and nothing else. */
+/** Creates a root with only the host's programs and a copy of its /etc. */
 export function makeRoot(root: string): void {
   for (const folder of ['dev', 'etc', 'home', 'node-js', 'proc', 'root', 'run', 'tmp', 'usr', 'var/lib', 'var/tmp'])
     mkdirSync(join(root, folder), { recursive: true });
@@ -22,7 +22,7 @@ export function makeRoot(root: string): void {
       run('mount', '--rbind', `/${folder}`, join(root, folder));
     }
   }
-  // Some of them are not for everybody to read.
+  // Ignore errors, because some files in /etc may be unreadable.
   spawnSync('cp', ['--archive', '/etc/.', join(root, 'etc')], { stdio: 'ignore' });
 }
 

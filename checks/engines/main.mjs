@@ -1,9 +1,9 @@
-// `npm run check:engines`: seeds of the simulator leave the same traces on this Node and on Node 24.
+// `npm run check:engines` checks that the simulator's traces are the same on this Node and Node 24.
 //
-//     npm run check:engines                                          seeds 1 to 3 of each level
-//     npm run check:engines -- --seeds 60 --from 100 --node 22       others, on another Node
+//     npm run check:engines                                      seeds 1 to 3 of each level
+//     npm run check:engines -- --seeds 60 --from 100 --node 22   other seeds, another Node
 //
-// Exit status 1 where a trace differs.
+// Exits with 1 if a trace differs.
 import { spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
 
@@ -18,8 +18,8 @@ const { values } = parseArgs({
 const other = ['npx', '-y', '-p', `node@${values.node}`, 'node'];
 
 /**
- * The trace hashes that the simulator has on an engine, a line for each seed.
- * @param {string[]} engine the command that runs it
+ * Returns the simulator's trace hashes on an engine, one line per seed.
+ * @param {string[]} engine the command that starts the engine
  * @param {string} level
  */
 function hashes(engine, level) {
@@ -28,7 +28,7 @@ function hashes(engine, level) {
 }
 
 /**
- * What a command prints.
+ * Runs a command and returns its output.
  * @param {string[]} command
  * @returns {Promise<string>}
  */

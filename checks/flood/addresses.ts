@@ -1,7 +1,6 @@
-/** Of how many connections each address is the source. */
 const CONNECTIONS_PER_ADDRESS = 50;
 
-/** Addresses of this machine, from 127.`net`.0.1 on, each so many times: all of 127.0.0.0/8 is the loopback. */
+/** Yields loopback addresses from 127.`net`.0.1 upwards, each `CONNECTIONS_PER_ADDRESS` times. */
 export function* addressesFrom(net: number): Generator<string, never> {
   for (let count = CONNECTIONS_PER_ADDRESS; ; count++) {
     const host = Math.floor(count / CONNECTIONS_PER_ADDRESS);

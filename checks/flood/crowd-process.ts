@@ -1,4 +1,4 @@
-/** A child process that is told one thing after the other, and answers each. */
+/** Controls the crowd process: sends one order at a time and awaits its answer. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { Answers, Order } from './crowd.ts';
@@ -12,7 +12,7 @@ export class CrowdProcess {
   }
 
   async order<K extends Order['kind']>(order: Order & { readonly kind: K }): Promise<Answers[K]> {
-    const ended = once(this.#child, 'exit').then(() => Promise.reject(new Error('the crowd has ended by itself')));
+    const ended = once(this.#child, 'exit').then(() => Promise.reject(new Error('the crowd process exited unexpectedly')));
     const answered = once(this.#child, 'message');
     this.#child.send(order);
     const [answer] = await Promise.race([answered, ended]);

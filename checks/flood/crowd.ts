@@ -1,26 +1,29 @@
-/** A child of `flood.ts`: all who flood the server. It is told what to do, one thing after the other, and answers what came of it as plain data. */
+/**
+ * The child process of `flood.ts` that holds all flooding connections. It runs one order at a time,
+ * and answers with the result.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressesFrom } from './addresses.ts';
 import { Claimer, Deaf, Hasty, type Kind, Loris, Mute, type Stranger, type Way } from './strangers.ts';
 
 export type Order =
-  /** Connects so many of each kind, from many addresses, and leaves them there. */
+  /** Opens connections of each kind from many addresses, and keeps them open. */
   | { readonly kind: 'gather'; readonly port: number; readonly counts: Readonly<Partial<Record<Kind, number>>> }
-  /** Connects so many mute ones, all from one address or from many, and tells how many were turned away within `withinMs`. */
+  /** Opens mute connections from one address or many, and counts those closed within `withinMs`. */
   | { readonly kind: 'push'; readonly port: number; readonly count: number; readonly sameAddress: boolean; readonly withinMs: number }
-  /** Waits until all of these kinds are disconnected, no longer than that. */
+  /** Waits up to `withinMs` for the server to close all connections of these kinds. */
   | { readonly kind: 'await'; readonly kinds: readonly Kind[]; readonly withinMs: number }
-  /** Ends all that are left. */
+  /** Closes all remaining connections. */
   | { readonly kind: 'disperse' };
 
-/** What became of one kind. */
+/** The outcome for the connections of one kind. */
 export interface Fate {
   readonly kind: Kind;
   readonly count: number;
   readonly open: number;
-  /** Of those that were disconnected. */
+  /** The longest lifetime among the closed connections. */
   readonly longestMs: number;
-  /** Of those with a session that were disconnected. */
+  /** The number of closed connections whose session survived. */
   readonly kept: number;
   readonly answers: number;
 }
@@ -32,9 +35,9 @@ export interface Answers {
   readonly disperse: Record<never, never>;
 }
 
-/** How many are connecting at a time. */
+/** The number of connections that are opened at a time. */
 const CONNECTING = 200;
-const LOOK_MS = 50;
+const POLL_MS = 50;
 
 const makers: Readonly<Record<Kind, new (way: Way) => Stranger>> = { mute: Mute, loris: Loris, claimer: Claimer, deaf: Deaf, hasty: Hasty };
 
@@ -62,7 +65,7 @@ class Crowd {
   async await({ kinds, withinMs }: Order & { readonly kind: 'await' }): Promise<Answers['await']> {
     const giveUpAt = performance.now() + withinMs;
     const waitedFor = this.#strangers.filter(({ kind }) => kinds.includes(kind));
-    while (waitedFor.some(({ livedMs }) => livedMs === undefined) && performance.now() < giveUpAt) await sleep(LOOK_MS);
+    while (waitedFor.some(({ livedMs }) => livedMs === undefined) && performance.now() < giveUpAt) await sleep(POLL_MS);
     return { fates: await Promise.all(kinds.map((kind) => this.#fateOf(kind))) };
   }
 

@@ -1,22 +1,25 @@
-/** More connections than the system lets the server have files: it must keep enough of them for its store, which opens a new one again and again. */
+/**
+ * Opens more connections than the server has file descriptors. The server must reserve enough for
+ * its store, which keeps opening new files.
+ */
 import { connect } from '@quorate/node';
 import type { ServeProcess } from '../harness/server-processes.ts';
 import { CrowdProcess } from './crowd-process.ts';
 
 export const OPEN_FILES_MAX = 200;
-/** Of the server under few files. */
+/** The zoo.cfg lines for this server. */
 export const FEW_FILES_SETTINGS: readonly string[] = ['snapCount=200'];
-/** So that there are snapshots, and segments of the log. */
+/** Enough writes to cause snapshots and new log segments. */
 const WRITES = 2_000;
 const UNDER_WAY = 50;
 const TURNED_AWAY_MS_MAX = 1_000;
 
-/** What starts a process that may have few files. */
+/** Returns a command prefix that lowers the limit of open files. */
 export function fewFiles(): readonly string[] {
   return ['sh', '-c', `ulimit -n ${OPEN_FILES_MAX}; exec "$@"`, 'sh'];
 }
 
-/** What went wrong. The server is started. */
+/** Floods a running server while a client writes, and returns the faults. */
 export async function floodFewFiles({ address, port }: ServeProcess, program: string): Promise<readonly string[]> {
   await using crowd = new CrowdProcess(program);
   await using client = await connect(address);
@@ -27,6 +30,6 @@ export async function floodFewFiles({ address, port }: ServeProcess, program: st
       await Promise.all(Array.from({ length: UNDER_WAY }, () => client.setData('/few', String(write))));
     return [];
   } catch (error) {
-    return [`under ${OPEN_FILES_MAX} open files a write was answered: ${(error as Error).message}`];
+    return [`with ${OPEN_FILES_MAX} open files at most, a write failed: ${(error as Error).message}`];
   }
 }

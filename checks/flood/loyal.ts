@@ -1,4 +1,7 @@
-/** Clients whom the flood must not harm: each has a session and an ephemeral, reads and writes all the time, and notes how long it waits for its answers. */
+/**
+ * Well-behaved clients, which the flood must not harm. Each holds an ephemeral, keeps reading or
+ * writing, and records its latencies.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
@@ -6,10 +9,10 @@ import { CreateMode } from 'quorate';
 
 export const LOYAL_TIMEOUT_MS = 6_000;
 const PAUSE_MS = 250;
-/** Of so many, one writes and the others read. */
+/** One in this many clients writes. The others read. */
 const WRITER_IN = 5;
 
-/** Waits, in milliseconds. */
+/** Latency statistics, in milliseconds. */
 export interface Waits {
   readonly count: number;
   readonly p50: number;
@@ -41,12 +44,12 @@ export class Loyal {
     return loyal;
   }
 
-  /** What it has waited since this was asked last. */
+  /** Returns the latencies since the last call. */
   takeWaits(): readonly number[] {
     return this.#waitsMs.splice(0);
   }
 
-  /** What it has suffered; undefined for nothing. */
+  /** Stops the client, and returns its first fault, if any. */
   async end(): Promise<string | undefined> {
     this.#isRunning = false;
     await this.#runs;
@@ -62,7 +65,7 @@ export class Loyal {
       try {
         await (this.#writes ? this.#client.setData(this.#path, String(askedAt)) : this.#client.exists(this.#path));
       } catch (error) {
-        // It has done nothing for which a server may end a connection.
+        // The server has no reason to close this connection, so every error is a fault.
         this.#fault ??= `${this.#path}: ${(error as Error).message}`;
       }
       this.#waitsMs.push(performance.now() - askedAt);

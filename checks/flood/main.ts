@@ -1,13 +1,15 @@
 /**
- * `npm run test:flood`: a server in a process of its own, and more connections than it can like: mute ones, ones that say a byte at a time, ones that ask and never read, ones that
- * ask as fast as they can, and far too many from one address. Its clients must not notice. A second server has fewer files than there are connections, and must go on.
+ * `npm run test:flood` floods a server process with connections. Some are mute, some send one byte
+ * at a time, some never read, some send as fast as they can, and many share one address.
+ * Well-behaved clients must not notice. A second server must keep working with fewer file
+ * descriptors than connections.
  *
- *     npm run test:flood                            10,000 connections
- *     npm run test:flood -- --connections 2000      what CI does
- *     npm run test:flood -- --mutants               every defence taken away, one at a time: each has to be missed
+ *     --connections 10000   the size of the flood
+ *     --mutants             removes each defence in turn; the check must then fail
  *
- * Exit status 1 where a client of the server waits too long or loses its session, somebody is not cut off in time, or the server takes more memory than it may; 2 for a
- * command line that makes no sense. Needs addresses of all of 127.0.0.0/8, as Linux has them, and twice as many open files as connections.
+ * Exits with 1 if a well-behaved client waits too long or loses its session, a bad connection is
+ * not closed in time, or the server uses too much memory. Exits with 2 if the command line is
+ * invalid. Needs all of 127.0.0.0/8 as loopback (Linux), and two open files per connection.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';

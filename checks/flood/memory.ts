@@ -1,9 +1,9 @@
-/** What a process takes of the machine's memory, in bytes, looked at again and again. */
+/** Samples the resident memory of a process, in bytes. */
 import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const LOOK_MS = 100;
+const SAMPLE_MS = 100;
 const KILOBYTE = 1024;
 
 export class Memory {
@@ -11,14 +11,14 @@ export class Memory {
   readonly before: number;
   #most: number;
   #last: number;
-  #isLooking = true;
+  #isSampling = true;
 
   private constructor(pid: number, before: number) {
     this.#pid = pid;
     this.before = before;
     this.#most = before;
     this.#last = before;
-    void this.#look();
+    void this.#sampleMemory();
   }
 
   static async of(pid: number): Promise<Memory> {
@@ -29,25 +29,25 @@ export class Memory {
     return this.#most;
   }
 
-  /** When it was looked at last. */
+  /** The latest sample. */
   get after(): number {
     return this.#last;
   }
 
   end(): void {
-    this.#isLooking = false;
+    this.#isSampling = false;
   }
 
-  async #look(): Promise<void> {
-    while (this.#isLooking) {
+  async #sampleMemory(): Promise<void> {
+    while (this.#isSampling) {
       this.#last = await residentBytes(this.#pid);
       this.#most = Math.max(this.#most, this.#last);
-      await sleep(LOOK_MS);
+      await sleep(SAMPLE_MS);
     }
   }
 }
 
-/** 0 for a process that is no more. */
+/** Returns 0 if the process has exited. */
 async function residentBytes(pid: number): Promise<number> {
   try {
     const { stdout } = await promisify(execFile)('ps', ['-o', 'rss=', '-p', String(pid)]);

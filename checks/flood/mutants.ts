@@ -1,8 +1,8 @@
-/** Defences taken away: `npm run test:flood -- --mutants` has to miss each. */
+/** Each mutant removes one defence, which `npm run test:flood -- --mutants` must detect. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
-  return { id, title, origin: 'reliability: malicious clients', level: 'server', edits };
+  return { id, title, origin: 'this code: malicious clients', level: 'server', edits };
 }
 
 const LISTEN = 'packages/node/src/clients/listen.ts';
@@ -20,12 +20,12 @@ export const MUTANTS: readonly Mutant[] = [
     find: `  server.maxConnections = connectionsMax;`,
     replace: ``,
   }),
-  mutant('all-files', 'clients may take all the files that the process may have', {
+  mutant('all-files', 'connections may use up all file descriptors', {
     file: LISTEN,
     find: `isBeyond(socket, numbers) || `,
     replace: ``,
   }),
-  mutant('no-deadline', 'a client may take any time to introduce itself', {
+  mutant('no-deadline', 'a handshake has no timeout', {
     file: LINK,
     find: `setTimeout(() => this.destroy(), limits.handshakeTimeoutMs)`,
     replace: `setTimeout(() => {}, limits.handshakeTimeoutMs)`,
@@ -35,7 +35,7 @@ export const MUTANTS: readonly Mutant[] = [
     find: `new FrameSplitter(HANDSHAKE_BYTES_MAX)`,
     replace: `new FrameSplitter()`,
   }),
-  mutant('unread-for-ever', 'a client may leave unread for ever what it has asked for', {
+  mutant('unread-for-ever', 'a client may leave its replies unread for ever', {
     file: LINK,
     find: `if (this.#isUnread) this.#reading.begin(this.#unreadMsMax);
       else this.#reading.end();`,
@@ -43,7 +43,7 @@ export const MUTANTS: readonly Mutant[] = [
   }),
   mutant(
     'all-is-answered',
-    'clients are read from, however much waits for them',
+    'the server keeps reading requests, however many replies are buffered',
     {
       file: MEMORY,
       find: `    return this.#bytes > this.#bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;`,
@@ -57,7 +57,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     'first-come',
-    'whoever has sent much has all of it taken before others have their turn',
+    'the server reads all requests of one connection before it serves the others',
     {
       file: LINK,
       find: `    if (this.#share.turns.isOver) this.#rest();

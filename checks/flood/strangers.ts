@@ -1,28 +1,27 @@
-/** Clients as nobody wants them, each over a connection of its own, and what became of it. */
+/** The kinds of misbehaving clients. Each has one connection and records its lifetime. */
 import { randomBytes } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
 import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, NO_ZXID, OpCode } from '@quorate/protocol';
 
-/** What they read; everybody may, and it is large. */
+/** A large znode that every client may read. */
 export const LARGE_PATH = '/large';
 
-/** Of whoever has a session, in milliseconds. */
 export const SESSION_TIMEOUT_MS = 9_000;
 const LORIS_PAUSE_MS = 700;
-/** Requests that are written at a time by whoever writes as fast as it can. */
+/** The number of requests in one socket write. */
 const BURST = 200;
 const BURSTS_UNDER_WAY = 10;
 const PASSWORD_BYTES = 16;
-/** The length of the longest frame, and far too few bytes of it. */
+/** The length of the longest allowed frame. */
 const CLAIM_BYTES = 0xf_ffff;
 
 export type Kind = 'mute' | 'loris' | 'claimer' | 'deaf' | 'hasty';
 
-/** Requests of which nobody looks at the xid. */
+/** Pre-encoded bursts. They can be reused, because these clients ignore xids. */
 const READS = burstOf(OpCode.getData);
 const LOOKS = burstOf(OpCode.exists);
 
-/** Where a connection goes, and from which address of this machine it comes. */
+/** The target port and the source address of a connection. */
 export interface Way {
   readonly port: number;
   readonly from: string;
@@ -33,10 +32,10 @@ export abstract class Stranger {
   protected readonly socket: Socket;
   protected readonly way: Way;
   readonly #splitter = new FrameSplitter();
-  /** Its connecting, or when the server last took something from it. */
+  /** The time of the connect, or of the last write that the server accepted. */
   protected sinceMs: number | undefined;
   #closedMs: number | undefined;
-  /** Settled once it is known whether it is connected. */
+  /** Resolves when the connect has succeeded or failed. */
   readonly tried: Promise<void>;
   readonly closed: Promise<void>;
 
@@ -59,7 +58,7 @@ export abstract class Stranger {
     });
   }
 
-  /** From its connecting, or from when the server last took something from it, to its end, in milliseconds; undefined while it is connected. */
+  /** The time from `sinceMs` to the close, or undefined while the connection is open. */
   get livedMs(): number | undefined {
     return this.#closedMs === undefined ? undefined : this.#closedMs - (this.sinceMs ?? this.#closedMs);
   }
@@ -72,12 +71,12 @@ export abstract class Stranger {
   protected receive(_body: Uint8Array): void {}
 }
 
-/** Says nothing. */
+/** Sends nothing. */
 export class Mute extends Stranger {
   override readonly kind = 'mute';
 }
 
-/** Introduces itself, a byte at a time. */
+/** Sends its handshake one byte at a time. */
 export class Loris extends Stranger {
   override readonly kind = 'loris';
 
@@ -100,7 +99,7 @@ export class Claimer extends Stranger {
   }
 }
 
-/** One that has a session and asks for all that it can. */
+/** Opens a session and sends as many requests as it can. */
 abstract class Asker extends Stranger {
   sessionId = 0n;
   protected password = new Uint8Array(PASSWORD_BYTES);
@@ -120,19 +119,19 @@ abstract class Asker extends Stranger {
   protected abstract welcome(): void;
   protected answered(): void {}
 
-  /** Writes requests; true where the system takes more of them. */
+  /** Writes requests. Returns true if the socket has room for more. */
   protected ask(requests: Uint8Array): boolean {
     return this.socket.write(requests);
   }
 }
 
-/** Asks for more and more, and never reads what it is answered. */
+/** Keeps sending requests, and never reads a reply. */
 export class Deaf extends Asker {
   override readonly kind = 'deaf';
-  /** Whether somebody who knows its password could go on with its session, as soon as it was disconnected. */
-  readonly kept: Promise<boolean> = this.closed.then(() => this.#isKept());
+  /** True if the session could be resumed right after the disconnect. */
+  readonly kept: Promise<boolean> = this.closed.then(() => this.#canResumeSession());
 
-  async #isKept(): Promise<boolean> {
+  async #canResumeSession(): Promise<boolean> {
     const socket = connect({ host: '127.0.0.1', port: this.way.port, localAddress: this.way.from });
     const splitter = new FrameSplitter();
     try {
@@ -153,17 +152,17 @@ export class Deaf extends Asker {
 
   protected override welcome(): void {
     this.socket.pause();
-    this.socket.on('drain', () => this.#askOn());
-    this.#askOn();
+    this.socket.on('drain', () => this.#fillSocket());
+    this.#fillSocket();
   }
 
-  #askOn(): void {
+  #fillSocket(): void {
     while (!this.socket.destroyed && this.ask(READS));
     this.sinceMs = performance.now();
   }
 }
 
-/** Asks for small things as fast as it is answered. */
+/** Sends small requests as fast as they are answered. */
 export class Hasty extends Asker {
   override readonly kind = 'hasty';
   answers = 0;
@@ -189,7 +188,7 @@ export function handshakeFrame(sessionId: bigint, passwd: Uint8Array): Uint8Arra
   });
 }
 
-/** What nobody can compress or guess. */
+/** Returns incompressible data. */
 export function largeData(bytes: number): Uint8Array {
   return randomBytes(bytes);
 }

@@ -1,4 +1,4 @@
-/** The files of an Apache ZooKeeper's data directory, as `quorate import` and the doctor read them. */
+/** Fuzz targets for Apache ZooKeeper's data files, as `quorate import` and `doctor` read them. */
 import { readFileSync } from 'node:fs';
 import type { Zxid } from '@quorate/protocol';
 import { adler32 } from '../../packages/node/src/apache/adler32.ts';
@@ -12,7 +12,7 @@ const FOLDER = new URL('../../packages/node/test/apache-3.8.0/version-2/', impor
 const LOG_HEADER_BYTES = 16;
 const RECORD_HEADER_BYTES = 12;
 const SEAL_BYTES = 13;
-/** A log of a few txns is enough, and its inputs are read sooner. */
+/** A few txns are enough, and short inputs run faster. */
 const LOG_BYTES = 700;
 
 export function apacheTargets(): readonly FuzzTarget[] {
@@ -66,7 +66,7 @@ function replay(bytes: Uint8Array): () => Promise<unknown> {
 
 const EMPTY = fileOf('snapshot.0');
 
-/** A log of records with these bytes. */
+/** Builds a log file from encoded txns. */
 export function logOf(txns: readonly Uint8Array[]): Uint8Array {
   const parts: Uint8Array[] = [fileOf('log.1').subarray(0, LOG_HEADER_BYTES)];
   for (const txn of txns) {
@@ -74,13 +74,13 @@ export function logOf(txns: readonly Uint8Array[]): Uint8Array {
     head.setUint32(8, txn.length);
     parts.push(new Uint8Array(head.buffer), txn, Uint8Array.of(0x42));
   }
-  // The last one is sealed too where something follows.
+  // Append a byte, because `sealLog` seals a record only if something follows it.
   const bytes = new Uint8Array(Buffer.concat([...parts, new Uint8Array(1)]));
   sealLog(bytes);
   return bytes;
 }
 
-/** The checksum of each record that stands where the one before ends. */
+/** Recomputes the checksum of each record. */
 export function sealLog(bytes: Uint8Array): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   for (let at = LOG_HEADER_BYTES; at + RECORD_HEADER_BYTES <= bytes.length; ) {
@@ -93,7 +93,7 @@ export function sealLog(bytes: Uint8Array): void {
   }
 }
 
-/** The last seal alone is looked at. */
+/** Recomputes the last seal, the only one that the reader checks. */
 function sealSnapshot(bytes: Uint8Array): void {
   const end = bytes.length - SEAL_BYTES;
   if (end < 0) return;

@@ -1,8 +1,9 @@
 /**
- * Large good inputs, of parts as small as there are where that is said. There the objects that are made take most beside the bytes that they are made of: to whoever sends it an
- * empty buffer in a list is four bytes, to whoever reads it a view. Whatever the size, a reader keeps to so many bytes for each byte.
+ * Large valid inputs, mostly made of the smallest possible elements. These allocate the most per
+ * byte: an empty buffer in a list costs the sender four bytes, and the reader a whole view object.
+ * Each reader must stay within its `bytesPerByte` at every size.
  *
- * All is counted that is set aside while it is read, also what is garbage at once; what is kept is less.
+ * Every allocation counts, including short-lived garbage, so the retained memory is less.
  */
 import {
   decodeRequestBody,
@@ -187,12 +188,12 @@ interface Parts {
   readonly tail?: readonly number[];
 }
 
-/** A part again and again. */
+/** Returns a generator of inputs that repeat `part`. */
 function partsOf({ head = [], part, tail = [] }: Parts): (bytes: number) => Uint8Array {
   return (bytes) => repeated(head, part, Math.floor(bytes / part.length), tail);
 }
 
-/** The same behind a count. */
+/** Works like `partsOf`, but puts a count before the parts. */
 function listOf({ head = [], part, tail = [] }: Parts): (bytes: number) => Uint8Array {
   return (bytes) => {
     const count = Math.floor(bytes / part.length);

@@ -1,4 +1,4 @@
-/** A client's connection from its first byte, as a port takes it: of TCP, of TLS, or out of the messages of a WebSocket. */
+/** A fuzz target for the whole byte stream of a client, as TCP, TLS or WebSocket delivers it. */
 import { Duplex } from 'node:stream';
 import { encodeClientMessage } from '@quorate/protocol';
 import fc from 'fast-check';
@@ -15,7 +15,7 @@ const CONNECTIONS = 60;
 const REQUESTS_MAX = 4;
 const MEMORY_BYTES = 1024 * 1024;
 
-/** @param seed chooses the good inputs. */
+/** @param seed selects the corpus. */
 export function linkTargets(seed: number): readonly FuzzTarget[] {
   const connection = fc.tuple(client.connectRequest, fc.array(client.requestMessage, { maxLength: REQUESTS_MAX }));
   const corpus = fc
@@ -31,7 +31,7 @@ export function linkTargets(seed: number): readonly FuzzTarget[] {
   ];
 }
 
-/** It reads nothing by itself, and swallows what is written. */
+/** A socket that produces no data and discards writes. */
 class Socket extends Duplex {
   override _read(): void {}
 

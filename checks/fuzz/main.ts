@@ -1,18 +1,18 @@
 /**
- * `npm run test:fuzz`: gives random and mutated bytes to everything that reads bytes from outside. It may throw nothing but the error
- * that is meant for that, mostly `ProtocolError`, and may set aside no more than twice the bytes that it is given, and 64 KiB: a claim of 2^31 elements,
- * which is made at every place of good inputs first, costs nothing. Large good inputs then show how that grows.
+ * `npm run test:fuzz` feeds random and mutated bytes to every reader of external data. A reader may
+ * throw only its own error type, usually `ProtocolError`. It may allocate at most twice the input
+ * size plus 64 KiB, even if the input claims 2^31 elements. Large valid inputs then test how
+ * allocation grows.
  *
+ * Next, a process with every kind of port gets malformed requests, frames, datagrams and WebSocket
+ * messages. It must answer or close each connection, keep serving its clients, and leak no memory.
  *
- * Then a process with every kind of port is given requests, frames, datagrams and WebSocket messages that are wrong: it answers or closes each connection, serves its clients
- * meanwhile, and its memory does not grow.
- *
- *     npm run test:fuzz                          a million inputs to readers, six thousand to ports
+ *     npm run test:fuzz     a million inputs to readers, six thousand to ports
  *     npm run test:fuzz -- --inputs 1e8 --seed 7
  *     npm run test:fuzz -- --only peer
  *     npm run test:fuzz -- --only ports --port-inputs 1e5
  *
- * Exit status 1 where an input breaks the rule; it is printed in hexadecimal digits.
+ * Exits with 1 if an input breaks a rule, and prints that input in hex.
  */
 import { parseArgs } from 'node:util';
 import { GCProfiler, type GCProfilerResult, getHeapStatistics, setFlagsFromString } from 'node:v8';
@@ -27,9 +27,9 @@ import { fuzzTargets } from './targets.ts';
 
 const INPUTS = 1_000_000;
 const PORT_INPUTS = 6_000;
-/** What `--only` calls them. */
+/** The value of `--only` that selects the ports. */
 const PORTS = 'ports';
-/** What the reader of n bytes may set aside is this many times n, and a little more. */
+/** A reader may allocate this many bytes per input byte, plus `SPARE_BYTES`. */
 const BYTES_PER_BYTE = 2;
 const SPARE_BYTES = 64 * 1024;
 const FAULTS_SHOWN = 3;
@@ -37,15 +37,15 @@ const NAME_WIDTH = 44;
 const SHOWN_BYTES = 4096;
 const ROUNDS = 8;
 const WARM_ROUNDS = 100;
-/** Of the large inputs. */
+/** The sizes of the large inputs. */
 const GROWTH_BYTES = [64, 512].map((kibibytes) => kibibytes * 1024);
 
-/** What became of the inputs of one target. */
+/** The results for one target. */
 interface Tally {
   readonly name: string;
   accepted: number;
   refused: number;
-  /** The most that was set aside for one input beyond twice its bytes. */
+  /** The largest allocation for one input, minus twice its size. */
   spareBytes: number;
 }
 
@@ -74,13 +74,13 @@ async function main(): Promise<boolean> {
   return areReadersRight && faults.length === 0;
 }
 
-/** Gives every reader its share of the inputs; returns whether each kept the rule. */
+/** Gives every reader its share of the inputs. Returns true if there was no fault. */
 async function tryReaders(inputs: number, seed: number, only = ''): Promise<boolean> {
   const targets = fuzzTargets(seed).filter(({ name }) => name.includes(only));
   const grown = growths().filter(({ name }) => name.includes(only));
   if (targets.length + grown.length === 0) throw new RangeError(`--only ${only} names no target`);
   const random = new SeededRandom(seed);
-  // Else a large array is given back when nobody looks, and what was set aside for a claim cannot be seen.
+  // Otherwise V8 frees large arrays in the background, which hides their allocation.
   setFlagsFromString('--no-concurrent-array-buffer-sweeping');
   const faults: Fault[] = [];
   const shares = targets.reduce((sum, { share = 1 }) => sum + share, 0);
@@ -106,13 +106,13 @@ async function tryReaders(inputs: number, seed: number, only = ''): Promise<bool
   return faults.length === 0;
 }
 
-/** Until the engine has compiled a reader, it makes objects of numbers, and of what it learns of the code. */
+/** Lets V8 compile a reader. Until then, it allocates boxed numbers and type feedback. */
 async function warmUp(target: FuzzTarget): Promise<void> {
   const { corpus } = target;
   for (let round = 0; round < WARM_ROUNDS; round++) await outcome(target, prepared(target, corpus[round % corpus.length] as Uint8Array));
 }
 
-/** Claims in good inputs, then what chance gives. */
+/** Yields valid inputs with a huge length injected, and then random mutations. */
 function* inputsOf(target: FuzzTarget, count: number, random: SeededRandom): Generator<Uint8Array> {
   let made = 0;
   for (const input of claims(target.corpus)) {
@@ -127,7 +127,7 @@ function* inputsOf(target: FuzzTarget, count: number, random: SeededRandom): Gen
   }
 }
 
-/** What was wrong with how the target took an input; undefined for nothing. */
+/** Runs one input, and returns the fault, if any. */
 async function tryInput(target: FuzzTarget, input: Uint8Array, tally: Tally): Promise<string | undefined> {
   const bytesMax = BYTES_PER_BYTE * input.length + (target.spareBytes ?? SPARE_BYTES);
   const read = prepared(target, input);
@@ -137,14 +137,14 @@ async function tryInput(target: FuzzTarget, input: Uint8Array, tally: Tally): Pr
   if (typeof accepted === 'string') return accepted;
   if (accepted) tally.accepted++;
   else tally.refused++;
-  // Below zero where garbage was collected meanwhile: then it is asked again, exactly.
-  if (bytes < 0 || bytes > bytesMax) bytes = await leastSetAside(target, input, bytesMax);
+  // The figure is negative if a garbage collection ran. Measure suspicious inputs again, exactly.
+  if (bytes < 0 || bytes > bytesMax) bytes = await leastAllocated(target, input, bytesMax);
   const spare = bytes - BYTES_PER_BYTE * input.length;
   tally.spareBytes = Math.max(tally.spareBytes, spare);
-  return bytes > bytesMax ? `${spare} bytes were set aside beyond twice the input of ${input.length}` : undefined;
+  return bytes > bytesMax ? `allocated ${spare} bytes more than twice the input of ${input.length}` : undefined;
 }
 
-/** What is wrong with how a reader takes large inputs. */
+/** Runs a reader on large inputs, and returns the faults. */
 async function faultsOfGrowth(growth: Growth): Promise<Fault[]> {
   const { name, bytesPerByte = BYTES_PER_BYTE } = growth;
   const faults: Fault[] = [];
@@ -154,27 +154,31 @@ async function faultsOfGrowth(growth: Growth): Promise<Fault[]> {
     const accepted = await outcome(growth, prepared(growth, input));
     if (accepted !== true) faults.push({ target: name, input, what: `a good input of ${input.length} bytes is refused: ${accepted}` });
     const bytesMax = bytesPerByte * input.length + SPARE_BYTES;
-    const bytes = await leastSetAside(growth, input, bytesMax);
+    const bytes = await leastAllocated(growth, input, bytesMax);
     most = Math.max(most, (bytes - SPARE_BYTES) / input.length);
     if (bytes > bytesMax)
-      faults.push({ target: name, input, what: `${bytes} bytes were set aside for ${input.length}; ${bytesPerByte} for each are allowed` });
+      faults.push({
+        target: name,
+        input,
+        what: `allocated ${bytes} bytes for an input of ${input.length}; ${bytesPerByte} per byte are allowed`,
+      });
   }
   console.log(`${name.padEnd(NAME_WIDTH)} ${Math.max(0, most).toFixed(1).padStart(16)} ${String(bytesPerByte).padStart(10)}`);
   return faults;
 }
 
-/** The engine sets something aside for itself when it compiles or optimizes; what an input costs, it costs every time. */
-async function leastSetAside(target: Reader, input: Uint8Array, bytesMax: number): Promise<number> {
+/** Returns the least allocation of several runs, which excludes V8's own one-off allocations. */
+async function leastAllocated(target: Reader, input: Uint8Array, bytesMax: number): Promise<number> {
   let least = Number.POSITIVE_INFINITY;
   for (let round = 0; round < ROUNDS && least > bytesMax; round++) {
     const read = prepared(target, input);
-    least = Math.min(least, await setAside(() => outcome(target, read)));
+    least = Math.min(least, await allocatedBy(() => outcome(target, read)));
   }
   return least;
 }
 
-/** What one reading sets aside, in bytes, what is collected meanwhile included. */
-async function setAside(read: () => Promise<unknown>): Promise<number> {
+/** Returns the bytes that one read allocates, including those collected meanwhile. */
+async function allocatedBy(read: () => Promise<unknown>): Promise<number> {
   const profiler = new GCProfiler();
   profiler.start();
   const before = bytesInUse();
@@ -191,7 +195,7 @@ function prepared(target: Reader, input: Uint8Array): () => unknown {
   return 'prepare' in target ? target.prepare(input) : () => target.read(input);
 }
 
-/** Whether an input was accepted; where something else was thrown than what may be, that. */
+/** Returns true if the input is accepted, false if it is rejected, or an unexpected error. */
 async function outcome({ typed = isProtocolError }: Reader, read: () => unknown): Promise<boolean | string> {
   try {
     const result = read();

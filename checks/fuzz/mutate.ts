@@ -1,13 +1,13 @@
 import { type Random, randomBelow } from '@quorate/ports';
 
-/** Numbers that lengths and counts must not be believed in, and some that they may be. */
+/** Boundary values for length and count fields. */
 const CLAIMS: readonly number[] = [0x7fff_ffff, -0x8000_0000, -1, -2, 0, 1, 0xff_ffff, 0x1_0000, 0xfffff];
 const CLAIM = 0x7fff_ffff;
 const CLAIMS_MAX = 1_000;
 const NOISE_BYTES_MAX = 200;
 const CHANGES_MAX = 4;
 
-/** Good inputs in which, at one place after the other, 2^31 − 1 bytes or elements are said to follow. */
+/** Yields valid inputs with the length 2^31 − 1 written at each offset in turn. */
 export function* claims(corpus: readonly Uint8Array[]): Generator<Uint8Array> {
   let made = 0;
   for (const good of corpus) {
@@ -19,7 +19,7 @@ export function* claims(corpus: readonly Uint8Array[]): Generator<Uint8Array> {
   }
 }
 
-/** An input made of good ones: cut, lengthened, spliced, changed in a few places; or noise. */
+/** Returns noise, or a valid input that is reshaped and changed in a few places. */
 export function mutated(corpus: readonly Uint8Array[], random: Random): Uint8Array {
   if (randomBelow(random, 16) === 0) return noise(random, randomBelow(random, NOISE_BYTES_MAX));
   const good = corpus[randomBelow(random, corpus.length)] as Uint8Array;
@@ -28,7 +28,7 @@ export function mutated(corpus: readonly Uint8Array[], random: Random): Uint8Arr
   return bytes;
 }
 
-/** A copy of a good input: whole, cut anywhere, with bytes behind it, or with the rest of another. */
+/** Copies a valid input: whole, truncated, extended, or spliced with another. */
 function reshaped(good: Uint8Array, corpus: readonly Uint8Array[], random: Random): Uint8Array {
   const cut = randomBelow(random, good.length + 1);
   switch (randomBelow(random, 4)) {
@@ -45,7 +45,7 @@ function reshaped(good: Uint8Array, corpus: readonly Uint8Array[], random: Rando
   }
 }
 
-/** Flips a bit, sets a byte, or writes a number where a length may stand. */
+/** Flips a bit, sets a byte, or writes a boundary value. */
 function spoil(bytes: Uint8Array, random: Random): void {
   const at = randomBelow(random, bytes.length);
   switch (randomBelow(random, 3)) {

@@ -1,4 +1,4 @@
-/** What servers say to each other in ZooKeeper's own bytes, at both ends of a learner channel and on the election port. */
+/** Fuzz targets for ZooKeeper's peer protocol: both ends of a learner channel, and elections. */
 import { VirtualClock } from '@quorate/ports';
 import { JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import { zookeeperPayloads } from '@quorate/server';
@@ -29,7 +29,7 @@ const STREAMS = 60;
 const MESSAGES_MAX = 5;
 const CHANNEL: ByteChannel = { send: () => {}, awaitRoom: () => {}, close: () => {} };
 
-/** @param seed chooses the good inputs. */
+/** @param seed selects the corpus. */
 export function packetTargets(seed: number): readonly FuzzTarget[] {
   const messages = fc.sample(fc.array(peer.message, { maxLength: MESSAGES_MAX }), { seed, numRuns: STREAMS });
   const notifications = fc.sample(fc.array(peer.notification, { maxLength: MESSAGES_MAX }), { seed, numRuns: STREAMS });
@@ -68,7 +68,7 @@ const learnerEnd: End = (context) => {
   return end.link;
 };
 
-/** Gives the bytes to an end in two chunks. What breaks a rule closes the channel; here it is thrown. */
+/** Feeds the bytes to one end in two chunks. Throws if it reports a protocol violation. */
 function listen(end: End, bytes: Uint8Array): void {
   let broken: WireViolation | undefined;
   const link = end({
@@ -93,7 +93,7 @@ function listen(end: End, bytes: Uint8Array): void {
   if (broken !== undefined) throw new ProtocolError('BAD_VALUE', broken.message);
 }
 
-/** What a leader of ours says: so many bytes of commits. */
+/** Returns a Quorate leader's stream with about `bytes` of commits. */
 export function commits(bytes: number): Uint8Array {
   const commit = streamOf([packetOf({ type: 'COMMIT', zxid: makeZxid(1, 1) })]);
   const count = Math.floor(bytes / commit.length);
@@ -120,7 +120,7 @@ function packet(type: number, zxid: Zxid, data: Uint8Array | null = null): Quoru
   return { type, zxid, data, authinfo: NO_IDS };
 }
 
-/** Through DIFF, TRUNC and SNAP to what comes behind UPTODATE. */
+/** Returns an Apache leader's streams for DIFF, TRUNC and SNAP, each continued past UPTODATE. */
 function apacheStreams(): readonly Uint8Array[] {
   const z = (counter: number): Zxid => makeZxid(4, counter);
   const version = written((writer) => writer.int(0x10000));
@@ -150,7 +150,7 @@ function apacheStreams(): readonly Uint8Array[] {
   ];
 }
 
-/** A session, an access control list, the root and a znode. */
+/** Returns a snapshot with a session, an ACL, the root and one znode. */
 function snapshot(): Uint8Array {
   return written((writer) => {
     writer.int(1);

@@ -1,7 +1,7 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Txn, type TxnHeader } from '@quorate/protocol';
 import { Database } from '../../packages/server/src/database.ts';
 
-/** What a server knows that holds so many znodes and a session with ephemerals. */
+/** Builds a database with `znodes` znodes, some of them ephemerals of one session. */
 export function databaseOf(znodes: number): Database {
   const database = new Database();
   const header = (counter: number, type: number): TxnHeader => ({ clientId: 7n, cxid: counter, zxid: makeZxid(1, counter), time: 1, type });
@@ -21,7 +21,7 @@ export function databaseOf(znodes: number): Database {
   return database;
 }
 
-/** Its snapshot. */
+/** Returns the snapshot of a database. */
 export function stateOf(database: Database): Uint8Array {
   return new Uint8Array(Buffer.concat([...database.snapshot()]));
 }

@@ -1,4 +1,4 @@
-/** What a server of ours finds in its own files when it starts, and what is founded on a backup. */
+/** Fuzz targets for the files of a Quorate store, and for backups. */
 import { inspect, LogStorage } from '@quorate/log';
 import { type Disk, DiskError, type DiskFile, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { CRC32_START, crc32, crc32Of, crc32OfBytes, crc32OfInt, makeZxid } from '@quorate/protocol';
@@ -6,7 +6,7 @@ import { readBackup, writeBackup } from '../../packages/node/src/store/backup-fi
 import type { FuzzTarget, Growth } from './target.ts';
 
 const SEGMENT_BYTES = 512;
-/** Of the head of a segment: the header, and a note in each of the next two sectors, 32 bytes each. */
+/** The head of a segment: a header and two notes, each 32 bytes at the start of a sector. */
 const HEAD_PARTS = [0, 4096, 8192].map((start) => ({ start, end: start + 32 }));
 const RECORDS_AT = 3 * 4096;
 const RECORD_HEADER_BYTES = 40;
@@ -59,9 +59,9 @@ export function storeTargets(): readonly FuzzTarget[] {
 }
 
 /**
- * The files of a store: two runs below a snapshot, two above it, epochs and a mark.
+ * Builds the files of a store: two runs before a snapshot, two after it, epochs and a mark.
  *
- * @param more txns behind them, each empty.
+ * @param more the number of empty txns to append.
  */
 function storeFiles(more = 0): ReadonlyMap<string, Uint8Array> {
   const clock = new VirtualClock();
@@ -86,19 +86,19 @@ function storeFiles(more = 0): ReadonlyMap<string, Uint8Array> {
   clock.advance(1);
   founded.close();
   const files = disk.files();
-  // The other copy would tell what this one does not.
+  // Otherwise the second copy would hide damage to the first.
   files.delete('manifest-b');
   return files;
 }
 
-/** Reads the store with one other file. */
+/** Reads the store with one file replaced. */
 function recover(files: ReadonlyMap<string, Uint8Array>, name: string, bytes: Uint8Array): void {
   inspect(readOnlyDisk(new Map(files).set(name, bytes)), (result) => {
     if (result instanceof Error) throw result;
   });
 }
 
-/** A segment full of empty txns, in its store, and a snapshot in chunks of one byte. */
+/** Returns two large inputs: a segment full of empty txns, and a snapshot in one-byte chunks. */
 export function storeGrowths(): readonly Growth[] {
   const small = storeFiles();
   let files = small;
@@ -134,14 +134,14 @@ function snapshotInChunks(length: number): Uint8Array {
 function recoverWhole(files: ReadonlyMap<string, Uint8Array>, name: string, bytes: Uint8Array): void {
   inspect(readOnlyDisk(new Map(files).set(name, bytes)), (result) => {
     if (result instanceof Error) throw result;
-    if (result.damage !== undefined || result.spared.length > 0) throw new Error('the store is not whole');
+    if (result.damage !== undefined || result.spared.length > 0) throw new Error('the store is damaged');
   });
 }
 
-/** It gives what it has, without a copy: what the disk sets aside is not what its reader does. */
+/** Returns a disk that reads without copying, so that only the reader's allocations count. */
 function readOnlyDisk(files: ReadonlyMap<string, Uint8Array>): Disk {
   const never = (): never => {
-    throw new Error('who looks at a store changes nothing');
+    throw new Error('inspecting a store must not change it');
   };
   const fileOf = (bytes: Uint8Array): DiskFile => ({
     size: (done) => done(bytes.length),
@@ -170,7 +170,7 @@ function isOtherVersion(error: unknown): boolean {
   return error instanceof RangeError && /^this store is of version/.test(error.message);
 }
 
-/** A segment without the zeros between the parts of its head, and behind its end. */
+/** Removes the padding in a segment's head, and its trailing zeros. */
 function compact(segment: Uint8Array): Uint8Array {
   const parts = HEAD_PARTS.map(({ start, end }) => segment.subarray(start, end));
   return new Uint8Array(Buffer.concat([...parts, trimmed(segment.subarray(RECORDS_AT))]));
@@ -190,7 +190,7 @@ function trimmed(bytes: Uint8Array): Uint8Array {
   return bytes.slice(0, end);
 }
 
-/** Those of the head, and of the header of each record that stands where the one before ends. */
+/** Recomputes the checksums of the head and of each record header. */
 function sealSegment(bytes: Uint8Array): void {
   for (let at = 0; at + 32 <= Math.min(96, bytes.length); at += 32) writeUint32(bytes, at + 28, crc32(bytes, at, at + 28));
   for (let at = 96; at + RECORD_HEADER_BYTES <= bytes.length; ) {

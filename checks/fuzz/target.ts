@@ -1,9 +1,9 @@
-/** Something that takes bytes from outside. */
+/** A reader of external bytes, with its corpus. */
 export type FuzzTarget = Target & Reader;
 
-/** How it does. Whatever is thrown must be `typed`. */
+/** The code under test. Every error that it throws must satisfy `typed`. */
 export type Reader = (Reads | Prepares) & {
-  /** Whether an error is the one that this reader says an input is wrong by; a `ProtocolError` when absent. */
+  /** Returns true for the error with which this reader rejects input. Default: `ProtocolError`. */
   readonly typed?: (error: unknown) => boolean;
 };
 
@@ -12,27 +12,27 @@ interface Reads {
 }
 
 interface Prepares {
-  /** Makes what is not the reader's to make, and gives what reads: that alone is counted. */
+  /** Does the setup, and returns the function whose allocations are measured. */
   readonly prepare: (bytes: Uint8Array) => () => unknown;
 }
 
 interface Target {
   readonly name: string;
-  /** Good inputs, to be mutated. */
+  /** Valid inputs to mutate. */
   readonly corpus: readonly Uint8Array[];
-  /** Puts the checksums of an input right in place, so that what is behind them is looked at; done to every second input. None has one when absent. */
+  /** Repairs the checksums of every second input in place, so that it reaches the deeper code. */
   readonly seal?: (bytes: Uint8Array) => void;
-  /** What it may set aside beside twice its input, in bytes; 64 KiB when absent. */
+  /** The bytes that the reader may allocate beyond twice its input. Default: 64 KiB. */
   readonly spareBytes?: number;
-  /** Which part of an equal share of all inputs it gets, because an input takes it longer; all of it when absent. */
+  /** The target's weight when the inputs are divided. Slow targets get less. Default: 1. */
   readonly share?: number;
 }
 
-/** A reader, and large good inputs of parts as small as there are. */
+/** A reader, with large valid inputs made of the smallest possible elements. */
 export type Growth = Reader & {
   readonly name: string;
-  /** A good input of about so many bytes. */
+  /** Returns a valid input of about this size. */
   readonly input: (bytes: number) => Uint8Array;
-  /** What it may set aside for each byte that it is given, beside 64 KiB; 2 when absent. */
+  /** The bytes that the reader may allocate per input byte, beyond 64 KiB. Default: 2. */
   readonly bytesPerByte?: number;
 };

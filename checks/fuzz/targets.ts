@@ -1,4 +1,4 @@
-/** Every way in which bytes from outside become values: of clients, of servers, of files, and of what people write. */
+/** Lists every decoder of external data: from clients, peers, files and text. */
 import {
   decodeClientMessage,
   decodeConnectRequest,
@@ -45,7 +45,7 @@ import { textTargets } from './texts.ts';
 const LENGTH_BYTES = 4;
 const CORPUS_SIZE = 200;
 
-/** @param seed chooses the good inputs. */
+/** @param seed selects the corpus. */
 export function fuzzTargets(seed: number): readonly FuzzTarget[] {
   const sample = <T>(arbitrary: fc.Arbitrary<T>, encode: (value: T) => Uint8Array): Uint8Array[] =>
     fc.sample(arbitrary, { seed, numRuns: CORPUS_SIZE }).map(encode);
@@ -115,7 +115,7 @@ const SESSION_MESSAGES: readonly SessionMessage[] = [
   { type: 'taken', session: 7n },
 ];
 
-/** Takes all frames out of a stream that comes in two chunks, as a port does. */
+/** Decodes all frames of a stream that arrives in two chunks, as a port does. */
 function readStream(bytes: Uint8Array): void {
   const splitter = new FrameSplitter();
   for (const chunk of [bytes.subarray(0, bytes.length >> 1), bytes.subarray(bytes.length >> 1)]) {
@@ -125,7 +125,7 @@ function readStream(bytes: Uint8Array): void {
   }
 }
 
-/** As `readStream`, of a peer. It tells of faults by `fault`, and throws nothing. */
+/** Works like `readStream` for a peer. The frame reader sets `fault` instead of throwing. */
 function readPeerStream(bytes: Uint8Array): void {
   const frames = new FrameReader();
   for (const chunk of [bytes.subarray(0, bytes.length >> 1), bytes.subarray(bytes.length >> 1)]) {

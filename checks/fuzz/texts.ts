@@ -1,4 +1,4 @@
-/** What people write: files of settings, lines of the shell, connect strings. */
+/** Fuzz targets for text: configuration files, shell lines and connect strings. */
 
 import { UsageError } from '../../packages/cli/src/io.ts';
 import { wordsOf } from '../../packages/cli/src/shell-words.ts';
@@ -43,7 +43,7 @@ export function textTargets(): readonly FuzzTarget[] {
   return [
     {
       name: 'text: zoo.cfg',
-      // Only the operator writes it, and a wrong key is held against some hundred others.
+      // Only the operator writes this file, and an unknown key is compared with hundreds of others.
       spareBytes: 256 * 1024,
       corpus: [ZOO_CFG, SECURE].map(encoded),
       read: (bytes) => readZooCfg('zoo.cfg', (path) => fileText(path, decoded(bytes))),
@@ -65,7 +65,7 @@ export function textTargets(): readonly FuzzTarget[] {
   ];
 }
 
-/** What is in the files that a zoo.cfg may name. */
+/** Returns the content of the files that a zoo.cfg may refer to. */
 function fileText(path: string, zooCfg: string): string {
   if (path === 'zoo.cfg') return zooCfg;
   if (path.endsWith('myid')) return '1';

@@ -1,12 +1,14 @@
 /**
- * `npm run test:mixed`: a server of ours in an ensemble with two of Apache ZooKeeper 3.8 (docs/decisions/0020): with the
- * greatest sid, with the least, as an observer, and beside servers that write no digests and no lists of ephemerals. At the end of each scene its tree is the one
- * that all txns in their log make, by digest.
+ * `npm run test:mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper 3.8 servers
+ * (docs/decisions/0020-peers-in-zookeepers-bytes.md). Its tree must match Apache's log by digest.
+ * Needs Debian's zookeeper and default-jre-headless, and about two minutes.
  *
- *     npm run test:mixed                     needs Debian's zookeeper and default-jre-headless; about two minutes
- *     npm run test:mixed -- --only greatest  one of: greatest, least, observer, digestless
+ *     --only greatest     our server has the greatest sid
+ *     --only least        it has the least sid
+ *     --only observer     it is an observer
+ *     --only digestless   Apache logs neither digests nor lists of ephemerals
  *
- * Exit status 1 where something is not as it must be, 2 for a command line that makes no sense.
+ * Exits with 1 if a scene fails, and with 2 if the command line is invalid.
  */
 import { parseArgs } from 'node:util';
 import type { Sid } from '@quorate/zab';
@@ -18,7 +20,7 @@ interface Cast {
   readonly theirs: readonly Sid[];
   readonly ours: Sid;
   readonly votes: boolean;
-  /** Properties that their servers are started with. */
+  /** The Java properties of the Apache servers. */
   readonly properties?: readonly string[];
 }
 

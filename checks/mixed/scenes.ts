@@ -1,4 +1,4 @@
-/** What happens in a mixed ensemble, one thing after the other; each throws where it is not as it must be. */
+/** The scenes of the mixed ensemble, which run in order. A scene throws if it fails. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -17,26 +17,26 @@ import { replay } from '../harness/replay.ts';
 export interface Mixed {
   readonly theirs: readonly Theirs[];
   readonly ours: Ours;
-  /** Whether the server of ours votes. */
+  /** True if our server votes. */
   readonly votes: boolean;
 }
 
 export interface Scene {
   readonly name: string;
-  /** For a server of ours that votes alone. */
+  /** True if the scene runs only when our server votes. */
   readonly voters?: true;
   play(mixed: Mixed): Promise<void>;
 }
 
 const WAIT_MS = 60_000;
-const LOOK_MS = 50;
+const POLL_MS = 50;
 
-/** Waits for what other processes do. */
+/** Polls until a condition holds. Throws after `WAIT_MS`. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
   const giveUpAt = performance.now() + WAIT_MS;
   while (!(await holds())) {
-    if (performance.now() > giveUpAt) throw new Error(`not within ${WAIT_MS} ms: ${what}`);
-    await pause(LOOK_MS);
+    if (performance.now() > giveUpAt) throw new Error(`timed out after ${WAIT_MS} ms waiting until ${what}`);
+    await pause(POLL_MS);
   }
 }
 
@@ -47,7 +47,7 @@ const ticksSince = (time: number): string => ((performance.now() - time) / TICK_
 
 export async function leaderOf(theirs: readonly Theirs[]): Promise<Theirs> {
   let leader: Theirs | undefined;
-  await until('a server of theirs leads', async () => {
+  await until('an Apache server leads', async () => {
     for (const server of theirs) if (server.isRunning && (await server.mode()) === 'leader') leader = server;
     return leader !== undefined;
   });
@@ -59,9 +59,9 @@ async function start(ours: Ours): Promise<void> {
   await serves(ours);
 }
 
-const serves = (ours: Ours): Promise<void> => until('the server of ours serves', () => ours.server.status.serving);
+const serves = (ours: Ours): Promise<void> => until('our server serves', () => ours.server.status.serving);
 
-/** So many znodes below a path, and changes to each. */
+/** Creates and updates `count` znodes under a path, and deletes every third. */
 async function write(client: Client, path: string, count: number): Promise<void> {
   await client.create(path, new Uint8Array(3));
   await Promise.all(
@@ -74,10 +74,10 @@ async function write(client: Client, path: string, count: number): Promise<void>
 }
 
 /**
- * A server of theirs misses txns and starts again when ours is the only other one, and has them: ours
- * brings them to it, and then follows it.
+ * Makes an Apache server miss txns, and restarts it when only our server has them. Our server must
+ * send it the history and then follow it.
  *
- * @param wiped whether it has lost its disk meanwhile, so that it needs a snapshot.
+ * @param wiped true if the Apache server has also lost its disk, so that it needs a snapshot.
  */
 async function bringHistory({ theirs, ours }: Mixed, { wiped }: { readonly wiped: boolean }): Promise<void> {
   const leader = await leaderOf(theirs);
@@ -101,14 +101,14 @@ async function bringHistory({ theirs, ours }: Mixed, { wiped }: { readonly wiped
   await last.create(`${path}/last`, '');
   await last.close();
   await until('the last txn is applied here', () => ours.server.tree.find(`${path}/last`) !== undefined);
-  // Their log begins with a snapshot, so it does not give the tree. The digest of its last txn does.
+  // Apache's log now starts at a snapshot and cannot be replayed. Compare the last digest instead.
   const txn = (await readLogs(behind.logFolder)).find(({ header }) => header.zxid === ours.server.lastZxid);
   assert.ok(txn !== undefined && ours.server.tree.digest !== undefined);
   if (txn.digest !== undefined) assert.equal(formatDigest(ours.server.tree.digest), formatDigest(txn.digest));
   assert.deepEqual([ours.failures, ours.violations], [[], []]);
 }
 
-/** Returns the state that txns without digests make. */
+/** Replays txns that have no digests. */
 function applied(txns: readonly DecodedTxn[]): Database {
   const database = new Database();
   for (const decoded of txns) {
@@ -118,7 +118,7 @@ function applied(txns: readonly DecodedTxn[]): Database {
   return database;
 }
 
-/** Everything that theirs has logged gives the tree that ours has, whose digest is that behind the last txn. */
+/** Checks that our tree equals a replay of Apache's log, and has the digest of the last txn. */
 async function expectSameTree({ theirs, ours }: Mixed): Promise<void> {
   const leader = await leaderOf(theirs);
   const client = await clientOf(leader);
@@ -131,7 +131,7 @@ async function expectSameTree({ theirs, ours }: Mixed): Promise<void> {
   const last = txns.at(-1);
   assert.ok(tree.digest !== undefined && ours.server.tree.digest !== undefined);
   assert.equal(last?.header.zxid, ours.server.lastZxid);
-  // Only servers that are told so write no digests.
+  // Apache logs digests unless they are disabled.
   if (last?.digest !== undefined) assert.equal(formatDigest(ours.server.tree.digest), formatDigest(last.digest));
   assert.equal(last?.digest !== undefined, leader.writesDigests);
   assert.equal(formatDigest(ours.server.tree.digest), formatDigest(tree.digest));
@@ -183,13 +183,13 @@ export const scenes: readonly Scene[] = [
       await there.sync('/w');
       assert.notEqual(await there.exists('/w/e'), undefined);
       await here.close();
-      await until('the end of the session has come to theirs', async () => (await there.exists('/w/e')) === undefined);
+      await until('Apache has applied the end of the session', async () => (await there.exists('/w/e')) === undefined);
       await expectSameTree(mixed);
       await there.close();
     },
   },
   {
-    name: 'comes back by the txns that it has missed',
+    name: 'catches up by DIFF after a restart',
     async play(mixed) {
       const { theirs, ours } = mixed;
       await ours.stop();
@@ -218,7 +218,7 @@ export const scenes: readonly Scene[] = [
     },
   },
   {
-    name: 'makes the quorum where another follower is gone',
+    name: 'completes the quorum while the other follower is down',
     voters: true,
     async play(mixed) {
       const { theirs } = mixed;
@@ -248,7 +248,7 @@ export const scenes: readonly Scene[] = [
         [0, 1],
       ] as const) {
         relays[from].cut();
-        await until('the client is elsewhere', () =>
+        await until('the client has moved', () =>
           client.setData('/moves', String(to)).then(
             () => true,
             () => false,
@@ -264,22 +264,22 @@ export const scenes: readonly Scene[] = [
     },
   },
   {
-    name: 'keeps a silent session alive for a leader of theirs, and a closed one ends',
+    name: 'keeps an idle session alive at an Apache leader, until it is closed',
     async play(mixed) {
       const here = await connect(`127.0.0.1:${mixed.ours.clientPort}`, { sessionTimeoutMs: 2_000, signal: AbortSignal.timeout(WAIT_MS) });
       await here.create('/beats', '', { mode: CreateMode.EPHEMERAL });
-      // Twice its timeout: only what our server tells in its heartbeats keeps it.
+      // Wait for over twice the timeout. Only our server's heartbeats keep the session alive.
       await pause(5_000);
       const there = await clientOf(await leaderOf(mixed.theirs));
       await there.sync('/');
       assert.notEqual(await there.exists('/beats'), undefined);
       await here.close();
-      await until('it has gone with its session', async () => (await there.exists('/beats')) === undefined);
+      await until('the ephemeral is deleted', async () => (await there.exists('/beats')) === undefined);
       await there.close();
     },
   },
   {
-    name: 'follows the next leader, and its clients go on',
+    name: 'follows the next leader, and its clients keep their sessions',
     voters: true,
     async play(mixed) {
       const { theirs, ours } = mixed;
@@ -302,12 +302,12 @@ export const scenes: readonly Scene[] = [
     },
   },
   {
-    name: 'brings the txns that it alone has to a server of theirs, which then leads',
+    name: 'sends txns that only it has to an Apache server, which then leads',
     voters: true,
     play: (mixed) => bringHistory(mixed, { wiped: false }),
   },
   {
-    name: 'brings a snapshot to a server of theirs that has lost its disk, which then leads',
+    name: 'sends a snapshot to an Apache server that has lost its disk, which then leads',
     voters: true,
     play: (mixed) => bringHistory(mixed, { wiped: true }),
   },

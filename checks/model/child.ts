@@ -1,4 +1,4 @@
-/** A child of `check-model.ts`: it is sent one task, explores it, and sends back what came of it. The core in it may have a bug put back. */
+/** The child process of run.ts. It explores one scope, possibly of a mutant, and reports back. */
 import { type Exploration, explore } from '@quorate/testkit';
 import type { ModelOutcome, ModelReport, ModelTask } from './run.ts';
 

@@ -1,13 +1,14 @@
 /**
- * `npm run check:model`: every interleaving of a small ensemble of the shipped core, until a property fails or nothing is left (docs/model-checking.md).
+ * `npm run check:model` explores every interleaving of small ensembles of the shipped core
+ * (docs/model-checking.md). By default it runs all scopes, in two processes.
  *
- *     npm run check:model                                      all scopes, on two processes
- *     npm run check:model -- --short                           all but the longest, as CI does
- *     npm run check:model -- --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
- *     npm run check:model -- --from start --servers 2 --dfs --max-states 5000000 [--every-order]
- *     npm run check:model -- --mutants [--only ZK-4646,ZK-4643]     known bugs put back: each has to be found
+ *     --short     all scopes but the longest
+ *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
+ *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
+ *     --mutants [--only ZK-4646,ZK-4643]     injects known bugs, which must all be found
  *
- * Exit status 1 where a property fails, where a scope is not explored to its end, or where a bug is not found; 2 for a command line that makes no sense.
+ * Exits with 1 if a property fails, a scope is not exhausted, or a bug is not found. Exits with 2
+ * if the command line is invalid.
  */
 import { parseArgs } from 'node:util';
 import type { Scope } from '@quorate/testkit';
@@ -21,7 +22,7 @@ import { CHILD, type ModelTask, runModel } from './run.ts';
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const BASE: Scope = { ...NONE, servers: 3, txns: 1, crashes: 1, elections: 2, from: 'elected', orders: 'one' };
 
-/** The longest first, which CI leaves out. */
+/** The default scopes. The first is the longest, and `--short` skips it. */
 const SCOPES: readonly Scope[] = [
   BASE,
   { ...BASE, crashes: 0, from: 'start' },
@@ -38,7 +39,7 @@ const SCOPES: readonly Scope[] = [
   { ...BASE, servers: 2, txns: 2, elections: 4, orders: 'all' },
 ];
 
-/** What all scopes together have to meet, so that no property holds for want of an occasion. */
+/** The events that the scopes together must reach, so that no property holds vacuously. */
 const MUST_HAPPEN = [
   ...['OPEN', 'FOLLOWERINFO', 'LEADERINFO', 'ACKEPOCH', 'DIFF', 'TRUNC', 'SNAP', 'PROPOSAL', 'COMMIT', 'NEWLEADER', 'ACK', 'UPTODATE'],
   ...[
@@ -63,7 +64,7 @@ const MUST_HAPPEN = [
   ...['timer election', 'timer finalize', 'timer init', 'timer mend', 'timer tick'],
 ];
 
-/** Options that are always there, and do not say what to explore. */
+/** The options that have a default, and so do not show that the user has chosen a scope. */
 const HOW = new Set(['dfs', 'short', 'mutants', 'only', 'max-states', 'every-order']);
 
 const JOBS = 2;
@@ -125,7 +126,7 @@ function readOptions(): Options {
   };
 }
 
-/** True where every scope was explored to its end and every property held. */
+/** Returns true if every scope was exhausted and every property held. */
 async function checkScopes(tasks: readonly ModelTask[], folder: string): Promise<boolean> {
   const program = await bundle(CHILD, { folder });
   const live = process.stdout.isTTY === true;

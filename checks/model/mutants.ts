@@ -1,14 +1,14 @@
-/** Puts known bugs back, one at a time, and has the model checker look for each, breadth-first, in wider and wider scopes. */
+/** Injects known bugs one at a time, and searches for each breadth-first in ever wider scopes. */
 import type { Scope } from '@quorate/testkit';
 import { bundle } from '../harness/bundle.ts';
 import type { Mutant } from '../harness/mutant.ts';
 import { inParallel } from '../harness/parallel.ts';
 import { StaleMutants } from '../harness/patch.ts';
-import { MUTANTS } from '../mutants/catalogue.ts';
+import { mutantOf } from '../mutants/catalogue.ts';
 import { scopeName } from './report.ts';
 import { CHILD, type ModelOutcome, runModel } from './run.ts';
 
-/** Those of the Remix paper, as far as this core can have them, and others about what is durable, synchronized and counted. */
+/** The bugs of the Remix paper that apply here, and others of durability, sync and quorums. */
 const LOOKED_FOR = [
   ...['ZK-3023', 'ZK-4394', 'ZK-4643', 'ZK-4646', 'ZK-4685', 'ZK-4712'],
   ...[
@@ -38,7 +38,7 @@ const BASE: Scope = {
   handOvers: 0,
 };
 
-/** From the smallest to where most bugs must show. */
+/** The scopes to try, smallest first. */
 const LADDER: readonly Scope[] = [
   { ...BASE, servers: 2, txns: 2, elections: 4, orders: 'all' },
   { ...BASE, txns: 2, crashes: 0 },
@@ -47,14 +47,14 @@ const LADDER: readonly Scope[] = [
 ];
 const STATES_MAX = 1_000_000;
 
-/** True where each was found. @param ids none for those that are looked for by default. */
+/** Returns true if every mutant was found. @param ids empty for the default list. */
 export async function checkMutants(ids: readonly string[], { folder, jobs }: { folder: string; jobs: number }): Promise<boolean> {
   const mutants = (ids.length === 0 ? LOOKED_FOR : ids).map(mutantOf);
   let allFound = true;
   console.log('mutant | property | depth | states | time | scope');
   const look = async (mutant: Mutant): Promise<void> => {
     try {
-      if (!(await lookFor(mutant, { folder, told: mutants.length === 1 }))) allFound = false;
+      if (!(await lookFor(mutant, { folder, printsTrace: mutants.length === 1 }))) allFound = false;
     } catch (error) {
       if (!(error instanceof StaleMutants)) throw error;
       console.log(error.message);
@@ -68,14 +68,11 @@ export async function checkMutants(ids: readonly string[], { folder, jobs }: { f
   return allFound;
 }
 
-function mutantOf(id: string): Mutant {
-  const mutant = MUTANTS.find((one) => one.id === id);
-  if (mutant === undefined) throw new RangeError(`--only names a mutant, not "${id}"`);
-  return mutant;
-}
-
-/** @param told whether the way to the bug is printed. */
-async function lookFor(mutant: Mutant, { folder, told }: { readonly folder: string; readonly told: boolean }): Promise<boolean> {
+/** Searches for one mutant. @param printsTrace true to print the steps that lead to the bug. */
+async function lookFor(
+  mutant: Mutant,
+  { folder, printsTrace }: { readonly folder: string; readonly printsTrace: boolean },
+): Promise<boolean> {
   const program = await bundle(CHILD, { folder, mutant });
   let states = 0;
   let seconds = 0;
@@ -87,7 +84,7 @@ async function lookFor(mutant: Mutant, { folder, told }: { readonly folder: stri
     if (violation === undefined) continue;
     const found = [mutant.id, violation.property, violation.depth, states, `${seconds.toFixed(1)} s`, scopeName(scope)];
     console.log(found.join(' | '));
-    if (told) for (const step of violation.trace) console.log(`    ${step}`);
+    if (printsTrace) for (const step of violation.trace) console.log(`    ${step}`);
     return true;
   }
   console.log(`${mutant.id} | NOT FOUND | | ${states} | ${seconds.toFixed(1)} s |`);

@@ -1,4 +1,4 @@
-/** What the model checker says to people. */
+/** Formats the results of the model checker. */
 import type { Scope } from '@quorate/testkit';
 import type { ModelOutcome } from './run.ts';
 

@@ -7,7 +7,7 @@ export type ModelTask = Omit<ExploreOptions, 'onProgress'>;
 export interface ModelOutcome extends Omit<Exploration, 'happened'> {
   readonly happened: readonly (readonly [string, number])[];
   readonly seconds: number;
-  /** The most memory that the process had. */
+  /** The peak memory of the process. */
   readonly rssBytes: number;
 }
 
@@ -15,10 +15,10 @@ export type ModelReport =
   | { readonly type: 'progress'; readonly progress: Progress }
   | { readonly type: 'outcome'; readonly outcome: ModelOutcome };
 
-/** The worlds of a level can be many. */
+/** One level of a breadth-first search can hold very many states. */
 const HEAP_MB = 8_000;
 
-/** What is bundled for `runModel`. */
+/** The entry point to bundle for `runModel`. */
 export const CHILD = new URL('./child.ts', import.meta.url);
 
 /** @param program the bundle of `CHILD`. */

@@ -1,4 +1,4 @@
-/** A tree of every kind, grown on a running server: by clients that are gone afterwards, and by one whose session stays. */
+/** Grows a random tree with every kind of znode on a running server. */
 import type { Client } from '@quorate/client';
 import { oneIn, type Random, randomBelow } from '@quorate/ports';
 import { magnitude, pick } from '@quorate/testkit';
@@ -39,7 +39,7 @@ function drawAcl(random: Random): readonly Acl[] {
   }));
 }
 
-/** What has been made, for those who make more below it. */
+/** The znodes created so far, from which parents and targets are chosen. */
 class Growth {
   readonly parents = ['/'];
   readonly all: string[] = [];
@@ -49,8 +49,8 @@ class Growth {
 /**
  * Grows a tree.
  *
- * @param clients one or more; each makes a part of the znodes, its ephemerals among them.
- * @param count how many znodes are made.
+ * @param clients one or more clients, each of which creates some znodes, including ephemerals.
+ * @param count the number of znodes to create.
  */
 export async function grow(random: Random, clients: readonly Client[], count: number): Promise<void> {
   const growth = new Growth();

@@ -1,13 +1,13 @@
 /**
- * `npm run test:moves`: trees of every kind go from Apache ZooKeeper 3.8 to ours and back: by import, by
- * backup and restore, by export, and to a server of ours in a mixed ensemble. After each move every
- * znode has the same data, ACL and Stat, and the session that owns some of them goes on.
+ * `npm run test:moves` moves random trees from Apache ZooKeeper 3.8 to Quorate and back: by import,
+ * backup and restore, export, and in a mixed ensemble. After each move every znode must have the
+ * same data, ACL and Stat, and the session that owns the ephemerals must be alive.
  *
- *     npm run test:moves                  one tree: the short form, for CI
- *     npm run test:moves -- --seeds 50    the seeds 1 to 50
- *     npm run test:moves -- --seed 7      this one
+ *     npm run test:moves                 one tree
+ *     npm run test:moves -- --seeds 50   seeds 1 to 50
+ *     npm run test:moves -- --seed 7     one seed
  *
- * It needs Debian's zookeeper and default-jre-headless. Exit status 1 if something is not the same.
+ * Needs Debian's zookeeper and default-jre-headless. Exits with 1 if anything differs.
  */
 import { parseArgs } from 'node:util';
 import { command, whole } from '../harness/command-line.ts';

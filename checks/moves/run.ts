@@ -1,4 +1,4 @@
-/** One tree, moved from Apache ZooKeeper to ours and back by every way that there is. */
+/** Moves one tree from Apache ZooKeeper to Quorate and back, in every supported way. */
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Client, ClientOptions } from '@quorate/client';
@@ -24,9 +24,9 @@ type Session = NonNullable<ClientOptions['session']>;
 export class Run {
   readonly #random: SeededRandom;
   readonly #folder: string;
-  /** What has to be the same after each move. */
+  /** The tree that every move must preserve. */
   #view: View = new Map();
-  /** Of the client that stays. */
+  /** The session that every move must preserve. */
   #session: Session | undefined;
   #folders = 0;
 
@@ -39,7 +39,7 @@ export class Run {
     return this.#view.size;
   }
 
-  /** @throws Error that says after which move which znode is another. */
+  /** @throws Error that names the move and the znodes that differ. */
   async play(): Promise<void> {
     const grown = await this.#grow();
     const imported = await this.#newFolder();
@@ -50,7 +50,7 @@ export class Run {
     await this.#serve('backup and restore', restored);
     const exported = join(this.#folder, 'exported');
     await exportApache({ dataDir: restored, directory: exported });
-    await this.#mix(exported);
+    await this.#runMixedEnsemble(exported);
   }
 
   async #newFolder(): Promise<string> {
@@ -59,7 +59,7 @@ export class Run {
     return folder;
   }
 
-  /** Grows a tree on a server of Apache's that is killed then. Returns its data directory. */
+  /** Grows a tree on an Apache server, stops the server, and returns its data directory. */
   async #grow(): Promise<string> {
     const random = this.#random;
     const places = await choosePlaces([1], [], []);
@@ -77,7 +77,7 @@ export class Run {
     return join(server.logFolder, '..');
   }
 
-  /** Lets a server of ours serve a store. Returns the path of a backup. */
+  /** Serves a store with Quorate and compares the tree. Returns the path of a backup. */
   async #serve(move: string, dataDir: string): Promise<string> {
     const server = await startServer({
       ...{ dataDir, client: { port: 0 }, admin: { port: 0, unrestricted: true } },
@@ -92,8 +92,8 @@ export class Run {
     return backup;
   }
 
-  /** Two servers of Apache's begin with a directory, and one of ours joins them. */
-  async #mix(directory: string): Promise<void> {
+  /** Starts two Apache servers from a directory, and lets a Quorate server join them. */
+  async #runMixedEnsemble(directory: string): Promise<void> {
     const [theirSids, sid]: [Sid[], Sid] = [[1, 2], 3];
     const places = await choosePlaces(theirSids, [sid], []);
     const theirs = await Promise.all(theirSids.map((their) => Theirs.install(places, their, join(this.#folder, 'mixed'), PROPERTIES)));
@@ -106,7 +106,7 @@ export class Run {
       const leader = await leaderOf(theirs);
       await this.#compare('export', `127.0.0.1:${leader.clientPort}`);
       await ours.start();
-      await until('the server of ours serves', () => ours.server.status.serving);
+      await until('our server serves', () => ours.server.status.serving);
       await this.#compare('a mixed ensemble', `127.0.0.1:${ours.clientPort}`);
     } finally {
       await ours.stop();
@@ -114,7 +114,7 @@ export class Run {
     }
   }
 
-  /** The session that has stayed goes on, and its client sees what it saw before. */
+  /** Resumes the session, and checks that it sees the original tree. */
   async #compare(move: string, address: string): Promise<void> {
     const client = await this.#connect(address, this.#session);
     const found = differences(this.#view, await viewOf(client));
@@ -125,13 +125,13 @@ export class Run {
   async #connect(address: string, session?: Session): Promise<Client> {
     const signal = AbortSignal.timeout(WAIT_MS);
     const client = await connect(address, { sessionTimeoutMs: SESSION_TIMEOUT_MS, signal, ...(session && { session }) });
-    if (session !== undefined && client.session?.id !== session.id) throw new Error('the session was not taken up again');
+    if (session !== undefined && client.session?.id !== session.id) throw new Error('the session was not resumed');
     await client.addAuth('digest', SUPER_PROOF);
     return client;
   }
 }
 
-/** Ends a client and leaves its session to the servers, as a crash would. */
+/** Stops a client without closing its session, as a crash would. */
 function abandon(client: Client): void {
   client['dispatch'].machine.abandon();
 }

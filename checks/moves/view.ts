@@ -1,12 +1,12 @@
-/** All that a client can see of a server, to be compared with another server's. */
+/** Captures a client's view of a tree, to compare two servers. */
 import { createHash } from 'node:crypto';
 import type { Client } from '@quorate/client';
 
-/** Names the servers, which are others after each move. */
+/** This znode lists the servers, so it changes with each move. */
 const CONFIG = '/zookeeper/config';
 const AT_ONCE = 200;
 
-/** By path: the data, the ACL and the Stat of a znode, as one text. */
+/** The data, ACL and Stat of each znode as text, by path. */
 export type View = ReadonlyMap<string, string>;
 
 export async function viewOf(client: Client): Promise<View> {
@@ -35,7 +35,7 @@ function texts(_: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value;
 }
 
-/** Returns what differs, a line for each znode; some of them if there are many. */
+/** Describes the first five znodes that differ. */
 export function differences(before: View, after: View): string[] {
   const lines: string[] = [];
   for (const path of new Set([...before.keys(), ...after.keys()]))

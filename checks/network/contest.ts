@@ -1,19 +1,22 @@
-/** One znode that several clients change, each only where it is as they have read it: who was acknowledged at which version is the history that is looked at. */
+/**
+ * Several clients compare-and-set one znode. Each version may have only one winner, and no read may
+ * go back in time.
+ */
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { SESSION_TIMEOUT_MS } from '../crash/load.ts';
 
 const PATH = '/contest';
-/** Of so many reads, one comes after a sync. */
+/** One in this many reads follows a sync. */
 const SYNC_EVERY = 3;
 
 export class Contest {
   readonly #clients: readonly Client[];
-  /** By version: who was told to have made it. */
-  readonly #makers = new Map<number, number>();
-  /** The highest version of which somebody was told. */
-  #told = 0;
+  /** The client whose write was acknowledged, by version. */
+  readonly #winners = new Map<number, number>();
+  /** The highest acknowledged version. */
+  #acknowledged = 0;
   #isRunning = true;
   #runs: Promise<unknown> | undefined;
   readonly faults: string[] = [];
@@ -31,9 +34,9 @@ export class Contest {
     return contest;
   }
 
-  /** How often somebody was told to have won. */
+  /** The number of acknowledged writes. */
   get wins(): number {
-    return this.#makers.size;
+    return this.#winners.size;
   }
 
   async stop(): Promise<void> {
@@ -47,29 +50,29 @@ export class Contest {
     for (let read = 0; this.#isRunning; read++) {
       try {
         const synchronized = read % SYNC_EVERY === 0;
-        const told = this.#told;
+        const acknowledged = this.#acknowledged;
         if (synchronized) await client.sync('/');
         const { version } = (await client.getData(PATH)).stat;
-        if (synchronized && version < told)
-          this.faults.push(`version ${told} was acknowledged, and later version ${version} read after a sync`);
+        if (synchronized && version < acknowledged)
+          this.faults.push(`version ${acknowledged} was acknowledged, but a later sync and read returned version ${version}`);
         if (version < seen) this.faults.push(`one client has read version ${seen}, and later version ${version}`);
         seen = version;
         const made = await client.setData(PATH, String(number), { version });
-        this.#won(made.version, number);
+        this.#recordWin(made.version, number);
         seen = made.version;
       } catch (error) {
         if (!isZooKeeperError(error, 'CONNECTION_LOSS') && !isZooKeeperError(error, 'BAD_VERSION')) {
-          this.faults.push(`a contestant is told ${(error as Error).message}`);
+          this.faults.push(`a contestant got an unexpected error: ${(error as Error).message}`);
           return;
         }
       }
     }
   }
 
-  #won(version: number, number: number): void {
-    const other = this.#makers.get(version);
-    if (other !== undefined) this.faults.push(`clients ${other} and ${number} were both told to have made version ${version}`);
-    this.#makers.set(version, number);
-    this.#told = Math.max(this.#told, version);
+  #recordWin(version: number, number: number): void {
+    const other = this.#winners.get(version);
+    if (other !== undefined) this.faults.push(`the writes of clients ${other} and ${number} were both acknowledged as version ${version}`);
+    this.#winners.set(version, number);
+    this.#acknowledged = Math.max(this.#acknowledged, version);
   }
 }

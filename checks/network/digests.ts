@@ -1,20 +1,20 @@
-/** What the servers say of their trees while they are under way: at one zxid all of them have one digest. */
+/** Polls the digests of running servers. At the same zxid they must be equal. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../harness/ask.ts';
 
 const PAUSE_MS = 50;
 
 export class Digests {
-  /** By zxid, as the word `hash` has it. */
+  /** The first digest seen for each zxid. */
   readonly #seen = new Map<string, string>();
   #isRunning = true;
-  /** How often a server said the same as another. */
+  /** The number of times that two servers agreed. */
   agreed = 0;
   readonly faults: string[] = [];
   readonly #runs: Promise<unknown>;
 
   constructor(addresses: readonly string[]) {
-    this.#runs = Promise.all(addresses.map((address) => this.#look(address)));
+    this.#runs = Promise.all(addresses.map((address) => this.#pollDigest(address)));
   }
 
   async stop(): Promise<void> {
@@ -22,19 +22,19 @@ export class Digests {
     await this.#runs;
   }
 
-  async #look(address: string): Promise<void> {
+  async #pollDigest(address: string): Promise<void> {
     let last = '';
     while (this.#isRunning) {
-      // One that does not serve says nothing of its tree.
+      // A server reports no digest while it is not serving.
       const answer = (await ask(address, 'hash').catch(() => '')).trim();
       const [, zxid = '', digest = ''] = /^(\w+): (\S+)$/.exec(answer) ?? [];
-      if (zxid !== '' && answer !== last) this.#note(zxid, digest);
+      if (zxid !== '' && answer !== last) this.#recordDigest(zxid, digest);
       last = answer;
       await sleep(PAUSE_MS);
     }
   }
 
-  #note(zxid: string, digest: string): void {
+  #recordDigest(zxid: string, digest: string): void {
     const before = this.#seen.get(zxid);
     if (before === undefined) this.#seen.set(zxid, digest);
     else if (before === digest) this.agreed++;

@@ -1,15 +1,16 @@
 /**
- * `npm run test:network`: five servers in processes of their own, between which the network cuts connections in the middle of what they say, lets nothing through and tells nobody, in one direction or in
- * both, and is late. Servers come back into one ensemble by themselves and in time, and all that was acknowledged is one history.
+ * `npm run test:network` runs five server processes on a faulty network. It cuts connections in
+ * mid-message, silently stalls one or both directions, and adds delay. The servers must form one
+ * ensemble again in time, and all acknowledged writes must form one history.
  *
- *     npm run test:network                          100 rounds over relays on the loopback
- *     npm run test:network -- --rounds 5            what CI does
- *     npm run test:network -- --rounds 50 --seed 7
- *     npm run test:network -- --netns               in network namespaces, by TLS; needs root, iproute2 and Linux
- *     npm run test:network -- --mutants             bugs put in: each has to be found
+ *     --rounds 100   the number of rounds
+ *     --seed 1       the seed for the faults
+ *     --netns        network namespaces and TLS instead of relays; needs root, iproute2, Linux
+ *     --mutants      injects bugs, which must all be found
  *
- * Exit status 1 where something acknowledged is lost or told twice, a number goes back, a session ends, trees differ at one zxid, or an ensemble does not come back in time; 2 for a
- * command line that makes no sense, or a system that cannot do it.
+ * Exits with 1 if a write is lost, a version is acknowledged twice, a counter decreases, a session
+ * expires, trees differ at one zxid, or recovery is too slow. Exits with 2 if the command line is
+ * invalid or namespaces are unavailable.
  */
 import { parseArgs } from 'node:util';
 import { SeededRandom } from '@quorate/ports';
@@ -28,14 +29,14 @@ const TICK_TIME_MS = 200;
 /** In ticks. */
 const INIT_LIMIT = 25;
 const SYNC_LIMIT = 5;
-/** A new leader is there within a few ticks of silence; the machine has other work. */
+/** An election needs only a few ticks, but the machine may be busy. */
 const SETTLE_MS_MAX = 10_000;
 const SETTINGS: readonly string[] = [
   `tickTime=${TICK_TIME_MS}`,
   `initLimit=${INIT_LIMIT}`,
   `syncLimit=${SYNC_LIMIT}`,
   'maxSessionTimeout=60000',
-  // So that there are snapshots.
+  // Take snapshots during the run.
   'snapCount=5000',
 ];
 
@@ -102,8 +103,8 @@ await command(async () => {
     rounds: whole('rounds', values.rounds, 1),
     seed: whole('seed', values.seed, 0),
     onRound: ({ storm, lastsMs, withoutMs, settledMs }) => {
-      const rest = withoutMs === undefined ? '' : `the rest is one ensemble after ${Math.round(withoutMs)} ms, `;
-      console.log(`${storm} for ${lastsMs} ms or more: ${rest}all are ${Math.round(settledMs)} ms after it`);
+      const rest = withoutMs === undefined ? '' : `the majority recovered after ${Math.round(withoutMs)} ms, `;
+      console.log(`${storm} for ${lastsMs} ms or more: ${rest}all servers recovered ${Math.round(settledMs)} ms after its end`);
     },
   };
   return inTemporaryFolder(async (folder) => {

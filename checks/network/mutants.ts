@@ -1,4 +1,4 @@
-/** Bugs that `npm run test:network -- --mutants` has to find, each: those of the simulator's that a network brings to light. */
+/** The simulator's mutants that `npm run test:network -- --mutants` must also find. */
 
 import type { Mutant } from '../harness/mutant.ts';
 import { mutantOf } from '../mutants/catalogue.ts';

@@ -1,25 +1,26 @@
 /**
- * A network of network namespaces: each server is in one of its own, and all are plugged into one bridge, where their clients are. A server is cut off and made deaf by routes that
- * lead nowhere, and impaired by `tc`: by netem where the kernel has it, else by a rate and a queue that is soon full.
+ * Puts each server in its own network namespace, all attached to one bridge with the clients.
+ * Blackhole routes cut or stall traffic. `tc` impairs it: with netem if the kernel has that, and
+ * otherwise with a low rate and a short queue.
  */
 import { execFileSync } from 'node:child_process';
 import type { Sid } from '@quorate/zab';
 import type { Network } from './network.ts';
 
-/** A kernel or a user that may not do it. */
+/** Thrown if the kernel or the user's rights do not allow network namespaces. */
 export class NoNamespaces extends Error {}
 
-/** Some delay, some loss, some in another order, some twice. */
+/** Delays, drops, reorders and duplicates some packets. */
 const NETEM: readonly string[] = ['netem', ...words('delay 20ms 10ms loss 2% reorder 10% 50% duplicate 2%')];
-/** What does not go through in time waits, and what finds the queue full is lost. */
+/** Limits the rate, and drops packets when the queue is full. */
 const NARROW: readonly string[] = ['tbf', ...words('rate 2mbit burst 4kb limit 16kb')];
 const BRIDGE_HOST = 254;
 
 export class NamespaceNetwork implements Network {
   readonly #sids: readonly Sid[];
-  /** Of this process, so that two of them do not meet. */
+  /** A prefix with the pid, so that concurrent runs do not collide. */
   readonly #name = `q${process.pid}`;
-  /** Of the addresses that are for tests of networks (RFC 2544). */
+  /** A subnet reserved for tests (RFC 2544). */
   readonly #subnet = `198.18.${process.pid & 0xff}`;
   readonly #impairment: readonly string[];
 
@@ -36,17 +37,17 @@ export class NamespaceNetwork implements Network {
     process.on('exit', this.#tearDown);
   }
 
-  /** What becomes of those who are late. */
+  /** A description of how servers are impaired. */
   get description(): string {
     const without = this.#impairment === NETEM ? '' : 'this kernel has no netem (CONFIG_NET_SCH_NETEM); ';
-    return `${without}whoever is late: tc qdisc ${this.#impairment.join(' ')}`;
+    return `${without}impairment: tc qdisc ${this.#impairment.join(' ')}`;
   }
 
   hostOf(sid: Sid): string {
     return `${this.#subnet}.${sid}`;
   }
 
-  /** What starts a process in the namespace of a server. */
+  /** Returns the command prefix that runs a process in a server's namespace. */
   launcher(sid: Sid): readonly string[] {
     return ['ip', 'netns', 'exec', this.#namespace(sid)];
   }
@@ -57,18 +58,18 @@ export class NamespaceNetwork implements Network {
   }
 
   async stall(from: Sid, to: Sid): Promise<void> {
-    this.#in(from, 'ip', ['route', 'replace', 'blackhole', `${this.hostOf(to)}/32`]);
+    this.#runIn(from, 'ip', ['route', 'replace', 'blackhole', `${this.hostOf(to)}/32`]);
   }
 
   async impair(sid: Sid): Promise<void> {
-    this.#in(sid, 'tc', ['qdisc', 'replace', 'dev', 'eth0', 'root', ...this.#impairment]);
+    this.#runIn(sid, 'tc', ['qdisc', 'replace', 'dev', 'eth0', 'root', ...this.#impairment]);
   }
 
   async heal(): Promise<void> {
     for (const sid of this.#sids) {
-      this.#in(sid, 'ip', words('route flush type blackhole'));
-      // There may be none.
-      attempt(() => this.#in(sid, 'tc', words('qdisc del dev eth0 root')));
+      this.#runIn(sid, 'ip', words('route flush type blackhole'));
+      // This fails if the server was not impaired.
+      attempt(() => this.#runIn(sid, 'tc', words('qdisc del dev eth0 root')));
     }
   }
 
@@ -86,27 +87,27 @@ export class NamespaceNetwork implements Network {
       run('ip', ['netns', 'add', this.#namespace(sid)]);
       run('ip', ['link', 'add', port, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', this.#namespace(sid)]);
       run('ip', ['link', 'set', port, 'master', this.#name, 'up']);
-      this.#in(sid, 'ip', words('link set lo up'));
-      this.#in(sid, 'ip', ['addr', 'add', `${this.hostOf(sid)}/24`, 'dev', 'eth0']);
-      this.#in(sid, 'ip', words('link set eth0 up'));
+      this.#runIn(sid, 'ip', words('link set lo up'));
+      this.#runIn(sid, 'ip', ['addr', 'add', `${this.hostOf(sid)}/24`, 'dev', 'eth0']);
+      this.#runIn(sid, 'ip', words('link set eth0 up'));
     }
   }
 
   #hasNetem(): boolean {
     const first = this.#sids[0] as Sid;
-    return attempt(() => this.#in(first, 'tc', words('qdisc add dev lo root netem delay 1ms')));
+    return attempt(() => this.#runIn(first, 'tc', words('qdisc add dev lo root netem delay 1ms')));
   }
 
   readonly #tearDown = (): void => {
     for (const sid of this.#sids) {
-      // A namespace stays for as long as its last connections do, and would keep its end of the cable.
+      // Delete the link explicitly, because lingering connections keep a namespace alive.
       attempt(() => run('ip', ['link', 'del', this.#portOf(sid)]));
       attempt(() => run('ip', ['netns', 'del', this.#namespace(sid)]));
     }
     attempt(() => run('ip', ['link', 'del', this.#name]));
   };
 
-  #in(sid: Sid, program: string, args: readonly string[]): void {
+  #runIn(sid: Sid, program: string, args: readonly string[]): void {
     run('ip', ['netns', 'exec', this.#namespace(sid), program, ...args]);
   }
 

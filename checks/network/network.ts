@@ -1,14 +1,14 @@
-/** What lies between the servers, and what can become of it. */
+/** The network between the servers, and the faults that it can inject. */
 import type { Sid } from '@quorate/zab';
 
 export interface Network {
-  /** Ends all connections between the two, in the middle of what they say, and lets none begin. */
+  /** Cuts all connections between two servers in mid-message, and refuses new ones. */
   cut(one: Sid, other: Sid): Promise<void>;
-  /** From now on nothing that `from` says reaches `to`, and nobody is told. */
+  /** Silently blocks all traffic from `from` to `to`. */
   stall(from: Sid, to: Sid): Promise<void>;
-  /** From now on all that this one says to others is late, or whatever else the network can do to it. */
+  /** Delays or otherwise degrades everything that a server sends. */
   impair(sid: Sid): Promise<void>;
-  /** As at the beginning. */
+  /** Removes all faults. */
   heal(): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** A network of relays on the loopback: whoever connects to another server comes to a relay, which passes on what it likes. */
+/** Injects faults on the loopback, with a relay in every connection between two servers. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import type { PeerAddress } from '@quorate/node';
@@ -6,14 +6,14 @@ import { type Random, randomBelow } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import type { Network } from './network.ts';
 
-/** Of an impaired server, how late what it says can be, in milliseconds. */
+/** The longest delay of an impaired server's traffic. */
 const LATE_MS_MAX = 150;
-/** What a relay holds before it reads no further, in bytes. */
+/** The bytes that a relay buffers before it stops reading. */
 const HELD_BYTES_MAX = 256 * 1024;
-/** By then a connection that shall be cut in the middle of something is cut, also where nothing is said. */
+/** A cut waits this long for a message to cut in half. Then it closes the connection anyway. */
 const CUT_MS_MAX = 300;
 
-/** What becomes of what one server says to another. */
+/** The faults in one direction between two servers. */
 interface Way {
   isStalled: boolean;
   lateMs: number;
@@ -30,7 +30,7 @@ export class RelayNetwork implements Network {
     this.#random = random;
   }
 
-  /** Where `by` sees the server `sid`, which is at `address`. */
+  /** Opens relays from server `by` to server `sid` at `address`, and returns their address. */
   async before(sid: Sid, address: PeerAddress, by: Sid): Promise<PeerAddress> {
     const ends = { from: by, to: sid };
     return {
@@ -112,18 +112,18 @@ interface Ends {
 /** One direction of one connection. */
 class Passage {
   readonly #ends: Ends;
-  /** What has come and was not passed on, each with when that is due. */
+  /** The buffered chunks, each with the time at which to forward it. */
   readonly #held: { readonly bytes: Buffer; readonly dueAt: number }[] = [];
   #heldBytes = 0;
   #timer: NodeJS.Timeout | undefined;
   #isCut = false;
-  /** The source has nothing more to say: the target is told when its turn comes. */
+  /** True if the source has closed. The target is closed once the buffer is empty. */
   #isOver = false;
 
   constructor(ends: Ends) {
     this.#ends = ends;
     const { source } = ends;
-    source.on('data', (bytes: Buffer) => this.#take(bytes));
+    source.on('data', (bytes: Buffer) => this.#receiveChunk(bytes));
     source.on('error', () => {});
     source.once('close', () => {
       this.#isOver = true;
@@ -140,7 +140,7 @@ class Passage {
     this.#ends.target.once('close', gone);
   }
 
-  /** Half of what is said next is the last that gets through. */
+  /** Forwards half of the next chunk, and then closes. */
   cut(): void {
     this.#isCut = true;
     setTimeout(() => this.end(), CUT_MS_MAX);
@@ -152,7 +152,7 @@ class Passage {
     this.#ends.target.destroy();
   }
 
-  /** Passes on what is due. */
+  /** Forwards the chunks that are due. */
   pass(): void {
     clearTimeout(this.#timer);
     const { source, target, way } = this.#ends;
@@ -171,7 +171,7 @@ class Passage {
     if (this.#isOver && this.#held.length === 0) target.destroySoon();
   }
 
-  #take(bytes: Buffer): void {
+  #receiveChunk(bytes: Buffer): void {
     const { source, target, way } = this.#ends;
     if (this.#isCut) {
       target.write(bytes.subarray(0, bytes.length >> 1));

@@ -1,4 +1,4 @@
-/** Rounds of bad weather in the network under load: each ends with all servers in one ensemble again, by themselves and in time, and with one history. */
+/** Rounds of network faults under load. After each, the servers must recover in time and agree. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
 import { SeededRandom } from '@quorate/ports';
@@ -16,9 +16,9 @@ import { stormOf } from './weather.ts';
 const WRITERS = 3;
 const CONTESTANTS = 3;
 const START_MS_MAX = 30_000;
-/** Between two storms, in milliseconds. */
+/** The pause between two faults. */
 const CALM_MS = 300;
-const LOOK_MS = 50;
+const POLL_MS = 50;
 const PATIENCE_MS = 60_000;
 
 export interface WeatherOptions {
@@ -26,18 +26,18 @@ export interface WeatherOptions {
   readonly network: Network;
   readonly rounds: number;
   readonly seed: number;
-  /** How long servers that hear one another may take to be one ensemble. */
+  /** The time within which connected servers must form one ensemble. */
   readonly settleMsMax: number;
-  /** Told of each round that was good. */
+  /** Called after each successful round. */
   readonly onRound?: ((round: WeatherRound) => void) | undefined;
 }
 
 export interface WeatherRound {
   readonly storm: string;
   readonly lastsMs: number;
-  /** Until those whom it did not concern were one ensemble; undefined where they could not be. */
+  /** The time until the unaffected servers formed an ensemble, if the fault requires that. */
   readonly withoutMs: number | undefined;
-  /** From its end until all were. */
+  /** The time from the end of the fault until all servers formed one ensemble. */
   readonly settledMs: number;
 }
 
@@ -47,15 +47,15 @@ export interface WeatherResult {
   readonly unknown: number;
   readonly wins: number;
   readonly digestsAgreed: number;
-  /** From the beginning of each storm until the rest was one ensemble, and from its end until all were. */
+  /** Both recovery times of every round. */
   readonly settledMs: readonly number[];
   readonly epochs: number;
   readonly faults: readonly string[];
-  /** Of all trees at the end. */
+  /** The final digest, on which all servers agree. */
   readonly hash: string | undefined;
 }
 
-/** Starts the servers and leaves them running. Ends with the first round in which something was wrong. */
+/** Starts the servers and runs rounds until the first fault. Leaves the servers running. */
 export async function runWeather(options: WeatherOptions): Promise<WeatherResult> {
   const { servers, network, rounds, seed, settleMsMax, onRound } = options;
   const random = new SeededRandom(seed);
@@ -85,8 +85,8 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
     await network.heal();
     const healed = await timed(settled(servers, settleMsMax));
     ensemble = healed.value;
-    if (without !== undefined && without.value === undefined) faults = ['those whom it does not concern are no ensemble'];
-    else if (ensemble === undefined) faults = ['afterwards they are no ensemble'];
+    if (without !== undefined && without.value === undefined) faults = ['the unaffected servers formed no ensemble'];
+    else if (ensemble === undefined) faults = ['the servers formed no ensemble after the fault ended'];
     else faults = [...(await readBack(load, readers, 2)), ...faultsOf()];
     faults = faults.map((fault) => `${storm.name}: ${fault}`);
     if (faults.length > 0) break;
@@ -122,7 +122,7 @@ interface Settled {
   readonly epoch: number;
 }
 
-/** Waits until one of these servers leads and all the others follow; undefined where that does not come. */
+/** Waits until one of these servers leads and the others follow. Returns undefined on timeout. */
 async function settled(servers: readonly ServeProcess[], withinMs: number): Promise<Settled | undefined> {
   const giveUpAt = performance.now() + withinMs;
   while (performance.now() < giveUpAt) {
@@ -132,7 +132,7 @@ async function settled(servers: readonly ServeProcess[], withinMs: number): Prom
     const leader = servers[modes.indexOf('leader')]?.sid;
     const isOne = leader !== undefined && epochs.size === 1 && modes.filter((mode) => mode === 'follower').length === servers.length - 1;
     if (isOne) return { leader, epoch: Number.parseInt([...epochs][0] ?? '0', 16) };
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
   }
   return undefined;
 }

@@ -1,9 +1,9 @@
-/** What becomes of the network in a round. */
+/** Chooses the network fault of each round. */
 import { oneIn, type Random, randomBelow } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import type { Network } from './network.ts';
 
-/** How long it lasts, in milliseconds. */
+/** The range of a fault's duration. */
 const LASTS_MS_MIN = 300;
 const LASTS_MS_MAX = 3_000;
 
@@ -11,7 +11,7 @@ export interface Storm {
   readonly name: string;
   readonly lastsMs: number;
   rage(network: Network): Promise<void>;
-  /** Those who are not cut off from one another, and have to be an ensemble while it lasts; empty where that cannot be asked. */
+  /** The servers that stay connected and must form an ensemble during the fault. May be empty. */
   readonly rest: readonly Sid[];
 }
 
@@ -19,7 +19,7 @@ interface Scene {
   readonly random: Random;
   readonly network: Network;
   readonly sids: readonly Sid[];
-  /** Whom it concerns; a second one, where it concerns two; and those whom it does not concern. */
+  /** The affected server, a second one for faults that need two, and all but the first. */
   readonly victim: Sid;
   readonly second: Sid;
   readonly others: readonly Sid[];
@@ -27,7 +27,7 @@ interface Scene {
 
 interface Kind {
   readonly name: string;
-  /** How many of the servers are apart from the rest; undefined where there is no rest. */
+  /** The number of isolated servers, or undefined if the fault is not a clean partition. */
   readonly apart?: 1 | 2;
   rage(scene: Scene): Promise<unknown>;
 }
@@ -44,22 +44,22 @@ const KINDS: readonly Kind[] = [
     rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.cut(victim, other))),
   },
   {
-    name: 'NN is cut off, and nobody is told',
+    name: 'NN is cut off silently',
     apart: 1,
     rage: ({ network, victim, others }) => silence(network, [victim], others),
   },
   {
-    name: 'NN is heard no more',
+    name: 'NN cannot send',
     apart: 1,
     rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(victim, other))),
   },
   {
-    name: 'NN hears no more',
+    name: 'NN cannot receive',
     apart: 1,
     rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(other, victim))),
   },
   {
-    name: 'NN and one more are apart from the rest',
+    name: 'NN and one more are partitioned from the rest',
     apart: 2,
     rage: ({ network, victim, second, others }) =>
       silence(
@@ -68,10 +68,10 @@ const KINDS: readonly Kind[] = [
         others.filter((sid) => sid !== second),
       ),
   },
-  { name: 'all are late', rage: ({ network, sids }) => Promise.all(sids.map((sid) => network.impair(sid))) },
-  { name: 'NN is late', rage: ({ network, victim }) => network.impair(victim) },
+  { name: 'all traffic is delayed', rage: ({ network, sids }) => Promise.all(sids.map((sid) => network.impair(sid))) },
+  { name: 'traffic from NN is delayed', rage: ({ network, victim }) => network.impair(victim) },
   {
-    name: 'some ways lead nowhere',
+    name: 'some links are stalled',
     rage: ({ random, network, sids }) =>
       Promise.all(sids.flatMap((from) => sids.filter((to) => to !== from && oneIn(random, 4)).map((to) => network.stall(from, to)))),
   },
@@ -81,7 +81,7 @@ function silence(network: Network, some: readonly Sid[], others: readonly Sid[])
   return Promise.all(some.flatMap((sid) => others.flatMap((other) => [network.stall(sid, other), network.stall(other, sid)])));
 }
 
-/** Every kind has its turn, at the leader every other time. */
+/** Cycles through the kinds of fault, and aims at the leader every other time. */
 export function stormOf(
   random: Random,
   { round, sids, leader }: { readonly round: number; readonly sids: readonly Sid[]; readonly leader: Sid },

@@ -1,33 +1,38 @@
-/** How much of the time an ensemble serves, from how often its servers fail and how long they take to come back: a birth-death chain. */
+/** Computes an ensemble's availability from failure and repair times, as a birth-death chain. */
 
-/** Servers that fail and come back independently of one another, after times that are distributed exponentially. */
+/**
+ * Servers with independent, exponentially distributed failure and repair times, in any one unit.
+ */
 export interface Fleet {
   readonly servers: number;
-  /** How long a server runs on average until it fails. In the unit of all the others. */
+  /** The mean time between failures of a server. */
   readonly mtbf: number;
-  /** How long it takes on average until it is back. */
+  /** The mean time to repair a server. */
   readonly mttr: number;
   /** How many servers can be repaired at once; all of them when absent. */
   readonly crews?: number | undefined;
-  /** For how long nothing is done when a leader has failed, or a quorum has come together again. */
+  /** The outage after a leader fails or a quorum returns. */
   readonly failover: number;
 }
 
 export interface Availability {
   /** The share of the time in which a quorum is up. */
   readonly quorum: number;
-  /** The share of the time that failovers cost besides, to the first order: they are short beside everything else. */
+  /** The share of the time lost to failovers, to first order, assuming that they are short. */
   readonly failovers: number;
   /** The share of the time in which the ensemble serves. */
   readonly serving: number;
 }
 
-/** The least number of servers that is more than half. */
+/** Returns the size of the smallest majority. */
 export function majority(servers: number): number {
   return Math.floor(servers / 2) + 1;
 }
 
-/** How likely it is that exactly k servers are up, for k from 0 to all. Between neighbours as many go up as down: that gives the ratio of each two. */
+/**
+ * Returns the probability that exactly k servers are up, for each k. The flows between neighbouring
+ * states balance, which gives the ratio of their probabilities.
+ */
 export function stationary(fleet: Fleet): readonly number[] {
   const { servers, mtbf } = fleet;
   const weights = [1];
@@ -41,14 +46,14 @@ export function availability(fleet: Fleet): Availability {
   const likely = stationary(fleet);
   const least = majority(servers);
   const quorum = likely.slice(least).reduce((a, b) => a + b);
-  // A leader that fails while a quorum is left, and the repair that brings a quorum together again.
+  // A failover happens if the leader fails while a quorum remains, or a repair restores the quorum.
   const leaderFails = likely.slice(least + 1).reduce((a, b) => a + b, 0) / mtbf;
   const quorumReturns = (likely[least - 1] as number) * repairRate(fleet, least - 1);
   const failovers = failover * (leaderFails + quorumReturns);
   return { quorum, failovers, serving: quorum - failovers };
 }
 
-/** How many servers come back in a unit of time while so many are up. */
+/** Returns the repairs per unit of time while `up` servers are up. */
 export function repairRate({ servers, mttr, crews = servers }: Fleet, up: number): number {
   return Math.min(servers - up, crews) / mttr;
 }

@@ -1,4 +1,4 @@
-/** The formulas of docs/numbers.md beside what was simulated or counted. */
+/** Compares the formulas of docs/numbers.md with simulations and counts. */
 import { availability, type Fleet } from './availability.ts';
 import { agrees, type Estimate } from './estimate.ts';
 import { measureFailover, SYNC_LIMIT } from './failover.ts';
@@ -14,11 +14,11 @@ export interface Check {
   readonly agrees: boolean;
 }
 
-/** Servers that are down a fifth of the time: with real ones an outage is too rare to be counted. In milliseconds. */
+/** Servers that are down a fifth of the time, because realistic outages are too rare to count. */
 const FRAIL = { mtbf: 100_000, mttr: 25_000 };
 const TICK_TIME_MS = 5_000;
 
-/** @param share of the time for which is simulated: 1 is what the command does, a tenth what the tests do. */
+/** @param share the share of the full simulation length: 1 for the command, less for the test. */
 export async function* checks(share: number): AsyncGenerator<Check> {
   yield* availabilityChecks(share);
   yield* failoverChecks();
@@ -32,11 +32,11 @@ async function* availabilityChecks(share: number): AsyncGenerator<Check> {
     for (const crews of [servers, 1]) {
       const fleet: Fleet = { ...FRAIL, servers, crews, failover: 0.1 * TICK_TIME_MS };
       const simulated = simulateFleet(fleet, { seed: servers, duration: share * 4e10 });
-      yield availabilityCheck(`${servers} servers, ${crews} repaired at once: served, events drawn`, fleet, simulated);
+      yield availabilityCheck(`${servers} servers, ${crews} repaired at once: availability in an event simulation`, fleet, simulated);
     }
     const fleet: Fleet = { ...FRAIL, servers, failover: 0.1 * TICK_TIME_MS };
     const simulated = await simulateEnsemble(fleet, TICK_TIME_MS, { seed: servers, duration: share * 2e8 });
-    yield availabilityCheck(`${servers} servers: served, an ensemble`, fleet, simulated);
+    yield availabilityCheck(`${servers} servers: availability of a real ensemble`, fleet, simulated);
   }
 }
 
@@ -47,9 +47,9 @@ function availabilityCheck(name: string, fleet: Fleet, simulated: Estimate): Che
 async function* failoverChecks(): AsyncGenerator<Check> {
   for (const servers of [3, 5, 7]) {
     const closed = await failoversOf(servers, 'closed');
-    yield rangeCheck(`${servers} servers: ticks without a leader whose connections closed`, closed, [0, 0.2]);
+    yield rangeCheck(`${servers} servers: failover ticks after the leader's connections close`, closed, [0, 0.2]);
     const silent = await failoversOf(servers, 'silent');
-    yield rangeCheck(`${servers} servers: ticks without a leader that fell silent`, silent, [SYNC_LIMIT - 0.5, SYNC_LIMIT + 1]);
+    yield rangeCheck(`${servers} servers: failover ticks after the leader goes silent`, silent, [SYNC_LIMIT - 0.5, SYNC_LIMIT + 1]);
   }
 }
 
@@ -79,7 +79,7 @@ async function* heartbeatChecks(): AsyncGenerator<Check> {
     { servers: 3, sessions: 30, sessionTimeoutMs: 10_000, tickTimeMs: 2_000 },
     { servers: 3, sessions: 300, sessionTimeoutMs: 10_000, tickTimeMs: 2_000 },
     { servers: 5, sessions: 300, sessionTimeoutMs: 10_000, tickTimeMs: 2_000 },
-    // The shortest timeout that there is.
+    // The shortest allowed timeout.
     { servers: 3, sessions: 30, sessionTimeoutMs: 4_000, tickTimeMs: 2_000 },
     { servers: 7, sessions: 70, sessionTimeoutMs: 40_000, tickTimeMs: 500 },
   ];
@@ -92,7 +92,7 @@ async function* heartbeatChecks(): AsyncGenerator<Check> {
       ['peerMessages', 'messages/s of servers'],
       ['touchBytes', 'bytes/s of touched sessions'],
     ] as const) {
-      // A ping may fall on either end of what was counted.
+      // A ping may fall just inside or outside the counted interval.
       const isNear = Math.abs(counted[name] - formula[name]) <= 0.01 * formula[name];
       yield { name: `${title}: ${unit}`, formula: formula[name].toFixed(1), found: counted[name].toFixed(1), agrees: isNear };
     }
@@ -134,13 +134,13 @@ function* partitionChecks(share: number): Generator<Check> {
     const name = `${division.keys} keys, ${division.members} members`;
     const rendezvous = countDivision(byRendezvous, division, runs);
     yield estimateCheck(`${name}: spread`, spread.rendezvous(division), rendezvous.spread);
-    yield estimateCheck(`${name}: moved to one more`, leastMoved(division), rendezvous.moved);
+    yield estimateCheck(`${name}: moved when a member joins`, leastMoved(division), rendezvous.moved);
     const ring = countDivision(byRing(RING_POINTS), division, runs);
     yield estimateCheck(`${name}: spread on a ring of ${RING_POINTS} points each`, spread.ring(division, RING_POINTS), ring.spread);
-    yield estimateCheck(`${name}: moved to one more on a ring`, leastMoved(division), ring.moved);
+    yield estimateCheck(`${name}: moved when a member joins a ring`, leastMoved(division), ring.moved);
     const { moved } = countDivision(byDivision, division, runs);
     const range = [leastMoved(division), leastMoved(division) + mostDisplaced(division)] as const;
-    yield rangeCheck(`${name}: moved to one more where all have the same number`, [moved.mean], range);
+    yield rangeCheck(`${name}: moved when a member joins, with equal shares`, [moved.mean], range);
   }
 }
 

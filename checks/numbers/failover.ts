@@ -1,4 +1,4 @@
-/** For how long an ensemble does nothing when its leader is gone, in ticks: measured on an ensemble in virtual time. */
+/** Measures the outage after the loss of a leader, on an ensemble in virtual time. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { Ensemble } from 'quorate';
 import { settled } from './virtual-time.ts';
@@ -6,10 +6,10 @@ import { settled } from './virtual-time.ts';
 const TICK_TIME_MS = 1_000;
 const GIVE_UP_MS = 60 * TICK_TIME_MS;
 
-/** How a leader goes: its connections are closed, as when the process dies; or nothing more is heard of it, as when the machine does or the network. */
+/** The leader's connections close if its process dies. They go silent if its machine does. */
 export type Departure = 'closed' | 'silent';
 
-/** The longest silence that is borne, in ticks. */
+/** The ticks of silence after which a peer counts as gone. */
 export const SYNC_LIMIT = 10;
 
 /** @returns ticks from the departure until another leader serves. */
@@ -19,7 +19,7 @@ export async function measureFailover(servers: number, departure: Departure, see
   const options = { servers, tickTimeMs: TICK_TIME_MS, syncLimit: SYNC_LIMIT, clock, random };
   const ensemble = await settled(clock, Ensemble.start(options));
   for (const { sid } of ensemble.servers) await settled(clock, ensemble.ready({ server: sid }));
-  // Anywhere between two heartbeats.
+  // Fail at a random moment between two heartbeats.
   clock.advance(10 * TICK_TIME_MS + (random.uint32() % TICK_TIME_MS));
   const gone = ensemble.leader as number;
   const departed = clock.now();

@@ -1,6 +1,6 @@
 /**
- * Servers that fail and come back, drawn from a seed: once as numbers alone, once as an ensemble of `quorate` in virtual time, whose servers crash and restart.
- * Either is compared with the chain of `availability.ts`.
+ * Simulates failures and repairs, for comparison with the formula in `availability.ts`. One
+ * simulation only draws events. The other crashes the servers of a real ensemble in virtual time.
  */
 import { type Random, SeededRandom, VirtualClock } from '@quorate/ports';
 import { Ensemble } from 'quorate';
@@ -8,16 +8,16 @@ import { type Fleet, majority } from './availability.ts';
 import { type Estimate, estimate } from './estimate.ts';
 import { settled } from './virtual-time.ts';
 
-/** A run is cut into so many parts: how much they differ says how far the mean may be from the truth. */
+/** The number of batches in a run. Their variance gives the standard error. */
 const PARTS = 40;
 
 export interface FleetRun {
   readonly seed: number;
-  /** In the unit of the fleet. */
+  /** The simulated time, in the fleet's unit. */
   readonly duration: number;
 }
 
-/** The share of the time in which the ensemble serves. A leader is one of those that are up, and each failover takes the time that the fleet names. */
+/** Estimates availability from events alone. Each failover takes `fleet.failover`. */
 export function simulateFleet(fleet: Fleet, { seed, duration }: FleetRun): Estimate {
   const random = new SeededRandom(seed);
   const events = new FleetEvents(fleet, random);
@@ -44,7 +44,7 @@ export function simulateFleet(fleet: Fleet, { seed, duration }: FleetRun): Estim
   return estimate(parts);
 }
 
-/** The same, of an ensemble whose servers crash and restart; times are in milliseconds, and its failovers take what they take. */
+/** Estimates availability on a real ensemble, with real failovers. Times are in milliseconds. */
 export async function simulateEnsemble(fleet: Fleet, tickTimeMs: number, { seed, duration }: FleetRun): Promise<Estimate> {
   const clock = new VirtualClock();
   const random = new SeededRandom(seed);
@@ -77,11 +77,13 @@ export async function simulateEnsemble(fleet: Fleet, tickTimeMs: number, { seed,
 interface FleetEvent {
   readonly at: number;
   readonly server: number;
-  /** Whether the server has come back; it has failed otherwise. */
+  /** True for a repair, false for a failure. */
   readonly isUp: boolean;
 }
 
-/** Failures and repairs in their order. Exponential times have no memory, so each next event is drawn afresh from the rates of now. */
+/**
+ * Draws failures and repairs. Exponential times are memoryless, so only the current rates count.
+ */
 class FleetEvents {
   readonly up = new Set<number>();
   readonly #down: number[] = [];
@@ -101,7 +103,7 @@ class FleetEvents {
     const repairs = Math.min(this.#down.length, crews) / mttr;
     this.#now += -Math.log(1 - this.#fraction()) / (failures + repairs);
     const isUp = this.#fraction() < repairs / (failures + repairs);
-    const server = isUp ? (this.#down.shift() as number) : this.#any();
+    const server = isUp ? (this.#down.shift() as number) : this.#pickRunningServer();
     if (isUp) this.up.add(server);
     else {
       this.up.delete(server);
@@ -110,8 +112,8 @@ class FleetEvents {
     return { at: this.#now, server, isUp };
   }
 
-  /** Any server that is up. The set is in no order that means anything. */
-  #any(): number {
+  /** Returns a random server that is up. */
+  #pickRunningServer(): number {
     return [...this.up][Math.floor(this.#fraction() * this.up.size)] as number;
   }
 

@@ -1,4 +1,4 @@
-/** What it costs to know that everybody is alive: messages and bytes per second of sessions and servers that do nothing else, by formula and counted. */
+/** Computes and counts the heartbeat traffic of idle sessions and servers. */
 import { Client, type Connector } from '@quorate/client';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import type { Channel, ChannelHandler, Sid, Transport } from '@quorate/zab';
@@ -8,7 +8,7 @@ import { settled } from './virtual-time.ts';
 
 export interface Idle {
   readonly servers: number;
-  /** Spread evenly over the servers. */
+  /** The number of sessions, spread evenly over the servers. */
   readonly sessions: number;
   readonly sessionTimeoutMs: number;
   readonly tickTimeMs: number;
@@ -19,18 +19,19 @@ export interface HeartbeatLoad {
   readonly clientMessages: number;
   /** Messages between servers, per second, in both directions. */
   readonly peerMessages: number;
-  /** Bytes per second by which the servers tell the leader which sessions they have heard. */
+  /** The bytes per second in which followers report active sessions to the leader. */
   readonly touchBytes: number;
 }
 
-/** A session as a server names it to the leader: its id and its timeout. */
+/** The size of one reported session: its id and its timeout. */
 const TOUCH_BYTES = 12;
-/** The number of sessions, before the first of them. */
+/** The size of the count that precedes the sessions. */
 const COUNT_BYTES = 4;
 
 /**
- * A client pings when it has sent nothing for a third of its timeout, and is answered. The leader pings each other server twice a tick, and is answered with
- * the sessions that were heard since. A timeout is two ticks or more, so none of these is heard twice in between.
+ * Computes the load. A client pings after a third of its timeout, and gets a reply. The leader
+ * pings each follower twice a tick, and the reply lists the sessions heard since the last ping. A
+ * timeout is at least two ticks, so no session pings twice between two reports.
  */
 export function heartbeatLoad({ servers, sessions, sessionTimeoutMs, tickTimeMs }: Idle): HeartbeatLoad {
   const pings = (sessions * 3_000) / sessionTimeoutMs;
@@ -39,7 +40,7 @@ export function heartbeatLoad({ servers, sessions, sessionTimeoutMs, tickTimeMs 
   return { clientMessages: 2 * pings, peerMessages: 2 * rounds, touchBytes: pings * elsewhere * TOUCH_BYTES + rounds * COUNT_BYTES };
 }
 
-/** The same, counted on an ensemble for so long. Sessions begin at any moment of a third of their timeout. */
+/** Counts the load on a real ensemble. The sessions' pings are spread evenly over time. */
 export async function countHeartbeats(idle: Idle, seconds: number): Promise<HeartbeatLoad> {
   const { servers, sessions, sessionTimeoutMs, tickTimeMs } = idle;
   const clock = new VirtualClock();

@@ -1,10 +1,8 @@
 /**
- * `npm run check:numbers`: the formulas of docs/numbers.md, each beside what is simulated or counted.
+ * `npm run check:numbers` compares the formulas of docs/numbers.md with simulations and counts.
+ * With `--tables` it regenerates the tables of that page instead.
  *
- *     npm run check:numbers              all of them
- *     npm run check:numbers -- --tables  writes the tables of the page anew
- *
- * Exit status 1 where a formula and what was found differ, 2 for a command line that makes no sense.
+ * Exits with 1 if a formula disagrees, and with 2 if the command line is invalid.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

@@ -1,4 +1,7 @@
-/** How evenly keys and partitions are divided among members by the hashing of `@quorate/recipes`, and how many move when a member comes: by formula and counted. */
+/**
+ * Computes and counts how evenly the hashing of `@quorate/recipes` divides keys among members, and
+ * how many keys move when a member joins.
+ */
 import { divide, hashText, memberFor } from '@quorate/recipes';
 import { type Estimate, estimate } from './estimate.ts';
 
@@ -8,25 +11,26 @@ export interface Division {
   readonly keys: number;
 }
 
-/** How far a member is from its fair share, as a standard deviation relative to that. */
+/** The standard deviation of a member's key count, relative to its fair share. */
 export const spread = {
-  /** Each key goes to any member, independently of the others. */
+  /** Each key goes to an independent random member. */
   rendezvous: ({ members, keys }: Division): number => Math.sqrt((members - 1) / keys),
-  /** A ring on which each member has so many points: how long its arcs are is a beta distribution, and so many keys fall on them. */
+  /** Each member has `points` points on a ring. Its share of the ring has a beta distribution. */
   ring: ({ members, keys }: Division, points: number): number => {
     const arcs = (members - 1) / (members * points + 1);
     return Math.sqrt(arcs + (members - 1) / keys - arcs / keys);
   },
 };
 
-/** The share of the keys that move when one more member comes, at the least: its own. */
+/** Returns the least share of keys that must move when a member joins: the new member's share. */
 export function leastMoved({ members }: Division): number {
   return 1 / (members + 1);
 }
 
 /**
- * What `divide` moves besides, at the most: partitions whose first choice has its share already. So many are beyond a share of keys/members, of which a member that is chosen at random has a number with the standard
- * deviation √(keys/members): the mean of what is above the mean is 1/√(2π) of that.
+ * Returns a bound on the extra share that `divide` moves: the partitions whose first choice is
+ * full. A member's count has the standard deviation √(keys/members), and its expected excess over
+ * the fair share is 1/√(2π) of that.
  */
 export function mostDisplaced({ members, keys }: Division): number {
   return Math.sqrt(members / keys) / Math.sqrt(2 * Math.PI);
@@ -39,7 +43,7 @@ export const byRendezvous: Assign = (keys, members) => new Map(keys.map((key) =>
 export const byDivision: Assign = (keys, members) =>
   new Map([...divide(keys, members)].flatMap(([member, own]) => own.map((key): [string, string] => [key, member])));
 
-/** What is not in the library: a ring, to compare with. */
+/** Assigns keys with a consistent-hash ring, for comparison only. The library has no ring. */
 export function byRing(points: number): Assign {
   return (keys, members) => {
     const ring = members
@@ -49,7 +53,7 @@ export function byRing(points: number): Assign {
   };
 }
 
-/** The spread of an assignment, and what a further member moves; over so many ensembles of members with other names. */
+/** Measures the spread and the moved share, over `runs` sets of differently named members. */
 export function countDivision(
   assign: Assign,
   { members, keys }: Division,
@@ -75,7 +79,7 @@ function rootOf({ mean, error }: Estimate): Estimate {
   return { mean: Math.sqrt(mean), error: error / (2 * Math.sqrt(mean)) };
 }
 
-/** The index of the first point from there on, around the ring. */
+/** Returns the index of the first point at or after `at`, wrapping around the ring. */
 function successor(ring: readonly { readonly at: number }[], at: number): number {
   let low = 0;
   let high = ring.length;

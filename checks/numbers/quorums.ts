@@ -1,25 +1,25 @@
-/** Quorums counted: by formula for ensembles whose servers are alike, and by asking the shipped `hasQuorum` of every set of servers there is. */
+/** Computes quorum sizes by formula, and by calling the shipped `hasQuorum` on every subset. */
 import { type Config, hasQuorum } from '@quorate/zab';
 import { majority } from './availability.ts';
 
 export interface QuorumSizes {
-  /** Servers of the smallest quorum. */
+  /** The size of the smallest quorum. */
   readonly smallest: number;
-  /** So many may fail, whichever they are. */
+  /** The number of failures tolerated in the worst case. */
   readonly anyFailures: number;
-  /** So many may fail where they are the right ones. */
+  /** The number of failures tolerated in the best case. */
   readonly luckyFailures: number;
 }
 
-/** Groups of equal size whose servers weigh the same; one group is a plain majority. */
+/** Computes the sizes for equal groups with equal weights. One group is a plain majority. */
 export function sizesByFormula(groups: number, perGroup: number): QuorumSizes {
   const smallest = majority(groups) * majority(perGroup);
-  // A quorum is out of reach once so many groups have lost so many servers that neither are a majority any more.
+  // The fewest failures that leave no majority of groups with a majority of their servers.
   const blocking = (groups - majority(groups) + 1) * (perGroup - majority(perGroup) + 1);
   return { smallest, anyFailures: blocking - 1, luckyFailures: groups * perGroup - smallest };
 }
 
-/** The same by looking at all sets. */
+/** Finds the sizes by trying every subset. */
 export function sizesByCounting(config: Config): QuorumSizes {
   const { length } = config.voters;
   let smallest = length;
@@ -32,13 +32,13 @@ export function sizesByCounting(config: Config): QuorumSizes {
   return { smallest, anyFailures, luckyFailures: length - smallest };
 }
 
-/** Whether each two quorums have a server in common, which is what all of Zab rests on. It is enough that no quorum leaves another one behind. */
+/** Returns true if any two quorums overlap, as Zab requires: no quorum's complement is a quorum. */
 export function quorumsIntersect(config: Config): boolean {
   const all = 2 ** config.voters.length - 1;
   return everySet(config.voters.length).every((set) => !(isQuorum(config, set) && isQuorum(config, all ^ set)));
 }
 
-/** How likely it is that a quorum is up, where each server is up with the same likelihood. */
+/** Returns the probability of a quorum if each server is up with the probability `up`. */
 export function quorumLikelihood(config: Config, up: number): number {
   const { length } = config.voters;
   return everySet(length).reduce((sum, set) => {
@@ -47,7 +47,7 @@ export function quorumLikelihood(config: Config, up: number): number {
   }, 0);
 }
 
-/** Groups of equal size, servers numbered from 1 through all of them. */
+/** Returns a configuration with equal groups. The sids count from 1 across all groups. */
 export function equalGroups(groups: number, perGroup: number): Config {
   const voters = Array.from({ length: groups * perGroup }, (_, index) => index + 1);
   if (groups === 1) return { version: 0, voters };
@@ -55,13 +55,13 @@ export function equalGroups(groups: number, perGroup: number): Config {
   return { version: 0, voters, groups: Array.from({ length: groups }, (_, index) => group(index)) };
 }
 
-/** One group in which servers weigh what is said. */
+/** Returns a configuration with one group and the given weights. */
 export function weighted(...weights: readonly number[]): Config {
   const voters = weights.map((_, index) => index + 1);
   return { version: 0, voters, groups: [{ weights: new Map(weights.map((weight, index) => [index + 1, weight])) }] };
 }
 
-/** Sets of servers, as bits: the server that comes first has the lowest. */
+/** Returns all subsets as bit masks. The first server is the lowest bit. */
 function everySet(length: number): readonly number[] {
   return Array.from({ length: 2 ** length }, (_, set) => set);
 }

@@ -1,4 +1,4 @@
-/** The tables of docs/numbers.md, out of the formulas: a page that says otherwise fails its test. */
+/** Generates the tables of docs/numbers.md. A test fails if the page differs. */
 import { availability } from './availability.ts';
 import { heartbeatLoad } from './heartbeats.ts';
 import { type Division, leastMoved, mostDisplaced, spread } from './partitions.ts';
@@ -8,10 +8,10 @@ const HOURS_PER_DAY = 24;
 const MINUTES_PER_YEAR = 365 * HOURS_PER_DAY * 60;
 const MTBF_MINUTES = 30 * HOURS_PER_DAY * 60;
 const MTTR_MINUTES = 60;
-/** syncLimit 10 of ticks of 2 s, and the election. */
+/** A syncLimit of 10 ticks of 2 s, plus the election. */
 const FAILOVER_MINUTES = 20.2 / 60;
 
-/** By the name that a page gives them. */
+/** The generators, by the table's name in the page. */
 export const tables: ReadonlyMap<string, () => string> = new Map([
   ['availability', availabilityTable],
   ['heartbeats', heartbeatsTable],
@@ -19,7 +19,10 @@ export const tables: ReadonlyMap<string, () => string> = new Map([
   ['partitions', partitionsTable],
 ]);
 
-/** A page with its tables made anew. A table stands between `<!-- table NAME -->` and `<!-- end -->`. @throws Error for a name that is none. */
+/**
+ * Regenerates each table between `<!-- table NAME -->` and `<!-- end -->`.
+ * @throws Error if a name is unknown.
+ */
 export function withTables(page: string): string {
   return page.replace(/(<!-- table ([a-z-]+) -->\n)[^]*?(<!-- end -->)/g, (_, begin: string, name: string, end: string) => {
     const table = tables.get(name);
@@ -43,7 +46,10 @@ function availabilityTable(): string {
       `${(100 * alone.serving).toFixed(5)} %`,
     ];
   });
-  return table(['servers', 'failures borne', 'no quorum, min/year', '…, one repaired at a time', 'failovers, min/year', 'serves'], rows);
+  return table(
+    ['servers', 'failures tolerated', 'no quorum, min/year', 'the same, one repair at a time', 'failovers, min/year', 'serves'],
+    rows,
+  );
 }
 
 function heartbeatsTable(): string {
@@ -55,7 +61,7 @@ function heartbeatsTable(): string {
     [7, 10_000],
   ] as const;
   return table(
-    ['servers', 'sessions', 'messages/s of clients', 'messages/s of servers', 'bytes/s of touched sessions'],
+    ['servers', 'sessions', 'client messages/s', 'server messages/s', 'bytes/s of touched sessions'],
     rows.map(([servers, sessions]) => {
       const load = heartbeatLoad({ servers, sessions, sessionTimeoutMs: 10_000, tickTimeMs: 2_000 });
       return [servers, grouped(sessions), grouped(load.clientMessages), grouped(load.peerMessages), grouped(load.touchBytes)];
@@ -90,7 +96,7 @@ function quorumsTable(): string {
     const { smallest, anyFailures, luckyFailures } = sizesByCounting(config);
     return [`weights ${given.join(', ')}`, smallest, anyFailures, luckyFailures, unlikelihood(quorumLikelihood(config, 0.99))];
   });
-  return table(['servers', 'smallest quorum', 'any so many may fail', 'at best', 'no quorum, each up 99 %'], [...alike, ...weights]);
+  return table(['servers', 'smallest quorum', 'failures always tolerated', 'at best', 'no quorum, each up 99 %'], [...alike, ...weights]);
 }
 
 function partitionsTable(): string {
@@ -103,7 +109,7 @@ function partitionsTable(): string {
   ];
   const percent = (value: number) => `${(100 * value).toFixed(1)} %`;
   return table(
-    ['keys', 'members', 'spread', 'spread, ring of 100 points', 'one more member moves', '`divide` moves at most'],
+    ['keys', 'members', 'spread', 'spread, ring of 100 points', 'moved when a member joins', '`divide` moves at most'],
     divisions.map((division) => [
       grouped(division.keys),
       division.members,

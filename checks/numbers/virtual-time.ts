@@ -2,7 +2,10 @@
 import { setImmediate } from 'node:timers/promises';
 import type { VirtualClock } from '@quorate/ports';
 
-/** Lets time pass, a task at a time, until a promise has settled. @throws what it rejects with; Error where no task is left that could settle it. */
+/**
+ * Runs the clock's tasks one at a time, until a promise settles.
+ * @throws the promise's error, or an Error if no task is left that could settle it.
+ */
 export async function settled<T>(clock: VirtualClock, promise: Promise<T>): Promise<T> {
   let done = false;
   const mark = (): void => {
@@ -10,7 +13,7 @@ export async function settled<T>(clock: VirtualClock, promise: Promise<T>): Prom
   };
   promise.then(mark, mark);
   for (;;) {
-    // Whoever waits for what the last task has settled gets a turn before the next.
+    // Let promise callbacks run before the next task.
     await setImmediate();
     if (done) return promise;
     if (!clock.step()) throw new Error('nothing is left to happen, and the promise has not settled');

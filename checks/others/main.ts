@@ -1,16 +1,16 @@
 /**
- * `npm run test:others`: the tests of other people's clients, against our servers and against Apache
- * ZooKeeper 3.8: `zktest-mt` of ZooKeeper's C client, and those of the Go client.
+ * `npm run test:others` runs the test suites of ZooKeeper's C client (`zktest-mt`) and of the Go
+ * client, against Quorate and against Apache ZooKeeper 3.8. It takes about twenty minutes.
  *
- *     npm run test:others                          all of it; about twenty minutes
- *     npm run test:others -- --only c --server ours
- *     npm run test:others -- --sources DIR         where their sources are kept; ~/.cache/quorate-others
+ *     --only c --server ours   one suite against one kind of server
+ *     --sources DIR            the cache of their sources; default ~/.cache/quorate-others
  *
- * It needs root, because the tests have fixed ports and kill whoever listens there: they run in
- * namespaces of their own. And Debian's `zookeeper default-jre-headless golang-go
- * golang-github-samuel-go-zookeeper-dev libcppunit-dev libtool automake pkg-config g++ make dpkg-dev`.
+ * The suites use fixed ports and kill any process that listens there. So they run in their own
+ * namespaces, which needs root. They also need Debian's `zookeeper default-jre-headless golang-go
+ * golang-github-samuel-go-zookeeper-dev libcppunit-dev libtool automake pkg-config g++ make
+ * dpkg-dev`.
  *
- * Exit status 1 if a test fails against our servers and passes against Apache's.
+ * Exits with 1 if a test passes against Apache and fails against Quorate.
  */
 import { spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -22,14 +22,16 @@ import { command } from '../harness/command-line.ts';
 
 const HERE = import.meta.dirname;
 const GO_PACKAGE = 'github.com/samuel/go-zookeeper/zk';
-/** Those that ask a server something. That of reconfiguration is left out: our servers refuse it, and have no sid 0. */
+/**
+ * The suites that use a server, except reconfiguration: our servers refuse it and have no sid 0.
+ */
 const C_SUITES = ['simpleSystem', 'multi', 'clientretry', 'readOnly', 'logClientEnv'].map((name) => `Zookeeper_${name}`);
 
-/** The tests that have ended, by name, and whether they passed. */
+/** The result of each test by name: true if it passed. */
 type Outcomes = Map<string, boolean>;
 
 interface Suite {
-  /** Makes the tests, in the folder `$SOURCES`. */
+  /** The command that builds the tests in `$SOURCES`. */
   readonly build: string;
   readonly run: string;
   outcomesOf(output: string): Outcomes;
@@ -42,7 +44,7 @@ const suites: Readonly<Record<string, Suite>> = {
     outcomesOf(output) {
       const outcomes: Outcomes = new Map();
       let name = '';
-      // What the library logs can stand between the name of a test and its outcome, on the same line.
+      // The library's log output can appear between a test's name and its result.
       for (const [, begun, ended] of output.matchAll(/^(Zookeeper_\w+?::test\w+?)(?=Log Message|\W)|elapsed \d+ : (\w+)/gm)) {
         if (begun !== undefined) outcomes.set((name = begun), false);
         else outcomes.set(name, ended === 'OK');
@@ -60,7 +62,7 @@ const suites: Readonly<Record<string, Suite>> = {
 
 const SERVERS = ['apache', 'ours'] as const;
 
-/** Runs a script, and gives what it has said. In namespaces of its own it has all ports, processes and /tmp for itself. */
+/** Runs a script and returns its output. If isolated, it has its own ports, processes and /tmp. */
 function run(script: string, env: NodeJS.ProcessEnv, { isolated }: { readonly isolated: boolean }): Promise<string> {
   const namespaces = ['unshare', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const [file = '', ...args] = [...(isolated ? namespaces : []), 'sh', '-c'];
@@ -73,7 +75,7 @@ function run(script: string, env: NodeJS.ProcessEnv, { isolated }: { readonly is
     });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
-    // Tests that fail are told by the output.
+    // Failed tests are found in the output, not by the exit status.
     child.once('close', (code) =>
       isolated || code === 0 ? resolve(output) : reject(new RangeError(`${script}: ${output.slice(-2_000)}`)),
     );
@@ -85,7 +87,7 @@ async function main(): Promise<boolean> {
   const { only, server, sources = join(homedir(), '.cache', 'quorate-others') } = values;
   if (only !== undefined && !(only in suites)) throw new RangeError(`--only is c or go, not "${only}"`);
   if (server !== undefined && !SERVERS.some((name) => name === server)) throw new RangeError(`--server is ours or apache, not "${server}"`);
-  if (sources.startsWith('/tmp')) throw new RangeError('--sources is not below /tmp, which the tests have for themselves');
+  if (sources.startsWith('/tmp')) throw new RangeError('--sources must not be under /tmp, because the tests get a private /tmp');
   await mkdir(sources, { recursive: true });
   const quorate = await bundle(new URL('../../packages/cli/src/bin.ts', import.meta.url), { folder: sources });
   let good = true;

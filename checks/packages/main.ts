@@ -1,7 +1,8 @@
 /**
- * Looks at the packages as their users get them: packs each one, installs them in empty folders, and uses them there.
+ * Tests the packages as users get them: packs them, installs them in empty folders, and uses them.
  *
- * `--all` tries every test runner, compiler and version of Node that the documentation names; that installs much, and takes minutes.
+ * `--all` tries every test runner, compiler and Node version that the documentation names. That
+ * installs many packages and takes minutes.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,7 +21,7 @@ const { values } = parseArgs({ options: { all: { type: 'boolean', default: false
 const work = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
 process.on('exit', () => rmSync(work, { recursive: true, force: true }));
 
-/** What `@quorate/connect` may install: itself and three packages below it. */
+/** The number of packages that `@quorate/connect` installs: itself and three dependencies. */
 const CONNECT_PACKAGES = 4;
 
 const NODE_TEST: Runner = {
@@ -50,7 +51,7 @@ async function tryAllTogether(packages: Packed): Promise<void> {
   await tryRunner(folder, NODE_TEST);
 }
 
-/** A program that only connects gets no servers. */
+/** Checks that the client-only package installs no server code. */
 async function tryConnectAlone(packages: Packed): Promise<void> {
   const name = '@quorate/connect';
   const project = await install(join(work, 'connect'), { [name]: packages[name] as string }, packages);
@@ -60,7 +61,7 @@ async function tryConnectAlone(packages: Packed): Promise<void> {
   console.log(`${name} alone installs ${count} packages, ${megabytes} MB.`);
 }
 
-/** The repository itself is a package, for people who install it from where it is kept. */
+/** Checks that the repository can be installed as a git dependency. */
 async function tryRepository(): Promise<void> {
   const { folder, seconds } = await install(join(work, 'from-git'), { quorate: `git+${pathToFileURL(root).href}` });
   await run(folder, 'npx', '--no-install', 'quorate', 'version');
@@ -75,7 +76,7 @@ async function tryRepository(): Promise<void> {
   }
 }
 
-/** The test runners that have to be installed. */
+/** Installs and tries Jest, Vitest and Bun. */
 async function tryTools(packages: Packed): Promise<void> {
   const { quorate = '' } = packages;
   for (const version of ['29', '30']) {

@@ -1,11 +1,11 @@
-/** The README's first example, which has to print what it says, however it is written down. */
+/** Checks that the README's first example prints what it shows, in every module format. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** Runs the example as an ES module, as CommonJS and as TypeScript. @param node the program that runs it */
+/** Runs the example as ESM, CommonJS and TypeScript. @param node the Node executable */
 export async function tryReadme(folder: string, node = process.execPath): Promise<void> {
   const code = /^```ts\n([^]*?)^```/m.exec(readFileSync(join(root, 'README.md'), 'utf8'))?.[1] ?? '';
   const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1]);

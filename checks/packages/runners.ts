@@ -1,4 +1,4 @@
-/** The test file of docs/in-your-tests.md in the test runners that people have. */
+/** Runs the test file of docs/in-your-tests.md in the common test runners. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runToEnd } from '../../scripts/run.ts';
@@ -15,18 +15,18 @@ test('fails', async () => {
 });
 `;
 
-/** Ends a runner that something keeps alive. Others take a few seconds, most of it to begin. */
+/** The time after which a runner counts as hung. A normal run takes a few seconds. */
 const HANGING_MS = 60_000;
 
 export interface Runner {
   readonly name: string;
-  /** Runs a file, whose name follows. */
+  /** The command, to which the name of the test file is appended. */
   readonly command: readonly string[];
-  /** What the file needs in front. */
+  /** Code to put before the tests. */
   readonly preamble?: string;
 }
 
-/** Runs the tests, which pass, and then with one that fails: the runner still has to end. */
+/** Runs the passing tests, and then adds a failing one. The runner must exit both times. */
 export async function tryRunner(folder: string, { name, command, preamble = '' }: Runner): Promise<void> {
   const code = preamble + (/^```javascript\n([^]*?)^```/m.exec(readFileSync(page, 'utf8'))?.[1] ?? '');
   writeFileSync(join(folder, 'passing.test.js'), code);

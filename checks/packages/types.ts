@@ -1,4 +1,4 @@
-/** The types under the settings that people have, and with each compiler that they have. */
+/** Checks the published types with the common compiler settings and TypeScript versions. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';

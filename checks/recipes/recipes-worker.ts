@@ -1,7 +1,4 @@
-/**
- * A child process of `recipes.ts`. It receives orders, runs the scenarios, and sends back the
- * outcomes.
- */
+/** The child process of scenarios-run.ts. It runs scenarios on order, and sends the outcomes. */
 import { describeInterruption, runSimulated, runWithInterruptions, type Scenario } from '@quorate/testkit';
 import { allScenarios, interruptedOf } from './scenarios.ts';
 import { turn } from './turn.ts';
@@ -29,7 +26,7 @@ export interface PlayOutcome {
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
 }
 
-function tell(outcome: PlayOutcome): void {
+function sendOutcome(outcome: PlayOutcome): void {
   process.send?.(outcome);
 }
 
@@ -37,7 +34,7 @@ async function play({ name, seeds, interruptSeed, every }: PlayOrder): Promise<v
   const scenario = allScenarios.find((one) => one.name === name) as Scenario;
   for (const seed of seeds) {
     const { violation, virtualMs, faults, sometimes } = await runSimulated(scenario, { seed, turn, eventsKept: 1 });
-    tell({ name, which: `seed ${seed}`, violation, interrupted: false, virtualMs, faults, sometimes });
+    sendOutcome({ name, which: `seed ${seed}`, violation, interrupted: false, virtualMs, faults, sometimes });
   }
   if (interruptSeed === undefined) return;
   const { scenario: interrupted, ...ways } = interruptedOf(scenario);
@@ -48,7 +45,7 @@ async function play({ name, seeds, interruptSeed, every }: PlayOrder): Promise<v
     ...ways,
   })) {
     const which = `seed ${interruptSeed}, ${interruption === undefined ? 'without an interruption' : describeInterruption(interruption)}`;
-    tell({ name, which, violation, interrupted: true, virtualMs, faults: interruption === undefined ? 0 : 1, sometimes });
+    sendOutcome({ name, which, violation, interrupted: true, virtualMs, faults: interruption === undefined ? 0 : 1, sometimes });
   }
 }
 

@@ -35,7 +35,7 @@ export async function runScenarios(run: ScenariosRun): Promise<boolean> {
   const sum = (of: (tally: Tally) => number): number => [...tallies.values()].reduce((before, tally) => before + of(tally), 0);
   const plays = sum((tally) => tally.plays);
   const failed = sum((tally) => tally.failed);
-  for (const [name, tally] of tallies) console.log(`${name.padEnd(22)} ${tally.tell()}`);
+  for (const [name, tally] of tallies) console.log(`${name.padEnd(22)} ${tally.summary()}`);
   const seconds = (performance.now() - startedAt) / 1000;
   console.log(
     `${plays} plays in ${seconds.toFixed(0)} s (${(plays / seconds / run.jobs).toFixed(1)} per second and process), ${failed} failed`,
@@ -75,7 +75,7 @@ class Tally {
     for (const [condition, count] of sometimes) this.#sometimes.set(condition, (this.#sometimes.get(condition) ?? 0) + count);
   }
 
-  tell(): string {
+  summary(): string {
     const seen = [...this.#sometimes].map(([condition, count]) => `${condition} ${count}`).join(', ');
     const sums = `${this.plays - this.#interrupted} seeds, ${this.#interrupted} interruptions, ${this.#faults} faults, ${Math.round(this.#virtualMs / 1000)} virtual s`;
     return `${this.failed === 0 ? 'holds' : `FAILS ${this.failed}`} | ${sums} | ${seen}`;

@@ -1,11 +1,11 @@
 /**
- * `npm run check:rules`: breaks each rule of docs/zab.md in the source, one at a time, and sees to it that a test whose name has the rule's number fails. So with
- * every mutant that names a test of its own.
+ * `npm run check:rules` breaks each rule of docs/zab.md in the source, and checks that a test with
+ * that rule's number fails. It does the same for every mutant that names its own test.
  *
- *     npm run check:rules                        all of them
- *     npm run check:rules -- --only ZK-4646,E1   these mutants
+ *     npm run check:rules                        all mutants
+ *     npm run check:rules -- --only ZK-4646,E1   only these
  *
- * Exit status 1 where a rule has no mutant, or a mutant breaks no test of its rule, or not the one that it names.
+ * Exits with 1 if a rule has no mutant, or if a mutant does not make its test fail.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -22,13 +22,13 @@ const ROOT = resolve(import.meta.dirname, '../..');
 const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress'].map((name) => `packages/zab/test/${name}.test.ts`);
 const CONDITIONS = ['@quorate/source'];
 
-/** The numbers of the rules that docs/zab.md states. */
+/** Returns the numbers of the rules in docs/zab.md. */
 function statedRules(): number[] {
   const text = readFileSync(new URL('../../docs/zab.md', import.meta.url), 'utf8');
   return [...text.matchAll(/^\| (\d+) \|/gm)].map(([, number]) => Number(number));
 }
 
-/** A test runner that is kept from mutant to mutant, so that only what a mutant changes is read again. */
+/** A Vitest instance that is reused for many mutants, so it transforms only the changed files. */
 class Runner {
   readonly #vitest: Vitest;
   readonly #texts: Map<string, string>;
@@ -53,17 +53,17 @@ class Runner {
     return new Runner(vitest, texts);
   }
 
-  /** The tests of its rule, or the one that it names, that fail with a mutant in the source. */
+  /** Runs the mutant's named test, or the tests of its rule, and returns those that fail. */
   async failingTests(mutant: Mutant): Promise<string[]> {
     const { rule, test } = mutant;
-    this.#put(patchedFiles(mutant));
+    this.#applyPatches(patchedFiles(mutant));
     this.#vitest.setGlobalTestNamePattern(
       test === undefined ? new RegExp(`^Rule ${rule}:? `) : new RegExp(test.name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')),
     );
     const project = this.#vitest.getRootProject();
     const files = (test === undefined ? FILES_OF_RULES : [test.file]).map((file) => resolve(ROOT, file));
     const { testModules } = await this.#vitest.runTestSpecifications(files.map((file) => project.createSpecification(file)));
-    // It tells of the files of earlier runs, too, as they went then.
+    // Vitest also returns the stale results of files from earlier runs.
     return testModules
       .filter(({ moduleId }) => files.includes(moduleId))
       .flatMap(({ children }) => [...children.allTests('failed')].map(({ fullName }) => fullName));
@@ -73,8 +73,8 @@ class Runner {
     return this.#vitest.close();
   }
 
-  /** Puts these texts in the place of the last ones. */
-  #put(texts: ReadonlyMap<string, string>): void {
+  /** Replaces the previous mutant's patched files with these. */
+  #applyPatches(texts: ReadonlyMap<string, string>): void {
     const changed = [...this.#texts.keys(), ...texts.keys()];
     this.#texts.clear();
     for (const [path, text] of texts) this.#texts.set(path, text);

@@ -1,4 +1,6 @@
-/** Three durable servers in virtual time: the shipped log over disks in memory, and the shipped wires over a network in memory. */
+/**
+ * Three durable servers in virtual time: the shipped log and wires over in-memory disks and links.
+ */
 import { LogStorage } from '@quorate/log';
 import { MemoryDisk, SeededRandom, VirtualClock } from '@quorate/ports';
 import { type ClientLink, type ClientPort, Server } from '@quorate/server';
@@ -7,10 +9,10 @@ import { framed, MemoryByteNetwork, MemoryNetwork, MemoryPeerStreams, type Sid, 
 export const SIDS: readonly Sid[] = [1, 2, 3];
 const TICK_MS = 100;
 const ENSEMBLE_ID = 'sizes';
-/** How long servers may take until all of them serve and vote. */
+/** The time within which all servers must serve and vote. */
 const READY_MS_MAX = 600 * TICK_MS;
 
-/** How the servers speak to each other. */
+/** The transports between the servers. */
 export const WIRES = {
   reference: (clock: VirtualClock) => {
     const network = new MemoryNetwork({ clock });
@@ -74,7 +76,7 @@ export class DurableEnsemble {
     this.awaitAll();
   }
 
-  /** Gives a server an empty disk, so that it takes everything from the others. */
+  /** Restarts a server with an empty disk, so that it must fetch everything from the others. */
   replace(sid: Sid): void {
     this.#disks.delete(sid);
     this.restart([sid]);

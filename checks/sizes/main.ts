@@ -1,11 +1,13 @@
 /**
- * `npm run test:sizes`: values of every magnitude on three durable servers, which are restarted and replaced meanwhile.
+ * `npm run test:sizes` writes values of every magnitude to three durable servers, while it restarts
+ * and replaces them.
  *
- *     npm run test:sizes -- --seeds 200                the seeds 1 to 200; 20 when absent
- *     npm run test:sizes -- --seeds 100 --first 101    the seeds 101 to 200
- *     npm run test:sizes -- --seed 7                   this one, with all that was done
+ *     npm run test:sizes -- --seeds 200               seeds 1 to 200; the default is 20
+ *     npm run test:sizes -- --seeds 100 --first 101   seeds 101 to 200
+ *     npm run test:sizes -- --seed 7                  one seed, with its steps
  *
- * Exit status 1 if a server ends or has another value than was acknowledged, 2 for a command line that makes no sense.
+ * Exits with 1 if a server fails or differs from the acknowledged writes, and with 2 if the command
+ * line is invalid.
  */
 import { parseArgs } from 'node:util';
 import { command, whole } from '../harness/command-line.ts';

@@ -1,6 +1,6 @@
 /**
- * One run: a client writes names, data, ACLs and multis of every magnitude to three durable servers, which are restarted and replaced meanwhile. A map holds what was
- * acknowledged, and after each of these events every server has exactly that.
+ * One run: a client writes names, data, ACLs and multis of every magnitude. A map records the
+ * acknowledged writes. After each restart or replacement, every server must match that map.
  */
 import { type Random, randomBelow, SeededRandom } from '@quorate/ports';
 import {
@@ -21,7 +21,7 @@ import { DurableEnsemble, SIDS, WIRES } from './ensemble.ts';
 import { Session } from './session.ts';
 
 const STEPS = 30;
-/** What a run writes at most, and one more value: a run takes about a second. */
+/** A run stops once it has written this much, which takes about a second. */
 const RUN_BYTES = 3 * 1024 * 1024;
 const VALUE_BYTES_MAX = 1024 * 1024;
 const OPS_MAX = 10_000;
@@ -42,7 +42,7 @@ interface Creation {
 interface Znode {
   data: Uint8Array | null;
   acl: readonly Acl[];
-  /** 0n for one that no session owns. */
+  /** The owning session, or 0n for a persistent znode. */
   readonly owner: bigint;
 }
 
@@ -53,7 +53,7 @@ export class Run {
   #session: Session;
   #bytes = 0;
   #count = 0;
-  /** What was done, for the message of a failure. */
+  /** The steps so far, for a failure report. */
   readonly steps: string[] = [];
 
   constructor(seed: number) {
@@ -66,7 +66,7 @@ export class Run {
     this.#session = new Session(this.#ensemble, pick(this.#random, SIDS));
   }
 
-  /** @throws Error if a server ends, or has something else than what was acknowledged. */
+  /** @throws Error if a server fails, or differs from the acknowledged writes. */
   play(): void {
     for (let step = 0; step < STEPS && this.#bytes < RUN_BYTES; step++) {
       const draw = randomBelow(this.#random, 100);
@@ -94,36 +94,38 @@ export class Run {
     else if (draw < 63) this.#setAcl();
     else if (draw < 68) this.#delete();
     else if (draw < 84) this.#multi();
-    else if (draw < 89) this.#prove();
+    else if (draw < 89) this.#authenticate();
     else if (draw < 95) this.#watch();
     else if (draw < 99 || randomBelow(this.#random, 10) > 0) this.#endSession();
-    else this.#burden();
+    else this.#overloadSession();
   }
 
   #create(request: Creation): void {
-    if (this.#ask(request, request.path) === ErrorCode.OK) this.#add(request);
+    if (this.#sendRequest(request, request.path) === ErrorCode.OK) this.#recordCreation(request);
   }
 
   #setData(): void {
     const path = this.#anyPath();
     if (path === undefined) return;
     const data = drawData(this.#random, this.#count++, VALUE_BYTES_MAX);
-    if (this.#ask({ type: OpCode.setData, path, data, version: -1 }, path) === ErrorCode.OK) this.#znode(path).data = data;
+    if (this.#sendRequest({ type: OpCode.setData, path, data, version: -1 }, path) === ErrorCode.OK) this.#znode(path).data = data;
   }
 
   #setAcl(): void {
     const path = this.#anyPath();
     if (path === undefined) return;
     const acl = this.#drawAcl(ACL_ENTRIES_MAX);
-    if (this.#ask({ type: OpCode.setACL, path, acl, version: -1 }, path) === ErrorCode.OK) this.#znode(path).acl = this.#resolved(acl);
+    if (this.#sendRequest({ type: OpCode.setACL, path, acl, version: -1 }, path) === ErrorCode.OK)
+      this.#znode(path).acl = this.#resolved(acl);
   }
 
   #delete(): void {
     const path = this.#anyPath();
-    if (path !== undefined && this.#ask({ type: OpCode.delete, path, version: -1 }, path) === ErrorCode.OK) this.#znodes.delete(path);
+    if (path !== undefined && this.#sendRequest({ type: OpCode.delete, path, version: -1 }, path) === ErrorCode.OK)
+      this.#znodes.delete(path);
   }
 
-  /** Creates and deletes many at once, so many and so large that the request has just room in a frame, or not. */
+  /** Sends a multi of many creates and deletes, which may or may not fit in a frame. */
   #multi(): void {
     const count = 1 + magnitude(this.#random, OPS_MAX);
     const bytesMax = Math.floor((2 * VALUE_BYTES_MAX) / count);
@@ -137,11 +139,11 @@ export class Run {
     const isDone = results.length === ops.length && results.every(({ type }) => type !== OpCode.error);
     this.steps.push(`multi of ${ops.length}: ${isDone ? 'done' : 'refused'}`);
     if (!isDone) return;
-    for (const creation of creations) this.#add(creation);
+    for (const creation of creations) this.#recordCreation(creation);
     for (const path of deletions) this.#znodes.delete(path);
   }
 
-  #prove(): void {
+  #authenticate(): void {
     for (let users = magnitude(this.#random, 200); users >= 0; users--)
       this.#session.prove(drawName(this.#random, this.#count++, users === 0 ? USER_BYTES_MAX : 20));
     this.steps.push(`${this.#session.ids.length} ids, ${this.#session.isClosed ? 'refused' : 'proved'}`);
@@ -150,14 +152,14 @@ export class Run {
   #watch(): void {
     const path = `/${drawName(this.#random, this.#count++, VALUE_BYTES_MAX)}`;
     const mode = pick(this.#random, Object.values(AddWatchMode));
-    this.#ask(
+    this.#sendRequest(
       pick(this.#random, [{ type: OpCode.exists, path, watch: true } as const, { type: OpCode.addWatch, path, mode } as const]),
       path,
     );
   }
 
-  /** Gives the session more ephemerals than the txn that ends it could name, and ends it. */
-  #burden(): void {
+  /** Creates more ephemerals than a closeSession txn can list, and closes the session. */
+  #overloadSession(): void {
     const data = null;
     const acl = OPEN_ACL_UNSAFE;
     const path = `/${this.#count++}-${'x'.repeat(VALUE_BYTES_MAX - 1000)}`;
@@ -173,13 +175,13 @@ export class Run {
     for (const [path, { owner }] of this.#znodes) if (owner === id) this.#znodes.delete(path);
   }
 
-  #ask(request: Request, path: string): number | undefined {
+  #sendRequest(request: Request, path: string): number | undefined {
     const reply = this.#session.ask(request);
     this.steps.push(`${request.type} of ${path.slice(0, 20)} (${path.length}): ${reply?.err ?? 'too large'}`);
     return reply?.err;
   }
 
-  // What there is, and what there is to be
+  // Generating and recording znodes
 
   #newZnode(bytesMax: number): Creation {
     const { type, flags } = pick(this.#random, [
@@ -195,12 +197,12 @@ export class Run {
     return { type, path, data, acl: this.#drawAcl(Math.max(1, bytesMax / 50)), flags };
   }
 
-  #add({ path, data, acl, flags }: Creation): void {
+  #recordCreation({ path, data, acl, flags }: Creation): void {
     this.#bytes += path.length + (data?.length ?? 0);
     this.#znodes.set(path, { data, acl: this.#resolved(acl), owner: flags === 1 ? this.#session.id : 0n });
   }
 
-  /** Everybody may do everything, so that nothing is refused; besides come as many entries as there may be. */
+  /** Returns an ACL of random length. It includes the open entry, so no request is denied. */
   #drawAcl(entriesMax: number): readonly Acl[] {
     if (randomBelow(this.#random, 3) > 0) return OPEN_ACL_UNSAFE;
     const others = Array.from({ length: magnitude(this.#random, Math.min(ACL_ENTRIES_MAX, entriesMax)) }, (_, index) => ({

@@ -1,4 +1,4 @@
-/** A session of a client, whose messages pass the shipped codec and the limit of a frame. */
+/** A client session whose requests pass through the shipped codec and the frame size limit. */
 import { createHash } from 'node:crypto';
 import {
   type ClientMessage,
@@ -19,7 +19,7 @@ const LENGTH_BYTES = 4;
 const ANSWER_MS_MAX = 60_000;
 
 export class Session {
-  /** Who the client has proved to be. */
+  /** The identities that the client has authenticated. */
   readonly ids: Id[] = [];
   isClosed = false;
   id = 0n;
@@ -52,7 +52,9 @@ export class Session {
     this.#wait(() => this.id !== 0n);
   }
 
-  /** Returns the answer; undefined if the request is too large for a frame, or the connection has ended. */
+  /**
+   * Returns the reply, or undefined if the request exceeds a frame or the connection has closed.
+   */
   ask(request: Request): ReplyMessage | undefined {
     const message: ClientMessage = { kind: 'request', xid: ++this.#xid, request };
     const bytes = encodeClientMessage(message).subarray(LENGTH_BYTES);
@@ -63,7 +65,7 @@ export class Session {
     return this.#reply;
   }
 
-  /** Proves another identity. */
+  /** Authenticates as one more user. */
   prove(user: string): void {
     const auth = Buffer.from(`${user}:x`);
     const reply = this.ask({ type: OpCode.auth, authType: 0, scheme: 'digest', auth });

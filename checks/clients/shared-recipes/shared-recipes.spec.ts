@@ -1,7 +1,7 @@
 /**
- * A Java program with Curator, a Python program with kazoo and this process take part in the same
- * recipes. Each appends to one journal what it begins and ends, and the journal must show that nothing
- * was held twice. That all programs end shows that nobody waits for ever.
+ * A Java program with Curator, a Python program with kazoo and this process share the same recipes.
+ * Each logs to one journal when it acquires and releases, and the journal must show no conflicting
+ * holders. All programs must also finish, which shows that there is no deadlock.
  */
 import { spawn } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ const PERMITS = 2;
 const MAKERS = ['curator', 'kazoo', 'quorate'];
 const TIMEOUT_MS = 120_000;
 
-/** Those of Debian's package libcurator-recipes-java and what it needs. */
+/** The jars of Debian's libcurator-recipes-java and its dependencies. */
 const JARS = [
   ...['curator-recipes', 'curator-framework', 'curator-client', 'zookeeper', 'zookeeper-jute'],
   ...['guava', 'slf4j-api', 'slf4j-nop', 'netty-all', 'metrics-core', 'snappy-java'],
@@ -60,7 +60,7 @@ function read(): Line[] {
   });
 }
 
-/** Resolves when a program has ended well. */
+/** Resolves when a program has exited with status 0. */
 function run(program: string, args: readonly string[]): Promise<void> {
   const child = spawn(program, args, { stdio: ['ignore', 'inherit', 'pipe'], timeout: TIMEOUT_MS });
   let errors = '';
@@ -77,7 +77,7 @@ function note(recipe: string, what: string): void {
   appendFileSync(journal, `quorate ${recipe} ${what}\n`);
 }
 
-/** Waits until all three programs begin with a recipe, so that they want it at the same time. */
+/** Waits until all three programs reach a recipe, so that they contend for it. */
 async function meet(recipe: string): Promise<void> {
   note(recipe, 'begins');
   while (read().filter((line) => line.recipe === recipe && line.what === 'begins').length < MAKERS.length) await pause(5);
@@ -89,7 +89,7 @@ async function hold(recipe: string, how: string): Promise<void> {
   note(recipe, `out ${how}`);
 }
 
-/** What the other two programs do as well. */
+/** Runs the same steps as the other two programs. */
 async function takePart(client: Client): Promise<void> {
   const lock = new Lock(client, '/lock');
   const readWrite = new ReadWriteLock(client, '/read-write');
@@ -122,7 +122,7 @@ async function takePart(client: Client): Promise<void> {
 }
 
 describe('shared with Curator and kazoo', () => {
-  it.each(['lock', 'read-write', 'semaphore', 'selector', 'latch'])('%s: held by as many as may', (recipe) => {
+  it.each(['lock', 'read-write', 'semaphore', 'selector', 'latch'])('%s: never has more holders than allowed', (recipe) => {
     const held: Line[] = [];
     let together = 0;
     for (const line of lines.filter((one) => one.recipe === recipe && one.what !== 'begins')) {

@@ -1,4 +1,4 @@
-/** What is sent to each kind of port: good beginnings of conversations, spoilt. */
+/** Generates the inputs for each kind of port by mutating the start of a valid conversation. */
 import { randomBytes } from 'node:crypto';
 import { type Random, randomBelow } from '@quorate/ports';
 import { encodeConnectRequest, frame, NO_ZXID } from '@quorate/protocol';
@@ -31,7 +31,7 @@ const HEADERS = [
 const UPGRADE =
   'GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n';
 const PAYLOAD_BYTES = 1_200;
-/** Asks for a new session. */
+/** A handshake for a new session. */
 const HELLO = encodeConnectRequest({
   ...{ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, timeOut: 4_000 },
   ...{ sessionId: 0n, passwd: new Uint8Array(16), readOnly: false },
@@ -69,7 +69,7 @@ export class PortInputs {
   /** Returns the bytes of a connection. */
   next(kind: PortKind): Uint8Array {
     const corpus = this.#corpora.get(kind) as readonly Uint8Array[];
-    // Many requests of HTTP are wrong as they are.
+    // Many of the HTTP requests are already malformed.
     if (kind === 'http' && randomBelow(this.#random, 2) === 0) return corpus[randomBelow(this.#random, corpus.length)] as Uint8Array;
     const content = mutated(corpus, this.#random);
     if (!kind.endsWith('WebSocket')) return content;
@@ -77,7 +77,7 @@ export class PortInputs {
     return randomBelow(this.#random, 2) === 0 ? whole : mutated([whole], this.#random);
   }
 
-  /** Returns the datagrams of a stream, in which one may be spoilt. */
+  /** Returns the datagrams of a stream. Half of the time they are mutated too. */
   datagrams(): readonly Uint8Array[] {
     const content = this.next('peer by UDP');
     const id = randomBytes(8);
@@ -91,7 +91,7 @@ export class PortInputs {
     return randomBelow(this.#random, 2) === 0 ? all : all.map((datagram) => mutated([datagram], this.#random));
   }
 
-  /** Returns a masked message of a WebSocket (RFC 6455, 5.2); of any type, binary as a rule. */
+  /** Returns a masked WebSocket message (RFC 6455, 5.2). Its type is usually binary. */
   #message(content: Uint8Array): Uint8Array {
     const type = randomBelow(this.#random, 4) > 0 ? 2 : randomBelow(this.#random, 16);
     const header = Buffer.alloc(8);

@@ -1,6 +1,6 @@
 /**
- * A process with every kind of port that a server can have: three ensembles of three servers, which reach one another by TCP, by UDP and by WebSocket. It sends where its
- * ports are; and, each time it is asked, how much memory it has in use.
+ * A child process with every kind of port. It runs three ensembles of three servers, whose peers
+ * use TCP, UDP and WebSocket. It sends its ports to the parent, and its memory use on request.
  */
 import { type RunningServer, type ServerConfig, startServer, udpPeers, websocketPeers } from '@quorate/node';
 import { realClock, realRandom } from '@quorate/ports';
@@ -40,7 +40,7 @@ async function startTrio(servers: ServerConfig['servers'], own: (sid: Sid) => Pr
   return trio;
 }
 
-/** Starts an ensemble whose servers have these ports for one another. */
+/** Starts an ensemble over a byte transport, with the given peer ports. */
 async function startOver(numbers: readonly number[], open: (sid: Sid) => Promise<ByteTransport>): Promise<RunningServer[]> {
   const servers = SIDS.map((sid, i) => ({ sid, host: HOST, quorumPort: numbers[i] as number, electionPort: numbers[i] as number }));
   return startTrio(servers, async (sid) => {

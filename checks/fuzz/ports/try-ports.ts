@@ -1,6 +1,6 @@
 /**
- * Sends to each port of a running process what it must not believe. Each connection has to be answered or closed, the process has to live, its clients have to be served
- * meanwhile, and its memory must not grow.
+ * Sends malformed input to every port of a running process. The process must answer or close each
+ * connection, stay alive, keep serving its clients, and leak no memory.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { createSocket } from 'node:dgram';
@@ -15,18 +15,18 @@ import { inParallel } from '../../harness/parallel.ts';
 import { PortInputs } from './inputs.ts';
 import type { PortKind, Served, ServedPort } from './served.ts';
 
-/** Connections at a time. */
+/** The number of concurrent connections. */
 const AT_ONCE = 24;
-/** How long a client waits for the first answer, and for more, before it says goodbye, in milliseconds. */
+/** How long the fuzzer waits for the first answer, and then for more, before it half-closes. */
 const PATIENCE_MS = 300;
 const MORE_MS = 20;
-/** How long a connection may stay open after that, in milliseconds. */
+/** The longest time that a connection may stay open. */
 const CLOSE_MS_MAX = 30_000;
-/** How long a client of the process may wait for an answer, in milliseconds. */
+/** The longest time that a well-behaved client may wait for an answer. */
 const ANSWER_MS_MAX = 30_000;
 const SESSION_TIMEOUT_MS = 60_000;
 const REQUEST_EVERY_MS = 50;
-/** How much more memory may be in use at the end than after the first third, in bytes. */
+/** The most that memory may grow after the first third of the inputs. */
 const GROWTH_BYTES_MAX = 16 * 1024 * 1024;
 const MEBIBYTE = 1024 * 1024;
 const HOST = '127.0.0.1';
@@ -36,7 +36,7 @@ interface Fates {
   closed: number;
 }
 
-/** Gives the ports `count` inputs; returns what was wrong. */
+/** Sends `count` inputs to the ports, and returns the faults. */
 export async function tryPorts(count: number, seed: number): Promise<readonly string[]> {
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(new URL('./served.ts', import.meta.url), { folder });
@@ -56,7 +56,7 @@ class Trial {
   readonly #inputs: PortInputs;
   readonly #faults: string[] = [];
   readonly #fates = new Map<PortKind, Fates>();
-  /** How long the clients of the process have waited for a write and a read, in milliseconds. */
+  /** The time that each write and read of a well-behaved client took. */
   readonly #waitsMs: number[] = [];
   #isOver = false;
 
@@ -71,7 +71,7 @@ class Trial {
     const ended = once(this.#child, 'exit').then(([code]) => this.#fail(`the process ended with ${code}`));
     const { ports, ensembles } = (await Promise.race([once(this.#child, 'message').then(([served]) => served), ended])) as Served;
     const clients = await Promise.all(ensembles.map((hosts) => connect(hosts, { sessionTimeoutMs: SESSION_TIMEOUT_MS })));
-    const uses = clients.map((client) => this.#use(client));
+    const uses = clients.map((client) => this.#runClient(client));
     await Promise.race([this.#send(ports), ended]);
     this.#isOver = true;
     await Promise.race([Promise.all(uses), ended]);
@@ -85,19 +85,19 @@ class Trial {
   async #send(ports: readonly ServedPort[]): Promise<void> {
     const third = Math.ceil(this.#count / 3);
     await this.#sendSome(ports, third);
-    const before = await this.#memory();
+    const before = await this.#readMemory();
     await this.#sendSome(ports, this.#count - third);
-    const after = await this.#memory();
+    const after = await this.#readMemory();
     console.log(`ports: memory ${mebibytes(before)} after a third of ${this.#count} inputs, ${mebibytes(after)} at the end`);
     if (after - before > GROWTH_BYTES_MAX) this.#fail(`memory grew by ${mebibytes(after - before)}`);
   }
 
   async #sendSome(ports: readonly ServedPort[], count: number): Promise<void> {
-    const tasks = Array.from({ length: count }, (_, i) => () => this.#try(ports[i % ports.length] as ServedPort));
+    const tasks = Array.from({ length: count }, (_, i) => () => this.#sendInput(ports[i % ports.length] as ServedPort));
     await inParallel(AT_ONCE, tasks);
   }
 
-  async #try({ kind, port }: ServedPort): Promise<void> {
+  async #sendInput({ kind, port }: ServedPort): Promise<void> {
     if (this.#faults.length > 0) return;
     const isAnswered = kind === 'peer by UDP' ? await sendDatagrams(port, this.#inputs.datagrams()) : await this.#converse(kind, port);
     const fates = this.#fates.get(kind) ?? { answered: 0, closed: 0 };
@@ -106,7 +106,7 @@ class Trial {
     else fates.closed++;
   }
 
-  /** Says all in two parts, waits a moment for an answer, and then until the connection is closed; returns whether anything was answered. */
+  /** Sends an input in two parts, and waits for the close. Returns true if it got an answer. */
   #converse(kind: PortKind, port: number): Promise<boolean> {
     const bytes = this.#inputs.next(kind);
     const cut = randomBelow(this.#random, bytes.length + 1);
@@ -139,8 +139,8 @@ class Trial {
     });
   }
 
-  /** Reads and writes as a client of an ensemble until all is over. */
-  async #use(client: Client): Promise<void> {
+  /** Writes and reads as a well-behaved client until the fuzzing ends. */
+  async #runClient(client: Client): Promise<void> {
     const session = client.session?.id;
     try {
       const path = '/used';
@@ -151,7 +151,7 @@ class Trial {
         await client.setData(path, String(n), { signal });
         const { data } = await client.getData(path, { signal });
         this.#waitsMs.push(performance.now() - startedAt);
-        if (new TextDecoder().decode(data) !== String(n)) this.#fail(`a client has read something else than it wrote`);
+        if (new TextDecoder().decode(data) !== String(n)) this.#fail(`a client did not read what it had written`);
         await sleep(REQUEST_EVERY_MS);
       }
       if (client.session?.id !== session) this.#fail(`a client has lost its session`);
@@ -162,7 +162,7 @@ class Trial {
     }
   }
 
-  async #memory(): Promise<number> {
+  async #readMemory(): Promise<number> {
     this.#child.send('memory');
     const [bytes] = (await once(this.#child, 'message')) as [number];
     return bytes;

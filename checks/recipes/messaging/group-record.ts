@@ -89,10 +89,7 @@ export interface GroupRecordOptions {
 
 export class GroupRecord {
   readonly name: string;
-  /**
-   * The moment from which on the group surely existed. It must handle everything that is published
-   * later.
-   */
+  /** The moment by which the group certainly existed. It must handle every later message. */
   openedAt = Number.POSITIVE_INFINITY;
   readonly #stage: Stage;
   readonly #publications: Publications;
@@ -144,16 +141,16 @@ export class GroupRecord {
   async handle(actor: Actor, message: Message, delivery: Delivery): Promise<void> {
     const course = this.#courseOf(message);
     const tenure = this.#tenureOf(actor, course.partition, delivery);
-    this.#begin(actor, course, tenure, delivery.attempt);
+    this.#recordTry(actor, course, tenure, delivery.attempt);
     if (chance(actor.random, 50)) actor.tempt();
     await actor.pause(millis(actor.random, 0, this.#stage.sessionTimeoutMs / 60), delivery.signal);
     delivery.signal.throwIfAborted();
     if (course.failures < Number(message.body)) {
       course.failures++;
-      throw new Error('as it was told to');
+      throw new Error('failing on purpose');
     }
     this.#refuseLate(actor, course, tenure);
-    this.#end(actor, course, tenure);
+    this.#recordHandled(actor, course, tenure);
   }
 
   /**
@@ -167,16 +164,16 @@ export class GroupRecord {
   putsAway({ id, tries }: Letter): void {
     this.#stage.seen('dead letter');
     const courses = this.#byId.get(id) ?? [];
-    if (tries < this.#publications.triesLeast) this.#fail('TriesMax', `${id} is put away after ${tries} tries`);
+    if (tries < this.#publications.triesLeast) this.#fail('TriesMax', `${id} became a dead letter after ${tries} tries`);
     const isRight = courses.some((course) => Math.abs(course.tries - tries) < Math.max(1, course.inHand));
     const told = courses.map((course) => `${course.tries} times by ${course.inHand} owners`).join('; ');
-    if (!isRight) this.#fail('TriesCounted', `${id} is put away after ${tries} tries, and was tried ${told}`);
+    if (!isRight) this.#fail('TriesCounted', `the dead letter of ${id} claims ${tries} tries, but it was tried ${told}`);
   }
 
   /** Records a dead letter. */
   buried({ id }: Letter): void {
     this.#letters.add(id);
-    if (!this.#byId.has(id)) this.#fail('NothingInvented', `${id} lies in dead letters, and nobody has been given it`);
+    if (!this.#byId.has(id)) this.#fail('NothingInvented', `${id} is a dead letter, but was never delivered`);
   }
 
   /**
@@ -193,7 +190,7 @@ export class GroupRecord {
     for (const tenure of this.#tenures.values()) this.#judgeGaps(tenure);
   }
 
-  #begin({ id }: Actor, course: Course, tenure: Tenure, attempt: number): void {
+  #recordTry({ id }: Actor, course: Course, tenure: Tenure, attempt: number): void {
     this.#stage.note(`${id} tries ${course.id} for the ${attempt}th time, of ${course.partition} by ${tenure.token}`);
     if (!this.#publications.isKnown(course.id)) this.#fail('NothingInvented', `${id} was given ${course.id}, which nobody has published`);
     this.#refuseLate(tenure.actor, course, tenure);
@@ -207,7 +204,7 @@ export class GroupRecord {
     course.lastAttempt = attempt;
     const before = course.handledBy;
     if (before !== undefined && before !== tenure && isUnharmed(before))
-      this.#fail('HandledOnce', `${id} is given ${course.id}, which ${before.actor.id} has handled, and nothing has befallen that`);
+      this.#fail('HandledOnce', `${id} got ${course.id} again, although ${before.actor.id} handled it and suffered no fault`);
   }
 
   /**
@@ -219,10 +216,10 @@ export class GroupRecord {
     const owner = this.#owners.get(partition);
     if (owner === undefined || token >= owner.token) return;
     this.#stage.seen('late consumer refused');
-    throw new Error(`${id} comes with ${token}, and ${owner.token} was here`);
+    throw new Error(`${id} has the token ${token}, but ${owner.token} was already seen`);
   }
 
-  #end({ id, name }: Actor, course: Course, tenure: Tenure): void {
+  #recordHandled({ id, name }: Actor, course: Course, tenure: Tenure): void {
     this.#stage.note(`${id} has handled ${course.id}`);
     if (course.handledBy !== undefined) this.#stage.seen('handled again');
     course.handledBy = tenure;

@@ -52,7 +52,7 @@ export const messagingScenario = messagingOf({
   groups: { billing: ['ada', 'ben', 'cleo'], shipping: ['dan'], late: ['eve'] },
 });
 
-/** Messaging with as few processes as can do everything that the others do. */
+/** The smallest scenario that still exercises every feature. */
 export const smallMessagingScenario = messagingOf({ producers: ['north'], groups: { billing: ['ada', 'ben'] } });
 
 function messagingOf(company: Company): Scenario {
@@ -240,7 +240,7 @@ async function oversee(play: Play, { client, over, pause }: Actor): Promise<void
   play.allSaid = true;
   for (let waited = 0; play.missing.length > 0; waited += 50) {
     if (waited > SETTLED_MS)
-      stage.fail('NothingLost', `not handled and not dead ${SETTLED_MS} ms after all was well: ${play.missing.join(', ')}`);
+      stage.fail('NothingLost', `neither handled nor dead ${SETTLED_MS} ms after the last fault: ${play.missing.join(', ')}`);
     await pause(50);
   }
   for (const group of play.groups.values()) await judgeHeartbeats(play, client, group, pause);
@@ -258,7 +258,7 @@ async function judgeProducers({ stage, company }: Play, view: GroupView, pause: 
   for (let waited = 0; ; waited += 50) {
     const present = view.members.map(({ id }) => id).join();
     if (present === company.producers.join()) return;
-    if (waited > stage.sessionTimeoutMs * 2.5) return stage.fail('Producers', `"${present}" are there as producers`);
+    if (waited > stage.sessionTimeoutMs * 2.5) return stage.fail('Producers', `the producers are "${present}"`);
     await pause(50);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Odd uses of recipes that hold something. Never do more hold it than may, some of them give up or
- * throw, and in the end the next one gets it.
+ * Odd uses of recipes that hold something. Some participants give up or throw. The limit of holders
+ * is never exceeded, and in the end a new participant can still acquire.
  */
 import { type Hold, LeaderLatch, LeaderSelector, Lease, Lock, MultiLock, Partitioner, ReadWriteLock, Semaphore } from 'quorate';
 import type { Bounds, Game, World } from './world.ts';
@@ -8,7 +8,7 @@ import type { Bounds, Game, World } from './world.ts';
 const PARTICIPANTS_MAX = 40;
 const ROUNDS_MAX = 6;
 
-/** The current holders of something, and the greatest number that there may be. */
+/** The current holders, and their limit. */
 class Held {
   readonly #most: number;
   readonly #signals = new Set<AbortSignal>();
@@ -21,7 +21,7 @@ class Held {
   async hold(world: World, signal: AbortSignal, failure?: { readonly error: unknown }): Promise<void> {
     this.#signals.add(signal);
     const count = [...this.#signals].filter(({ aborted }) => !aborted).length;
-    if (count > this.#most) throw new Error(`${count} hold what ${this.#most} may`);
+    if (count > this.#most) throw new Error(`there are ${count} holders, but the limit is ${this.#most}`);
     await world.pause(world.upTo(50));
     this.#signals.delete(signal);
     if (failure !== undefined) throw failure.error;
@@ -64,7 +64,7 @@ function holding(name: string, most: (world: World) => number, make: (world: Wor
             bounds,
           );
           if (outcome !== undefined && outcome.result !== (fails ? 'told' : 'ended'))
-            throw new Error(`a task that ${fails ? 'has thrown' : 'has ended'} is told as "${outcome.result}"`);
+            throw new Error(`a task that ${fails ? 'threw' : 'returned'} was reported as "${outcome.result}"`);
         }
       });
       // If the others had left anything behind, this one would have to wait for it.
@@ -140,7 +140,7 @@ export const holdingGames: readonly Game[] = [
         await latch.close();
       });
       const [left] = await new LeaderLatch(world.client, world.path).participants();
-      if (left !== undefined) throw new Error(`${left} has closed its latch, and still stands`);
+      if (left !== undefined) throw new Error(`${left} has closed its latch, but is still a participant`);
     },
   },
   {

@@ -16,7 +16,7 @@ export function gameOf(seed: number): Game {
 /** The number of games, and of the seeds that play each of them once. */
 export const GAMES = games.length;
 
-/** Plays one seed, and prints the promise that is broken. Returns true if none is. */
+/** Plays one seed, and prints any violation. Returns true if there is none. */
 export async function playSeed(seed: number): Promise<boolean> {
   const game = gameOf(seed);
   const wrong = await playOdd(game, seed);
@@ -24,7 +24,7 @@ export async function playSeed(seed: number): Promise<boolean> {
   return wrong === undefined;
 }
 
-/** Plays seeds until the time is over. Returns true if every promise was kept. */
+/** Plays seeds until the time is up. Returns true if there was no violation. */
 export async function playForMinutes(minutes: number, from: number): Promise<boolean> {
   const endsAt = performance.now() + minutes * 60_000;
   let seed = from;

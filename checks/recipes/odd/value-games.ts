@@ -23,7 +23,7 @@ import type { Bounds, Game, World } from './world.ts';
 const PARTICIPANTS_MAX = 30;
 const BYTES_MAX = 1_048_000;
 
-/** Items by the text with which they begin. Each item has a different one. */
+/** The items that were put and not yet taken, by their unique prefix. */
 class Items {
   readonly #world: World;
   readonly #lengths = new Map<string, number>();
@@ -55,7 +55,7 @@ class Items {
     const [mark = '', number = ''] = String.fromCharCode(...data.subarray(0, 40)).split(':');
     const text = `${mark}:${number}:`;
     if (this.#lengths.get(text) !== data.length)
-      throw new Error(`"${text}" has come with ${data.length} bytes, and not once with those that it had`);
+      throw new Error(`"${text}" arrived twice, or with the wrong length of ${data.length} bytes`);
     this.#lengths.delete(text);
     return mark;
   }
@@ -201,7 +201,7 @@ export const valueGames: readonly Game[] = [
       });
       const config = make();
       for (const { version } of await config.history())
-        check((await config.read(version)).value === published.get(version), `version ${version} is another one than was published`);
+        check((await config.read(version)).value === published.get(version), `version ${version} differs from what was published`);
       check(((await config.get())?.version ?? 0) === published.size, 'the newest version is not the last one');
     },
   },
@@ -216,7 +216,7 @@ export const valueGames: readonly Game[] = [
         participants.map(async (participant, index) => {
           const transfer = new TwoPhaseCommit(world.client, world.path);
           await transfer.propose(participants, proposal);
-          check((await transfer.proposal()).join() === proposal.join(), 'the proposal is another one');
+          check((await transfer.proposal()).join() === proposal.join(), 'the proposal has changed');
           const vote = isWrong && index === 0 ? world.thrown() : all[index];
           await transfer.vote(participant, vote as 'COMMIT').catch((error: { code?: string }) => {
             // A vote after the decision is a CONFLICT, and a vote with a wrong value a TypeError.
@@ -228,7 +228,7 @@ export const valueGames: readonly Game[] = [
       const right = isWrong || all.includes('ABORT') ? 'ABORT' : 'COMMIT';
       check(
         outcomes.every((outcome) => outcome === right),
-        `${right} is right, and they hear ${[...new Set(outcomes)].join()}`,
+        `expected ${right}, but the participants got ${[...new Set(outcomes)].join()}`,
       );
     },
   },
@@ -252,7 +252,7 @@ export const valueGames: readonly Game[] = [
       const { choice, votes } = await new Voting(world.client, world.path).outcome({ closeAfterMs: 100 });
       check(
         votes.size === counted.size && [...votes].every(([voter, said]) => counted.get(voter) === said),
-        'other votes count than were taken',
+        'the counted votes differ from the accepted votes',
       );
       const most = [...votes.values()].filter((said) => said === choice).length;
       check(choice === undefined || most * 2 > votes.size, `${choice} has won with ${most} of ${votes.size}`);
@@ -286,14 +286,14 @@ export const valueGames: readonly Game[] = [
           .map(({ id }) => id)
           .sort()
           .join() === right,
-        'a view has other members than have stayed',
+        'a view differs from the remaining members',
       );
       check(
         service.instances
           .map(({ data }) => data.id)
           .sort()
           .join() === right,
-        'a service has other instances than have stayed',
+        'a service differs from the remaining instances',
       );
       for (
         let waited = 0;
@@ -303,7 +303,7 @@ export const valueGames: readonly Game[] = [
           .join() !== right;
         waited += 100
       ) {
-        check(waited < 60_000, 'a view does not follow');
+        check(waited < 60_000, 'a view does not catch up');
         await world.pause(100);
       }
     },
@@ -332,7 +332,7 @@ export const valueGames: readonly Game[] = [
           }
           inside++;
           await member.leave();
-          check(inside === members, `one has left, and ${inside} of ${members} had entered`);
+          check(inside === members, `a member left when only ${inside} of ${members} had entered`);
         }),
       ]);
     },
@@ -351,7 +351,7 @@ export const valueGames: readonly Game[] = [
       }
       await world.pause(5_000);
       await node.created();
-      check(new TextDecoder().decode((await client.getData(node.path)).data) === last, 'it has other data than the last ones');
+      check(new TextDecoder().decode((await client.getData(node.path)).data) === last, 'the znode does not have the latest data');
     },
   },
 ];

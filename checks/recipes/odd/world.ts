@@ -50,10 +50,7 @@ export interface Bounds {
   readonly timeoutMs?: number | undefined;
 }
 
-/**
- * A use of one recipe, together with a model of its promises. `play` throws an Error if a promise
- * is broken.
- */
+/** A use of one recipe, with a model of its guarantees. `play` throws if one is violated. */
 export interface Game {
   readonly name: string;
   play(world: World): Promise<void>;
@@ -147,7 +144,7 @@ export class World {
   }
 }
 
-/** Plays a game with a seed. Returns the error, or undefined if every promise was kept. */
+/** Plays a game with a seed, and returns the error, if any. */
 export async function playOdd(game: Game, seed: number): Promise<string | undefined> {
   const world = new World(seed);
   const { clock, random } = world;
@@ -180,9 +177,9 @@ export async function playOdd(game: Game, seed: number): Promise<string | undefi
     await turn();
     if (outcome === undefined && !clock.step(FOR_EVER_MS)) return 'somebody waits for ever';
   }
-  return 'error' in outcome ? tell(outcome.error) : undefined;
+  return 'error' in outcome ? describeError(outcome.error) : undefined;
 }
 
-function tell(error: unknown): string {
+function describeError(error: unknown): string {
   return error instanceof Error ? (error.stack ?? String(error)) : `thrown: ${String(error)}`;
 }

@@ -1,4 +1,4 @@
-"""The lock of kazoo, the client of Python, between two sessions. Prints one line a step."""
+"""Two sessions contend for a kazoo lock. Prints one line per step."""
 
 import sys
 import threading

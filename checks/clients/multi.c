@@ -1,4 +1,4 @@
-/* One multi that succeeds and one that fails, by ZooKeeper's C library; prints what the library reports. */
+/* Runs a successful and a failing multi with ZooKeeper's C library, and prints the results. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-/* Runs scenario.txt by ZooKeeper's C library: each line of the standard input without its outcome, and behind it what the library gives. */
+/* Runs the steps of scenario.txt from stdin with the C library, and prints their outcomes. */
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,7 +51,7 @@ static void on_synced(int rc, const char *value, const void *context) {
   ((struct session *)context)->synced = 1;
 }
 
-/* Waits until the library's thread has set it, for 10 s at most. */
+/* Waits up to 10 s for the library's thread to set the value. */
 static int wait_for(volatile int *value, int least) {
   for (int i = 0; i < EVENT_TRIES && *value < least; i++) usleep(1000);
   return *value >= least;

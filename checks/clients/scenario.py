@@ -1,4 +1,4 @@
-"""Runs scenario.txt by kazoo: each line of the standard input without its outcome, and behind it what kazoo gives."""
+"""Runs the steps of scenario.txt from stdin with kazoo, and prints their outcomes."""
 
 import queue
 import sys

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds the tests of ZooKeeper's C client (zktest-mt) in the folder that it is given, from Debian's sources.
+# Builds the tests of ZooKeeper's C client (zktest-mt) from Debian's sources, in the given folder.
 set -e
 cd "$1"
 client=$1/zookeeper/zookeeper-client/zookeeper-client-c
@@ -20,13 +20,14 @@ if ! [ -x "$client/zktest-mt" ]; then
   make -j2 zktest-mt CXXFLAGS='-O0 -include time.h -include unistd.h'
 fi
 cd "$client"
-# Each start of a server makes certificates for half a minute: make them once.
+# Every server start spends half a minute on certificates. Generate them only once.
 if ! [ -d certificates ]; then
   mkdir certificates.new
   (cd certificates.new && bash ../ssl/gencerts.sh >/dev/null 2>&1)
   mv certificates.new certificates
   printf '#!/bin/sh\ncp %s/certificates/* .\n' "$client" >ssl/gencerts.sh
 fi
-# The test of read-only mode gives a server four seconds, which is too short on a busy machine: wait until the server says that it is read-only.
+# The read-only test gives a server four seconds, which is too short on a busy machine.
+# Make it wait until the server reports read-only mode.
 sed -i 's/^ *sleep 4$/for i in {1..60}; do [ "$(exec 3<>\/dev\/tcp\/127.0.0.1\/$ZOOPORT; printf isro >\&3; timeout 1 cat <\&3)" = ro ] \&\& break; sleep 1; done 2>\/dev\/null/' tests/zkServer.sh
 grep -q isro tests/zkServer.sh

@@ -19,13 +19,13 @@ ENV PATH=/opt/quorate/bin:$PATH \
     ZOO_ADMINSERVER_ENABLED=true
 COPY --from=build /opt/quorate /opt/quorate
 COPY examples/deploy/docker-entrypoint.sh /
-# The user `node` has the number 1000, as the user of the official image has.
+# The user `node` has uid 1000, like the user of the official image.
 RUN mkdir /conf /data && chown node:node /conf /data
 USER node
 WORKDIR /data
 VOLUME /data
 EXPOSE 2181 2888 3888 8080
-# Healthy is a server that serves clients.
+# The container is healthy while the server serves clients.
 HEALTHCHECK --start-period=30s --interval=10s --timeout=5s \
     CMD ["node", "-e", "fetch('http://127.0.0.1:8080/ready').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["/docker-entrypoint.sh"]

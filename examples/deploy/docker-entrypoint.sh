@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes zoo.cfg and myid of the environment, by the names that the official image of ZooKeeper has
-# for them. A file that is there already stays as it is. Then it runs its arguments, or the server.
+# Writes zoo.cfg and myid from the environment variables of ZooKeeper's official image, unless
+# the files exist. Then runs its arguments, or the server.
 set -eu
 
 config=$ZOO_CONF_DIR/zoo.cfg
@@ -19,7 +19,7 @@ if [ ! -e "$config" ]; then
       *\;*) ;;
       *) echo "clientPort=2181" ;;
     esac
-    # These are lists with blanks between their lines.
+    # These variables hold several lines, separated by spaces.
     for line in ${ZOO_SERVERS:-} ${ZOO_CFG_EXTRA:-}; do echo "$line"; done
   } >"$config.new"
   mv "$config.new" "$config"

@@ -71,7 +71,7 @@ spec:
     metadata:
       labels: { app: quorate }
     spec:
-      # Longer than the preStop hook waits, because it includes that.
+      # This includes the wait of the preStop hook, so it must be longer.
       terminationGracePeriodSeconds: 90
       securityContext:
         runAsNonRoot: true
@@ -97,7 +97,7 @@ spec:
                 server.1=quorate-1.quorate-servers:2888:3888;2181
                 server.2=quorate-2.quorate-servers:2888:3888;2181
                 server.3=quorate-3.quorate-servers:2888:3888;2181
-            # A new pod has no name in DNS for some seconds: it listens without one.
+            # A new pod has no DNS name for a few seconds, so it must not bind by name.
             - name: ZOO_CFG_EXTRA
               value: quorumListenOnAllIPs=true quorate.insecurePeers=true
           ports:

@@ -1,9 +1,11 @@
-// Three nodes of etcd's raft joined in memory, without disk and network, for `npm run bench -- zab --peers`.
+// Three etcd/raft nodes connected in memory, for `npm run bench -- zab --peers`.
 //
-// The argument names the variant. plain: one proposal after the other, as etcd proposes, messages passed by reference. encoded: every message
-// is marshalled and unmarshalled on its way. batched: what is outstanding is one proposal of many entries.
+// The argument selects the variant:
+//   - plain: one entry per proposal, as in etcd, with messages passed by reference.
+//   - encoded: every message is marshalled and unmarshalled.
+//   - batched: all outstanding entries form one proposal.
 //
-// It says its name, then answers each line "BYTES OUTSTANDING MS" by its commits per second.
+// It prints its name, then answers each line "BYTES OUTSTANDING MS" with its commits per second.
 package main
 
 import (
@@ -20,7 +22,7 @@ import (
 	"go.etcd.io/etcd/version"
 )
 
-// compactEvery entries the logs are cut, as often as a server of Quorate saves a snapshot.
+// compactEvery is the interval of log compaction. Quorate saves a snapshot equally often.
 const compactEvery = 100_000
 
 type ensemble struct {
@@ -72,7 +74,7 @@ func measure(variant string, size, outstanding int, atLeast time.Duration) float
 	return float64(proposed) / time.Since(start).Seconds()
 }
 
-// newEnsemble gives three voters of which the first leads. The limits are those of etcd's server.
+// newEnsemble returns three voters, led by the first. The limits are those of etcd's server.
 func newEnsemble(encoded bool) *ensemble {
 	e := &ensemble{encoded: encoded, cut: 1}
 	founding := pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 1, Term: 1, ConfState: pb.ConfState{Voters: []uint64{1, 2, 3}}}}
@@ -104,7 +106,7 @@ func (e *ensemble) proposeTogether(payload []byte, count int) {
 	check(e.nodes[0].Step(pb.Message{Type: pb.MsgProp, From: 1, Entries: entries}))
 }
 
-// run goes on until nobody has anything to do.
+// run steps the nodes until all are idle.
 func (e *ensemble) run() {
 	for busy := true; busy; {
 		busy = false

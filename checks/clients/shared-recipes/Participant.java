@@ -16,7 +16,10 @@ import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.retry.RetryForever;
 
-/** Takes part in recipes with Curator: `java Participant.java CONNECT_STRING JOURNAL ROUNDS`. Its journal is read by shared-recipes.spec.ts. */
+/**
+ * Runs recipes with Curator: `java Participant.java CONNECT_STRING JOURNAL ROUNDS`.
+ * shared-recipes.spec.ts checks the journal.
+ */
 public class Participant {
   private static Path journal;
 
@@ -96,7 +99,7 @@ public class Participant {
     }
   }
 
-  /** Waits until all three programs begin with a recipe, so that they want it at the same time. */
+  /** Waits until all three programs reach a recipe, so that they contend for it. */
   private static void meet(String recipe) throws Exception {
     note(recipe, "begins");
     while (Files.readString(journal).split(" " + recipe + " begins\n", -1).length <= 3) Thread.sleep(5);
@@ -108,7 +111,7 @@ public class Participant {
     note(recipe, "out " + how);
   }
 
-  /** Appends a line. All participants append to one file, so its order is that of what they did. */
+  /** Appends a line. All participants share the file, so it shows the order of their actions. */
   private static void note(String recipe, String what) throws Exception {
     Files.writeString(journal, "curator " + recipe + " " + what + "\n", StandardOpenOption.APPEND);
   }

@@ -1,4 +1,5 @@
-"""Takes part in recipes with kazoo: participant.py CONNECT_STRING JOURNAL ROUNDS. Its journal is read by shared-recipes.spec.ts.
+"""Runs recipes with kazoo: participant.py CONNECT_STRING JOURNAL ROUNDS.
+shared-recipes.spec.ts checks the journal.
 
 kazoo's own names differ from Curator's, so its lock is told the names of the line that it stands in.
 """
@@ -18,7 +19,7 @@ from kazoo.recipe.lock import Lock
 
 
 def lock_of(own, others):
-    """A lock of kazoo whose znodes have one name, and that waits for those with others."""
+    """A kazoo lock with a given znode name, which also waits for znodes with other names."""
 
     class NamedLock(Lock):
         _NODE_NAME = own
@@ -43,7 +44,7 @@ LATCH = lock_of("latch-", ["latch-"])
 
 
 class Permits:
-    """Curator's semaphore by kazoo's client: who has the lock takes a lease once fewer than all are there."""
+    """Curator's semaphore on kazoo: the lock holder takes a lease as soon as one is free."""
 
     def __init__(self, client, path, permits):
         self.client, self.path, self.permits = client, path, permits
@@ -60,7 +61,7 @@ class Permits:
 
 
 class Items:
-    """ZooKeeper's recipe for queues by kazoo's client."""
+    """ZooKeeper's queue recipe on kazoo."""
 
     def __init__(self, client, path):
         self.client, self.path = client, path
@@ -84,7 +85,7 @@ hosts, journal, rounds = sys.argv[1], os.open(sys.argv[2], os.O_WRONLY | os.O_AP
 
 
 def note(recipe, what):
-    """Appends a line. All participants append to one file, so its order is that of what they did."""
+    """Appends a line. All participants share the file, so it shows the order of their actions."""
     os.write(journal, ("kazoo %s %s\n" % (recipe, what)).encode())
 
 
@@ -95,7 +96,7 @@ def hold(recipe, how):
 
 
 def meet(recipe):
-    """Waits until all three programs begin with a recipe, so that they want it at the same time."""
+    """Waits until all three programs reach a recipe, so that they contend for it."""
     note(recipe, "begins")
     while True:
         with open(sys.argv[2]) as lines:

@@ -425,10 +425,13 @@ importers:
       '@quorate/zab':
         specifier: workspace:*
         version: link:../zab
-    devDependencies:
       quorate:
         specifier: workspace:*
         version: link:../quorate
+    devDependencies:
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
 
   packages/tree:
     dependencies:

@@ -6,7 +6,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { filesIn, folders, run, sources, withImports, writeDeclarations } from './declarations.mjs';
+import { filesIn, folders, run, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
@@ -21,8 +21,13 @@ buildTypes();
 
 async function buildCode() {
   const { build, transform } = await import('esbuild');
+  const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   await build({
-    entryPoints: { ...Object.fromEntries(folders.map((name) => [name, `packages/${name}/src/index.ts`])), bin: 'packages/cli/src/bin.ts' },
+    entryPoints: {
+      ...Object.fromEntries(folders.map((name) => [name, `packages/${name}/src/index.ts`])),
+      ...Object.fromEntries(subpaths.map(({ folder, name, source }) => [`${folder}-${name}`, source])),
+      bin: 'packages/cli/src/bin.ts',
+    },
     outdir: 'dist/esm',
     format: 'esm',
     platform: 'node',
@@ -30,7 +35,7 @@ async function buildCode() {
     bundle: true,
     splitting: true,
     alias: sources,
-    external: Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).dependencies),
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
   });
   mkdirSync('dist/cjs');
   writeFileSync('dist/cjs/package.json', '{ "type": "commonjs" }\n');

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { folders, withImports, writeDeclarations } from './declarations.mjs';
+import { folders, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
@@ -15,36 +15,38 @@ await Promise.all(folders.map(buildPackage));
 /** @param {string} folder */
 async function buildPackage(folder) {
   const home = join('packages', folder);
-  const { dependencies = {} } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
-  const entries = ['index', 'bin'].filter((name) => existsSync(join(home, 'src', `${name}.ts`)));
+  const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
+  const imported = ['index', ...subpaths.filter((subpath) => subpath.folder === folder).map(({ name }) => `${name}/index`)];
+  const entries = [...imported, 'bin'].filter((name) => existsSync(join(home, 'src', `${name}.ts`)));
   /** @type {import('esbuild').BuildOptions} */
   const options = {
     bundle: true,
     platform: 'node',
     target: 'es2022',
     // Development dependencies are bundled.
-    external: Object.keys(dependencies),
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
     outdir: join(home, 'dist'),
   };
   rmSync(join(home, 'dist'), { recursive: true, force: true });
   await build({ ...options, entryPoints: entries.map((name) => join(home, 'src', `${name}.ts`)), format: 'esm', splitting: true });
   await build({
     ...options,
-    entryPoints: [join(home, 'src/index.ts')],
+    entryPoints: imported.map((name) => join(home, 'src', `${name}.ts`)),
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     define: { 'import.meta.url': '__filename' },
   });
-  copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'));
+  copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'), imported);
 }
 
 /**
- * Copies the declarations that index imports, directly or not, as ESM and as CommonJS.
+ * Copies the declarations that the entries import, directly or not, as ESM and as CommonJS.
  * @param {string} from
  * @param {string} to
+ * @param {readonly string[]} entries
  */
-function copyDeclarations(from, to) {
-  const reached = new Set([join(from, 'index.d.ts')]);
+function copyDeclarations(from, to, entries) {
+  const reached = new Set(entries.map((name) => join(from, `${name}.d.ts`)));
   for (const file of reached) {
     const target = join(to, relative(from, file));
     mkdirSync(dirname(target), { recursive: true });

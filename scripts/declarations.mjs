@@ -6,6 +6,9 @@ import { join } from 'node:path';
 /** The folder names of all packages. */
 export const folders = readdirSync(new URL('../packages', import.meta.url)).sort();
 
+/** The additional entry points of packages, such as `@quorate/testkit/fast-check`. */
+export const subpaths = [{ folder: 'testkit', name: 'fast-check', source: './packages/testkit/src/fast-check/index.ts' }];
+
 /** The entry point of every package, by npm name. */
 export const sources = Object.fromEntries(
   folders.map((folder) => [folder === 'quorate' ? folder : `@quorate/${folder}`, `./packages/${folder}/src/index.ts`]),
@@ -30,7 +33,7 @@ export function writeDeclarations(outDir) {
       paths: Object.fromEntries(Object.entries(sources).map(([name, source]) => [name, [source]])),
     },
     include: [],
-    files: [...Object.values(sources), './.config/web.d.ts'],
+    files: [...Object.values(sources), ...subpaths.map(({ source }) => source), './.config/web.d.ts'],
   };
   writeFileSync(config, JSON.stringify(options));
   try {

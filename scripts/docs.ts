@@ -6,6 +6,7 @@ import { cpSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Application, type Context, Converter, type DocumentReflection, type ProjectReflection } from 'typedoc';
+import { subpaths } from './declarations.mjs';
 
 const SITE = 'docs/dist';
 
@@ -15,7 +16,7 @@ const packages = readdirSync('packages').filter((name) => existsSync(`packages/$
 
 const application = await Application.bootstrapWithPlugins({
   name: 'Quorate',
-  entryPoints: packages.map((name) => `packages/${name}/src/index.ts`),
+  entryPoints: [...packages.map((name) => `packages/${name}/src/index.ts`), ...subpaths.map(({ source }) => source)],
   tsconfig: 'tsconfig.json',
   // `npm run typecheck` checks the types, with the settings of each package.
   skipErrorChecking: true,
@@ -36,7 +37,7 @@ application.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_, document: Document
 });
 application.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) => {
   for (const module of project.children ?? []) {
-    const name = module.name.replace(/\/src$/, '');
+    const name = module.name.replace('/src', '');
     module.name = name === 'quorate' ? name : `@quorate/${name}`;
   }
 });

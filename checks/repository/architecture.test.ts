@@ -9,6 +9,7 @@ const folders = Object.keys(packages);
 interface Manifest {
   readonly name: string;
   readonly version: string;
+  readonly exports: Readonly<Record<string, unknown>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly peerDependencies?: Readonly<Record<string, string>>;
 }
@@ -121,5 +122,8 @@ test('the root package exports every package and depends on all their libraries'
     Object.entries(manifestOf(folder).dependencies ?? {}).filter(([, version]) => !version.startsWith('workspace:')),
   );
   expect(dependencies).toEqual(Object.fromEntries(libraries));
-  expect(Object.keys(exports).sort()).toEqual(folders.map((folder) => (folder === 'quorate' ? '.' : `./${folder}`)).sort());
+  const entries = folders.flatMap((folder) =>
+    Object.keys(manifestOf(folder).exports).map((entry) => (folder === 'quorate' ? entry : `./${folder}${entry.slice(1)}`)),
+  );
+  expect(Object.keys(exports).sort()).toEqual(entries.sort());
 });

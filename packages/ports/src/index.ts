@@ -3,7 +3,7 @@ export { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile,
 export { type DiskCall, type DiskFault, MemoryDisk, type MemoryDiskOptions, type Unflushed } from './memory-disk.js';
 export { type DiagnosticsChannel, diagnosticsChannel, type TracingChannel, tracingChannel } from './platform/diagnostics.js';
 export { allowManyListeners } from './platform/many-listeners.js';
-export { realClock } from './platform/real-clock.js';
+export { macrotask, realClock } from './platform/real-clock.js';
 export { realRandom } from './platform/real-random.js';
 export { oneIn, type Random, randomBelow } from './random.js';
 export { SeededRandom } from './seeded-random.js';

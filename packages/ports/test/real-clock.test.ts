@@ -57,6 +57,7 @@ test('monotonic time ascends and wall time is whole milliseconds of today', () =
 
 describe('fake timers of a test runner', () => {
   afterEach(() => {
+    vi.unstubAllGlobals();
     vi.useRealTimers();
     // Test files share modules: the next one must not get a clock that has seen the fake timers.
     vi.resetModules();
@@ -78,8 +79,21 @@ describe('fake timers of a test runner', () => {
     expect(realClock.wallNow()).toBeGreaterThanOrEqual(wallBefore);
   });
 
+  test('a clock that is loaded while the timers are faked uses the real time', async () => {
+    vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'setImmediate', 'queueMicrotask', 'performance', 'Date'] });
+    vi.resetModules();
+    const { realClock: clock, macrotask } = await import('@quorate/ports');
+    const before = clock.now();
+    expect(clock.wallNow()).toBeGreaterThan(0);
+    await new Promise<void>((resolve) => clock.defer(() => macrotask(() => clock.setTimer(1, resolve))));
+    expect(clock.now()).toBeGreaterThan(before);
+  });
+
   test('a timer of more than 2^31 − 1 ms does not fire at once, and can be cancelled in any leg', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    // Bound copies hide that they are fakes, so the clock uses them.
+    vi.stubGlobal('setTimeout', setTimeout.bind(globalThis));
+    vi.stubGlobal('clearTimeout', clearTimeout.bind(globalThis));
     vi.resetModules();
     const { realClock: fakedClock } = await import('@quorate/ports');
     const fired: string[] = [];

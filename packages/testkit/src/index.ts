@@ -54,6 +54,7 @@ export {
 } from './scenario/run-with-interruptions.js';
 export type { Actor, CastOptions, Part, Scenario, Stage } from './scenario/scenario.js';
 export type { Interruption } from './scenario/scenario-run.js';
+export { type VirtualEnsemble, virtualEnsemble } from './scenario/virtual-ensemble.js';
 export { OUTAGE_TICKS_MAX } from './simulation/availability.js';
 export type { Knobs } from './simulation/knobs.js';
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';

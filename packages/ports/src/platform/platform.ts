@@ -1,6 +1,7 @@
 /** The part of the platform that the real ports use. Every runtime that Quorate names has it. */
 interface Platform {
   readonly performance: { now(): number };
+  readonly Date: { now(): number };
   readonly crypto: { getRandomValues<T extends Uint32Array>(array: T): T };
   setTimeout(task: () => void, delayMs: number): unknown;
   clearTimeout(timer: unknown): void;
@@ -25,10 +26,21 @@ export const platform = globalThis as unknown as Platform;
  * would wait for ever for a timer that the fake never calls, also after the fake has gone.
  */
 export const time = {
-  monotonicNow: platform.performance.now.bind(platform.performance),
-  wallNow: Date.now,
-  setTimeout: platform.setTimeout.bind(platform),
-  clearTimeout: platform.clearTimeout.bind(platform),
-  queueMicrotask: platform.queueMicrotask.bind(platform),
-  setImmediate: platform.setImmediate?.bind(platform),
+  monotonicNow: unfaked('performance').now.bind(unfaked('performance')),
+  wallNow: unfaked('Date').now,
+  setTimeout: unfaked('setTimeout').bind(platform),
+  clearTimeout: unfaked('clearTimeout').bind(platform),
+  queueMicrotask: unfaked('queueMicrotask').bind(platform),
+  // Jest's jsdom hides this global, and a timer in its place takes a millisecond each time.
+  setImmediate:
+    unfaked('setImmediate')?.bind(platform) ?? (platform.process?.getBuiltinModule?.('node:timers') as Platform | undefined)?.setImmediate,
 } as const;
+
+/**
+ * Returns the real global even if it was faked before this module was loaded. Jest, Vitest and Sinon
+ * all use @sinonjs/fake-timers, which keeps the original of `name` in `fake.clock._name`.
+ */
+function unfaked<Name extends keyof Platform>(name: Name): Platform[Name] {
+  const fake = platform[name] as { clock?: Record<string, Platform[Name]> } | undefined;
+  return fake?.clock?.[`_${name}`] ?? platform[name];
+}

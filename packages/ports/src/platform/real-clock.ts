@@ -86,7 +86,8 @@ function createRealClock(): Clock {
   };
 }
 
-function macrotask(task: () => void): void {
+/** Runs a task in a later turn of the event loop, after all pending callbacks of promises. */
+export function macrotask(task: () => void): void {
   if (time.setImmediate) time.setImmediate(task);
   else time.setTimeout(task, 0);
 }

@@ -34,6 +34,10 @@ export class ActorConnector implements Connector {
     this.#options = options;
   }
 
+  get isHeldUp(): boolean {
+    return this.#heldUp !== undefined;
+  }
+
   connect(index: number, handler: ConnectionHandler): Connection {
     const connection = new ActorConnection(this.#options, handler, this.#open, (task) => this.#transmit(task));
     connection.dial(index);

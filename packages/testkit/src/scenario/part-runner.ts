@@ -31,6 +31,7 @@ export class PartRunner {
   /** The number of processes so far. */
   #processCount = 0;
   #requests = 0;
+  #plannedFate: Fate = 'pass';
   #process: ActorProcess | undefined;
   #over = new AbortController();
   #connector: ActorConnector | undefined;
@@ -70,6 +71,14 @@ export class PartRunner {
   }
 
   // Faults
+
+  get isIsolated(): boolean {
+    return this.#connector?.isHeldUp === true;
+  }
+
+  interruptNextRequest(fate: Fate): void {
+    this.#plannedFate = fate;
+  }
 
   cutConnections(): void {
     if (this.#process === undefined) return;
@@ -128,6 +137,7 @@ export class PartRunner {
 
   /** Ends all faults of the process, and tells the part to come to its end. */
   finish(): void {
+    this.#plannedFate = 'pass';
     this.#endIsolation();
     this.#resume();
     const over = this.#over;
@@ -205,7 +215,7 @@ export class PartRunner {
     // If the session ends, the calls that were under way may also reject with CONNECTION_LOSS.
     const hasExpired = isZooKeeperError(error) && (client === undefined || isFinal(client.state));
     if (!hasExpired) {
-      this.#run.fail('UnexpectedException', `${this.id}: ${(error as Error).stack ?? String(error)}`);
+      this.#run.failWith(error, `${this.id}: `);
       return;
     }
     this.#run.note(`${this.id} has lost its session`);
@@ -229,8 +239,10 @@ export class PartRunner {
 
   #nextFate(): Fate {
     const { interruption } = this.#run;
+    const planned = this.#plannedFate;
+    this.#plannedFate = 'pass';
     this.#requests++;
-    return interruption?.part === this.name && interruption.request === this.#requests ? interruption.fate : 'pass';
+    return interruption?.part === this.name && interruption.request === this.#requests ? interruption.fate : planned;
   }
 }
 
@@ -264,6 +276,10 @@ class ProcessActor implements Actor {
 
   get name(): string {
     return this.id.slice(0, this.id.lastIndexOf('#'));
+  }
+
+  get isRunning(): boolean {
+    return !this.#process.isPaused && this.diedAtMs === undefined;
   }
 
   get diedAtMs(): number | undefined {

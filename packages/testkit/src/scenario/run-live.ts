@@ -38,11 +38,11 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
   const verdict = new Verdict();
   const record: string[] = [];
   const startedAt = clock.now();
-  const run = new ScenarioRun({
+  const run: ScenarioRun = new ScenarioRun({
     ...{ clock, streams, verdict, sessionTimeoutMs },
     connector: () => connector,
     expire: (client) => endSession(client, connector),
-    onTaskRun: () => {},
+    onTaskRun: () => run.checkRules(),
     note: (text) => record.push(`${(clock.now() - startedAt).toFixed(1).padStart(9)}  ${text}`),
   });
   const faults = new ClientFaults({ clock, random: streams.stream('misfortune'), run });
@@ -61,10 +61,11 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
       resolve();
     };
     run.onFailure = end;
-    scenario.play(run).then(end, (error: Error) => run.fail('UnexpectedException', error.stack ?? String(error)));
+    scenario.play(run).then(end, (error) => run.failWith(error));
   });
   over.cancel();
   faults.end();
+  run.checkRules();
   run.endProcesses();
   return { violation: verdict.violation, faults: faults.count, sometimes: run.conditions, record };
 }

@@ -41,6 +41,7 @@ export class ScenarioRun implements Stage {
   readonly #runners: PartRunner[] = [];
   #isOver = false;
   readonly #seen = new Map<string, number>();
+  readonly #rules: { readonly rule: string; readonly check: () => unknown }[] = [];
   interruption: Interruption | undefined;
   /** Called when an actor has called `tempt`. */
   onTempted: ((runner: PartRunner) => void) | undefined;
@@ -79,28 +80,50 @@ export class ScenarioRun implements Stage {
     return [...this.#seen];
   }
 
-  now(): number {
-    return this.#environment.clock.now();
-  }
+  // The functions of `Stage` are bound, so that a scenario can destructure them.
 
-  cast(name: string, part: Part, options: CastOptions = {}): Promise<void> {
+  readonly now = (): number => this.#environment.clock.now();
+
+  readonly cast = (name: string, part: Part, options: CastOptions = {}): Promise<void> => {
     const runner = new PartRunner({ name, part, options, environment: this.#environment, run: this });
     this.#runners.push(runner);
     return runner.run();
-  }
+  };
 
-  fail(property: string, message: string): void {
-    this.note(`** ${property}: ${message}`);
+  readonly always = (rule: string, check: () => unknown): void => {
+    this.#rules.push({ rule, check });
+  };
+
+  readonly fail = (property: string, message: string): void => {
+    // Only the first line, because a stack trace would make the hash depend on the caller.
+    this.note(`** ${property}: ${message.split('\n', 1)[0]}`);
     this.#environment.verdict.fail(property, message);
     this.onFailure?.();
-  }
+  };
 
-  note(text: string): void {
-    this.#environment.note(text);
-  }
+  readonly note = (text: string): void => this.#environment.note(text);
 
-  seen(condition: string): void {
+  readonly seen = (condition: string): void => {
     this.#seen.set(condition, (this.#seen.get(condition) ?? 0) + 1);
+  };
+
+  /** Fails the run because of an exception that the scenario did not handle. */
+  failWith(error: unknown, prefix = ''): void {
+    this.fail('UnexpectedException', prefix + ((error as Error | undefined)?.stack ?? String(error)));
+  }
+
+  /** Evaluates the rules that were given to `always`. */
+  checkRules(): void {
+    for (const { rule, check } of this.#rules) {
+      if (!this.#environment.verdict.isClean) return;
+      try {
+        const result = check();
+        if (result === false) this.fail(rule, 'its check returned false');
+        else if (result instanceof Promise) this.fail(rule, 'its check returned a promise, but must be synchronous');
+      } catch (error) {
+        this.fail(rule, (error as Error | undefined)?.message ?? String(error));
+      }
+    }
   }
 
   /** Ends all faults of processes, and tells every part to come to its end. */
@@ -110,8 +133,9 @@ export class ScenarioRun implements Stage {
     for (const runner of this.#runners) runner.finish();
   }
 
-  /** Ends the processes that are left. */
+  /** Ends the processes that are left, and stops checking the rules about them. */
   endProcesses(): void {
+    this.#rules.length = 0;
     for (const runner of this.#runners) runner.endProcess();
   }
 }

@@ -9,7 +9,8 @@
  * crash and are partitioned. If the process of a part has died, or its session has ended, the part
  * runs again from its beginning in a new process, until one of these runs returns.
  *
- * The same scenario can be run in three ways:
+ * The same scenario can be run in four ways:
+ * - `underFaults` runs it under schedules of faults, and shrinks a schedule that makes it fail.
  * - `runSimulated` runs it with simulated servers, under simulated faults, in virtual time. The
  *   same seed gives the same run.
  * - `runWithInterruptions` runs it without faults, once for each request that a part sends. At that
@@ -21,7 +22,7 @@
  * - It takes time and random numbers only from the stage and the actor.
  * - It awaits nothing but the library, `actor.pause`, and what follows from these.
  * - Each part returns soon after `actor.over` has aborted.
- * - It calls `stage.fail` if something does not hold.
+ * - It states its rules with `stage.always`, or calls `stage.fail` if something does not hold.
  *
  * The code of a process that has died does not go on: its promises stay pending for ever.
  *
@@ -73,6 +74,11 @@ export interface Stage {
    * resolve if the scenario has failed.
    */
   cast(name: string, part: Part, options?: CastOptions): Promise<void>;
+  /**
+   * Adds a rule that is checked whenever a part has run and is waiting again. The rule is violated
+   * if `check` returns false or throws. `check` must be synchronous.
+   */
+  always(rule: string, check: () => unknown): void;
   /** Reports that something does not hold. The first failure counts, and ends the run. */
   fail(property: string, message: string): void;
   /** Adds a line to the record, which a failure shows and the hash of a simulated run covers. */
@@ -107,6 +113,8 @@ export interface Actor {
   readonly random: Random;
   /** A signal that aborts when all faults have ended and the part has to come to its end. */
   readonly over: AbortSignal;
+  /** True unless the process is paused or has died. */
+  readonly isRunning: boolean;
   /** The time of the stage at which the process died; undefined while it lives. */
   readonly diedAtMs: number | undefined;
   /**

@@ -1,20 +1,38 @@
 /** Whole servers for a scenario: the shipped ones, over the simulated network and its disks. */
 import type { Connector } from '@quorate/client';
-import type { Random, VirtualClock } from '@quorate/ports';
+import type { Clock, Random, VirtualClock } from '@quorate/ports';
 import type { ClientMessage, ServerMessage, Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
-import type { Effect, Sid, Status } from '@quorate/zab';
+import type { ByteTransport, Effect, Sid, Status, Transport } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
-import type { Knobs } from '../simulation/knobs.js';
-import { type EnsembleObserver, type Machine, type MachineContext, SimEnsemble } from '../simulation/sim-ensemble.js';
+import { ZabChecker } from '../check/zab-checker.js';
+import { EnsembleRecorder } from '../simulation/ensemble-recorder.js';
+import { configOf, type Knobs } from '../simulation/knobs.js';
+import { type Machine, type MachineContext, SimEnsemble } from '../simulation/sim-ensemble.js';
+import { Sometimes } from '../simulation/sometimes.js';
 import type { Trace } from '../trace/trace.js';
 import { between, chance, millis, type RandomStreams } from '../world/random-streams.js';
+import { SimByteTransport } from '../world/sim-byte-transport.js';
 import type { SimNetwork } from '../world/sim-network.js';
 import { SimProcess } from '../world/sim-process.js';
 import { hostOf } from '../world/sim-transport.js';
 import type { StreamEnd } from '../world/stream.js';
 
+/** Creates the transport of a server. Called each time the server starts. */
+export type TransportFactory = (context: TransportContext) => Transport;
+
+/** The simulated ports on which a custom transport is built. */
+export interface TransportContext {
+  readonly sid: Sid;
+  /** Byte streams to the other servers. Like TCP, they split and join writes at any position. */
+  readonly bytes: ByteTransport;
+  /** The clock of the server's process. Its timers wait during a pause and end with a crash. */
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
 export interface SimulatedServersOptions {
+  readonly transport: TransportFactory | undefined;
   readonly knobs: Knobs;
   readonly clock: VirtualClock;
   readonly streams: RandomStreams;
@@ -25,26 +43,33 @@ export interface SimulatedServersOptions {
   readonly onEffect: (sid: Sid, effect: Effect) => void;
 }
 
-/** Returns an ensemble. Its clients use the same network. */
-export function simulateServers({ trace, verdict, onEffect, ...options }: SimulatedServersOptions): SimEnsemble<SimulatedServer> {
-  const nothing = (): void => {};
-  const observer: EnsembleObserver = {
-    onInput: (sid, input) => trace.onInput(sid, input),
-    onEffect: (sid, effect) => {
-      trace.onEffect(sid, effect);
-      onEffect(sid, effect);
+/** Returns an ensemble that the checkers of Zab watch. Its clients use the same network. */
+export function simulateServers({
+  trace,
+  verdict,
+  onEffect,
+  transport,
+  ...options
+}: SimulatedServersOptions): SimEnsemble<SimulatedServer> {
+  const { knobs, network } = options;
+  const random = options.streams.stream('custom transport');
+  const checker = new ZabChecker({
+    config: configOf(knobs),
+    verdict,
+    clockOf: (sid) => ensemble.clockOf(sid),
+    epochTxnsMax: knobs.limits.epochTxnsMax,
+  });
+  const ensemble: SimEnsemble<SimulatedServer> = new SimEnsemble({
+    ...options,
+    observer: new EnsembleRecorder({ trace, checker, verdict, onEffect, sometimes: new Sometimes(), channelsAreLegal: true }),
+    createMachine: (context) => {
+      if (transport === undefined) return new SimulatedServer(context, network);
+      const { sid, process } = context;
+      const bytes = new SimByteTransport({ sid, network, process, random });
+      return new SimulatedServer({ ...context, transport: transport({ sid, bytes, clock: process, random }) }, network);
     },
-    onDown: (sid) => trace.recorder?.onDown(sid),
-    onFailure: (sid, error) => verdict.fail('UnexpectedException', `server ${sid} stopped by itself: ${error.stack ?? error.message}`),
-    onSpoilt: nothing,
-    onViolation: nothing,
-    onFlushed: (sid, order) => trace.recorder?.onFlushed(sid, order),
-    onSnapshotSaved: nothing,
-    onStoreLost: nothing,
-    onRecovered: (sid, image) => trace.recorder?.onRecovered(sid, image),
-    onPowerLost: nothing,
-  };
-  return new SimEnsemble({ ...options, observer, createMachine: (context) => new SimulatedServer(context, options.network) });
+  });
+  return ensemble;
 }
 
 /** Returns a host's connector to the servers. The faults of its process are up to the caller. */

@@ -1,0 +1,73 @@
+import { checkOption, checkWholeOption } from '@quorate/server';
+import * as fc from 'fast-check';
+import { checkFaultType } from '../faults/check-schedule.js';
+import { RUN_MS, SERVERS, SERVERS_MAX } from '../faults/run-schedule.js';
+import type { Fault, FaultSchedule, ServerTarget } from '../faults/schedule.js';
+
+export interface FaultSchedulesOptions {
+  /** The number of servers that faults may name; 3 if absent. */
+  readonly servers?: number | undefined;
+  /** The largest number of faults in a schedule; 8 if absent. */
+  readonly faultsMax?: number | undefined;
+  /** The latest time at which a fault begins, in virtual milliseconds; 5,000 if absent. */
+  readonly withinMs?: number | undefined;
+  /** The types of faults to draw; all if absent. */
+  readonly only?: readonly Fault['type'][] | undefined;
+  /** The types of faults to leave out. */
+  readonly except?: readonly Fault['type'][] | undefined;
+}
+
+/**
+ * Returns an arbitrary of schedules, sorted by time. Faults may overlap.
+ *
+ * @throws TypeError for an invalid option.
+ */
+export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrary<FaultSchedule> {
+  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, only, except = [], ...rest } = options;
+  const [unknown] = Object.keys(rest);
+  if (unknown !== undefined) throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, only and except`);
+  checkWholeOption('servers', servers, [1, SERVERS_MAX]);
+  checkWholeOption('faultsMax', faultsMax, [1, 1000]);
+  checkWholeOption('withinMs', withinMs, [0, 1e9]);
+  for (const type of [...(only ?? []), ...except]) checkFaultType(type, 'each item of only and except');
+  const fields = fieldsByType(servers);
+  const types = (only ?? (Object.keys(fields) as Fault['type'][])).filter((type) => !except.includes(type));
+  checkOption(types.length > 0, 'the number of fault types that only and except leave', '1 or more', 0);
+  const faults = types.map(
+    (type) =>
+      fc.record({ atMs: fc.nat(withinMs), type: fc.constant(type), ...fields[type] }, { noNullPrototype: true }) as fc.Arbitrary<Fault>,
+  );
+  return fc
+    .array(fc.oneof(...faults), { maxLength: faultsMax, size: 'max' })
+    .map((schedule) => schedule.toSorted((a, b) => a.atMs - b.atMs));
+}
+
+type Fields<F> = { readonly [K in Exclude<keyof F, 'atMs' | 'type'>]: fc.Arbitrary<F[K]> };
+
+function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fields<F> } {
+  const server: fc.Arbitrary<ServerTarget> = fc.oneof(fc.constant('leader' as const), {
+    weight: 2,
+    arbitrary: fc.integer({ min: 1, max: servers }),
+  });
+  // An index wraps around, and 60 divides evenly among up to six programs.
+  const program = fc.nat(59);
+  // Half of the faults are shorter than a session timeout, and half outlast it.
+  const forMs = fc.oneof(fc.integer({ min: 1, max: 2_000 }), fc.integer({ min: 2_000, max: 5_000 }));
+  return {
+    crash: { server, forMs },
+    restart: { server },
+    pause: { server, forMs },
+    partition: { servers: fc.uniqueArray(server, { minLength: 1, maxLength: Math.max(1, servers >> 1) }), forMs },
+    cut: { from: server, to: server, forMs },
+    slowDisk: { server, factor: fc.constantFrom(10, 100, 1000), forMs },
+    fullDisk: { server, forMs },
+    heal: {},
+    crashProgram: { program },
+    pauseProgram: { program, forMs },
+    isolateProgram: { program, forMs },
+    disconnect: { program },
+    loseRequest: { program },
+    loseReply: { program },
+    expireSession: { program },
+  };
+}

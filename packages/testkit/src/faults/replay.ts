@@ -1,0 +1,42 @@
+import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from './run-schedule.js';
+import { type FaultSchedule, formatReplay, literal } from './schedule.js';
+
+/** A rule was violated. The message contains the code that reproduces the violation. */
+export class ViolationError extends Error {
+  override readonly name = 'ViolationError';
+  readonly #run: FaultRun;
+
+  /** @param origin a sentence that says how the schedule was found. */
+  constructor(run: FaultRun, origin = '') {
+    const { violation, virtualMs, schedule } = run;
+    const headline = `"${violation?.property}" was violated at ${Math.round(virtualMs)} ms: ${violation?.message}`;
+    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule)].join('\n\n'));
+    this.#run = run;
+  }
+
+  /** The failed run. This is a getter so that test runners do not print all of its events. */
+  get run(): FaultRun {
+    return this.#run;
+  }
+}
+
+/**
+ * Runs exactly this schedule, once, in virtual time.
+ *
+ * @throws ViolationError if a rule is violated; TypeError for an invalid fault or option.
+ */
+export async function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
+  checkFaultOptions(options);
+  const run = await runSchedule(schedule, options);
+  if (run.violation !== undefined) throw new ViolationError(run);
+  checkProgramNames(run);
+  return run;
+}
+
+/** Throws a TypeError if a fault names an unknown program, so that a rename cannot disarm a test. */
+export function checkProgramNames({ schedule, programs }: FaultRun): void {
+  for (const fault of schedule) {
+    if ('program' in fault && typeof fault.program === 'string' && !programs.includes(fault.program))
+      throw new TypeError(`the program of a fault must be one of ${literal(programs)}, not ${literal(fault.program)}`);
+  }
+}

@@ -1,0 +1,121 @@
+/** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
+import { checkOption, checkWholeOption } from '@quorate/server';
+import type { Violation } from '../check/verdict.js';
+import { scenarioKnobs } from '../scenario/run-simulated.js';
+import type { Stage } from '../scenario/scenario.js';
+import { ENDING_MS, ScenarioSimulator } from '../scenario/scenario-simulator.js';
+import type { TransportFactory } from '../scenario/simulated-servers.js';
+import type { Knobs } from '../simulation/knobs.js';
+import { checkSchedule } from './check-schedule.js';
+import { FaultInjector } from './fault-injector.js';
+import type { FaultSchedule } from './schedule.js';
+import { writeAndVerify } from './write-and-verify.js';
+
+/** The system under test: programs, a transport, or both. */
+export interface FaultOptions {
+  /**
+   * Starts the programs with `stage.cast`, and resolves when they have returned. It is called once
+   * for each run, so it must create its own state. If absent, two programs write and verify znodes.
+   */
+  readonly play?: ((stage: Stage) => Promise<void>) | undefined;
+  /** The transport between the servers; the simulator's own if absent. */
+  readonly transport?: TransportFactory | undefined;
+  /** The number of servers, 1 to 9; 3 if absent. */
+  readonly servers?: number | undefined;
+  /**
+   * The virtual time after which `actor.over` aborts, in milliseconds; 5,000 if absent. A run always
+   * continues for one session timeout (2,000 ms) after its last fault.
+   */
+  readonly runMs?: number | undefined;
+  /** The number of schedules that `underFaults` draws from an arbitrary; 100 if absent. */
+  readonly runs?: number | undefined;
+  /** The seed with which `underFaults` draws them; fast-check chooses one if absent. */
+  readonly seed?: number | undefined;
+}
+
+/** The outcome of one run. */
+export interface FaultRun {
+  readonly schedule: FaultSchedule;
+  /** The names of the programs that faults could affect. */
+  readonly programs: readonly string[];
+  /** The first rule that was violated; undefined if the run passed. */
+  readonly violation: Violation | undefined;
+  readonly virtualMs: number;
+  /** A hash of all events. It differs between two runs of a schedule only if the test does. */
+  readonly traceHash: string;
+}
+
+export const SERVERS = 3;
+export const SERVERS_MAX = 9;
+export const RUN_MS = 5_000;
+const TICK_TIME_MS = 100;
+const SESSION_TIMEOUT_MS = 2_000;
+
+/** Throws a TypeError for an option that is unknown or invalid. */
+export function checkFaultOptions(options: FaultOptions): void {
+  checkOption((options?.play ?? options?.transport) !== undefined, 'options', 'an object with play, transport or both', options);
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined) continue;
+    if (name === 'play' || name === 'transport') checkOption(typeof value === 'function', name, 'a function', value);
+    else if (name === 'servers') checkWholeOption(name, value, [1, SERVERS_MAX]);
+    else if (name === 'runMs' || name === 'runs') checkWholeOption(name, value, [1, 1e9]);
+    else if (name === 'seed') checkOption(Number.isFinite(value), name, 'a number', value);
+    else throw new TypeError(`${name} is not an option: there are play, transport, servers, runMs, runs and seed`);
+  }
+}
+
+/** Runs a schedule once. A violation is part of the result, not an exception. */
+export async function runSchedule(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
+  const { play = writeAndVerify, transport, servers = SERVERS } = options;
+  checkSchedule(schedule, servers);
+  const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 256 });
+  const injector = new FaultInjector(schedule, world);
+  await world.run({ play }, injector);
+  if (world.verdict.isClean) await awaitRecovery(world);
+  return {
+    schedule: injector.schedule,
+    violation: world.verdict.violation,
+    virtualMs: world.clock.now(),
+    traceHash: world.trace.hash,
+    programs: world.stage.vulnerable.map(({ name }) => name),
+  };
+}
+
+/** Fails the run unless every server serves again, with the same transactions as the others. */
+async function awaitRecovery(world: ScenarioSimulator): Promise<void> {
+  const { ensemble, clock, stage, verdict } = world;
+  const lagging = (): readonly number[] => {
+    const newest = Math.max(...ensemble.sids.map((sid) => ensemble.machine(sid)?.lastZxid ?? 0));
+    return ensemble.sids.filter((sid) => !ensemble.machine(sid)?.status.serving || ensemble.machine(sid)?.lastZxid !== newest);
+  };
+  await world.runUntil(() => lagging().length === 0, clock.now() + ENDING_MS);
+  if (verdict.isClean && lagging().length > 0)
+    stage.fail('Recovery', `S${lagging().join(' and S')} did not catch up within ${ENDING_MS} ms after the last fault`);
+}
+
+/** Returns a world without jitter or loss, so that a failure is explained by its schedule. */
+function steadyKnobs(schedule: FaultSchedule, { servers = SERVERS, runMs = RUN_MS }: FaultOptions): Knobs {
+  const ends = schedule.map((fault) => fault.atMs + ('forMs' in fault ? (fault.forMs ?? 0) : 0));
+  return {
+    ...scenarioKnobs({ seed: 1, servers }),
+    runMs: Math.max(runMs, ...ends.map((endMs) => endMs + SESSION_TIMEOUT_MS)),
+    observers: 0,
+    weights: undefined,
+    tickTimeMs: TICK_TIME_MS,
+    initLimit: 10,
+    syncLimit: 4,
+    sessionTimeoutTicks: SESSION_TIMEOUT_MS / TICK_TIME_MS,
+    sweepEveryTicks: 10,
+    // A short log makes the leader send snapshots, which a transport has to carry as well.
+    snapshotEvery: 20,
+    limits: { committedLogTxns: 10 },
+    latencyMinMs: 1,
+    latencyMaxMs: 1,
+    latencySpikePermille: 0,
+    datagramLossPermille: 0,
+    datagramCopyPermille: 0,
+    datagramLatePermille: 0,
+    flushMinMs: 1,
+    flushMaxMs: 1,
+  };
+}

@@ -1,0 +1,47 @@
+/**
+ * Shrinks a failing schedule while the same rule keeps failing: fewer faults first, then earlier and
+ * shorter ones, at round times. No single fault can be removed from the result, unless the limit of
+ * runs was reached.
+ */
+import type { FaultRun } from './run-schedule.js';
+import type { Fault, FaultSchedule } from './schedule.js';
+
+const RUNS_MAX = 300;
+
+/** Returns the simplest run that violates the same rule as `failed`. */
+export async function shrinkSchedule(failed: FaultRun, run: (schedule: FaultSchedule) => Promise<FaultRun>): Promise<FaultRun> {
+  const tried = new Set([JSON.stringify(failed.schedule)]);
+  const simplify = async (best: FaultRun): Promise<FaultRun> => {
+    for (const schedule of simplerSchedules(best)) {
+      if (tried.size > RUNS_MAX) break;
+      const key = JSON.stringify(schedule);
+      if (tried.has(key)) continue;
+      tried.add(key);
+      const result = await run(schedule);
+      if (result.violation?.property === failed.violation?.property) return simplify(result);
+    }
+    return best;
+  };
+  return simplify(failed);
+}
+
+function* simplerSchedules({ schedule, virtualMs }: FaultRun): Generator<FaultSchedule> {
+  yield [];
+  yield schedule.filter(({ atMs }) => atMs <= virtualMs);
+  for (const fault of schedule) yield [fault];
+  for (const index of schedule.keys()) yield schedule.toSpliced(index, 1);
+  for (const [index, fault] of schedule.entries()) for (const simpler of simplerFaults(fault)) yield schedule.with(index, simpler);
+}
+
+function* simplerFaults(fault: Fault): Generator<Fault> {
+  for (const atMs of smallerTimes(fault.atMs)) yield { ...fault, atMs };
+  if ('forMs' in fault) for (const forMs of smallerTimes(fault.forMs ?? 0)) yield { ...fault, forMs };
+  if (fault.type === 'partition' && fault.servers.length > 1)
+    for (const index of fault.servers.keys()) yield { ...fault, servers: fault.servers.toSpliced(index, 1) };
+}
+
+/** Returns a few round times below `ms`. */
+function smallerTimes(ms: number): number[] {
+  const roundDown = (value: number, step: number): number => Math.floor(value / step) * step;
+  return [roundDown(ms / 2, 100), roundDown(ms - 1, 500), roundDown(ms, 100), roundDown(ms, 10)].filter((time) => time > 0 && time < ms);
+}

@@ -1,0 +1,126 @@
+/** The simulated world of one run of a scenario. The caller decides which faults happen in it. */
+import { VirtualClock } from '@quorate/ports';
+import type { Effect, Sid } from '@quorate/zab';
+import { Verdict } from '../check/verdict.js';
+import { climateOf, type Knobs } from '../simulation/knobs.js';
+import type { SimEnsemble } from '../simulation/sim-ensemble.js';
+import { Trace } from '../trace/trace.js';
+import { RandomStreams } from '../world/random-streams.js';
+import { SimNetwork } from '../world/sim-network.js';
+import { nextTurn } from './next-turn.js';
+import type { Scenario } from './scenario.js';
+import { ScenarioRun } from './scenario-run.js';
+import { type SimulatedServer, simulatedConnector, simulateServers, type TransportFactory } from './simulated-servers.js';
+
+export interface ScenarioSimulatorOptions {
+  readonly knobs: Knobs;
+  readonly eventsKept: number;
+  readonly turn?: (() => Promise<void>) | undefined;
+  readonly transport?: TransportFactory | undefined;
+  /** Called before a server performs an effect. */
+  readonly onEffect?: (sid: Sid, effect: Effect) => void;
+}
+
+/** The faults of a run. */
+export interface FaultSource {
+  start(): void;
+  /** Ends the faults that are in progress, and starts no more. */
+  end(): void;
+}
+
+/** The time that a scenario may take to finish after the last fault, in milliseconds. */
+export const ENDING_MS = 60_000;
+
+/** The number of tasks in one virtual second above which a run counts as an endless loop. */
+const TASKS_PER_SECOND_MAX = 500_000;
+
+export class ScenarioSimulator {
+  readonly clock = new VirtualClock();
+  readonly verdict = new Verdict();
+  readonly streams: RandomStreams;
+  readonly trace: Trace;
+  readonly network: SimNetwork;
+  readonly ensemble: SimEnsemble<SimulatedServer>;
+  readonly stage: ScenarioRun;
+  readonly #options: ScenarioSimulatorOptions;
+  /** True if a program has run since promises last had their turn. */
+  #hasRunProgram = false;
+  #tasks = 0;
+  #tasksCountedFromMs = 0;
+
+  constructor(options: ScenarioSimulatorOptions) {
+    const { knobs, transport, onEffect = () => {} } = options;
+    const { clock, verdict } = this;
+    const streams = new RandomStreams(knobs.seed);
+    const trace = new Trace(() => clock.now(), options.eventsKept);
+    const network = new SimNetwork({ clock, random: streams.stream('network'), climate: climateOf(knobs) });
+    const ensemble = simulateServers({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
+    this.#options = options;
+    this.streams = streams;
+    this.trace = trace;
+    this.network = network;
+    this.ensemble = ensemble;
+    this.stage = new ScenarioRun({
+      ...{ clock, streams, verdict, sessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs },
+      connector: (id) => simulatedConnector(network, id, { clock, sids: ensemble.sids }),
+      expire: ({ sessionId }) =>
+        ensemble.leader !== undefined && ensemble.machine(ensemble.leader)?.server.expireSession(sessionId) === true,
+      onTaskRun: () => {
+        this.#hasRunProgram = true;
+      },
+      note: (text) => trace.noteText(text),
+    });
+  }
+
+  /** Runs a scenario until it returns or fails. The outcome is in `verdict`. */
+  async run(scenario: Pick<Scenario, 'play'>, faults: FaultSource): Promise<void> {
+    const { stage, ensemble } = this;
+    const { runMs } = this.#options.knobs;
+    let hasReturned = false;
+    const play = async (): Promise<void> => {
+      for (const sid of ensemble.sids) ensemble.start(sid);
+      await scenario.play(stage);
+      hasReturned = true;
+    };
+    play().catch((error) => stage.failWith(error));
+    faults.start();
+    await this.runUntil(() => hasReturned, runMs);
+    if (this.verdict.isClean) {
+      faults.end();
+      stage.finish();
+      await this.runUntil(() => hasReturned, runMs + ENDING_MS);
+    }
+    if (this.verdict.isClean && !hasReturned)
+      stage.fail('Progress', `still running ${ENDING_MS} ms after the last fault: ${stage.unfinished.join(', ') || 'play'}`);
+    stage.endProcesses();
+  }
+
+  /** Runs tasks until `isDone` returns true, a rule is violated, or the deadline is reached. */
+  async runUntil(isDone: () => boolean, deadlineMs: number): Promise<void> {
+    const { turn = nextTurn, transport } = this.#options;
+    this.#hasRunProgram = true;
+    do {
+      // A custom transport may use promises in any task. Otherwise only the programs do.
+      if (!this.#hasRunProgram && transport === undefined) continue;
+      this.#hasRunProgram = false;
+      await turn();
+      this.stage.checkRules();
+    } while (this.verdict.isClean && !isDone() && this.#runNextTask(deadlineMs));
+  }
+
+  /** Runs one task. Returns false if none is due by the deadline, or if the task throws. */
+  #runNextTask(deadlineMs: number): boolean {
+    if (this.clock.now() >= this.#tasksCountedFromMs + 1000) {
+      this.#tasksCountedFromMs = this.clock.now();
+      this.#tasks = 0;
+    }
+    if (++this.#tasks > TASKS_PER_SECOND_MAX)
+      this.stage.fail('Progress', `more than ${TASKS_PER_SECOND_MAX} tasks in one virtual second: something loops without waiting`);
+    try {
+      return this.clock.step(deadlineMs);
+    } catch (error) {
+      this.stage.failWith(error);
+      return false;
+    }
+  }
+}

@@ -1,46 +1,29 @@
 /** Values of every kind that the protocol carries, for properties. */
 import fc from 'fast-check';
+import { bytes, int32, int64, nullableBytes, ordinaryZxid, requestsOf, text, zxid } from '../../../checks/harness/arbitraries.ts';
 import {
   type Acl,
   type ClientMessage,
   type ConnectRequest,
   type ConnectResponse,
   type EventMessage,
-  type MultiOp,
-  type MultiReadOp,
-  makeZxid,
   OpCode,
   type OpResult,
   type ReadResult,
   type ReplyMessage,
-  type Request,
   type Response,
   type Stat,
   type Txn,
   type TxnDigest,
   type TxnHeader,
-  type Zxid,
 } from '../src/index.js';
 
-/**
- * Settings for repeatable property runs. QUORATE_SEED changes the seed, and a failure prints it.
- */
+export { bytes, int32, int64, nullableBytes, ordinaryZxid, text, zxid };
+
+/** Settings for repeatable property runs. QUORATE_SEED changes the seed. */
 export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };
 
-export const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
-export const int64 = fc.oneof(fc.constant(0n), fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }));
 export const time = fc.oneof(fc.constant(0), fc.maxSafeInteger());
-export const bytes = fc.uint8Array({ maxLength: 200 });
-export const nullableBytes = fc.option(bytes, { nil: null });
-/** Text without lone surrogates, which deliberately do not round-trip. */
-export const text = fc.oneof(fc.string({ maxLength: 40 }), fc.string({ unit: 'binary', maxLength: 40 }));
-export const ordinaryZxid = fc
-  .tuple(fc.integer({ min: 0, max: 2 ** 21 - 1 }), fc.integer({ min: 0, max: 2 ** 32 - 1 }))
-  .map(([epoch, counter]) => makeZxid(epoch, counter));
-export const zxid: fc.Arbitrary<Zxid> = fc.oneof(
-  { weight: 8, arbitrary: ordinaryZxid },
-  { weight: 1, arbitrary: fc.constantFrom(-1 as Zxid, -(2 ** 63) as Zxid, 0 as Zxid) },
-);
 
 export const stat: fc.Arbitrary<Stat> = fc.record({
   czxid: zxid,
@@ -60,82 +43,8 @@ export const acl: fc.Arbitrary<Acl> = fc.record({ perms: int32, id: fc.record({ 
 const acls = fc.array(acl, { maxLength: 4 });
 const texts = fc.array(text, { maxLength: 5 });
 
-const create = fc.record({
-  type: fc.constantFrom(OpCode.create, OpCode.create2, OpCode.createContainer),
-  path: text,
-  data: nullableBytes,
-  acl: acls,
-  flags: int32,
-});
-const createTtl = fc.record({
-  type: fc.constant(OpCode.createTTL),
-  path: text,
-  data: nullableBytes,
-  acl: acls,
-  flags: int32,
-  ttl: fc.maxSafeInteger(),
-});
-const deleteRequest = fc.record({ type: fc.constant(OpCode.delete), path: text, version: int32 });
-const setData = fc.record({ type: fc.constant(OpCode.setData), path: text, data: nullableBytes, version: int32 });
-const setAcl = fc.record({ type: fc.constant(OpCode.setACL), path: text, acl: acls, version: int32 });
-const check = fc.record({ type: fc.constant(OpCode.check), path: text, version: int32 });
-
-export const multiOp: fc.Arbitrary<MultiOp> = fc.oneof(create, createTtl, deleteRequest, setData, check);
-const multiReadOp: fc.Arbitrary<MultiReadOp> = fc.record({
-  type: fc.constantFrom(OpCode.getData, OpCode.getChildren),
-  path: text,
-  watch: fc.boolean(),
-});
-
-export const request: fc.Arbitrary<Request> = fc.oneof(
-  create,
-  createTtl,
-  deleteRequest,
-  fc.record({
-    type: fc.constantFrom(OpCode.exists, OpCode.getData, OpCode.getChildren, OpCode.getChildren2),
-    path: text,
-    watch: fc.boolean(),
-  }),
-  setData,
-  fc.record({ type: fc.constant(OpCode.getACL), path: text }),
-  setAcl,
-  fc.record({ type: fc.constant(OpCode.sync), path: text }),
-  check,
-  fc.record({ type: fc.constant(OpCode.multi), ops: fc.array(multiOp, { maxLength: 5 }) }),
-  fc.record({ type: fc.constant(OpCode.multiRead), ops: fc.array(multiReadOp, { maxLength: 5 }) }),
-  fc.record({ type: fc.constant(OpCode.getEphemerals), prefixPath: text }),
-  fc.record({ type: fc.constant(OpCode.getAllChildrenNumber), path: text }),
-  fc.record({ type: fc.constant(OpCode.getChildrenPage), path: text, after: text, czxid: zxid, childrenMax: int32 }),
-  fc.record({ type: fc.constant(OpCode.whoAmI) }),
-  fc.record({ type: fc.constant(OpCode.ping) }),
-  fc.record({ type: fc.constant(OpCode.auth), authType: int32, scheme: text, auth: bytes }),
-  fc.record({
-    type: fc.constant(OpCode.setWatches),
-    relativeZxid: zxid,
-    dataWatches: texts,
-    existWatches: texts,
-    childWatches: texts,
-  }),
-  fc.record({
-    type: fc.constant(OpCode.setWatches2),
-    relativeZxid: zxid,
-    dataWatches: texts,
-    existWatches: texts,
-    childWatches: texts,
-    persistentWatches: texts,
-    persistentRecursiveWatches: texts,
-  }),
-  fc.record({ type: fc.constant(OpCode.addWatch), path: text, mode: int32 }),
-  fc.record({ type: fc.constantFrom(OpCode.checkWatches, OpCode.removeWatches), path: text, watcherType: int32 }),
-  fc.record({
-    type: fc.constant(OpCode.reconfig),
-    joiningServers: fc.option(text),
-    leavingServers: fc.option(text),
-    newMembers: fc.option(text),
-    curConfigId: int64,
-  }),
-  fc.record({ type: fc.constant(OpCode.closeSession) }),
-);
+// The codec must carry invalid paths and ACLs too, so that the server can reject them.
+export const { request, setData, setAcl, check } = requestsOf(text, acls);
 
 const createResponse = fc.record({ type: fc.constant(OpCode.create), path: text });
 const create2Response = fc.record({ type: fc.constant(OpCode.create2), path: text, stat });

@@ -33,14 +33,20 @@ export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrar
   const fields = fieldsByType(servers);
   const types = (only ?? (Object.keys(fields) as Fault['type'][])).filter((type) => !except.includes(type));
   checkOption(types.length > 0, 'the number of fault types that only and except leave', '1 or more', 0);
-  const faults = types.map(
-    (type) =>
-      fc.record({ atMs: fc.nat(withinMs), type: fc.constant(type), ...fields[type] }, { noNullPrototype: true }) as fc.Arbitrary<Fault>,
-  );
+  const faults = types.map((type) => ({
+    weight: WEIGHTS[type] ?? 1,
+    arbitrary: fc.record(
+      { atMs: fc.nat(withinMs), type: fc.constant(type), ...fields[type] },
+      { noNullPrototype: true },
+    ) as fc.Arbitrary<Fault>,
+  }));
   return fc
     .array(fc.oneof(...faults), { maxLength: faultsMax, size: 'max' })
     .map((schedule) => schedule.toSorted((a, b) => a.atMs - b.atMs));
 }
+
+/** The faults that leave a program with outdated beliefs are drawn more often than the others. */
+const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, pauseProgram: 4, isolateProgram: 4 };
 
 type Fields<F> = { readonly [K in Exclude<keyof F, 'atMs' | 'type'>]: fc.Arbitrary<F[K]> };
 

@@ -9,7 +9,6 @@ import type { Fault, FaultSchedule, ProgramFault, ServerFault, ServerTarget } fr
 /** A fault of the ensemble that is ready to begin. */
 interface Outage {
   readonly text: string;
-  readonly sids: readonly Sid[];
   begin(): void;
   end(): void;
 }
@@ -87,8 +86,7 @@ export class FaultInjector implements FaultSource {
     if (this.#crashed.has(sid)) return;
     const { ensemble } = this.#world;
     const restart = this.#beginOutage(forMs, {
-      text: `S${sid} crashes`,
-      sids: [sid],
+      text: `S${sid} is down`,
       begin: () => ensemble.crash(sid),
       end: () => {
         this.#crashed.delete(sid);
@@ -101,7 +99,15 @@ export class FaultInjector implements FaultSource {
   #pause(sid: Sid, forMs: number | undefined): void {
     const process = this.#world.ensemble.process(sid);
     if (process === undefined || process.isPaused) return;
-    this.#beginOutage(forMs, { text: `S${sid} is paused`, sids: [sid], begin: () => process.pause(), end: () => process.resume() });
+    this.#beginOutage(forMs, {
+      text: `S${sid} is paused`,
+      begin: () => process.pause(),
+      end: () => {
+        process.resume();
+        // The server may learn only now that a write failed during the pause.
+        this.#restartAfterFullDisk(sid);
+      },
+    });
   }
 
   #slowDisk(sid: Sid, { factor, forMs }: ServerFault & { type: 'slowDisk' }): void {
@@ -109,7 +115,6 @@ export class FaultInjector implements FaultSource {
     if (disk.slowness !== 1) return;
     this.#beginOutage(forMs, {
       text: `the disk of S${sid} is ${factor} times slower`,
-      sids: [sid],
       begin: () => {
         disk.slowness = factor;
       },
@@ -125,17 +130,21 @@ export class FaultInjector implements FaultSource {
     if (disk.isFull) return;
     this.#beginOutage(forMs, {
       text: `the disk of S${sid} is full`,
-      sids: [sid],
       begin: () => {
         disk.isFull = true;
       },
       end: () => {
         disk.isFull = false;
-        if (this.#crashed.has(sid)) return;
-        // A paused server may not have seen its failed write yet, and would stop for good later.
-        if (ensemble.isPaused(sid)) ensemble.crash(sid);
-        ensemble.start(sid);
+        this.#restartAfterFullDisk(sid);
       },
+    });
+  }
+
+  /** Starts a server that its disk has stopped, unless a fault still keeps it down. */
+  #restartAfterFullDisk(sid: Sid): void {
+    const { clock, ensemble } = this.#world;
+    clock.setTimer(0, () => {
+      if (!this.#crashed.has(sid) && !ensemble.disk(sid).isFull) ensemble.start(sid);
     });
   }
 
@@ -143,23 +152,23 @@ export class FaultInjector implements FaultSource {
     const { sids } = this.#world.ensemble;
     const inside = sids.filter((sid) => servers.some((target) => this.#findServer(target) === sid));
     const outside = sids.filter((sid) => !inside.includes(sid));
-    const text = `the network splits into S${inside.join(' S')} and S${outside.join(' S')}`;
-    this.#cutLinks(bothWays(inside, outside), forMs, { text, sids: inside });
+    const text = `the network is split into S${inside.join(' S')} and S${outside.join(' S')}`;
+    this.#cutLinks(bothWays(inside, outside), forMs, text);
   }
 
   #cutOneWay(fault: ServerFault & { type: 'cut' }): void {
     const from = this.#findServer(fault.from);
     const to = this.#findServer(fault.to);
     if (from === undefined || to === undefined || from === to) return;
-    this.#cutLinks(pairs([from], [to]), fault.forMs, { text: `messages from S${from} do not reach S${to}`, sids: [from, to] });
+    this.#cutLinks(pairs([from], [to]), fault.forMs, `messages from S${from} do not reach S${to}`);
   }
 
   /** Cuts links directly, because `network.cut` would add resets that the schedule does not name. */
-  #cutLinks(directions: Hosts, forMs: number | undefined, label: Pick<Outage, 'text' | 'sids'>): void {
+  #cutLinks(directions: Hosts, forMs: number | undefined, text: string): void {
     const links = directions.map(([from, to]) => this.#world.network.link(from, to));
     if (links.length === 0) return;
     this.#beginOutage(forMs, {
-      ...label,
+      text,
       begin: () => {
         for (const link of links) link.cut();
       },

@@ -1,3 +1,4 @@
+import { story } from '../picture/story.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from './run-schedule.js';
 import { type FaultSchedule, formatReplay, literal } from './schedule.js';
 
@@ -10,7 +11,7 @@ export class ViolationError extends Error {
   constructor(run: FaultRun, origin = '') {
     const { violation, virtualMs, schedule } = run;
     const headline = `"${violation?.property}" was violated at ${Math.round(virtualMs)} ms: ${violation?.message}`;
-    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule)].join('\n\n'));
+    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule), `The end of ${story(run, { last: 10 })}`].join('\n\n'));
     this.#run = run;
   }
 

@@ -1,6 +1,8 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
 import { checkOption, checkWholeOption } from '@quorate/server';
 import type { Violation } from '../check/verdict.js';
+import { picture } from '../picture/picture.js';
+import type { RunRecord } from '../picture/run-record.js';
 import { scenarioKnobs } from '../scenario/run-simulated.js';
 import type { Stage } from '../scenario/scenario.js';
 import { ENDING_MS, ScenarioSimulator } from '../scenario/scenario-simulator.js';
@@ -8,7 +10,7 @@ import type { TransportFactory } from '../scenario/simulated-servers.js';
 import type { Knobs } from '../simulation/knobs.js';
 import { checkSchedule } from './check-schedule.js';
 import { FaultInjector } from './fault-injector.js';
-import type { FaultSchedule } from './schedule.js';
+import { type FaultSchedule, formatReplay } from './schedule.js';
 import { writeAndVerify } from './write-and-verify.js';
 
 /** The system under test: programs, a transport, or both. */
@@ -41,8 +43,12 @@ export interface FaultRun {
   /** The first rule that was violated; undefined if the run passed. */
   readonly violation: Violation | undefined;
   readonly virtualMs: number;
-  /** A hash of all events. It differs between two runs of a schedule only if the test does. */
+  /** A hash of all events. A deterministic test has the same hash in each run of a schedule. */
   readonly traceHash: string;
+  /** All events as plain data, for `story(run)`. */
+  readonly record: RunRecord;
+  /** A self-contained web page that shows the run. */
+  readonly html: string;
 }
 
 export const SERVERS = 3;
@@ -68,16 +74,21 @@ export function checkFaultOptions(options: FaultOptions): void {
 export async function runSchedule(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
   const { play = writeAndVerify, transport, servers = SERVERS } = options;
   checkSchedule(schedule, servers);
-  const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 256 });
+  const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 1, record: true });
   const injector = new FaultInjector(schedule, world);
   await world.run({ play }, injector);
   if (world.verdict.isClean) await awaitRecovery(world);
+  const record = world.trace.recorder?.record({ title: 'a run under faults', test: formatReplay(injector.schedule) }) as RunRecord;
   return {
     schedule: injector.schedule,
     violation: world.verdict.violation,
     virtualMs: world.clock.now(),
     traceHash: world.trace.hash,
     programs: world.stage.vulnerable.map(({ name }) => name),
+    record,
+    get html() {
+      return picture(record);
+    },
   };
 }
 

@@ -14,6 +14,8 @@ const OVER = new Error('the scenario is over');
 /** The longest pause before a part runs again, in session timeouts. */
 const RESTART_PAUSE = 0.2;
 
+type Span = 'cut off' | 'paused';
+
 interface PartRunnerOptions {
   readonly name: string;
   readonly part: Part;
@@ -38,6 +40,8 @@ export class PartRunner {
   #clients: Client[] = [];
   #resumeTimer: Timer | undefined;
   #reconnectTimer: Timer | undefined;
+  /** The functions that end the shaded spans of the picture, by fault. */
+  readonly #spans = new Map<Span, (() => void) | undefined>();
   #hasEnded = false;
   #resolve!: () => void;
 
@@ -90,13 +94,14 @@ export class PartRunner {
   isolate(ms: number): void {
     const connector = this.#connector;
     if (this.#process === undefined || connector === undefined) return;
-    this.#run.note(`${this.id} is cut off`);
+    this.#beginSpan('cut off');
     connector.holdUp();
     this.#reconnectTimer = this.#environment.clock.setTimer(ms, () => this.#endIsolation());
   }
 
   #endIsolation(): void {
     this.#reconnectTimer?.cancel();
+    this.#endSpan('cut off');
     this.#connector?.deliver();
   }
 
@@ -104,7 +109,7 @@ export class PartRunner {
   pause(ms: number): void {
     const process = this.#process;
     if (process === undefined || process.isPaused) return;
-    this.#run.note(`${this.id} stands still`);
+    this.#beginSpan('paused');
     process.pause();
     this.#resumeTimer = this.#environment.clock.setTimer(ms, () => this.#resume());
   }
@@ -112,7 +117,8 @@ export class PartRunner {
   #resume(): void {
     this.#resumeTimer?.cancel();
     if (this.#process?.isPaused !== true) return;
-    this.#run.note(`${this.id} goes on`);
+    this.#run.note(`${this.id} resumes`);
+    this.#endSpan('paused');
     this.#process.resume();
   }
 
@@ -129,8 +135,18 @@ export class PartRunner {
     for (const client of this.#clients)
       if (this.#environment.expire(client)) {
         this.#process?.evict();
-        this.#run.note(`a session of ${this.id} is ended`);
+        this.#run.note(`${this.id} has its session ended from outside`);
       }
+  }
+
+  #beginSpan(text: Span): void {
+    this.#run.note(`${this.id} is ${text}`);
+    if (!this.#spans.has(text)) this.#spans.set(text, this.#environment.beginFault?.({ lane: this.id, text }));
+  }
+
+  #endSpan(text: Span): void {
+    this.#spans.get(text)?.();
+    this.#spans.delete(text);
   }
 
   // The end
@@ -147,6 +163,7 @@ export class PartRunner {
   /** Ends the process. Nothing runs in it any more. */
   endProcess(): void {
     this.#resumeTimer?.cancel();
+    this.#endSpan('paused');
     this.#process?.end();
     this.#connector?.closeAll();
     // The messages that it had sent are still on their way.

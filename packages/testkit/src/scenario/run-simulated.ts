@@ -3,6 +3,7 @@
  * virtual time, and everything follows from one seed.
  */
 import type { Violation } from '../check/verdict.js';
+import type { RunRecord } from '../picture/run-record.js';
 import { drawKnobs, type Knobs } from '../simulation/knobs.js';
 import { Sometimes } from '../simulation/sometimes.js';
 import { Weather } from '../weather/weather.js';
@@ -26,6 +27,8 @@ export interface SimulatedRunOptions {
   readonly calm?: boolean | undefined;
   /** The number of events that are kept for `lastEvents`; 256 if absent. */
   readonly eventsKept?: number | undefined;
+  /** True to record the run for `story` and `picture`; false if absent. */
+  readonly record?: boolean | undefined;
 }
 
 export interface SimulatedRun {
@@ -40,13 +43,15 @@ export interface SimulatedRun {
   readonly faults: number;
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
   readonly lastEvents: (count: number) => string[];
+  /** The record of the run, if the option `record` was set. */
+  readonly record?: RunRecord | undefined;
 }
 
 /** Runs a scenario once. */
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
-  const { seed, turn, eventsKept = 256 } = options;
+  const { seed, turn, eventsKept = 256, record = false } = options;
   const knobs = scenarioKnobs(options);
-  const world = new ScenarioSimulator({ knobs, turn, eventsKept, onEffect: (sid, effect) => weather.onEffect(sid, effect) });
+  const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => weather.onEffect(sid, effect) });
   const { clock, streams, network, ensemble, trace, stage } = world;
   stage.interruption = options.interruption;
   const clientFaults = new ClientFaults({ clock, random: streams.stream('misfortune'), run: stage });
@@ -78,6 +83,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
     faults: weather.faults.length + clientFaults.count,
     sometimes: stage.conditions,
     lastEvents: (count) => trace.last(count),
+    record: trace.recorder?.record({ title: `${scenario.name}, seed ${seed}` }),
   };
 }
 

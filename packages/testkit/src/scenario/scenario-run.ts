@@ -23,6 +23,8 @@ export interface RunEnvironment {
   /** Called when a task of a process has run, so that promises may wait for their turn. */
   onTaskRun(): void;
   note(text: string): void;
+  /** Shades a lane of the picture, if there is one, until the returned function is called. */
+  beginFault?(fault: { readonly lane: string; readonly text: string }): (() => void) | undefined;
 }
 
 /** The request that is lost, and what else happens to its part. */
@@ -95,9 +97,9 @@ export class ScenarioRun implements Stage {
   };
 
   readonly fail = (property: string, message: string): void => {
+    this.#environment.verdict.fail(property, message);
     // Only the first line, because a stack trace would make the hash depend on the caller.
     this.note(`** ${property}: ${message.split('\n', 1)[0]}`);
-    this.#environment.verdict.fail(property, message);
     this.onFailure?.();
   };
 

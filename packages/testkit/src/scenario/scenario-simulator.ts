@@ -2,6 +2,7 @@
 import { VirtualClock } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
+import { RunRecorder } from '../picture/run-recorder.js';
 import { climateOf, type Knobs } from '../simulation/knobs.js';
 import type { SimEnsemble } from '../simulation/sim-ensemble.js';
 import { Trace } from '../trace/trace.js';
@@ -15,6 +16,8 @@ import { type SimulatedServer, simulatedConnector, simulateServers, type Transpo
 export interface ScenarioSimulatorOptions {
   readonly knobs: Knobs;
   readonly eventsKept: number;
+  /** True to give the trace a recorder. */
+  readonly record: boolean;
   readonly turn?: (() => Promise<void>) | undefined;
   readonly transport?: TransportFactory | undefined;
   /** Called before a server performs an effect. */
@@ -55,6 +58,7 @@ export class ScenarioSimulator {
     const trace = new Trace(() => clock.now(), options.eventsKept);
     const network = new SimNetwork({ clock, random: streams.stream('network'), climate: climateOf(knobs) });
     const ensemble = simulateServers({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
+    if (options.record) trace.recorder = new RunRecorder({ clock, ensemble, network, verdict });
     this.#options = options;
     this.streams = streams;
     this.trace = trace;
@@ -62,7 +66,11 @@ export class ScenarioSimulator {
     this.ensemble = ensemble;
     this.stage = new ScenarioRun({
       ...{ clock, streams, verdict, sessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs },
-      connector: (id) => simulatedConnector(network, id, { clock, sids: ensemble.sids }),
+      connector: (id) => {
+        const connector = simulatedConnector(network, id, { clock, sids: ensemble.sids });
+        return trace.recorder?.tap(id, connector) ?? connector;
+      },
+      beginFault: (fault) => trace.recorder?.beginFault(fault),
       expire: ({ sessionId }) =>
         ensemble.leader !== undefined && ensemble.machine(ensemble.leader)?.server.expireSession(sessionId) === true,
       onTaskRun: () => {

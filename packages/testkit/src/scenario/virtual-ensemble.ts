@@ -19,11 +19,8 @@ export interface VirtualEnsemble extends Ensemble {
   settle<T>(promise: PromiseLike<T>): Promise<T>;
 }
 
-/**
- * Heartbeats are most of the cost of virtual time, so ticks are long. These limits still keep the
- * lease of a client with the default session timeout safe: see `Client.leaseSignal`.
- */
-const TIMING = { tickTimeMs: 1_000, syncLimit: 2 };
+/** ZooKeeper's usual timing. Heartbeats are most of the cost of virtual time, so ticks are long. */
+const TIMING = { tickTimeMs: 2_000, syncLimit: 5 };
 
 const SETTLE_MS_MAX = 3_600_000;
 
@@ -31,7 +28,7 @@ const SETTLE_MS_MAX = 3_600_000;
  * Starts an `Ensemble` in virtual time. Calls that need no time can simply be awaited. Elections,
  * reconnections and timeouts happen during `advance` and `settle`.
  *
- * @param options as for `Ensemble.start`, but `tickTimeMs` is 1,000 and `syncLimit` 2 if absent.
+ * @param options as for `Ensemble.start`, but `tickTimeMs` is 2,000 and `syncLimit` 5 if absent.
  */
 export async function virtualEnsemble(options: Omit<EnsembleOptions, 'clock'> = {}): Promise<VirtualEnsemble> {
   if ('clock' in options) throw new TypeError('a virtual ensemble has its own clock: pass yours to Ensemble.start instead');

@@ -89,7 +89,7 @@ describe('the bytes do not change unnoticed', () => {
 test('every message comes back', () => {
   const seen = new Set<string>();
   fc.assert(
-    fc.property(any.message, (message) => {
+    fc.property(any.messages(), (message) => {
       seen.add(message.type);
       expect(decodeMessage(encodeMessage(message))).toEqual(message);
     }),

@@ -1,0 +1,29 @@
+import { pathFault } from '@quorate/protocol';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { acls, faultSchedules, paths, requests } from '../src/fast-check/index.ts';
+import { checkSchedule } from '../src/faults/check-schedule.ts';
+import { virtualEnsemble } from '../src/index.ts';
+
+const sample = <T>(arbitrary: fc.Arbitrary<T>): T[] => fc.sample(arbitrary, { seed: 1, numRuns: 100 });
+
+test('schedules are valid, have every type of fault, and keep to their options', () => {
+  const faults = sample(faultSchedules({ servers: 5 })).flat();
+  checkSchedule(faults, 5);
+  expect(new Set(faults.map(({ type }) => type)).size).toBe(15);
+  const few = sample(faultSchedules({ only: ['heal', 'cut'], except: ['cut'], faultsMax: 1, withinMs: 0 }));
+  for (const schedule of few) expect(schedule).toBeOneOf([[], [{ atMs: 0, type: 'heal' }]]);
+});
+
+test('paths are valid, also in requests', () => {
+  const requested = sample(requests()).flatMap((request) => ('path' in request ? [request.path] : []));
+  for (const path of [...sample(paths()), ...requested]) expect(pathFault(path)).toBeUndefined();
+});
+
+test('a server accepts the ACLs', async () => {
+  const ensemble = await virtualEnsemble({ servers: 1 });
+  const client = await ensemble.connect();
+  await Promise.all(sample(acls()).map((acl, index) => client.create(`/${index}`, '', { acl })));
+  expect(await client.exists('/99')).toBeDefined();
+  await ensemble.close();
+});

@@ -9,6 +9,8 @@ export const version = async (): Promise<Stat['version']> => (await (await (awai
 `;
 
 const IN_NODE = `${PROGRAM}import { connect } from '@quorate/node';
+import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
+export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
 export const client = connect('127.0.0.1:2181');
 `;
 

@@ -37,7 +37,7 @@ export const time = {
 } as const;
 
 /**
- * Returns the real global even if it was faked before this module was loaded. Jest, Vitest and Sinon
+ * Returns the real global even if it was faked before this module loaded. Jest, Vitest and Sinon
  * all use @sinonjs/fake-timers, which keeps the original of `name` in `fake.clock._name`.
  */
 function unfaked<Name extends keyof Platform>(name: Name): Platform[Name] {

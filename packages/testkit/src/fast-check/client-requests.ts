@@ -51,7 +51,7 @@ export const zxid: fc.Arbitrary<Zxid> = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom(-1 as Zxid, -(2 ** 63) as Zxid, 0 as Zxid) },
 );
 
-/** Returns an arbitrary of requests, and one for each request that has the same shape as its txn. */
+/** Returns an arbitrary of requests, and one for each request that is shaped like its txn. */
 export function requestsOf(path: fc.Arbitrary<string>, acl: fc.Arbitrary<Acl[]>) {
   const watched = fc.array(path, { maxLength: 5 });
   const create = fc.record({

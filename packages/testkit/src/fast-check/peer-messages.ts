@@ -9,7 +9,7 @@ const zxid = fc.tuple(epoch, counter).map(([e, c]) => makeZxid(e, c));
 const sid = fc.integer({ min: 1, max: 254 });
 const whole = fc.oneof(fc.nat(), fc.maxSafeInteger());
 const bytes = fc.uint8Array({ maxLength: 60 });
-/** Whole characters only: a surrogate alone has no bytes in UTF-8. */
+/** Text without lone surrogates, which UTF-8 cannot encode. */
 const ensembleId = fc.oneof(fc.constant(''), fc.string({ maxLength: 30 }), fc.string({ unit: 'binary', maxLength: 30 }));
 
 const transactions: fc.Arbitrary<Run> = fc

@@ -9,7 +9,7 @@ import { shrinkSchedule } from '../faults/shrink-schedule.js';
  * under many that are drawn from an arbitrary. A schedule that violates a rule is shrunk.
  *
  * @returns the last run.
- * @throws ViolationError with the shrunk schedule as code; TypeError for an invalid fault or option.
+ * @throws ViolationError with the shrunk schedule as code; TypeError for invalid arguments.
  */
 export async function underFaults(schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>, options: FaultOptions): Promise<FaultRun> {
   checkFaultOptions(options);

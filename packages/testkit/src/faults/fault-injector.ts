@@ -163,7 +163,7 @@ export class FaultInjector implements FaultSource {
     this.#cutLinks(pairs([from], [to]), fault.forMs, `messages from S${from} do not reach S${to}`);
   }
 
-  /** Cuts links directly, because `network.cut` would add resets that the schedule does not name. */
+  /** Cuts links directly, because `network.cut` adds resets that the schedule does not name. */
   #cutLinks(directions: Hosts, forMs: number | undefined, text: string): void {
     const links = directions.map(([from, to]) => this.#world.network.link(from, to));
     if (links.length === 0) return;

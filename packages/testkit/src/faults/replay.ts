@@ -24,7 +24,7 @@ export class ViolationError extends Error {
 /**
  * Runs exactly this schedule, once, in virtual time.
  *
- * @throws ViolationError if a rule is violated; TypeError for an invalid fault or option.
+ * @throws ViolationError if a rule is violated; TypeError for invalid arguments.
  */
 export async function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
   checkFaultOptions(options);
@@ -34,7 +34,7 @@ export async function replay(schedule: FaultSchedule, options: FaultOptions): Pr
   return run;
 }
 
-/** Throws a TypeError if a fault names an unknown program, so that a rename cannot disarm a test. */
+/** Throws if a fault names an unknown program, so that a rename cannot disarm a test. */
 export function checkProgramNames({ schedule, programs }: FaultRun): void {
   for (const fault of schedule) {
     if ('program' in fault && typeof fault.program === 'string' && !programs.includes(fault.program))

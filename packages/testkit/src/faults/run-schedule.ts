@@ -25,7 +25,7 @@ export interface FaultOptions {
   /** The number of servers, 1 to 9; 3 if absent. */
   readonly servers?: number | undefined;
   /**
-   * The virtual time after which `actor.over` aborts, in milliseconds; 5,000 if absent. A run always
+   * The virtual time at which `actor.over` aborts, in milliseconds; 5,000 if absent. A run always
    * continues for one session timeout (2,000 ms) after its last fault.
    */
   readonly runMs?: number | undefined;

@@ -1,5 +1,5 @@
 /**
- * Shrinks a failing schedule while the same rule keeps failing: fewer faults first, then earlier and
+ * Shrinks a schedule while the same rule keeps failing: fewer faults first, then earlier and
  * shorter ones, at round times. No single fault can be removed from the result, unless the limit of
  * runs was reached.
  */

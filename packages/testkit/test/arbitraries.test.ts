@@ -24,6 +24,6 @@ test('a server accepts the ACLs', async () => {
   const ensemble = await virtualEnsemble({ servers: 1 });
   const client = await ensemble.connect();
   await Promise.all(sample(acls()).map((acl, index) => client.create(`/${index}`, '', { acl })));
-  expect(await client.exists('/99')).toBeDefined();
+  expect(await client.exists('/')).toMatchObject({ numChildren: 101 });
   await ensemble.close();
 });

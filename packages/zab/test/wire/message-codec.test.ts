@@ -95,7 +95,7 @@ test('every message comes back', () => {
     }),
     { ...any.run, numRuns: 3000 },
   );
-  expect(seen.size).toBe(golden.length);
+  expect(seen).toEqual(new Set([...golden.map(([{ type }]) => type), 'MEND', 'FOUND']));
 });
 
 test('every notification comes back', () => {

@@ -9,9 +9,11 @@ export const version = async (): Promise<Stat['version']> => (await (await (awai
 `;
 
 const IN_NODE = `${PROGRAM}import { connect } from '@quorate/node';
-import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
-export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
 export const client = connect('127.0.0.1:2181');
+`;
+
+const UNDER_FAULTS = `import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
+export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
 `;
 
 const shared = { strict: true, skipLibCheck: false, noEmit: true, target: 'es2022' };
@@ -26,8 +28,15 @@ interface Settings {
 }
 
 const all: readonly Settings[] = [
-  { name: 'node16', program: IN_NODE, compilerOptions: { ...node, module: 'node16' } },
+  { name: 'node16', program: IN_NODE + UNDER_FAULTS, compilerOptions: { ...node, module: 'node16' } },
   { name: 'commonjs', program: IN_NODE, compilerOptions: { ...node, module: 'commonjs', moduleResolution: 'node10' }, until: 7 },
+  {
+    name: 'subpath',
+    program: UNDER_FAULTS,
+    // The declarations of fast-check import paths that node10 cannot resolve.
+    compilerOptions: { ...node, module: 'commonjs', moduleResolution: 'node10', skipLibCheck: true },
+    until: 7,
+  },
   { name: 'bundler', program: IN_NODE, compilerOptions: { ...node, module: 'esnext', moduleResolution: 'bundler' } },
   {
     name: 'browser',

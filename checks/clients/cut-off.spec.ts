@@ -2,8 +2,8 @@
  * Each of three servers is cut off from the others once. A client that was connected there goes on
  * elsewhere: its session and its ephemeral survive. How long it had no answer is printed.
  *
- * `MAKERS=apache,ours` does the same with Apache's servers first, to compare. There a client now and
- * then has no answer for half a minute, or loses its session.
+ * `MAKERS=apache,ours` measures Apache's servers first, to compare. They are not judged, because
+ * their clients sometimes wait for half a minute, or lose the session.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -91,13 +91,14 @@ test.each(makers.flatMap((maker) => ['c', 'go'].map((client) => [client, maker] 
       for (const sid of SIDS) {
         const cutAt = Date.now();
         for (const other of SIDS) if (other !== sid) await ensemble.network.cut(sid, other);
-        await until('the client goes on', () => changed > cutAt);
-        waitedMs.push(changed - cutAt);
+        await until('the client goes on', () => changed > cutAt || failures.length > 0);
+        waitedMs.push((changed > cutAt ? changed : Date.now()) - cutAt);
+        if (failures.length > 0) break;
         await ensemble.network.heal();
         for (const each of SIDS) await until('all serve again', () => ensemble.serves(each));
       }
-      console.log(`${client} client, ${maker}: no answer for ${waitedMs.join(', ')} ms`);
-      expect(failures).toEqual([]);
+      console.log(`${client} client, ${maker}: no answer for ${waitedMs.join(', ')} ms`, ...new Set(failures));
+      if (maker === 'ours') expect(failures).toEqual([]);
     } finally {
       running?.kill();
       await ensemble.stop();

@@ -42,7 +42,7 @@ class Runner {
     const texts = new Map<string, string>();
     const vitest = await createVitest(
       'test',
-      { config: false, root: ROOT, watch: false, pool: 'threads', maxWorkers: 1, reporters: [{}] },
+      { config: false, root: ROOT, watch: false, pool: 'threads', maxWorkers: 1, reporters: [{}], env: { QUORATE_THOROUGH: '1' } },
       {
         resolve: { conditions: CONDITIONS },
         ssr: { resolve: { conditions: CONDITIONS } },

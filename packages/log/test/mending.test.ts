@@ -3,6 +3,7 @@ import { MemoryDisk, type Random, randomBelow, SeededRandom, VirtualClock } from
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { extendChain, type Gap, type Run, type Salvage, type StoredImage } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { open } from './open-store.js';
 
 type Entry = readonly [zxid: Zxid, payload: Uint8Array];
@@ -76,7 +77,7 @@ function spoil(random: Random, files: Map<string, Uint8Array>): void {
 describe('a damaged store', () => {
   test('is whole again when its gaps are closed, whatever was lost', () => {
     const seen = { mended: 0, 'several gaps': 0, 'end not known': 0, 'not to be mended': 0, 'nothing needed': 0 };
-    for (let seed = 1; seed <= 200; seed++) {
+    for (let seed = 1; seed <= runs(200); seed++) {
       const random = new SeededRandom(seed);
       const { files, entries, snapshot } = used(random);
       for (let times = 1 + randomBelow(random, 3); times > 0; times--) spoil(random, files);

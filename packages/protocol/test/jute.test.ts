@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { JuteReader, JuteWriter, type ProtocolErrorCode, type Zxid } from '../src/index.js';
 import * as any from './arbitraries.js';
 import { hex, toHex } from './hex.js';
@@ -30,7 +31,7 @@ test('integers are big-endian and two’s complement, as DataView has them', () 
       const reader = new JuteReader(bytes);
       expect([reader.int(), reader.long(), reader.longNumber()]).toEqual([int, long, time]);
     }),
-    { ...any.run, numRuns: 2000 },
+    { ...any.run, numRuns: runs(2000) },
   );
 });
 
@@ -208,7 +209,7 @@ test('records that are cut from one writer, large and small, keep their bytes wh
         expect(out.map((bytes) => new JuteReader(bytes).buffer())).toEqual(records.map(([data]) => data));
       },
     ),
-    { ...any.run, numRuns: 200 },
+    { ...any.run, numRuns: runs(200) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, pathFault, validatePath } from '../src/index.js';
 import { run } from './arbitraries.js';
 
@@ -86,7 +87,7 @@ test('the rules agree with their definition', () => {
       expect(pathFault(value) === undefined).toBe(isGood(value));
       expect(pathFault(value, { sequential: true }) === undefined).toBe(isGood(`${value}1`));
     }),
-    { ...run, numRuns: 3000 },
+    { ...run, numRuns: runs(3000) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import {
   aclCodec,
   type Codec,
@@ -64,7 +65,7 @@ test('every request round-trips, as a body and as a message', () => {
       expect(decodeRequestBody(message.request.type, writer.finish())).toEqual(message.request);
       expect(decodeClientMessage(bodyOf(encodeClientMessage(message)))).toEqual(message);
     }),
-    { ...any.run, numRuns: 1500 },
+    { ...any.run, numRuns: runs(1500) },
   );
   expect(seen.size).toBe(29);
 });
@@ -76,7 +77,7 @@ test('every reply round-trips', () => {
       seen.add(message.response.type);
       expect(decodeServerMessage(bodyOf(encodeServerMessage(message)), () => message.response.type)).toEqual(message);
     }),
-    { ...any.run, numRuns: 1500 },
+    { ...any.run, numRuns: runs(1500) },
   );
   expect(seen.size).toBe(19);
 });
@@ -94,7 +95,7 @@ test('every txn round-trips', () => {
       const known = leavesOut(txn) ? { ...digest, version: 2 } : digest;
       expect(decodeTxn(encodeTxn(header, txn, known))).toEqual({ header, txn, digest: known });
     }),
-    { ...any.run, numRuns: 1500 },
+    { ...any.run, numRuns: runs(1500) },
   );
   expect(seen.size).toBe(13);
 });

@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import {
   aclCodec,
   decodeClientMessage,
@@ -95,7 +96,7 @@ test('random and mutated bytes: a value or a ProtocolError, from every decoder',
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 120 }), juteLike, mutated), (bytes) => {
       for (const decode of Object.values(decoders)) codes.add(outcome(decode, bytes));
     }),
-    { ...any.run, numRuns: 6000 },
+    { ...any.run, numRuns: runs(6000) },
   );
   // The inputs reach every error code except FRAME_TOO_LONG.
   const all = ['BAD_UTF8', 'BAD_VALUE', 'EPOCH_TOO_LARGE', 'NEGATIVE_LENGTH', 'TRAILING_BYTES', 'TRUNCATED', 'UNKNOWN_OPCODE', undefined];
@@ -109,7 +110,7 @@ test('every decoded value round-trips', () => {
       const message = decodeClientMessage(bytes);
       if (message.kind === 'request') expect(decodeClientMessage(bodyOf(encodeClientMessage(message)))).toEqual(message);
     }),
-    { ...any.run, numRuns: 4000 },
+    { ...any.run, numRuns: runs(4000) },
   );
 });
 
@@ -121,7 +122,7 @@ test('every proper prefix of a txn is an error, but for a closeSession without i
       const bytes = encodeTxn(header, txn);
       for (let end = 0; end < bytes.length; end++) if (!isWhole(txn, end)) expect(outcome(decodeTxn, bytes.slice(0, end))).toBeDefined();
     }),
-    { ...any.run, numRuns: 100 },
+    { ...any.run, numRuns: runs(100) },
   );
 });
 

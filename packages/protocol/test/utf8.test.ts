@@ -1,6 +1,7 @@
 /** Compares with the platform's TextEncoder and TextDecoder, which the package does not use. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { decodeUtf8, encodeUtf8, isProtocolError } from '../src/index.js';
 import { run } from './arbitraries.js';
 import { hex, sameBytes } from './hex.js';
@@ -59,7 +60,7 @@ test('any bytes are accepted or refused as the platform does it', () => {
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 8 }), nearly), (bytes) => {
       expect(ourDecode(bytes)).toBe(platformDecode(bytes));
     }),
-    { ...run, numRuns: 20_000 },
+    { ...run, numRuns: runs(20_000) },
   );
 });
 

@@ -1,19 +1,20 @@
 /** The scenario of every recipe, for a few seeds. `npm run test:recipes` makes the long runs. */
 import { recipeScenarios, runSimulated, runWithInterruptions } from '@quorate/testkit';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe.each(recipeScenarios)('$name', (scenario) => {
   it('keeps its promises under simulated faults', async () => {
-    for (let seed = 1; seed <= 2; seed++) {
+    for (let seed = 1; seed <= runs(2); seed++) {
       const { violation } = await runSimulated(scenario, { seed, turn });
       expect({ seed, violation }).toEqual({ seed, violation: undefined });
     }
   });
 
   it('keeps them whichever request is interrupted', async () => {
-    for await (const { interruption, violation } of runWithInterruptions(scenario, { seed: 1, turn, every: 61 }))
+    for await (const { interruption, violation } of runWithInterruptions(scenario, { seed: 1, turn, every: 305 / runs(5) }))
       expect({ interruption, violation }).toEqual({ interruption, violation: undefined });
   });
 });

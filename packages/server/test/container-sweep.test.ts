@@ -1,6 +1,7 @@
 import { type DecodedTxn, decodeTxn, makeZxid, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { Database } from '../src/database.ts';
 import { Leadership } from '../src/leadership.ts';
 import type { TreeWrite } from '../src/prepare.ts';
@@ -251,7 +252,7 @@ describe('in random histories', () => {
         });
         expect(due).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: runs(300) },
     );
   });
 });

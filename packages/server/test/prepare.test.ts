@@ -1,6 +1,7 @@
 import { type Acl, CONTAINER_OWNER, ErrorCode, type Id, makeZxid, OPEN_ACL_UNSAFE, OpCode, ttlOwner } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { prepareDeleteContainer, sequenceSuffix, type TreeWrite } from '../src/prepare.ts';
 import { DumbModel } from './support/dumb-model.ts';
 import { Pipeline } from './support/pipeline.ts';
@@ -354,7 +355,7 @@ describe('prepare and apply', () => {
         }
         expect(p.tree.nodeCount).toBe(model.nodes.size);
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 });

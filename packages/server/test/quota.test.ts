@@ -2,6 +2,7 @@ import { ErrorCode, type MultiOp, OPEN_ACL_UNSAFE, OpCode } from '@quorate/proto
 import type { DataTree } from '@quorate/tree';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import type { TreeWrite } from '../src/prepare.ts';
 import { Pipeline } from './support/pipeline.ts';
 
@@ -152,7 +153,7 @@ describe('stats', () => {
         apply(Number.POSITIVE_INFINITY);
         p.expectNothingPending();
       }),
-      { numRuns: 400 },
+      { numRuns: runs(400) },
     );
   });
 });

@@ -6,6 +6,7 @@ import { SeededRandom } from '@quorate/ports';
 import { decodeTxn, ErrorCode, NO_ZXID, OpCode, type Txn, type TxnHeader, type Zxid } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import type { ServerOptions } from '../src/index.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
@@ -187,7 +188,7 @@ function checkHistory(history: readonly Entry[], clients: readonly Wanderer[]): 
   return { begun };
 }
 
-const SEEDS = Number(process.env['SEEDS'] ?? 25);
+const SEEDS = Number(process.env['SEEDS'] ?? runs(25));
 
 describe('under random faults', () => {
   it.each<[string, Partial<ServerOptions>, number]>([

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { SessionTracker } from '../src/index.js';
 
 const TICK_MS = 100;
@@ -60,7 +61,7 @@ test('a tracker expires what the model says, never early and at most a tick late
         }
       }
     }),
-    { numRuns: 500 },
+    { numRuns: runs(500) },
   );
 });
 

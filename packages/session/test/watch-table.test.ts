@@ -1,6 +1,7 @@
 import { EventType } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { type WatchChange, type WatchFiring, type WatchKind, WatchTable } from '../src/index.js';
 
 const PATHS = ['/', '/a', '/a/b', '/a/b/c', '/a/c', '/ab'];
@@ -114,7 +115,7 @@ test('a table fires what the model fires, in its order, and forgets what the mod
         expect(table.watcherCount).toBe(new Set(model.watches.map((watch) => watch.table + watch.watcher)).size);
       }
     }),
-    { numRuns: 500 },
+    { numRuns: runs(500) },
   );
 });
 

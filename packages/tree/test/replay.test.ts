@@ -13,6 +13,7 @@ import {
 } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
 import { TreeModel } from './tree-model.js';
 import { type At, attempt, SESSIONS, type Step, steps } from './txn-generator.js';
@@ -112,7 +113,7 @@ test('a tree that changed while it was written becomes the tree that it was writ
       expect(look(read)).toEqual(look(tree));
       expect(read.lastZxid).toBe(tree.lastZxid);
     }),
-    { numRuns: 150 },
+    { numRuns: runs(150) },
   );
 }, 60_000);
 

@@ -1,6 +1,7 @@
 import { OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
 import { TIGHT } from './layout.js';
 import { TreeModel } from './tree-model.js';
@@ -52,7 +53,7 @@ test('pieces that are taken while txns are applied are the snapshot of the tree 
         expect(Uint8Array.from(one.got)).toEqual(one.expected);
       }
     }),
-    { numRuns: 100 },
+    { numRuns: runs(100) },
   );
 }, 30_000);
 

@@ -1,6 +1,7 @@
 import { ErrorCode, OpCode, type OpResult, type Txn, type TxnDigest, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type TxnResult } from '../src/index.js';
 import type { StoreLayout } from '../src/znode-store.js';
 import { digestFromScratch } from './digest-twin.js';
@@ -22,7 +23,7 @@ test.each([
           expectEqual(run.tree, run.model);
         });
       }),
-      { numRuns: 50 },
+      { numRuns: runs(50) },
     );
   },
   30_000,

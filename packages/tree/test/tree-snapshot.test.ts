@@ -1,6 +1,7 @@
 import { isProtocolError, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type NodeHandle } from '../src/index.js';
 import { BUILT_IN, type Snapshot, writeSnapshot } from './snapshot-writer.js';
 
@@ -126,7 +127,7 @@ test('any bytes give a tree or a ProtocolError, and a tree that was read can be 
       const tree = read(damaged);
       if (tree !== undefined) expect(read(tree.serialize())?.nodeCount).toBe(tree.nodeCount);
     }),
-    { numRuns: 5000 },
+    { numRuns: runs(5000) },
   );
   fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => void read(noise)));
 });

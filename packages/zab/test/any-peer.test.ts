@@ -3,6 +3,7 @@ import { COUNTER_MAX, EPOCH_MAX, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Sid, Vote } from '@quorate/zab';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { Following } from '../src/following.ts';
 import { Leading } from '../src/leading.ts';
 import { TestEnsemble } from './ensemble.js';
@@ -158,6 +159,6 @@ test.each([
       }
       expect(ensemble.isUp(1)).toBe(true);
     }),
-    { numRuns: 500, seed: 1 },
+    { numRuns: runs(500), seed: 1 },
   );
 });

@@ -1,6 +1,7 @@
 import { type Config, hasQuorum, quorumValue } from '@quorate/zab';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 
 const quorum = (config: Config, members: ReadonlySet<number>) => hasQuorum(config, (sid) => members.has(sid));
 
@@ -18,7 +19,7 @@ test('any two quorums share a voter, whatever the groups and weights', () => {
       if (!quorum(config, pick(a)) || !quorum(config, pick(b))) return;
       expect([...pick(a)].some((sid) => pick(b).has(sid))).toBe(true);
     }),
-    { numRuns: 1_000 },
+    { numRuns: runs(1_000) },
   );
 });
 

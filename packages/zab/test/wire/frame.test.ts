@@ -1,6 +1,7 @@
 import { SeededRandom } from '@quorate/ports';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../checks/harness/runs.ts';
 import { drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, NO_NONCE } from '../../src/wire/frame.js';
 import * as any from './arbitraries.js';
 import { hex, toHex } from './hex.js';
@@ -154,7 +155,7 @@ test('random bytes and spoilt streams are bodies that were sent, in their order,
       const result = read(readerOf(), ...any.cutAt(bytes, places));
       expect(result.bodies).toEqual(bodies.slice(0, result.bodies.length));
     }),
-    { ...any.run, numRuns: 5000 },
+    { ...any.run, numRuns: runs(5000) },
   );
 });
 

@@ -3,6 +3,7 @@ import { makeZxid } from '@quorate/protocol';
 import { FRAME_BODY_BYTES_MAX, type Message } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../checks/harness/runs.ts';
 import { FramedPair, round, Station, sync } from '../support/framed-pair.js';
 import * as any from './arbitraries.js';
 
@@ -38,7 +39,7 @@ describe('learner channels', () => {
         pair.settle();
         expect(received).toEqual(messages);
       }),
-      { ...any.run, numRuns: 200 },
+      { ...any.run, numRuns: runs(200) },
     );
   });
 

@@ -2,6 +2,7 @@ import { isProtocolError, JuteWriter, makeZxid, type Zxid } from '@quorate/proto
 import type { Message, Notification } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../checks/harness/runs.ts';
 import {
   decodeMessage,
   decodeNotification,
@@ -93,7 +94,7 @@ test('every message comes back', () => {
       seen.add(message.type);
       expect(decodeMessage(encodeMessage(message))).toEqual(message);
     }),
-    { ...any.run, numRuns: 3000 },
+    { ...any.run, numRuns: runs(3000) },
   );
   expect(seen).toEqual(new Set([...golden.map(([{ type }]) => type), 'MEND', 'FOUND']));
 });
@@ -125,7 +126,7 @@ test('random, cut, lengthened and flipped bytes: a message or a ProtocolError', 
         codes.add(typeof result === 'string' ? result : 'a value');
       }
     }),
-    { ...any.run, numRuns: 10_000 },
+    { ...any.run, numRuns: runs(10_000) },
   );
   // The fuzz reaches every kind of fault.
   const all = ['BAD_UTF8', 'BAD_VALUE', 'EPOCH_TOO_LARGE', 'NEGATIVE_LENGTH', 'TRAILING_BYTES', 'TRUNCATED', 'UNKNOWN_OPCODE', 'a value'];

@@ -14,6 +14,7 @@ import { run } from '../../scripts/run.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
+import { trySuitesAndGuides } from './suites.ts';
 import { tryTypes } from './types.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -34,6 +35,7 @@ const packed = await packAll(work);
 console.log(`${Object.keys(packed).length} packages packed; publint and attw find no fault.`);
 await tryAllTogether(packed);
 await tryConnectAlone(packed);
+await trySuitesAndGuides(join(work, 'suites'), packed);
 await tryRepository();
 if (values.all) await tryTools(packed);
 

@@ -1,22 +1,41 @@
-/** A child of `storage.ts`: it is sent one part and one seed at a time, and sends back what came of it. The store in it may have a bug put in. */
-import { failEachCall } from './failing-calls.ts';
+/** A child process of `main.ts`. It runs one part with one seed per message, and replies. */
+import { LogStorage } from '@quorate/log';
+import { ContractError, StorageFaults } from '@quorate/testkit';
 import { damageCopies } from './matrix.ts';
 import type { StorageOrder } from './parts.ts';
-import { kill, losePower } from './power-losses.ts';
 import { rot } from './rot.ts';
-import type { Tally } from './tally.ts';
+import { count, FAILED_CALLS, POWER_LOSSES, type Tally } from './tally.ts';
 
-/** So many stores are killed beside each of which every call is looked at. */
-const KILLED = 30;
+/** Kills are cheap, so each seed of the part "power" also kills this many other stores. */
+const KILLS = 30;
 
-process.on('message', ({ part, seed }: StorageOrder) => {
+process.on('message', (order: StorageOrder) => void runOrder(order).then((tally) => process.send?.(tally)));
+
+async function runOrder({ part, seed }: StorageOrder): Promise<Tally> {
   const tally: Tally = { counts: {}, failures: [] };
-  if (part === 'power') {
-    losePower({ seed, turns: 8, segmentBytes: 1024 }, tally);
-    for (let i = 0; i < KILLED; i++) kill({ seed: seed * KILLED + i, turns: 8, segmentBytes: 1024 }, tally);
+  const used: StorageFaults[] = [];
+  const faults = (seed: number, batches: number, segmentBytes = 1024): StorageFaults => {
+    const created = new StorageFaults({ seed, batches, isAtomic: true, onDisk: (ports) => new LogStorage({ ...ports, segmentBytes }) });
+    used.push(created);
+    return created;
+  };
+  try {
+    if (part === 'power') {
+      await faults(seed, 8).losePower();
+      for (let i = 0; i < KILLS; i++) await faults(seed * KILLS + i, 8).kill();
+    }
+    if (part === 'rot') rot(await faults(seed, 10, 4096).files(), seed, tally);
+    if (part === 'matrix') damageCopies(seed, tally);
+    if (part === 'faults') await faults(seed, 10).failEachCall();
+  } catch (error) {
+    if (!(error instanceof ContractError)) throw error;
+    tally.failures.push(error.message);
   }
-  if (part === 'rot') rot({ seed, turns: 10, segmentBytes: 4096 }, tally);
-  if (part === 'matrix') damageCopies(seed, tally);
-  if (part === 'faults') failEachCall({ seed, turns: 10, segmentBytes: 1024 }, tally);
-  process.send?.(tally);
-});
+  for (const { counts } of used) {
+    count(tally, POWER_LOSSES, counts.powerLosses);
+    count(tally, FAILED_CALLS, counts.failedCalls);
+    count(tally, 'tolerated', counts.toleratedCalls);
+    count(tally, 'power losses during recovery', counts.lossesDuringRecovery);
+  }
+  return tally;
+}

@@ -1,33 +1,34 @@
 /**
- * `npm run test:storage`: what can happen to the store on its disk, one thing after the other (docs/decisions/0018-what-a-store-can-tell.md).
+ * Puts `LogStorage` through power losses, bit rot, failing disk calls and damage on several servers
+ * (docs/decisions/0018-what-a-store-can-tell.md).
  *
- *     npm run test:storage                              losses of power, rot, failing calls, damage on several servers; CI turns over fewer bits
+ *     npm run test:storage
  *     npm run test:storage -- --only power --enough 1000000 [--seed 7] [--jobs 4]
- *     npm run test:storage -- --mutants                 bugs put in: each has to be found
+ *     npm run test:storage -- --mutants       injects bugs, each of which must be found
  *
- * Exit status 1 where the store does not start, loses what it had completed, or does not notice what it has lost; 2 for a command line that makes no sense.
+ * The exit status is 1 if the store does not start, loses a completed call or overlooks damage. It
+ * is 2 for an invalid command line.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { FAULTS } from './failing-calls.ts';
 import { COMBINATIONS } from './matrix.ts';
 import { MUTANTS } from './mutants.ts';
 import { CHILD, type Part, type RunOptions, runPart } from './parts.ts';
-import { LOSSES } from './power-losses.ts';
 import { FLIPS } from './rot.ts';
+import { FAILED_CALLS, POWER_LOSSES } from './tally.ts';
 
-/** The flips are those of 64 KiB. */
+/** The default amounts. The bit flips cover 64 KiB. */
 const PARTS: readonly Part[] = [
-  { name: 'power', counted: LOSSES, enough: 20_000 },
+  { name: 'power', counted: POWER_LOSSES, enough: 20_000 },
   { name: 'rot', counted: FLIPS, enough: 524_288 },
-  { name: 'faults', counted: FAULTS, enough: 3_000 },
+  { name: 'faults', counted: FAILED_CALLS, enough: 3_000 },
   { name: 'matrix', counted: COMBINATIONS, enough: 4_096 },
 ];
 
 const FAILURES_SHOWN = 3;
 
-/** True where nothing was wrong. */
+/** Returns true if every part passes. */
 async function tryStore(folder: string, parts: readonly Part[], options: RunOptions): Promise<boolean> {
   const program = await bundle(CHILD, { folder });
   let clean = true;
@@ -42,7 +43,7 @@ async function tryStore(folder: string, parts: readonly Part[], options: RunOpti
   return clean;
 }
 
-/** True where every bug was found. */
+/** Returns true if every bug was found. */
 async function tryMutants(folder: string, parts: readonly Part[], options: RunOptions): Promise<boolean> {
   let found = 0;
   for (const mutant of MUTANTS) {
@@ -51,7 +52,7 @@ async function tryMutants(folder: string, parts: readonly Part[], options: RunOp
     let by: string | undefined;
     for (const part of parts) {
       if (by !== undefined) break;
-      const { failures } = await runPart(program, part, { ...options, untilFailure: true });
+      const { failures } = await runPart(program, part, options);
       if (failures.length > 0) by = part.name;
     }
     if (by !== undefined) found++;

@@ -1,9 +1,11 @@
 /**
- * Four committed entries on three servers, and of the twelve copies any part unreadable: 4,096 combinations, as in a study of what replicated systems make of
- * corruption (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018). In 2,401 of them each entry is left somewhere; ZooKeeper recovered in 46 of these.
+ * Commits four entries on three servers, and makes each subset of the twelve copies unreadable.
+ * These are the 4,096 combinations of Alagappan et al., Protocol-Aware Recovery for Consensus-Based
+ * Storage, FAST 2018. In 2,401 of them every entry has a copy left. ZooKeeper recovered in 46.
  *
- * In turn the servers speak by reference, in frames, and in ZooKeeper's bytes. Whoever serves has all four entries, or the store was wrong. Where each entry is left somewhere, the servers put their stores together again from one another, and all serve. In all other
- * combinations nobody does, and each server with damage says that it has no vote.
+ * If every entry has a copy left, the servers must repair each other and all serve, with all four
+ * entries. Otherwise none may serve, and each damaged server must report that it has no vote. The
+ * combinations rotate through three transports: by reference, framed, and ZooKeeper's wire format.
  */
 import { LogStorage } from '@quorate/log';
 import { MemoryDisk, SeededRandom, VirtualClock } from '@quorate/ports';
@@ -31,7 +33,7 @@ const SEGMENT_BYTES = 4096;
 const PAYLOAD_BYTES = 64;
 const RECORD_HEADER_BYTES = 40;
 const TICK_MS = 100;
-/** Until an ensemble serves that can. */
+/** Enough time for an ensemble to start serving, if it can. */
 const WAIT_MS = 30 * TICK_MS;
 
 type Files = ReadonlyMap<string, Uint8Array>;
@@ -45,7 +47,7 @@ export function damageCopies(seed: number, tally: Tally): void {
     tryCombination(combination, founded, tally);
 }
 
-/** @param combination a bit for each copy, those of one server beside one another. */
+/** @param combination one bit per copy, grouped by server. */
 function tryCombination(combination: number, stores: readonly Files[], tally: Tally): void {
   const isDamaged = (sid: Sid, entry: number): boolean => ((combination >> ((sid - 1) * ENTRIES + entry)) & 1) === 1;
   const entries = Array.from({ length: ENTRIES }, (_, entry) => entry);
@@ -70,7 +72,7 @@ function tryCombination(combination: number, stores: readonly Files[], tally: Ta
   const what = `copies ${combination.toString(2).padStart(ENTRIES * SIDS.length, '0')}`;
   if (serving.some(({ entries: has }) => has.length < ENTRIES)) tally.failures.push(`${what}: a server serves without all entries`);
   else if (serving.length === SIDS.length) count(tally, 'recovered');
-  else if (serving.length === 0) count(tally, 'down, with the damage told');
+  else if (serving.length === 0) count(tally, 'down, with the damage reported');
   if (serving.length !== (isLeft ? SIDS.length : 0))
     tally.failures.push(`${what}: ${serving.length} servers serve, and each entry is left somewhere: ${isLeft}`);
   if (serving.length === 0 && silent.length > 0)
@@ -78,7 +80,7 @@ function tryCombination(combination: number, stores: readonly Files[], tally: Ta
   ensemble.stop();
 }
 
-/** The files of three servers that have committed the entries, one after the other. */
+/** Returns the files of three servers that have committed the entries one at a time. */
 function foundEnsemble(): Files[] {
   const clock = new VirtualClock();
   const disks = SIDS.map(() => {
@@ -103,7 +105,7 @@ function payloadOf(entry: number): Uint8Array {
   return new Uint8Array(PAYLOAD_BYTES).fill(0xa0 + entry);
 }
 
-/** The same with the records of these entries gone: header and all. */
+/** Returns the files with the records of these entries zeroed, including their headers. */
 function damaged(files: Files, entries: readonly number[]): Files {
   if (entries.length === 0) return files;
   const changed = new Map(files);
@@ -144,7 +146,7 @@ const NETWORKS: readonly Transports[] = [byReference, inFrames, inZookeepersByte
 interface Server {
   readonly disk: MemoryDisk;
   readonly replica: Replica;
-  /** The first byte of each that it has. */
+  /** The first byte of each entry that the server has. */
   readonly entries: number[];
   status: Status | undefined;
 }

@@ -1,4 +1,4 @@
-/** Bugs that stores have had, or that this one invites: each has to be found by a part of `npm run test:storage`. */
+/** Known and likely bugs of a store. A part of `npm run test:storage` must find each. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 const LOG = 'packages/log/src/';

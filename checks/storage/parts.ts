@@ -1,4 +1,4 @@
-/** The parts, each in several processes, seed after seed until enough has been counted. */
+/** Runs a part in several processes, seed after seed, until it has done enough or has failed. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { inParallel } from '../harness/parallel.ts';
@@ -13,7 +13,7 @@ export interface StorageOrder {
 
 export interface Part {
   readonly name: PartName;
-  /** What is counted to see whether it is enough. */
+  /** The label of the count that must reach `enough`. */
   readonly counted: string;
   readonly enough: number;
 }
@@ -21,28 +21,22 @@ export interface Part {
 export interface RunOptions {
   readonly firstSeed: number;
   readonly jobs: number;
-  /** Ends with the first failure. */
-  readonly untilFailure?: boolean;
 }
 
-/** What is bundled for `runPart`. */
+/** The program to bundle for `runPart`. */
 export const CHILD = new URL('./child.ts', import.meta.url);
 
 /** @param program the bundle of `CHILD`. */
-export async function runPart(
-  program: string,
-  { name, counted, enough }: Part,
-  { firstSeed, jobs, untilFailure }: RunOptions,
-): Promise<Tally> {
+export async function runPart(program: string, { name, counted, enough }: Part, { firstSeed, jobs }: RunOptions): Promise<Tally> {
   const sum: Tally = { counts: {}, failures: [] };
   let seed = firstSeed;
-  const isEnough = (): boolean => (sum.counts[counted] ?? 0) >= enough || (untilFailure === true && sum.failures.length > 0);
+  const isEnough = (): boolean => (sum.counts[counted] ?? 0) >= enough || sum.failures.length > 0;
   await inParallel(
     jobs,
     Array.from({ length: jobs }, () => async () => {
       const child = fork(program, { execArgv: [] });
       const end = ended(child);
-      // It ends at last in any case, and then nobody waits for it.
+      // The child also exits after its last order, when nothing awaits this promise.
       end.catch(() => {});
       while (!isEnough()) {
         child.send({ part: name, seed: seed++ } satisfies StorageOrder);
@@ -58,5 +52,5 @@ export async function runPart(
 
 async function ended(child: ReturnType<typeof fork>): Promise<never> {
   const [status] = (await once(child, 'exit')) as [number | null];
-  throw new Error(`a process that tries the store ended with status ${status}`);
+  throw new Error(`a process that tests the store ended with status ${status}`);
 }

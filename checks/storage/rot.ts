@@ -1,45 +1,47 @@
-/** Each bit of a store at rest turns over, each sector of it turns to something else, each file is cut or lost: the store has all, or says that it has not. */
+/**
+ * Damages a closed store: flips each bit, overwrites each sector, truncates or deletes each file.
+ * The store must either still have everything or report the damage.
+ */
 import { inspect } from '@quorate/log';
 import { MemoryDisk, VirtualClock } from '@quorate/ports';
+import { StorageModel } from '@quorate/testkit';
 import type { StoredImage } from '@quorate/zab';
 import { count, type Tally } from './tally.ts';
-import { describe, live, type Workload } from './workload.ts';
 
-export const FLIPS = 'bits turned over';
+export const FLIPS = 'flipped bits';
 
 const SECTOR_BYTES = 64;
 
-/** After so many zeros it is taken that nothing was written behind them. */
+/** The number of consecutive zeros after which a region counts as unwritten. */
 const ZEROS = 32;
 
-export function rot(workload: Workload, tally: Tally): void {
-  const { disk: used, course } = live(workload, () => undefined);
-  const files = used.files();
-  const right = course.states[course.states.length - 1] as string;
-  let whole: StoredImage | undefined;
-  const check = (disk: MemoryDisk, clock: VirtualClock, what: string): void => {
+export function rot(files: ReadonlyMap<string, Uint8Array>, seed: number, tally: Tally): void {
+  const clock = new VirtualClock();
+  const read = (disk: MemoryDisk): StoredImage | Error => {
     let found: StoredImage | Error | undefined;
     inspect(disk, (result) => {
       found = result instanceof Error ? result : result.image;
     });
     while (found === undefined && clock.step());
-    if (found !== undefined && (found instanceof Error || found.damage !== undefined)) count(tally, 'noticed');
-    else if (!isSame(found, whole) && describe(found) !== right)
-      tally.failures.push(`seed ${workload.seed}, ${what}\n  found ${describe(found)}\n  right ${right}`);
+    if (found === undefined) throw new Error(`seed ${seed}: inspect never called back`);
+    return found;
   };
-  const clock = new VirtualClock();
   const disk = MemoryDisk.of(files, { clock });
-  check(disk, clock, 'nothing');
-  inspect(disk, (result) => {
-    whole = result instanceof Error ? undefined : result.image;
-  });
-  clock.advance(1);
+  const intact = read(disk);
+  if (intact instanceof Error) throw intact;
+  const expected = StorageModel.describe(intact);
+  const check = (damaged: MemoryDisk, what: string): void => {
+    const found = read(damaged);
+    if (found instanceof Error || found.damage !== undefined) count(tally, 'noticed');
+    else if (!isSame(found, intact) && StorageModel.describe(found) !== expected)
+      tally.failures.push(`seed ${seed}, ${what}\n  found ${StorageModel.describe(found)}\n  expected ${expected}`);
+  };
   for (const [name, bytes] of files) {
     for (const at of written(bytes)) {
       for (let bit = at * 8; bit < (at + 1) * 8; bit++) {
         disk.flip(name, bit);
         count(tally, FLIPS);
-        check(disk, clock, `${name}, bit ${bit}`);
+        check(disk, `${name}, bit ${bit}`);
         disk.flip(name, bit);
       }
     }
@@ -48,14 +50,13 @@ export function rot(workload: Workload, tally: Tally): void {
       if (copy === undefined) changed.delete(name);
       else changed.set(name, copy);
       count(tally, 'sectors and files spoiled');
-      check(MemoryDisk.of(changed, { clock }), clock, `${name}, ${what}`);
+      check(MemoryDisk.of(changed, { clock }), `${name}, ${what}`);
     }
   }
 }
 
-/** Most that is found is byte by byte what is found without a fault: faster to see than to describe. */
-function isSame(a: StoredImage | undefined, b: StoredImage | undefined): boolean {
-  if (a === undefined || b === undefined) return false;
+/** Compares byte by byte, which settles most cases faster than describing both images. */
+function isSame(a: StoredImage, b: StoredImage): boolean {
   if (a.acceptedEpoch !== b.acceptedEpoch || a.currentEpoch !== b.currentEpoch || a.mark?.ensembleId !== b.mark?.ensembleId) return false;
   if (a.snapshot?.zxid !== b.snapshot?.zxid || !areSame(a.snapshot?.pieces ?? [], b.snapshot?.pieces ?? [])) return false;
   return (
@@ -67,7 +68,7 @@ function areSame(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
   return a.length === b.length && a.every((bytes, i) => Buffer.compare(bytes, b[i] as Uint8Array) === 0);
 }
 
-/** The places where something has been written, and of the zeros behind it a few. */
+/** Yields the offsets of all written bytes, and of a few zeros after them. */
 function* written(bytes: Uint8Array): Iterable<number> {
   let zeros = ZEROS;
   for (const [at, byte] of bytes.entries()) {
@@ -82,7 +83,7 @@ function* spoiled(bytes: Uint8Array): Iterable<[string, Uint8Array | undefined]>
     yield [`zeros at ${at}`, bytes.slice().fill(0, at, end)];
     yield [`ones at ${at}`, bytes.slice().fill(0xff, at, end)];
     const next = bytes.slice();
-    // What belongs behind it, at its place: a misdirected write.
+    // A misdirected write: the next sector's content lands in this one.
     next.copyWithin(at, end, Math.min(bytes.length, end + SECTOR_BYTES));
     yield [`the next sector at ${at}`, next];
     if (at > 0) yield [`cut at ${at}`, bytes.slice(0, at)];

@@ -13,7 +13,7 @@ import { Authority } from '../../../checks/harness/certificates.ts';
 import { type PeerTls, peerTransport, tlsFiles } from '../src/index.js';
 import { CONFIG, PeerWorld, until, VOTERS } from './support/peer-world.js';
 
-describe('over TCP', () => transportSuite({ test, world: () => PeerWorld.make() }));
+describe('over TCP', () => transportSuite({ test, runs: 1, world: () => PeerWorld.make() }));
 
 let authority: Authority;
 const certificates = new Map<Sid, PeerTls>();
@@ -23,7 +23,7 @@ beforeAll(async () => {
   for (const sid of VOTERS) certificates.set(sid, await authority.issue('127.0.0.1'));
 });
 
-describe('over TLS', () => transportSuite({ test, world: () => PeerWorld.make(certificates) }));
+describe('over TLS', () => transportSuite({ test, runs: 1, world: () => PeerWorld.make(certificates) }));
 
 /** What servers 1 and 2 hear of one another. */
 async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {

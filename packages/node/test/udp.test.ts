@@ -80,7 +80,7 @@ async function peers(violations: WireViolation[], permille = 0): Promise<(sid: S
 const violations: WireViolation[] = [];
 
 describe('peers keep the contract of Transport', () =>
-  transportSuite({ test, world: async () => PeerWorld.over(await peers(violations)) }));
+  transportSuite({ test, runs: 1, world: async () => PeerWorld.over(await peers(violations)) }));
 
 test('and none of this was a violation', () => {
   expect(violations).toEqual([]);

@@ -35,10 +35,11 @@ async function peers(tls?: ReadonlyMap<Sid, PeerTls>): Promise<(sid: Sid) => Pro
 }
 
 describe('peers keep the contract of Transport', () => {
-  describe('without TLS', () => transportSuite({ test, world: async () => PeerWorld.over(await peers()) }));
+  describe('without TLS', () => transportSuite({ test, runs: 1, world: async () => PeerWorld.over(await peers()) }));
 
   describe('under TLS', () =>
     transportSuite({
+      runs: 1,
       test,
       world: async () => {
         const authority = await Authority.found('the ensemble');

@@ -60,22 +60,35 @@ export type { Knobs } from './simulation/knobs.js';
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';
 export { type Condition, conditionsOf } from './simulation/sometimes.js';
+export { type ClockSuiteOptions, type ClockSuiteWorld, clockSuite } from './suites/clock-suite.js';
 export {
   type ConnectionClause,
   type ConnectionSuiteOptions,
+  type ConnectionSuiteWorld,
   type ConnectionWorld,
   connectionContract,
   connectionSuite,
-} from './suites/connection.js';
-export { type DiskContract, diskContract } from './suites/disk.js';
-export { type StorageContract, storageContract } from './suites/storage.js';
-export { type Act, StorageModel } from './suites/storage-model.js';
-export type { TestRunner } from './suites/suite.js';
+} from './suites/connection-suite.js';
+export { ContractError } from './suites/contract-error.js';
+export { type DiskContract, type DiskSuiteOptions, type DiskSuiteWorld, diskContract, diskSuite } from './suites/disk-suite.js';
+export { StorageFaults } from './suites/storage/storage-faults.js';
+export { type Act, StorageModel } from './suites/storage/storage-model.js';
+export {
+  type StorageContract,
+  type StorageSuiteOptions,
+  type StorageSuiteWorld,
+  storageContract,
+  storageSuite,
+} from './suites/storage/storage-suite.js';
+export type { StorageOnDisk, StorageWorkload } from './suites/storage/workload.js';
+export type { SuiteOptions, TestRunner } from './suites/suite.js';
 export {
   type TransportClause,
   type TransportSuiteOptions,
+  type TransportSuiteWorld,
   type TransportWorld,
   transportContract,
   transportSuite,
-} from './suites/transport.js';
+} from './suites/transport/transport-suite.js';
+export type { SuiteWorld } from './suites/trial.js';
 export { between, chance, magnitude, millis, pick } from './world/random-streams.js';

@@ -1,12 +1,12 @@
-/** The contract suite of `Connection`: the connection within the process keeps every clause, and each broken one breaks one. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { OpCode, type ServerMessage } from '@quorate/protocol';
-import { type ConnectionWorld, connectionContract, connectionSuite } from '@quorate/testkit';
+import { type ConnectionWorld, connectionSuite } from '@quorate/testkit';
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
+import { firstFailure } from './support/run-suite.js';
 
-/** A few hundred turns are more than anything within a process takes. */
+/** Far more turns of the event loop than any exchange within a process needs. */
 const TURNS_MAX = 2_000;
 
 async function world(spoil: (connector: Connector) => Connector = (connector) => connector): Promise<ConnectionWorld> {
@@ -16,7 +16,7 @@ async function world(spoil: (connector: Connector) => Connector = (connector) =>
     stop: () => ensemble.close(),
     until: async (holds) => {
       for (let turn = 0; !holds(); turn++) {
-        if (turn === TURNS_MAX) throw new Error('what was awaited never came');
+        if (turn === TURNS_MAX) throw new Error('timed out');
         await nextTurn();
       }
     },
@@ -27,9 +27,9 @@ async function world(spoil: (connector: Connector) => Connector = (connector) =>
   };
 }
 
-describe('within the process', () => connectionSuite({ test, world: () => world() }));
+describe('within the process', () => connectionSuite({ test, world: () => world(spoiled(() => ({}))) }));
 
-/** Changes one thing about a sound connection. */
+/** Changes one thing about a correct connection. */
 type Spoiler = (handler: ConnectionHandler) => {
   readonly handler?: Partial<ConnectionHandler>;
   connection?(inner: Connection): Partial<Connection>;
@@ -67,7 +67,7 @@ const broken: Record<string, () => Spoiler> = {
       }),
     };
   },
-  'lets one answer overtake another': () => (handler) => {
+  'lets one reply overtake another': () => (handler) => {
     let count = 0;
     let held: ServerMessage | undefined;
     return {
@@ -131,7 +131,7 @@ const broken: Record<string, () => Spoiler> = {
       return { handler: { onMessage: (message) => (message.kind === 'reply' ? chosen : handler).onMessage(message) } };
     };
   },
-  'tells of messages after this end has closed': () => (handler) => ({
+  'delivers messages after this end has closed': () => (handler) => ({
     connection: (inner) => ({
       close: () => {
         inner.close();
@@ -140,7 +140,7 @@ const broken: Record<string, () => Spoiler> = {
     }),
   }),
   'sends after this end has closed': () => () => ({ connection: () => ({ close: () => {} }) }),
-  'tells this end of its own close': () => (handler) => ({
+  'reports its own close': () => (handler) => ({
     connection: (inner) => ({
       close: () => {
         inner.close();
@@ -148,7 +148,7 @@ const broken: Record<string, () => Spoiler> = {
       },
     }),
   }),
-  'tells of a close twice': () => (handler) => ({
+  'reports a close twice': () => (handler) => ({
     handler: {
       onClose: () => {
         handler.onClose();
@@ -156,27 +156,10 @@ const broken: Record<string, () => Spoiler> = {
       },
     },
   }),
-  'tells nobody of a close': () => () => ({ handler: { onClose: () => {} } }),
+  'reports no close': () => () => ({ handler: { onClose: () => {} } }),
 };
 
-describe('is told apart: a connection that', () => {
-  for (const [name, spoiler] of Object.entries(broken)) {
-    test(name, async () => {
-      const failed: string[] = [];
-      for (const clause of connectionContract) {
-        const made = await world(spoiled(spoiler()));
-        await clause.check(made).catch(() => failed.push(clause.name));
-        await made.close();
-      }
-      expect(failed).not.toEqual([]);
-    });
-  }
-
-  test('… but the same with nothing spoiled keeps every clause', async () => {
-    for (const clause of connectionContract) {
-      const made = await world(spoiled(() => ({})));
-      await clause.check(made);
-      await made.close();
-    }
-  });
+test.each(Object.entries(broken))('names the rule if a connection %s', async (_, spoiler) => {
+  const failure = await firstFailure((options) => connectionSuite({ ...options, world: () => world(spoiled(spoiler())) }));
+  expect(failure?.message).toMatch(/^broken rule ".+": (?!unexpected)/);
 });

@@ -1,82 +1,98 @@
-/** What the clauses of a contract about time and messages are tried in. */
-export interface ContractWorld {
-  /** Lets time pass until something holds; throws where it never does. */
-  until(holds: () => boolean): Promise<void>;
-  /** Lets arrive what is under way. */
-  settle(): Promise<void>;
-  /** The end of the test. */
-  close(): void | Promise<void>;
-}
+/** The shape that all contract suites share: a list of clauses, each of which becomes a test. */
+import { ContractError } from './contract-error.js';
+import { type SuiteWorld, Trial, type TrialOptions } from './trial.js';
 
-/** One clause of a contract. */
-export interface ContractClause<World> {
-  readonly name: string;
-  /** Throws where it is broken. */
-  check(world: World): Promise<void>;
-}
-
-export interface ContractSuiteOptions<World> {
-  /** As of vitest, jest, mocha, node:test: makes a test of a name and a body that fails by throwing. */
-  readonly test: (name: string, body: () => Promise<void>) => void;
-  /** A new world for every test. */
-  readonly world: () => World | Promise<World>;
-}
-
-/** Makes a test of every clause. */
-export function testClauses<World extends ContractWorld>(
-  contract: readonly ContractClause<World>[],
-  { test, world }: ContractSuiteOptions<World>,
-): void {
-  for (const clause of contract) {
-    test(clause.name, async () => {
-      const made = await world();
-      try {
-        await clause.check(made);
-      } finally {
-        await made.close();
-      }
-    });
-  }
-}
-
-/** @throws Error that says what a contract asks for, unless it holds. */
-export function check(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new Error(`the contract is broken: ${what}`);
-}
-
-/** As `check`, that two values are the same. */
-export function equal(found: unknown, expected: unknown): void {
-  const [one, other] = [summary(found), summary(expected)];
-  check(one === other, `found ${one.slice(0, 500)}, expected ${other.slice(0, 500)}`);
-}
-
-/** Bytes by their length and sum, because they are many. */
-function summary(value: unknown): string {
-  return JSON.stringify(value, (_, part: unknown) =>
-    part instanceof Uint8Array ? `${part.length} bytes, ${part.reduce((sum, byte, i) => (sum * 31 + byte + i) >>> 0, 0)}` : part,
-  );
-}
-
-/** What a contract suite needs of whoever runs it: any test runner that has these two. */
+/** The two functions that vitest, node:test, Jest and Bun all have. */
 export interface TestRunner {
   describe(name: string, body: () => void): void;
   test(name: string, body: () => Promise<void>): void;
 }
 
-/**
- * States what a contract says.
- *
- * @throws Error with the rule, what was found and what should have been, where they differ.
- */
-export function same(found: unknown, right: unknown, rule: string): void {
-  const [a, b] = [print(found), print(right)];
-  if (a !== b) throw new Error(`${rule}: found ${a}, and right would be ${b}`);
+export interface SuiteOptions<World> extends TrialOptions {
+  /** The runner's `describe`. If absent, the tests are not grouped. */
+  readonly describe?: TestRunner['describe'];
+  readonly test: TestRunner['test'];
+  /** Creates a fresh world. It is called for every run of every test. */
+  readonly world: () => World | Promise<World>;
+  /**
+   * The number of runs of each test, with consecutive seeds. Expensive tests run once per 100 runs.
+   * If absent, tests with generated input run 10 times and the others once.
+   */
+  readonly runs?: number;
+  /** Receives the error before a test fails with it, for example to save its `picture`. */
+  readonly onFailure?: (error: ContractError) => void | Promise<void>;
 }
 
-function print(value: unknown): string {
-  return JSON.stringify(value, (_, item: unknown) => {
-    if (item instanceof Uint8Array) return [...item].join(' ');
-    if (item instanceof Error) return String(item);
-    return item === undefined ? 'undefined' : item;
+/** One test of a contract. */
+export interface ContractClause<World> {
+  readonly name: string;
+  /** The kind of test, which decides how often it runs: see `SuiteOptions.runs`. */
+  readonly kind?: 'generated' | 'expensive';
+  /** Runs the test once. @throws ContractError if the implementation breaks a rule. */
+  check(world: World, options?: TrialOptions): Promise<void>;
+}
+
+/** A clause as a suite writes it, in terms of that suite's fixture. */
+export interface Clause<Fixture> extends Omit<ContractClause<never>, 'check'> {
+  check(fixture: Fixture, trial: Trial): Promise<void>;
+}
+
+const GENERATED_RUNS = 10;
+const RUNS_PER_EXPENSIVE_RUN = 100;
+
+/** Turns clauses into tests that each set up a fixture, name their rule and clean up. */
+export function defineContract<World extends SuiteWorld, Fixture>(
+  setUp: (world: World, trial: Trial) => Fixture | Promise<Fixture>,
+  clauses: readonly Clause<Fixture>[],
+): readonly ContractClause<World>[] {
+  return clauses.map((clause) => ({
+    ...clause,
+    async check(world, options = {}) {
+      const trial = new Trial(clause.name, world, options);
+      try {
+        await clause.check(await setUp(world, trial), trial);
+        await trial.finish();
+      } catch (cause) {
+        throw cause instanceof ContractError ? cause : trial.error({ detail: `unexpected ${String(cause)}`, cause });
+      } finally {
+        trial.cleanUp();
+      }
+    },
+  }));
+}
+
+/** Registers one test for each clause of a contract. */
+export function registerSuite<World extends SuiteWorld>(
+  title: string,
+  contract: readonly ContractClause<World>[],
+  options: SuiteOptions<World>,
+): void {
+  const { describe = (_, body) => body(), test, world, runs, seed = 1, timeoutMs = 1 } = options;
+  if (typeof test !== 'function') throw new TypeError(`the ${title} suite needs "test", the test function of your test runner`);
+  if (typeof world !== 'function') throw new TypeError(`the ${title} suite needs "world", a function that creates what is tested`);
+  if (runs !== undefined && !(Number.isInteger(runs) && runs >= 1)) throw new RangeError(`runs must be an integer from 1, not ${runs}`);
+  if (!Number.isInteger(seed)) throw new RangeError(`seed must be an integer, not ${seed}`);
+  if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be above 0, not ${timeoutMs}`);
+  describe(title, () => {
+    for (const clause of contract) {
+      test(clause.name, async () => {
+        for (let run = 0; run < countRuns(clause, runs); run++) {
+          const created = await world();
+          try {
+            await clause.check(created, { ...options, seed: seed + run });
+          } catch (error) {
+            if (error instanceof ContractError) await options.onFailure?.(error);
+            throw error;
+          } finally {
+            await created.close?.();
+          }
+        }
+      });
+    }
   });
+}
+
+function countRuns({ kind }: ContractClause<never>, runs: number | undefined): number {
+  if (runs === undefined) return kind === 'generated' ? GENERATED_RUNS : 1;
+  return kind === 'expensive' ? Math.ceil(runs / RUNS_PER_EXPENSIVE_RUN) : runs;
 }

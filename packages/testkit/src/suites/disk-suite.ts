@@ -1,0 +1,245 @@
+/**
+ * The contract of `Disk`, as tests. Every call also goes to a `MemoryDisk`, and the results must be
+ * equal. The tests cannot see whether a flush survives a power loss.
+ */
+import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random } from '@quorate/ports';
+import { between, magnitude, pick } from '../world/random-streams.js';
+import { show } from './difference.js';
+import { type Place, worldOf } from './place.js';
+import { randomBytes } from './random-bytes.js';
+import { type Clause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from './suite.js';
+import type { SuiteWorld, Trial } from './trial.js';
+
+/** An empty directory. */
+export interface DiskSuiteWorld extends SuiteWorld {
+  /** Opens the directory as a new process would, without locking it. */
+  open(): Disk | Promise<Disk>;
+}
+
+export type DiskSuiteOptions = SuiteOptions<DiskSuiteWorld>;
+
+/** Registers the tests that every `Disk` must pass: docs/testing/your-own-storage.md. */
+export function diskSuite(options: DiskSuiteOptions): void {
+  registerSuite(
+    'Disk',
+    defineContract((world: DiskSuiteWorld, trial) => DiskPair.open(world, trial), clauses),
+    options,
+  );
+}
+
+export interface DiskContract extends TestRunner {
+  place(): Promise<Place<Disk>>;
+}
+
+/** Registers `diskSuite` with the options of version 0.1. */
+export function diskContract({ describe, test, place }: DiskContract): void {
+  diskSuite({ describe, test, world: async () => worldOf(await place()) });
+}
+
+const LOCK_ATTEMPTS_MAX = 1_000;
+const CALLS_SHOWN = 5;
+const WRITE_BYTES_MAX = 70_000;
+
+/** A call as data: the method, and its arguments without the callback. */
+type DiskCall = ['lock' | 'list' | 'flushDirectory'] | ['create' | 'open' | 'remove', string];
+type FileCall = ['size' | 'flush'] | ['read', number, number] | ['write', number, Uint8Array] | ['reserve', number];
+
+/** A disk or file under test, and its twin in memory. */
+interface Twins<T> {
+  readonly name: string;
+  readonly tested: T;
+  readonly model: T;
+}
+
+class DiskPair {
+  readonly #world: DiskSuiteWorld;
+  readonly #trial: Trial;
+  readonly #model = new MemoryDisk({ clock: { defer: (task) => task() } });
+  readonly #history: string[] = [];
+  #isClosed = false;
+  tested: Disk;
+
+  private constructor(tested: Disk, world: DiskSuiteWorld, trial: Trial) {
+    this.tested = tested;
+    this.#world = world;
+    this.#trial = trial;
+    trial.onCleanUp(() => this.#close());
+  }
+
+  static async open(world: DiskSuiteWorld, trial: Trial): Promise<DiskPair> {
+    const pair = new DiskPair(await world.open(), world, trial);
+    await pair.onDisk('lock');
+    return pair;
+  }
+
+  /** Tries to lock the directory as a second process, and returns the outcome. */
+  async lockAsOther(): Promise<unknown> {
+    const other = await this.#world.open();
+    this.#trial.onCleanUp(() => other.close());
+    return this.#lock(other);
+  }
+
+  async reopen(): Promise<void> {
+    this.#close();
+    this.tested = await this.#world.open();
+    this.#isClosed = false;
+    let result = await this.#lock(this.tested);
+    // Releasing the lock may take a moment.
+    for (let attempt = 1; result === 'DiskError LOCKED' && attempt < LOCK_ATTEMPTS_MAX; attempt++) {
+      await this.#trial.wait(5);
+      result = await this.#lock(this.tested);
+    }
+    this.#trial.equal(result, undefined, 'lock() after the previous holder has closed');
+  }
+
+  onDisk(...call: DiskCall): Promise<Twins<unknown>> {
+    return this.#compare({ name: 'disk', tested: this.tested, model: this.#model }, call);
+  }
+
+  /** Creates or opens a file. Returns undefined if both disks refuse. */
+  async file(method: 'create' | 'open', name: string): Promise<Twins<DiskFile> | undefined> {
+    const { tested, model } = await this.onDisk(method, name);
+    return model instanceof DiskError ? undefined : { name, tested: tested as DiskFile, model: model as DiskFile };
+  }
+
+  /** Makes the calls one after the other. */
+  async onFile(file: Twins<DiskFile> | undefined, ...calls: readonly FileCall[]): Promise<void> {
+    if (file !== undefined) for (const call of calls) await this.#compare(file, call);
+  }
+
+  async #compare<T>({ name, tested, model }: Twins<T>, [method, ...args]: DiskCall | FileCall): Promise<Twins<unknown>> {
+    const invoke = (target: T, done: (result: unknown) => void): void =>
+      (target as Record<typeof method, (...args: unknown[]) => void>)[method](...args, done);
+    const text = `${name}.${method}(${args.map(show).join(', ')})`;
+    let expected: unknown;
+    invoke(model, (result) => {
+      expected = result;
+    });
+    const found = await this.#trial.call(text, (done) => invoke(tested, done));
+    const before = this.#history.slice(-CALLS_SHOWN).join(', ');
+    this.#trial.equal(outcome(found), outcome(expected), before === '' ? text : `after ${before}, the result of ${text}`);
+    this.#history.push(text);
+    return { name, tested: found, model: expected };
+  }
+
+  async #lock(disk: Disk): Promise<unknown> {
+    return outcome(await this.#trial.call('lock', (done) => disk.lock(done)));
+  }
+
+  #close(): void {
+    if (!this.#isClosed) this.tested.close();
+    this.#isClosed = true;
+  }
+}
+
+/** Reduces a result to the part that the contract determines. */
+function outcome(result: unknown): unknown {
+  if (result instanceof DiskError) return `DiskError ${result.code}`;
+  if (Array.isArray(result)) return [...result].sort();
+  return typeof result === 'object' && result !== null && 'flush' in result ? 'a file' : result;
+}
+
+function drawFileCall(random: Random): FileCall {
+  const offset = magnitude(random, WRITE_BYTES_MAX);
+  const length = 1 + magnitude(random, WRITE_BYTES_MAX);
+  if (oneIn(random, 2)) return ['write', offset, randomBytes(random, length)];
+  return pick<FileCall>(random, [['read', offset, length], ['reserve', length], ['size'], ['flush']]);
+}
+
+const READ_ALL: FileCall = ['read', 0, 2 * WRITE_BYTES_MAX + 2];
+
+const clauses: readonly Clause<DiskPair>[] = [
+  {
+    name: 'a file exists from create until remove',
+    async check(pair) {
+      await pair.onDisk('list');
+      for (const name of ['a', 'b', 'a']) await pair.file('create', name);
+      await pair.file('open', 'c');
+      for (const name of ['a', 'a']) await pair.onDisk('remove', name);
+      await pair.onDisk('flushDirectory');
+      await pair.onDisk('list');
+    },
+  },
+  {
+    name: 'a read returns what was written, zeros in a gap, and nothing beyond the end',
+    async check(pair) {
+      const file = await pair.file('create', 'a');
+      await pair.onFile(file, ['write', 2, Uint8Array.of(1, 2, 3)], ['write', 3, Uint8Array.of(7)], ['size']);
+      await pair.onFile(file, ['read', 0, 5], ['read', 3, 100], ['read', 9, 3], ['reserve', 8], ['reserve', 6], READ_ALL, ['flush']);
+    },
+  },
+  {
+    name: 'a large write is written whole',
+    kind: 'expensive',
+    async check(pair, { random }) {
+      const file = await pair.file('create', 'a');
+      for (const length of [4_096, 4_097, 65_537, 2_000_000])
+        await pair.onFile(file, ['write', 1, randomBytes(random, length)], ['read', 1, length]);
+    },
+  },
+  {
+    name: 'a new file has no bytes of a removed file',
+    async check(pair, { random }) {
+      const old = await pair.file('create', 'a');
+      await pair.onFile(old, ['write', 0, randomBytes(random, 5_000)], ['flush']);
+      old?.tested.close();
+      await pair.onDisk('remove', 'a');
+      for (const name of ['a', 'b'])
+        await pair.onFile(await pair.file('create', name), ['size'], ['reserve', 2_000], ['write', 4_500, Uint8Array.of(1)], READ_ALL);
+    },
+  },
+  {
+    name: 'the calls on a file take effect and complete in order',
+    async check(pair, trial) {
+      const { tested } = (await pair.file('create', 'a')) as Twins<DiskFile>;
+      const completed: string[] = [];
+      const read = await trial.call('read', (done) => {
+        tested.write(0, new Uint8Array(WRITE_BYTES_MAX).fill(1), () => completed.push('first write'));
+        tested.write(0, Uint8Array.of(2), () => completed.push('second write'));
+        tested.flush(() => completed.push('flush'));
+        tested.read(0, 2, done);
+      });
+      trial.equal(read, Uint8Array.of(2, 1), 'a read after two writes to the same place');
+      trial.equal(completed, ['first write', 'second write', 'flush'], 'the callbacks before that of the read');
+    },
+  },
+  {
+    name: 'only one process holds the lock',
+    async check(pair, trial) {
+      trial.equal(await pair.lockAsOther(), 'DiskError LOCKED', 'the second lock()');
+    },
+  },
+  {
+    name: 'freeBytes reports a positive number',
+    async check({ tested }, trial) {
+      const free = await trial.call('freeBytes', (done) => tested.freeBytes(done));
+      trial.check(typeof free === 'number' && free > 0, `it reported ${show(free)}`);
+    },
+  },
+  {
+    name: 'no callback runs after close',
+    async check(pair, trial) {
+      pair.tested.list(() => trial.report(() => ({ detail: 'list called back' })));
+      await pair.reopen();
+      await trial.settle();
+    },
+  },
+  {
+    name: 'generated calls give the same results as on a MemoryDisk, also after reopening',
+    kind: 'generated',
+    async check(pair, { random }) {
+      const names = ['a', 'b.1', 'c-2'];
+      for (let step = 0; step < 8; step++) {
+        const name = pick(random, names);
+        const file = (await pair.file('open', name)) ?? (await pair.file('create', name));
+        // An open file stays usable after it has been removed.
+        if (oneIn(random, 4)) await pair.onDisk('remove', pick(random, names));
+        await pair.onFile(file, ...Array.from({ length: between(random, 1, 6) }, () => drawFileCall(random)), READ_ALL);
+        file?.tested.close();
+      }
+      await pair.reopen();
+      await pair.onDisk('list');
+      for (const name of names) await pair.onFile(await pair.file('open', name), READ_ALL);
+    },
+  },
+];

@@ -1,0 +1,21 @@
+import type { SuiteWorld } from './trial.js';
+import { sleep } from './waiting.js';
+
+/** An empty store or disk, as `storageContract` and `diskContract` take it. */
+export interface Place<Port> {
+  /** Opens it as a new process would. */
+  open(): Port;
+  /** Runs pending callbacks, for example by advancing a virtual clock. */
+  settle(): void;
+}
+
+/** Adapts a place to the suites. Only the test runner's timeout ends a wait. */
+export function worldOf<Port>(place: Place<Port>): SuiteWorld & { open(): Port } {
+  return {
+    open: () => place.open(),
+    settle: async () => place.settle(),
+    async until(holds) {
+      for (place.settle(); !holds(); place.settle()) await sleep(1);
+    },
+  };
+}

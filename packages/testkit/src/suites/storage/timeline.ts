@@ -1,0 +1,58 @@
+/** The states that a store passes through, and which of them a crash may leave behind. */
+import type { StoredImage } from '@quorate/zab';
+import { explainHistory, StorageModel, type StoreState } from './storage-model.js';
+
+/** The parts of a store that survive independently of each other. */
+const PARTS = ['acceptedEpoch', 'currentEpoch', 'mark', 'history'] as const;
+type Part = (typeof PARTS)[number];
+
+export interface Timeline {
+  /** The state before the first call, and after each step that a call may take. */
+  readonly states: readonly StoreState[];
+  /** For each part, the index of the oldest state that a crash may go back to. */
+  readonly durable: Readonly<Record<Part, number>>;
+  /** True if all parts must come from the same state. */
+  readonly isAtomic: boolean;
+}
+
+export function timelineOf(states: readonly StoreState[], completed: number, isAtomic: boolean): Timeline {
+  const durable = { acceptedEpoch: completed, currentEpoch: completed, mark: completed, history: completed };
+  return { states: [...states], durable, isAtomic };
+}
+
+/** Returns the states of an append or a truncation that is only partly done, in order. */
+export function statesBetween(before: StoreState, after: StoreState): StoreState[] {
+  const isGrowing = before.history.length < after.history.length;
+  const [short, long] = isGrowing ? [before.history, after.history] : [after.history, before.history];
+  const states: StoreState[] = [];
+  for (let end = short.length + 1; end < long.length; end++)
+    if (long[end - 1] === ' ') states.push({ ...after, history: long.slice(0, end) });
+  return isGrowing ? states : states.reverse();
+}
+
+/**
+ * Judges the result of `recover`. Returns what is wrong with it, or else the timeline in which the
+ * recovered state is durable.
+ */
+export function judgeRecovery(timeline: Timeline, result: StoredImage | Error): Timeline | string {
+  if (result instanceof Error) return `recover failed with ${String(result)}`;
+  if (result.damage !== undefined) return `recover reported damage: ${result.damage}`;
+  const found = StorageModel.stateOf(result);
+  const durable = { ...timeline.durable };
+  const locate = (from: number, parts: readonly Part[]): number =>
+    timeline.states.findIndex((state, index) => index >= from && parts.every((part) => state[part] === found[part]));
+  for (const part of PARTS) {
+    const expected = timeline.states[durable[part]] as StoreState;
+    durable[part] = locate(durable[part], [part]);
+    if (durable[part] !== -1) continue;
+    if (part !== 'history') return `${part} is ${found[part]}, expected ${expected[part]}`;
+    const pending = timeline.states.slice(timeline.durable.history + 1);
+    const next = pending.find(({ history }) => history.startsWith(found.history));
+    return next === undefined || expected.history.startsWith(found.history)
+      ? explainHistory(found.history, expected.history)
+      : `a pending call was torn: ${explainHistory(found.history, next.history)}`;
+  }
+  if (!timeline.isAtomic) return { ...timeline, durable };
+  const index = locate(durable.history, PARTS);
+  return index === -1 ? 'a call survived although an earlier one did not' : timelineOf(timeline.states, index, true);
+}

@@ -1,0 +1,55 @@
+import type { Message, Notification, Sid } from '@quorate/zab';
+import type { RunEvent, RunRecord } from '../../picture/run-record.js';
+import { show } from '../difference.js';
+
+/** A call to a transport, or a callback from it. */
+export interface TrafficEvent {
+  readonly sid: Sid;
+  readonly what: string | Message | Notification;
+  readonly channel?: number | undefined;
+  readonly to?: Sid;
+  readonly from?: Sid;
+  /** For an arrival, the object that was sent. */
+  readonly original?: Message | Notification | undefined;
+}
+
+/** The number of events up to the violation that the picture shows at first. */
+const FOCUS_EVENTS = 8;
+
+/** The events of one run. They are turned into text only if the run fails. */
+export class TrafficLog {
+  readonly #now: () => number;
+  readonly #events: { readonly atMs: number; readonly event: TrafficEvent }[] = [];
+
+  constructor(now: () => number) {
+    this.#now = now;
+  }
+
+  add(event: TrafficEvent): void {
+    this.#events.push({ atMs: this.#now(), event });
+  }
+
+  /** Returns the record of a run whose last event has broken a rule. */
+  toRecord(title: string, property: string, message: string): RunRecord {
+    const lane = (sid: Sid | undefined): string | undefined => (sid === undefined ? undefined : `S${sid}`);
+    const startMs = this.#events[0]?.atMs ?? 0;
+    const sentAt = new Map<unknown, number>();
+    const events = this.#events.map(({ atMs, event: { sid, what, channel, to, from, original } }, index): RunEvent => {
+      if (to !== undefined) sentAt.set(what, index);
+      const isNote = typeof what === 'string';
+      return {
+        atMs: atMs - startMs,
+        lane: lane(sid),
+        topic: isNote ? 'note' : channel === undefined ? 'vote' : 'message',
+        text: `${channel === undefined ? '' : `channel ${channel}: `}${isNote ? what : show(what)}`,
+        to: lane(to),
+        from: lane(from),
+        sent: sentAt.get(original),
+      };
+    });
+    const last = [...events.keys()].slice(-FOCUS_EVENTS);
+    const focus = [...new Set([...last, ...last.flatMap((index) => events[index]?.sent ?? [])])].sort((a, b) => a - b);
+    const lanes = [1, 2, 3].map((sid) => ({ name: `S${sid}`, kind: 'server' as const }));
+    return { title, lanes, events, violation: { property, message, focus } };
+  }
+}

@@ -1,0 +1,165 @@
+import { type Clock, type Random, realClock, SeededRandom } from '@quorate/ports';
+import type { RunRecord } from '../picture/run-record.js';
+import { ContractError, type Finding } from './contract-error.js';
+import { difference } from './difference.js';
+import { runMicrotasks, sleep } from './waiting.js';
+
+/** A world that does its own waiting and cleaning up. */
+export interface ContractWorld {
+  /** Lets time pass until `holds` returns true. Throws if it never does. */
+  until(holds: () => boolean): Promise<void>;
+  /** Waits until everything in flight has arrived. */
+  settle(): Promise<void>;
+  /** Releases the world's resources at the end of a run. */
+  close(): void | Promise<void>;
+}
+
+/** What the world of any suite may have. Without any of it, the suite waits in real time. */
+export interface SuiteWorld extends Partial<ContractWorld> {
+  /** The implementation's clock. If it has `advance`, the suite runs in virtual time. */
+  readonly clock?: Clock & { advance?(ms: number): void };
+}
+
+export interface TrialOptions {
+  /** The seed of the first run; 1 if absent. */
+  readonly seed?: number;
+  /**
+   * How long to wait for one event. If absent, a minute of virtual time or 3,000 ms of real time,
+   * which is less than test runners allow for a test.
+   */
+  readonly timeoutMs?: number;
+}
+
+export const NO_EARLY_CALLBACK = 'no callback runs before the method has returned';
+
+const REAL_TIMEOUT_MS = 3_000;
+const VIRTUAL_TIMEOUT_MS = 60_000;
+const SETTLE_POLLS = 10;
+const VIRTUAL_SETTLE_STEP_MS = 10;
+
+/** One run of one clause: its randomness, its waiting and its verdict. */
+export class Trial {
+  readonly seed: number;
+  readonly random: Random;
+  readonly isVirtual: boolean;
+  /** The source of the record that a failure carries, if the suite keeps one. */
+  toRecord: ((title: string, rule: string, detail: string) => RunRecord) | undefined;
+  readonly #rule: string;
+  readonly #world: SuiteWorld;
+  readonly #timeoutMs: number;
+  readonly #finalChecks: (() => void)[] = [];
+  readonly #cleanUps: (() => void)[] = [];
+  #reported: (() => Finding) | undefined;
+
+  constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs }: TrialOptions) {
+    this.seed = seed;
+    this.random = new SeededRandom(seed);
+    this.isVirtual = world.clock?.advance !== undefined;
+    this.#rule = rule;
+    this.#world = world;
+    this.#timeoutMs = timeoutMs ?? (this.isVirtual ? VIRTUAL_TIMEOUT_MS : REAL_TIMEOUT_MS);
+  }
+
+  get hasFailed(): boolean {
+    return this.#reported !== undefined;
+  }
+
+  now(): number {
+    return (this.#world.clock ?? realClock).now();
+  }
+
+  error(finding: Finding): ContractError {
+    const { rule = this.#rule, detail } = finding;
+    return new ContractError({ ...finding, rule, seed: this.seed }, this.toRecord?.(`${this.#rule}, seed ${this.seed}`, rule, detail));
+  }
+
+  /** Throws unless the condition holds. */
+  check(holds: boolean, detail: string): void {
+    if (!holds) throw this.error({ detail });
+  }
+
+  /** Throws unless the values are equal, and names the first place at which they differ. */
+  equal(found: unknown, expected: unknown, subject: string): void {
+    const different = difference(found, expected);
+    if (different !== undefined) throw this.error({ detail: `${subject}: ${different}` });
+  }
+
+  /**
+   * Fails the run from inside a callback, which must not throw into the implementation. The first
+   * report wins. It is explained after the world has settled, when a late message can be told from
+   * a lost one.
+   */
+  report(explain: () => Finding): void {
+    this.#reported ??= explain;
+  }
+
+  /** Waits for a condition. `awaited` names the event, or explains why it has not happened. */
+  async until(holds: () => boolean, awaited: string | (() => Finding)): Promise<void> {
+    let isOver = false;
+    const poll = (): boolean => (isOver ||= this.hasFailed || holds());
+    let cause: unknown;
+    if (this.#world.until === undefined) await this.#pollUntilTimeout(poll);
+    else await this.#world.until(poll).catch((error: unknown) => (cause = error));
+    await this.#throwReported();
+    if (isOver && cause === undefined) return;
+    throw this.error({ ...(typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited()), cause });
+  }
+
+  /** Calls a method that takes a callback, and returns what the callback is given. */
+  async call<T>(name: string, start: (done: (result: T) => void) => void): Promise<T> {
+    const results: T[] = [];
+    start((result) => {
+      if (results.push(result) > 1) this.report(() => ({ rule: 'a callback runs once', detail: `${name} called back twice` }));
+    });
+    if (results.length > 0) throw this.error({ rule: NO_EARLY_CALLBACK, detail: `${name} called back synchronously` });
+    await this.until(() => results.length > 0, `the callback of ${name}`);
+    return results[0] as T;
+  }
+
+  /** Gives events that must not happen the time to happen. */
+  async settle(): Promise<void> {
+    if (this.#world.settle !== undefined) return this.#world.settle();
+    for (let i = 0; i < SETTLE_POLLS; i++) await this.wait(this.isVirtual ? VIRTUAL_SETTLE_STEP_MS : 1);
+  }
+
+  /** Lets real or virtual time pass. */
+  wait(ms: number): Promise<void> {
+    this.#world.clock?.advance?.(ms);
+    return this.isVirtual ? runMicrotasks() : sleep(ms);
+  }
+
+  /** Adds a check that runs after the clause has passed. */
+  onFinish(check: () => void): void {
+    this.#finalChecks.push(check);
+  }
+
+  /** Adds a task that runs after the clause has passed or failed. */
+  onCleanUp(task: () => void): void {
+    this.#cleanUps.push(task);
+  }
+
+  async finish(): Promise<void> {
+    await this.#throwReported();
+    for (const check of this.#finalChecks) check();
+  }
+
+  cleanUp(): void {
+    for (const task of this.#cleanUps) task();
+  }
+
+  /** Adds up the waits instead of reading a clock, so that a stalled process does not time out. */
+  async #pollUntilTimeout(poll: () => boolean): Promise<void> {
+    for (let polls = 0, waitedMs = 0; !poll() && waitedMs < this.#timeoutMs; polls++) {
+      // Virtual time starts slowly, so that promises resolve before the implementation's timeouts.
+      const stepMs = this.isVirtual ? polls >> 4 : 1;
+      await this.wait(stepMs);
+      waitedMs += stepMs;
+    }
+  }
+
+  async #throwReported(): Promise<void> {
+    if (this.#reported === undefined) return;
+    await this.settle();
+    throw this.error(this.#reported());
+  }
+}

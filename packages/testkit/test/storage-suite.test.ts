@@ -1,0 +1,37 @@
+import { LogStorage } from '@quorate/log';
+import { MemoryDisk, VirtualClock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import { storageContract } from '@quorate/testkit';
+import { describe, expect, test } from 'vitest';
+import { firstFailure } from './support/run-suite.js';
+import { BROKEN_STORES, CORRECT_STORES, changedStore, inEveryFile } from './support/sample-stores.js';
+
+describe.each(Object.entries(CORRECT_STORES))('%s', (_, suite) => suite({ describe, test }));
+
+describe('a store that uses promises, and whose appends may survive in part', () =>
+  changedStore({
+    disk: inEveryFile((file) => ({ flush: (done) => file.flush((error) => void Promise.resolve(error).then(done)) })),
+    storage: (inner) => ({
+      append({ zxid, payloads }, done) {
+        for (const [i, payload] of payloads.entries())
+          inner.append({ zxid: (zxid + i) as Zxid, payloads: [payload] }, i === payloads.length - 1 ? done : () => {});
+      },
+    }),
+  })({ test, runs: 4 }));
+
+test.each(Object.entries(BROKEN_STORES))('names the rule if a store %s', async (_, [suite, message]) => {
+  expect((await firstFailure(suite))?.message).toMatch(message);
+});
+
+describe.each([256, 4096])('storageContract: LogStorage with segments of %i bytes', (segmentBytes) => {
+  storageContract({
+    describe,
+    test,
+    lives: 10,
+    place: async () => {
+      const clock = new VirtualClock();
+      const disk = new MemoryDisk({ clock });
+      return { open: () => new LogStorage({ disk: disk.reopen(), clock, segmentBytes }), settle: () => clock.advance(1) };
+    },
+  });
+});

@@ -1,0 +1,212 @@
+/** Transports in virtual time: correct ones, and ones with a single bug. */
+import { type Clock, SeededRandom, VirtualClock } from '@quorate/ports';
+import { transportSuite } from '@quorate/testkit';
+import {
+  type Channel,
+  type ChannelHandler,
+  framed,
+  MemoryByteNetwork,
+  MemoryNetwork,
+  MemoryPeerStreams,
+  type Message,
+  type Notification,
+  type Sid,
+  type Transport,
+  zookeeperWire,
+} from '@quorate/zab';
+import { type Broken, override, type Suite } from './run-suite.js';
+
+function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): Suite {
+  const world = () => {
+    const clock = new VirtualClock();
+    return { clock, transport: createNetwork(clock) };
+  };
+  return (options) => transportSuite({ ...options, world });
+}
+
+function inFrames(alter: MemoryByteNetwork['alter']): Suite {
+  return suiteOf((clock) => {
+    const network = Object.assign(new MemoryByteNetwork({ clock }), { alter });
+    const random = new SeededRandom(1);
+    return (sid) => framed(network.transport(sid), { sid, clock, random });
+  });
+}
+
+/** The methods to replace in one server's transport. */
+interface Changes {
+  channel?(inner: Channel): Partial<Channel>;
+  handler?(inner: ChannelHandler): Partial<ChannelHandler>;
+  transport?(inner: Transport): Partial<Transport>;
+  sender?(from: Sid): Sid;
+}
+
+function changed(createChanges: (clock: Clock) => Changes): Suite {
+  return suiteOf((clock) => {
+    const network = new MemoryNetwork({ clock });
+    return (sid) => {
+      const inner = network.transport(sid);
+      const { channel, handler, transport, sender = (from) => from } = createChanges(clock);
+      const wrapChannel = (given: Channel) => override(given, channel?.(given) ?? {});
+      const wrapHandler = (given: ChannelHandler) => override(given, handler?.(given) ?? {});
+      return override(inner, {
+        start: (server) =>
+          inner.start({
+            onNotification: (from, notification) => server.onNotification(sender(from), notification),
+            onChannel: (from, accepted) => wrapHandler(server.onChannel(sender(from), wrapChannel(accepted))),
+          }),
+        open: (to, given) => wrapChannel(inner.open(to, wrapHandler(given))),
+        ...transport?.(inner),
+      });
+    };
+  });
+}
+
+/** Sends other messages in place of a message. `all` has the channel's messages up to this one. */
+export function sending(replace: (message: Message, all: readonly Message[]) => readonly Message[]): Suite {
+  return changed(() => ({
+    channel(inner) {
+      const all: Message[] = [];
+      return {
+        send(message) {
+          all.push(message);
+          for (const other of replace(message, all)) inner.send(other);
+        },
+      };
+    },
+  }));
+}
+
+export function notifying(replace: (notification: Notification) => Notification): Suite {
+  return changed(() => ({ transport: (inner) => ({ notify: (to, notification) => inner.notify(to, replace(notification)) }) }));
+}
+
+/** Gives what is still in flight on a closed channel to the next channel to the same peer. */
+const reusesChannelNumbers = (): Changes => {
+  const newest = new Map<Sid, ChannelHandler>();
+  return {
+    transport: (inner) => ({
+      open(to, handler) {
+        newest.set(to, handler);
+        let isClosed = false;
+        const successor = () => (newest.get(to) === handler ? undefined : newest.get(to));
+        const channel = inner.open(to, {
+          onMessage: (message) => (isClosed ? successor() : handler)?.onMessage(message),
+          onClose: () => isClosed || handler.onClose(),
+        });
+        const close = (): void => {
+          isClosed = true;
+          channel.awaitRoom(() => channel.close());
+        };
+        return override(channel, { close, send: (message) => isClosed || channel.send(message) });
+      },
+    }),
+  };
+};
+
+const diesWhenIdle = (clock: Clock): Changes => ({
+  channel(inner) {
+    let usedAt = clock.now();
+    return {
+      send(message) {
+        if (clock.now() - usedAt > 30_000) return;
+        usedAt = clock.now();
+        inner.send(message);
+      },
+    };
+  },
+});
+
+const reusesItsBuffer = (): Changes => ({
+  handler: (inner) => ({
+    onMessage(message) {
+      const copy = structuredClone(message);
+      inner.onMessage(copy);
+      if ('payload' in copy) copy.payload.fill(0);
+    },
+  }),
+});
+
+const withoutBackpressure = (clock: Clock): Changes => ({
+  handler: (inner) => ({
+    onMessage: (message) =>
+      message.type === 'PIECE' && message.bytes.length > 60_000
+        ? clock.setTimer(1, () => inner.onMessage(message))
+        : inner.onMessage(message),
+  }),
+});
+
+export const CORRECT_TRANSPORTS: Record<string, Suite> = {
+  MemoryNetwork: changed(() => ({})),
+  'framed, with split chunks': inFrames((chunk) => [chunk.subarray(0, 7), chunk.subarray(7)]),
+  zookeeperWire: suiteOf((clock) => {
+    const network = new MemoryByteNetwork({ clock });
+    const random = new SeededRandom(1);
+    return (sid) =>
+      zookeeperWire(new MemoryPeerStreams(network, sid), { sid, peers: [1, 2, 3], electionAddress: `${sid}:3888`, clock, random });
+  }),
+};
+
+export const BROKEN_TRANSPORTS: Record<string, Broken> = {
+  'loses a message': [
+    sending((message, { length }) => (length === 50 ? [] : [message])),
+    /"no message is lost": message 50 of 100 \(SYNC\) is missing: message 51 arrived instead, server 1 → 2/,
+  ],
+  'duplicates a message': [
+    sending((message, { length }) => (length === 50 ? [message, message] : [message])),
+    /"a message arrives once": message 50 of 100 \(SYNC\) arrived twice, server 1 → 2/,
+  ],
+  'reorders messages': [
+    sending((message, all) => (all.length === 50 ? [] : all.length === 51 ? all.slice(-2).reverse() : [message])),
+    /"messages arrive in order": message 51 of 100 \(SYNC\) arrived before message 50/,
+  ],
+  'delivers after close': [
+    changed((clock) => ({ channel: (inner) => ({ close: () => clock.defer(() => inner.close()) }) })),
+    /"nothing is reported after close or stop": server \d got a message .* after close\(\)/,
+  ],
+  'corrupts a field': [
+    sending((message) => [message.type === 'SYNC' ? { ...message, tag: message.tag >>> 0 } : message]),
+    /"a message arrives unchanged": .* tag is \d+, expected \d+/,
+  ],
+  'mixes up peers': [
+    changed(() => ({ sender: (from) => Math.min(from, 2) })),
+    /"traffic reaches the right server and names its sender": FOLLOWERINFO of server 3 → .* as from server 2/,
+  ],
+  'delivers old messages in a new channel': [
+    changed(reusesChannelNumbers),
+    /"a message arrives on the channel on which it was sent": .* but arrived on/,
+  ],
+  'falls silent after 5,000 messages': [
+    sending((message, { length }) => (length > 5_000 ? [] : [message])),
+    /"an open channel keeps delivering": message 5001 of/,
+  ],
+  'falls silent when idle': [changed(diesWhenIdle), /"an open channel keeps delivering": message 2 of/],
+  'splits frames wrongly': [
+    inFrames((chunk) => [chunk.subarray(0, 65_535), chunk.subarray(65_536)]),
+    /"a channel stays open until one end closes it": server \d got onClose/,
+  ],
+  'cuts large payloads short': [
+    sending((message) => [message.type === 'REQUEST' ? { ...message, payload: message.payload.subarray(0, 1 << 20) } : message]),
+    /"a message arrives unchanged": .* payload has 1048576 bytes, expected 4194304/,
+  ],
+  'reuses its receive buffer': [changed(reusesItsBuffer), /"a message arrives unchanged": .* after its delivery/],
+  'reports no close': [changed(() => ({ handler: () => ({ onClose() {} }) })), /"a close is reported to the other end"/],
+  'reports a close twice': [
+    changed(() => ({ handler: (inner) => ({ onClose: () => [inner.onClose(), inner.onClose()] }) })),
+    /got onClose .* after onClose/,
+  ],
+  'drops its queue at a close': [
+    changed((clock) => ({ channel: (inner) => ({ send: (message) => clock.defer(() => inner.send(message)) }) })),
+    /"no message is lost": message 2 of 3/,
+  ],
+  'calls back synchronously': [
+    changed(() => ({ channel: () => ({ awaitRoom: (ready) => ready() }) })),
+    /"no callback runs before .* during awaitRoom/,
+  ],
+  'never has room': [changed(() => ({ channel: () => ({ awaitRoom() {} }) })), /timed out waiting for room/],
+  'has no backpressure': [changed(withoutBackpressure), /"awaitRoom waits until .* with 512 KiB in flight/],
+  'drops every notification': [changed(() => ({ transport: () => ({ notify() {} }) })), /timed out waiting for the newest notification/],
+  'continues after stop': [
+    changed(() => ({ transport: () => ({ stop() {} }) })),
+    /"nothing is reported after close or stop": .* after stop\(\)/,
+  ],
+};

@@ -1,5 +1,6 @@
 /** The implementations that run in real time: over sockets, message ports and files. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LogStorage } from '@quorate/log';
@@ -43,7 +44,7 @@ async function tcpServer() {
 
 function inDirectory<Port>(create: (disk: Disk) => Port) {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-contract-'));
-  return { open: () => create(FileDisk.open(directory)), close: () => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }) };
+  return { open: () => create(FileDisk.open(directory)), close: () => rm(directory, { recursive: true, force: true, maxRetries: 5 }) };
 }
 
 /** Opens a store that waits for the lock. Its predecessor holds that until its last call ends. */

@@ -10,7 +10,7 @@ import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, Tr
 /** The address book that all servers share: a port to the inbox of each running server. */
 export type Directory = Map<Sid, MessagePort>;
 
-/** What arrives in an inbox: a vote, or the far end of a new channel. */
+/** An item in an inbox: a vote, or the far end of a new channel. */
 type Envelope = { readonly from: Sid } & ({ readonly notification: Notification } | { readonly port: MessagePort });
 
 export class PortTransport implements Transport {

@@ -1,10 +1,10 @@
 import type { RunRecord } from '../picture/run-record.js';
 
-/** What a suite has found wrong. */
+/** A violation that a suite has found. */
 export interface Finding {
   /** The broken rule; the name of the test if absent. */
   readonly rule?: string;
-  /** What happened instead. */
+  /** The description of what happened instead. */
   readonly detail: string;
   readonly cause?: unknown;
 }

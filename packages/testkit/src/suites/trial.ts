@@ -14,7 +14,7 @@ export interface ContractWorld {
   close(): void | Promise<void>;
 }
 
-/** What the world of any suite may have. Without any of it, the suite waits in real time. */
+/** The optional members of any world. Without them, the suite waits in real time. */
 export interface SuiteWorld extends Partial<ContractWorld> {
   /** The implementation's clock. If it has `advance`, the suite runs in virtual time. */
   readonly clock?: Clock & { advance?(ms: number): void };

@@ -108,7 +108,7 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
     kind: 'expensive',
     async check({ monitor }) {
       const link = await connectTwo(monitor);
-      for (let sent = 0; sent <= 5_000; sent += 500) await exchange(monitor, link, 500);
+      for (let sent = 0; sent <= 5_000; sent += 50) await exchange(monitor, link, 50);
     },
   },
   {

@@ -69,13 +69,13 @@ export class SegmentWriter {
     let place: Place = segment.end;
     let last = segment.end.zxid;
     for (const { zxid, payloads } of records) {
-      segment.pass({ ...place, zxid: last });
+      segment.pass({ offset: place.offset, chain: place.chain, zxid: last });
       last = lastZxidOf({ zxid, payloads });
       place = writeRecord(bytes, start, segment.id, place, { zxid, payloads, durableTo: start });
     }
     yield* wait<void>((done) => this.#file.write(start, bytes, done));
     yield* wait<void>((done) => this.#file.flush(done));
-    segment.end = { ...place, zxid: last };
+    segment.end = { offset: place.offset, chain: place.chain, zxid: last };
   }
 
   /**

@@ -214,18 +214,18 @@ export class MemoryDisk implements Disk {
 
   #free(): number {
     let used = 0;
-    for (const content of this.#names.values()) used += content.live.length;
+    for (const content of this.#names.values()) used += content.length;
     return Math.max(0, (this.#options.capacityBytes ?? Number.MAX_SAFE_INTEGER) - used);
   }
 
   #file(name: string, content: Content): DiskFile {
     const { sectorBytes = 512 } = this.#options;
     const write = (offset: number, bytes: Uint8Array, partBytes = sectorBytes): void => {
-      if (offset + bytes.length - content.live.length > this.#free()) throw noSpace(name);
+      if (offset + bytes.length - content.length > this.#free()) throw noSpace(name);
       content.write(offset, bytes, partBytes);
     };
     return {
-      size: (done) => this.#call('size', name, done, () => content.live.length),
+      size: (done) => this.#call('size', name, done, () => content.length),
       read: (offset, length, done) => this.#call('read', name, done, () => content.live.slice(offset, offset + length)),
       write: (offset, bytes, done) =>
         this.#call('write', name, done, (short) => {
@@ -234,7 +234,7 @@ export class MemoryDisk implements Disk {
         }),
       reserve: (length, done) =>
         this.#call('reserve', name, done, () => {
-          const end = content.live.length;
+          const end = content.length;
           // These zeros are one part, because only the length shows how many of them survive.
           if (length > end) write(end, new Uint8Array(length - end), length);
         }),
@@ -311,6 +311,10 @@ class Content {
     copy.unflushed = this.unflushed.slice();
     copy.#lost = this.#lost;
     return copy;
+  }
+
+  get length(): number {
+    return this.#liveLength;
   }
 
   get live(): Uint8Array {

@@ -254,8 +254,9 @@ export class Peer {
     this.setTimer('init', this.timing.syncLimit * this.timing.tickTimeMs);
   }
 
-  setStatus(standing: Omit<Status, 'votes'>): void {
-    const status = { ...standing, votes: this.votes };
+  setStatus({ state, leader, epoch, serving }: Omit<Status, 'votes'>): void {
+    // A spread with an added field gives each status its own hidden class, and slows every reader.
+    const status = { state, leader, epoch, serving, votes: this.votes };
     const same =
       status.state === this.#status.state &&
       status.leader === this.#status.leader &&

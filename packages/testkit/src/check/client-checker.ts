@@ -11,6 +11,7 @@ import {
   decodeTxn,
   ErrorCode,
   formatZxid,
+  JuteReader,
   OpCode,
   type ReplyMessage,
   type ServerMessage,
@@ -101,9 +102,8 @@ export class ClientChecker {
    */
   onToldOf(leader: Sid, touches: Uint8Array): void {
     const now = this.#clockOf(leader);
-    const view = new DataView(touches.buffer, touches.byteOffset, touches.byteLength);
-    for (let at = TOUCHES_HEAD_BYTES; at < view.byteLength; at += TOUCH_BYTES)
-      this.#history.session(view.getBigInt64(at)).hear(leader, now);
+    for (let at = TOUCHES_HEAD_BYTES; at < touches.length; at += TOUCH_BYTES)
+      this.#history.session(new JuteReader(touches, at).long()).hear(leader, now);
   }
 
   /** Notes that a server has resumed after a pause. */

@@ -59,7 +59,7 @@ export class StandingWatches {
       for (const events = this.#eventsOf(change); this.#delivered < events.length; this.#delivered++) {
         const event = events[this.#delivered] as Omit<DueEvent, 'isSure'>;
         const readable = mayRead(event.acl);
-        if (readable !== false) return { ...event, isSure: readable === true };
+        if (readable !== false) return { isSure: readable === true, ...event };
         onWithheld();
       }
       this.#next++;

@@ -84,8 +84,13 @@ export class WriteChecker {
     const { znodes, rules } = this.#history;
     const { proved } = sent;
     const expected = txnOf(sent.request, {
-      ...{ znodes, before, session: session.id, proved, isClosed: session.closedIndex !== -1 },
-      ...{ isLocal: session.createdIndex === -1, enforcesQuotas: rules.enforcesQuotas },
+      znodes,
+      before,
+      session: session.id,
+      proved,
+      isClosed: session.closedIndex !== -1,
+      isLocal: session.createdIndex === -1,
+      enforcesQuotas: rules.enforcesQuotas,
     });
     if (!isSameTxn(txn, expected)) {
       const asked = describeRequest(sent.request);

@@ -241,7 +241,16 @@ export class ZnodeHistory {
       return `create of ${path} changes the parent's cversion from ${parentZnode.cversion} to ${parentCVersion}`;
     const ephemeralOwner = ephemeral ? clientId : 0n;
     history.set(index, {
-      ...{ data, acl, czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time, version: 0, cversion: 0, aversion: 0 },
+      data,
+      acl,
+      czxid: zxid,
+      mzxid: zxid,
+      pzxid: zxid,
+      ctime: time,
+      mtime: time,
+      version: 0,
+      cversion: 0,
+      aversion: 0,
       ephemeralOwner,
       lifetime: txn.type === OpCode.createContainer ? 'container' : txn.type === OpCode.createTTL ? txn.ttl : undefined,
       childCount: 0,
@@ -342,19 +351,18 @@ function builtIn(path: string): Znode {
   const childCount = path === '/' ? 1 : path === '/zookeeper' ? 2 : 0;
   const never = 0 as Zxid;
   return {
-    ...{
-      data: new Uint8Array(0),
-      acl: path === '/zookeeper/config' ? READ_ACL_UNSAFE : OPEN_ACL_UNSAFE,
-      czxid: never,
-      mzxid: never,
-      pzxid: never,
-      ctime: 0,
-      mtime: 0,
-      version: 0,
-      cversion: 0,
-      aversion: 0,
-    },
+    data: new Uint8Array(0),
+    acl: path === '/zookeeper/config' ? READ_ACL_UNSAFE : OPEN_ACL_UNSAFE,
+    czxid: never,
+    mzxid: never,
+    pzxid: never,
+    ctime: 0,
+    mtime: 0,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
     ephemeralOwner: 0n,
+    lifetime: undefined,
     childCount,
   };
 }

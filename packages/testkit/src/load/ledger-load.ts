@@ -108,7 +108,7 @@ export class LedgerLoad implements Load {
   }
 
   #nextPayload(): Uint8Array {
-    const writer = new JuteWriter();
+    const writer = new JuteWriter(4);
     writer.int(++this.#count);
     return writer.finish();
   }

@@ -52,7 +52,7 @@ export class LedgerMachine implements Machine, Application {
   }
 
   state(): Uint8Array {
-    const writer = new JuteWriter();
+    const writer = new JuteWriter(16);
     writer.int(this.#count);
     writer.int(this.#digest);
     writer.zxid(this.#last);

@@ -1,5 +1,5 @@
 /** Runs the real `Server` on simulated ports and connects it to the simulated clients. */
-import { OpCode, type Zxid } from '@quorate/protocol';
+import { JuteReader, OpCode, type Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
 import type { Input, Sid, Status } from '@quorate/zab';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
@@ -33,7 +33,11 @@ export class ServerMachine implements Machine {
     this.#wire = wire;
     this.#sometimes = sometimes;
     this.server = new Server({
-      ...{ sid, config, transport, storage, clock: process },
+      sid,
+      config,
+      transport,
+      storage,
+      clock: process,
       onInput: (input) => {
         this.#onInput(input);
         onInput(input);
@@ -143,9 +147,8 @@ export class ServerMachine implements Machine {
 
   /** Detects a txn that expires a session. For speed, it reads only the header. */
   #onProposed(payload: Uint8Array): void {
-    const header = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
-    if (header.getInt32(TYPE_AT) !== OpCode.closeSession || header.getInt32(CXID_AT) !== 0) return;
-    const session = header.getBigInt64(0);
+    if (new JuteReader(payload, TYPE_AT).int() !== OpCode.closeSession || new JuteReader(payload, CXID_AT).int() !== 0) return;
+    const session = new JuteReader(payload).long();
     this.#wire.checker.onExpiring(session, this.sid, this.status.epoch);
     this.#wire.onExpiring?.(session);
   }

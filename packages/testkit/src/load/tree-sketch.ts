@@ -24,7 +24,7 @@ export class TreeSketch {
   }
 
   isLeaf(path: string): boolean {
-    for (const other of this.#paths) if (other.startsWith(`${path}/`)) return false;
+    for (const other of this.#paths) if (other[path.length] === '/' && other.startsWith(path)) return false;
     return true;
   }
 

@@ -65,7 +65,7 @@ const WEIGHTS = [2, 1, 2, 0, 2];
 export function configOf({ servers, observers, weights }: Pick<Knobs, 'servers' | 'observers' | 'weights'>): Config {
   const sids = Array.from({ length: servers + observers }, (_, i) => i + 1);
   const config = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
-  return weights === undefined ? config : { ...config, groups: [{ weights: new Map(weights.map((weight, i) => [i + 1, weight])) }] };
+  return weights === undefined ? config : { groups: [{ weights: new Map(weights.map((weight, i) => [i + 1, weight])) }], ...config };
 }
 
 /** Returns the network parameters among the knobs. */

@@ -226,8 +226,8 @@ export class SimEnsemble<M extends Machine> {
     const common = { sid, network, process, random: this.#transportRandom };
     if (!knobs.framed) return new SimTransport({ ...common, directory: this.#directory });
     return simFramedTransport({
-      ...common,
       spoil: this.#spoil,
+      ...common,
       ensembleId: MARK.ensembleId,
       answerTimeoutMs: knobs.tickTimeMs * 2,
       onSpoilt: (fault) => observer.onSpoilt(sid, fault),

@@ -35,7 +35,8 @@ export class Flushes {
 
   /** True if the disk is slowed down, or a slow operation is still in progress. */
   get isSlow(): boolean {
-    return this.slowness !== 1 || [...this.#works].some((work) => work.isSlow);
+    for (const work of this.#works) if (work.isSlow) return true;
+    return this.slowness !== 1;
   }
 
   /** Runs the task after the duration of `flushes` flushes, which may be a fraction. */

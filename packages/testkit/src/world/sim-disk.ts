@@ -150,7 +150,9 @@ export class SimDisk implements ServerDisk {
   }
 
   get counts(): boolean {
-    return this.#content.isMarked && this.#content.image(() => 50).damage === undefined;
+    const content = this.#content;
+    // This is sampled several times per tick, so read the whole log only if something is rotten.
+    return content.isMarked && (!content.isRotten || content.image(() => 50).damage === undefined);
   }
 
   remember(): EarlierContent {

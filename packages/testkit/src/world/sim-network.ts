@@ -27,7 +27,7 @@ interface Listening {
 export class SimNetwork {
   readonly #options: SimNetworkOptions;
   readonly #climate: Climate;
-  readonly #links = new Map<string, Link>();
+  readonly #links = new Map<string, Map<string, Link>>();
   readonly #listening = new Map<string, Listening>();
   readonly #ends = new Set<StreamEnd<never, never>>();
   #healed = false;
@@ -40,11 +40,11 @@ export class SimNetwork {
   }
 
   link(from: string, to: string): Link {
-    const key = `${from}>${to}`;
-    let link = this.#links.get(key);
+    const outgoing = this.#links.get(from) ?? new Map<string, Link>();
+    let link = outgoing.get(to);
     if (link === undefined) {
       link = new Link({ from, to }, this.#options.clock, this.#options.random, this.#climate);
-      this.#links.set(key, link);
+      this.#links.set(from, outgoing.set(to, link));
     }
     return link;
   }
@@ -184,7 +184,7 @@ export class SimNetwork {
     this.#climate.datagramLossPermille = 0;
     this.#climate.datagramCopyPermille = 0;
     this.#climate.datagramLatePermille = 0;
-    for (const link of this.#links.values()) link.disturb();
+    for (const outgoing of this.#links.values()) for (const link of outgoing.values()) link.disturb();
   }
 
   #registerFault(undo: () => void): () => void {

@@ -124,6 +124,11 @@ export class StreamEnd<Out, In> {
   }
 }
 
+interface InFlight {
+  readonly item: unknown;
+  due: number;
+}
+
 /** One direction of a stream: a queue in front of a link. */
 export class Direction {
   readonly #link: Link;
@@ -131,9 +136,8 @@ export class Direction {
   readonly #near: () => StreamEnd<unknown, unknown>;
   /** The receiving end, once there is one. */
   far: StreamEnd<unknown, unknown> | undefined;
-  #items: unknown[] = [];
-  #dues: number[] = [];
-  #head = 0;
+  /** The items in flight, oldest first. */
+  readonly #queue: InFlight[] = [];
   #waiting = false;
   #lastDue = 0;
 
@@ -144,29 +148,25 @@ export class Direction {
   }
 
   get length(): number {
-    return this.#items.length - this.#head;
+    return this.#queue.length;
   }
 
   push(item: unknown, extraMs = 0): void {
     const due = this.#link.clock.now() + this.#link.drawLatencyMs() + extraMs;
     this.#lastDue = due > this.#lastDue ? due : this.#lastDue;
-    this.#items.push(item);
-    this.#dues.push(this.#lastDue);
+    this.#queue.push({ item, due: this.#lastDue });
     if (!this.#waiting) this.#scheduleDelivery();
   }
 
   /** Drops the newest items in flight, except the one that opens the stream. */
   dropNewest(count: number): void {
-    const kept = Math.max(this.#head, this.#items.length - count);
-    const from = this.#items[this.#head] === CONNECT ? Math.max(kept, this.#head + 1) : kept;
-    this.#items.length = Math.min(this.#items.length, from);
-    this.#dues.length = this.#items.length;
+    this.#queue.length = Math.max(this.#queue.length - count, this.#queue[0]?.item === CONNECT ? 1 : 0);
   }
 
   #scheduleDelivery(): void {
     this.#waiting = true;
     if (this.#link.isCut) this.#link.whenMended(this.#resume);
-    else this.#link.clock.setTimer((this.#dues[this.#head] as number) - this.#link.clock.now(), this.#deliver);
+    else this.#link.clock.setTimer((this.#queue[0] as InFlight).due - this.#link.clock.now(), this.#deliver);
   }
 
   /** Resends the items that a cut has held up. */
@@ -174,7 +174,7 @@ export class Direction {
     this.#waiting = false;
     if (this.length === 0) return;
     const due = this.#link.clock.now() + this.#link.drawLatencyMs();
-    for (let i = this.#head; i < this.#dues.length; i++) if ((this.#dues[i] as number) < due) this.#dues[i] = due;
+    for (const held of this.#queue) held.due = Math.max(held.due, due);
     if (this.#lastDue < due) this.#lastDue = due;
     this.#scheduleDelivery();
   };
@@ -182,14 +182,9 @@ export class Direction {
   readonly #deliver = (): void => {
     this.#waiting = false;
     const now = this.#link.clock.now();
-    while (this.#head < this.#items.length && (this.#dues[this.#head] as number) <= now && !this.#link.isCut) {
-      const item = this.#items[this.#head++];
-      if (this.#head === this.#items.length) {
-        this.#items = [];
-        this.#dues = [];
-        this.#head = 0;
-      }
-      this.#arrive(item);
+    for (let next = this.#queue[0]; next !== undefined && next.due <= now && !this.#link.isCut; next = this.#queue[0]) {
+      this.#queue.shift();
+      this.#arrive(next.item);
     }
     if (this.length > 0 && !this.#waiting) this.#scheduleDelivery();
   };

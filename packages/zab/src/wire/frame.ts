@@ -54,6 +54,9 @@ export function checkFits(body: Uint8Array): void {
 
 /** Makes the frames of one direction of one connection. */
 export class FrameWriter {
+  /** A reused header. A view of each new frame would cost more than the copy does. */
+  readonly #header = new Uint8Array(HEADER_BYTES);
+  readonly #headerView = new DataView(this.#header.buffer);
   #nonce = NO_NONCE;
   #sequence = 0;
 
@@ -65,15 +68,16 @@ export class FrameWriter {
   /** The next frame, in an array of its own. @throws RangeError where the body is larger than `FRAME_BODY_BYTES_MAX`. */
   frame(body: Uint8Array): Uint8Array {
     checkFits(body);
-    const bytes = new Uint8Array(HEADER_BYTES + body.length);
-    const view = new DataView(bytes.buffer);
+    const view = this.#headerView;
     view.setUint32(0, body.length);
     view.setUint32(NONCE_AT, this.#nonce.high);
     view.setUint32(NONCE_AT + 4, this.#nonce.low);
     view.setUint32(SEQUENCE_AT, this.#sequence / 0x1_0000_0000);
     view.setUint32(SEQUENCE_AT + 4, this.#sequence);
     view.setUint32(BODY_CRC_AT, crc32(body));
-    view.setUint32(HEADER_CRC_AT, crc32(bytes, 0, HEADER_CRC_AT));
+    view.setUint32(HEADER_CRC_AT, crc32(this.#header, 0, HEADER_CRC_AT));
+    const bytes = new Uint8Array(HEADER_BYTES + body.length);
+    bytes.set(this.#header);
     bytes.set(body, HEADER_BYTES);
     this.#sequence++;
     return bytes;

@@ -26,7 +26,7 @@ const { READ, CREATE, ADMIN, ALL } = Permission;
 const ANN_ALL: readonly Acl[] = [{ perms: ALL, id: { scheme: 'digest', id: ANN.id } }];
 const ANN_ALL_OTHERS_READ: readonly Acl[] = [...ANN_ALL, { perms: READ, id: { scheme: 'world', id: 'anyone' } }];
 
-/** Each property about who may do what, and about what goes by itself, is broken once by hand. */
+/** Each test violates one property of permissions, sessions or automatic deletion in a script. */
 describe('the checkers of access', () => {
   let script: ClientScript;
   let client: WireConnection;
@@ -35,7 +35,7 @@ describe('the checkers of access', () => {
     client = script.join();
   });
 
-  /** `/a` with this ACL, made by nobody. */
+  /** Creates `/a` with this ACL, without a client request. */
   function restricted(acl: readonly Acl[]): void {
     script.commit({ ...createTxn('/a', 1), acl } as Txn);
   }
@@ -52,8 +52,8 @@ describe('the checkers of access', () => {
   const setData = (): ReturnType<ClientScript['commit']> => script.commit({ type: OpCode.setData, path: '/a', data: null, version: 1 });
   const ask = (watcherType: number, err: number): void => script.watcher(client, OpCode.checkWatches, '/a', watcherType, script.last, err);
 
-  describe('say nothing where', () => {
-    it('whoever may not is refused, and whoever may is not', () => {
+  describe('report nothing if', () => {
+    it('exactly the clients without permission are refused', () => {
       restricted([...ANN_ALL, { perms: CREATE, id: { scheme: 'world', id: 'anyone' } }]);
       refuse({ type: OpCode.setData, path: '/a', data: null, version: -1 });
       refuse({ type: OpCode.setACL, path: '/a', acl: OPEN_ACL_UNSAFE, version: -1 });
@@ -78,7 +78,7 @@ describe('the checkers of access', () => {
       ask(WatcherType.data, ErrorCode.NO_WATCHER);
     });
 
-    it('the proof that decides is on its way, whether an event comes or not', () => {
+    it('an event is sent or withheld while the deciding auth request is pending', () => {
       for (const comes of [true, false]) {
         script = new ClientScript();
         client = script.join();
@@ -92,7 +92,7 @@ describe('the checkers of access', () => {
       }
     });
 
-    it('somebody takes a session over, and its client takes it back', () => {
+    it('another client takes a session over, and the owner takes it back', () => {
       const stranger = script.dial(2, 0x1234n, { isForeign: true });
       script.answerHandshake(stranger, 400, script.last);
       script.connected(stranger);
@@ -100,11 +100,11 @@ describe('the checkers of access', () => {
       script.join({ server: 1, again: true });
     });
 
-    it('a session is refused to who does not know its password', () => {
+    it('a client with the wrong session password is refused', () => {
       script.answerHandshake(script.dial(2, 0x1234n, { isForeign: true, passwd: new Uint8Array(16).fill(1) }), 0, script.last);
     });
 
-    it('what was over has changed in time', () => {
+    it('an expired TTL znode is updated before the sweep', () => {
       script.commit({ type: OpCode.createTTL, path: '/t', data: null, acl: OPEN_ACL_UNSAFE, parentCVersion: 1, ttl: 50 });
       script.commit({ type: OpCode.error, err: ErrorCode.NO_NODE }, 0, 0x1234n, 1051);
       script.checker.calm.begin([]);
@@ -115,28 +115,28 @@ describe('the checkers of access', () => {
   });
 
   describe('RequestModel', () => {
-    it('create asks for a permission of the parent', () => {
+    it('create needs permission on the parent', () => {
       restricted(ANN_ALL_OTHERS_READ);
       script.ask(client, createRequest('/a/b'), createTxn('/a/b', 1));
     });
-    it('whoever has proved who it is is not refused', () => {
+    it('an authenticated client with permission is not refused', () => {
       restricted(ANN_ALL);
       script.prove(client, ANN);
       refuse({ type: OpCode.setData, path: '/a', data: null, version: -1 });
     });
-    it('a proof does not hold for what was asked before it', () => {
+    it('authentication does not apply to earlier requests', () => {
       restricted(ANN_ALL);
       const xid = script.send(client, { type: OpCode.setData, path: '/a', data: null, version: -1 });
       script.claim(client, ANN.auth);
       script.commit({ type: OpCode.setData, path: '/a', data: null, version: 1 }, xid);
     });
-    it('an ACL for its creator is for every identity that it has proved', () => {
+    it('a creator ACL names every identity of the client', () => {
       script.prove(client, ANN);
       script.prove(client, BOB);
       const request = createRequest('/a', CreateMode.PERSISTENT, CREATOR_ALL_ACL);
       script.ask(client, request, { ...createTxn('/a', 1), acl: ANN_ALL } as Txn);
     });
-    it('an ACL for its creator is none where nothing was proved', () => {
+    it('a creator ACL is invalid without authentication', () => {
       script.ask(client, createRequest('/a', CreateMode.PERSISTENT, CREATOR_ALL_ACL), { ...createTxn('/a', 1), acl: [] } as Txn);
     });
     it('a TTL is positive', () => {
@@ -149,7 +149,7 @@ describe('the checkers of access', () => {
     afterEach(() => expect(script.property).toBe('RequestModel'));
   });
 
-  it('numbers of children go on behind 2^31 − 1, with a sign', () => {
+  it('sequence numbers become negative after 2^31 − 1', () => {
     const numbered = (cversion: number): string => {
       const parent = { acl: OPEN_ACL_UNSAFE, cversion, childCount: 0, ephemeralOwner: 0n };
       const znodes = { at: (path: string) => (path === '/' ? parent : undefined) } as unknown as ZnodeHistory;
@@ -168,41 +168,41 @@ describe('the checkers of access', () => {
   describe('SequentialRead', () => {
     const getData = { type: OpCode.getData, path: '/a', watch: false } as const;
     const shown = (): Response => ({ type: OpCode.getData, data: null, stat: freshStat(script.last) });
-    it('what may not be read is not shown', () => {
+    it('a read without permission is refused', () => {
       restricted(ANN_ALL);
       answer(getData, { response: shown() });
     });
-    it('what may be read is shown', () => {
+    it('a read with permission succeeds', () => {
       restricted(ANN_ALL);
       script.prove(client, ANN);
       answer(getData, { err: ErrorCode.NO_AUTH });
     });
-    it('digests are shown to those only who may change the ACL', () => {
+    it('digests are masked without the ADMIN permission', () => {
       restricted(ANN_ALL_OTHERS_READ);
       answer(
         { type: OpCode.getACL, path: '/a' },
         { response: { type: OpCode.getACL, acl: ANN_ALL_OTHERS_READ, stat: freshStat(script.last) } },
       );
     });
-    it('whoever may change the ACL sees all of it', () => {
+    it('a client with the ADMIN permission sees the whole ACL', () => {
       const acl: readonly Acl[] = [...ANN_ALL, { perms: ADMIN, id: { scheme: 'world', id: 'anyone' } }];
       restricted(acl);
       const masked = acl.map((entry) => (entry.id.scheme === 'digest' ? { ...entry, id: { scheme: 'digest', id: 'ann:x' } } : entry));
       answer({ type: OpCode.getACL, path: '/a' }, { response: { type: OpCode.getACL, acl: masked, stat: freshStat(script.last) } });
     });
-    it('each read of a multiRead is refused by itself', () => {
+    it('each read of a multiRead is authorized separately', () => {
       restricted(ANN_ALL);
       answer({ type: OpCode.multiRead, ops: [getData] }, { response: { type: OpCode.multiRead, results: [shown() as ReadResult] } });
     });
-    it('a client is told who it is', () => {
+    it('whoAmI returns the identities of the client', () => {
       script.prove(client, ANN);
       answer({ type: OpCode.whoAmI }, { response: { type: OpCode.whoAmI, clientInfo: [{ scheme: 'digest', id: ANN.id }] } });
     });
-    it('a client is told of its own ephemerals', () => {
+    it('getEphemerals returns the ephemerals of the session', () => {
       script.create(client, '/e', true);
       answer({ type: OpCode.getEphemerals, prefixPath: '/' }, { response: { type: OpCode.getEphemerals, ephemerals: [] } });
     });
-    it('all znodes below are counted', () => {
+    it('getAllChildrenNumber counts all descendants', () => {
       script.create(client, '/a');
       script.commit(createTxn('/a/b', 1));
       answer({ type: OpCode.getAllChildrenNumber, path: '/' }, { response: { type: OpCode.getAllChildrenNumber, totalNumber: 4 } });
@@ -211,17 +211,17 @@ describe('the checkers of access', () => {
   });
 
   describe('WatchAcl', () => {
-    it('nobody is told of what it may not read', () => {
+    it('a client gets no event for a znode that it may not read', () => {
       restricted(ANN_ALL);
       watched('/a');
       script.event(client, EventType.nodeDataChanged, '/a', setData());
     });
-    it('of children is told who may read the parent, whatever the child', () => {
+    it('a child event needs read permission on the parent', () => {
       restricted(ANN_ALL);
       watched('/a');
       script.event(client, EventType.nodeChildrenChanged, '/a', script.commit(createTxn('/a/b', 1)));
     });
-    it('what a watch has fired of may not have been readable then', () => {
+    it('the ACL at the time of the change decides', () => {
       const created = script.create(client, '/a');
       script.watch(client, '/a', created, freshStat(created));
       script.commit({ type: OpCode.setACL, path: '/a', acl: ANN_ALL, version: 1 });
@@ -230,7 +230,7 @@ describe('the checkers of access', () => {
     afterEach(() => expect(script.property).toBe('WatchAcl'));
   });
 
-  it('WatchOrder: whoever may read is told', () => {
+  it('WatchOrder: a client with read permission gets the event', () => {
     restricted(ANN_ALL);
     script.prove(client, ANN);
     watched('/a');
@@ -238,7 +238,7 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('WatchOrder');
   });
 
-  it('WatchNoPhantom: setWatches tells nothing of what may not be read', () => {
+  it('WatchNoPhantom: setWatches sends no event for an unreadable znode', () => {
     const created = script.create(client, '/a');
     script.watch(client, '/a', created, freshStat(created));
     script.checker.onLost(client);
@@ -252,7 +252,7 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('WatchNoPhantom');
   });
 
-  it('WatchRequest: a watch that has fired without a word is not there', () => {
+  it('WatchRequest: a watch whose event was withheld no longer exists', () => {
     restricted(ANN_ALL_OTHERS_READ);
     answer({ type: OpCode.exists, path: '/a', watch: true }, { response: { type: OpCode.exists, stat: freshStat(script.last) } });
     script.commit({ type: OpCode.setACL, path: '/a', acl: ANN_ALL, version: 1 });
@@ -261,25 +261,25 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('WatchRequest');
   });
 
-  it('AuthRequest: a proof by a scheme that nobody knows is refused', () => {
+  it('AuthRequest: an unknown scheme is refused', () => {
     script.claim(client, new Uint8Array(0), 'nobody');
     script.reply(client, Xid.auth, script.last);
     expect(script.property).toBe('AuthRequest');
   });
 
-  it('Password: a session is for who knows its password', () => {
+  it('Password: resuming a session needs its password', () => {
     script.answerHandshake(script.dial(2, 0x1234n, { passwd: new Uint8Array(16).fill(1) }), 400, script.last);
     expect(script.property).toBe('Password');
   });
 
-  it('SessionExclusivity: nothing comes of what was asked before somebody took the session over', () => {
+  it('SessionExclusivity: an earlier request is not committed after a takeover', () => {
     const xid = script.send(client, createRequest('/a'));
     script.connected(script.dial(2, 0x1234n, { isForeign: true }));
     script.commit(createTxn('/a', 1), xid);
     expect(script.property).toBe('SessionExclusivity');
   });
 
-  it('SessionExclusivity: the connection on which a session was is closed when somebody has taken it over', () => {
+  it('SessionExclusivity: a takeover closes the old connection', () => {
     script.checker.calm.begin([{ sid: 1, connections: [client], watchCount: 0, lastZxid: script.last }]);
     script.checker.calm.beginTakeover();
     script.connected(script.dial(2, 0x1234n, { isForeign: true }));
@@ -289,14 +289,14 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('SessionExclusivity');
   });
 
-  it('Undisturbed: no connection ends while all is well', () => {
+  it('Undisturbed: no connection is closed if there is no fault', () => {
     script.checker.calm.begin([{ sid: 1, connections: [client], watchCount: 0, lastZxid: script.last }]);
     script.checker.onLost(client);
     script.checker.checkAnswered([]);
     expect(script.property).toBe('Undisturbed');
   });
 
-  it('Timeliness: who serves has what was committed some time ago', () => {
+  it('Timeliness: a serving server applies committed txns promptly', () => {
     const before = script.last;
     script.create(client, '/a');
     script.checker.calm.begin([]);
@@ -304,7 +304,7 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('Timeliness');
   });
 
-  it('Sweep: a container without children goes', () => {
+  it('Sweep: an empty container is deleted', () => {
     script.commit({ type: OpCode.createContainer, path: '/c', data: null, acl: OPEN_ACL_UNSAFE, parentCVersion: 1 });
     script.commit(createTxn('/c/x', 1));
     script.commit({ type: OpCode.delete, path: '/c/x' });

@@ -18,14 +18,14 @@ import {
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ClientScript, createRequest, createTxn, freshStat } from './support/client-script.ts';
 
-/** Each property of the client checkers is broken once by hand, and has to be called by its name. */
+/** Each test violates one client property in a script, and expects a report with that name. */
 describe('the checkers of clients', () => {
   let script: ClientScript;
   beforeEach(() => {
     script = new ClientScript();
   });
 
-  it('say nothing where nothing is wrong', () => {
+  it('accept a correct history', () => {
     const first = script.join();
     const created = script.create(first, '/a');
     script.watch(first, '/a', created, freshStat(created));
@@ -50,7 +50,7 @@ describe('the checkers of clients', () => {
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('let containers and znodes with a TTL go when their time has come', () => {
+  it('accept the deletion of expired containers and TTL znodes', () => {
     script.commit(containerTxn('/c', 1));
     script.commit(createTxn('/c/x', 1));
     script.commit({ type: OpCode.delete, path: '/c/x' });
@@ -58,7 +58,7 @@ describe('the checkers of clients', () => {
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('say nothing of what need not come about', () => {
+  it('expect no reply on a lost connection, and no expiry of an active session', () => {
     const first = script.join();
     script.send(first, { type: OpCode.sync, path: '/' });
     script.checker.onLost(first);
@@ -69,7 +69,7 @@ describe('the checkers of clients', () => {
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('let a request be refused that comes behind the end of its session, from where that was before', () => {
+  it('accept the refusal of a late request from an old connection of a closed session', () => {
     const first = script.join();
     const late = script.send(first, createRequest('/a'));
     const second = script.join({ server: 2, again: true });
@@ -78,7 +78,7 @@ describe('the checkers of clients', () => {
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('let a session end when its time is over', () => {
+  it('accept the expiry of a session after its timeout', () => {
     const connection = script.join({ server: 1 });
     script.nowMs = 900;
     script.checker.onHeard(connection);
@@ -105,11 +105,11 @@ describe('the checkers of clients', () => {
   });
 
   describe('Integrity', () => {
-    it('what is committed was asked for', () => {
+    it('a committed txn has a request', () => {
       script.join();
       script.commit(createTxn('/a', 1), 7);
     });
-    it('what is committed is what was asked for', () => {
+    it('a committed txn has the type of its request', () => {
       const xid = script.send(script.join(), { type: OpCode.delete, path: '/a', version: -1 });
       script.commit(createTxn('/a', 1), xid);
     });
@@ -143,7 +143,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('Linearizability', () => {
-    it('a write does not stand before what had been seen when it was sent', () => {
+    it('a write is ordered after everything that was seen before it was sent', () => {
       const connection = script.join();
       const zxid = script.commit(createTxn('/a', 1));
       const first = script.send(connection, { type: OpCode.sync, path: '/' });
@@ -152,7 +152,7 @@ describe('the checkers of clients', () => {
       const elsewhere = new ClientScript();
       elsewhere.commit({ type: OpCode.createSession, timeOut: 400 });
       elsewhere.commit(createTxn('/b', 1), xid);
-      // It stands where the other txn stood that the client had seen before.
+      // The forged txn has the same index as the one that the client has already seen.
       const [, , forged] = elsewhere.witness.committed;
       if (forged !== undefined) script.checker.onCommitted(forged);
     });
@@ -160,7 +160,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('SessionExclusivity', () => {
-    it('a request of a connection that was left is not committed after the next one is established', () => {
+    it('a request from an old connection is not committed after the session has moved', () => {
       const xid = script.send(script.join(), createRequest('/a'));
       script.join({ server: 2, again: true });
       script.commit(createTxn('/a', 1), xid);
@@ -174,9 +174,15 @@ describe('the checkers of clients', () => {
       ['the children that are created are counted', () => createTxn('/a', 2)],
       ['a znode that is deleted exists', () => ({ type: OpCode.delete, path: '/a' }) as const],
       ['a znode with children is not deleted', () => ({ type: OpCode.delete, path: '/zookeeper' }) as const],
-      ['what goes by itself is a container or has a TTL', () => ({ type: OpCode.deleteContainer, path: '/zookeeper/quota' }) as const],
+      [
+        'deleteContainer deletes only containers and TTL znodes',
+        () => ({ type: OpCode.deleteContainer, path: '/zookeeper/quota' }) as const,
+      ],
       ['versions have no holes', () => ({ type: OpCode.setData, path: '/', data: null, version: 7 }) as const],
-      ['a session that ends takes nothing but its ephemerals', () => ({ type: OpCode.closeSession, paths: ['/zookeeper/quota'] }) as const],
+      [
+        'closeSession deletes only the ephemerals of its session',
+        () => ({ type: OpCode.closeSession, paths: ['/zookeeper/quota'] }) as const,
+      ],
     ])('%s', (_rule, txn) => {
       script.commit(txn());
     });
@@ -197,27 +203,27 @@ describe('the checkers of clients', () => {
   });
 
   describe('NoEarlyExpiry', () => {
-    it('a session gets its time from the moment at which its leader heard it', () => {
+    it('the timeout restarts when the leader hears from the client', () => {
       const connection = script.join({ server: 1 });
       script.nowMs = 900;
       script.checker.onHeard(connection);
       script.nowMs = 1200;
       script.expire();
     });
-    it('a session gets its time from the moment at which its leader was told that another server had heard it', () => {
+    it('the timeout restarts when another server reports the client to the leader', () => {
       script.join({ server: 2 });
       script.nowMs = 900;
       script.checker.onToldOf(1, Uint8Array.of(0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0x12, 0x34, 0, 0, 1, 0x90));
       script.nowMs = 1200;
       script.expire();
     });
-    it('a session gets its time from its beginning', () => {
+    it('the timeout starts when the session is created', () => {
       script.nowMs = 900;
       script.join({ server: 2 });
       script.nowMs = 1200;
       script.expire();
     });
-    it('the time in which a leader stood still is not charged to sessions', () => {
+    it('a pause of the leader does not count towards the timeout', () => {
       script.join({ server: 2 });
       script.nowMs = 900;
       script.checker.onStalled(1);
@@ -231,35 +237,40 @@ describe('the checkers of clients', () => {
     const untried = refused(ErrorCode.RUNTIME_INCONSISTENCY);
     const acl = OPEN_ACL_UNSAFE;
     it.each<[rule: string, request: Request, right: Txn, wrong: Txn]>([
-      ['what can be done is not refused', createRequest('/b'), createTxn('/b', 4), refused(ErrorCode.NODE_EXISTS)],
-      ['create asks for the parent before the path', createRequest('/b/'), refused(ErrorCode.NO_NODE), refused(ErrorCode.BAD_ARGUMENTS)],
+      ['a valid request is not refused', createRequest('/b'), createTxn('/b', 4), refused(ErrorCode.NODE_EXISTS)],
+      ['create checks the parent before the path', createRequest('/b/'), refused(ErrorCode.NO_NODE), refused(ErrorCode.BAD_ARGUMENTS)],
       ['a path does not end with a slash', createRequest('/a/'), refused(ErrorCode.BAD_ARGUMENTS), createTxn('/a/', 2)],
       ['create makes no znode twice', createRequest('/a'), refused(ErrorCode.NODE_EXISTS), createTxn('/a', 4)],
       ['an ephemeral has no children', createRequest('/e/c'), refused(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS), createTxn('/e/c', 1)],
       ['an ACL is not empty', createRequest('/b/c', 0, []), refused(ErrorCode.INVALID_ACL), refused(ErrorCode.NO_NODE)],
       ['a znode gets the ACL that was asked for', createRequest('/b'), createTxn('/b', 4), { ...createTxn('/b', 4), acl: [] } as Txn],
-      ['an ephemeral is one', createRequest('/b', CreateMode.EPHEMERAL), createTxn('/b', 4, true), createTxn('/b', 4)],
+      ['the ephemeral flag is kept', createRequest('/b', CreateMode.EPHEMERAL), createTxn('/b', 4, true), createTxn('/b', 4)],
       [
-        'a number is how many children there ever were',
+        'a sequence number counts all children ever created',
         createRequest('/a/s-', CreateMode.PERSISTENT_SEQUENTIAL),
         createTxn('/a/s-0000000001', 2),
         createTxn('/a/s-0000000000', 2),
       ],
-      ['a container is one', { ...createRequest('/b', 4), type: OpCode.createContainer }, containerTxn('/b', 4), containerTxn('/b', 5)],
       [
-        'a TTL is as long as was asked for',
+        'a container counts as one child of its parent',
+        { ...createRequest('/b', 4), type: OpCode.createContainer },
+        containerTxn('/b', 4),
+        containerTxn('/b', 5),
+      ],
+      [
+        'a znode gets the requested TTL',
         { type: OpCode.createTTL, path: '/b', data: null, acl, flags: CreateMode.PERSISTENT_WITH_TTL, ttl: 50 },
         ttlTxn('/b', 4),
         { ...ttlTxn('/b', 4), ttl: 51 },
       ],
-      ['delete asks for the version', deletion('/a', 7), refused(ErrorCode.BAD_VERSION), { type: OpCode.delete, path: '/a' }],
+      ['delete checks the version', deletion('/a', 7), refused(ErrorCode.BAD_VERSION), { type: OpCode.delete, path: '/a' }],
       ['delete needs a znode', deletion('/b', 7), refused(ErrorCode.NO_NODE), refused(ErrorCode.BAD_VERSION)],
-      ['delete leaves what has children', deletion('/p', 0), refused(ErrorCode.NOT_EMPTY), refused(ErrorCode.BAD_VERSION)],
-      ['delete leaves what is built in', deletion('/zookeeper', 7), refused(ErrorCode.BAD_ARGUMENTS), refused(ErrorCode.BAD_VERSION)],
-      ['setData asks for the version', change('/a', 7), refused(ErrorCode.BAD_VERSION), changed('/a', 1)],
+      ['delete refuses a znode with children', deletion('/p', 0), refused(ErrorCode.NOT_EMPTY), refused(ErrorCode.BAD_VERSION)],
+      ['delete refuses a built-in znode', deletion('/zookeeper', 7), refused(ErrorCode.BAD_ARGUMENTS), refused(ErrorCode.BAD_VERSION)],
+      ['setData checks the version', change('/a', 7), refused(ErrorCode.BAD_VERSION), changed('/a', 1)],
       ['setData writes what was sent', change('/a', -1), changed('/a', 1), { ...changed('/a', 1), data: Uint8Array.of(1) } as Txn],
       [
-        'setACL asks for the aversion',
+        'setACL checks the aversion',
         { type: OpCode.setACL, path: '/a', acl, version: 1 },
         refused(ErrorCode.BAD_VERSION),
         refused(ErrorCode.NO_NODE),
@@ -271,7 +282,7 @@ describe('the checkers of clients', () => {
         refused(ErrorCode.NO_NODE),
       ],
       [
-        'a multi of which one operation fails does nothing',
+        'a multi has no effect if one operation fails',
         { type: OpCode.multi, ops: [change('/a', 0), deletion('/b', -1), deletion('/a', -1)] },
         { type: OpCode.multi, txns: [ok, refused(ErrorCode.NO_NODE), untried] },
         { type: OpCode.multi, txns: [changed('/a', 1), refused(ErrorCode.NO_NODE), untried] },
@@ -289,18 +300,18 @@ describe('the checkers of clients', () => {
       const bad = prepared(script);
       script.ask(bad.connection, request, wrong);
     });
-    it('what comes behind the end of its session is refused', () => {
+    it('a request of a closed session is refused', () => {
       const connection = script.join();
       const xid = script.send(connection, createRequest('/zookeeper'));
       script.commit({ type: OpCode.closeSession, paths: [] });
       script.commit(refused(ErrorCode.NODE_EXISTS), xid);
     });
-    it('what comes before the end of its session is not refused because of it', () => {
+    it('a request of a live session is not refused as expired', () => {
       script.ask(script.join(), createRequest('/a'), refused(ErrorCode.SESSION_EXPIRED));
     });
     afterEachExpect(() => script, 'RequestModel');
 
-    /** /a, which has had a child, the ephemeral /e, and /p, which has a child. */
+    /** Creates /a (which once had a child), the ephemeral /e, and /p (which has a child). */
     function prepared(script: ClientScript): { readonly script: ClientScript; readonly connection: ReturnType<ClientScript['join']> } {
       const connection = script.join();
       script.ask(connection, createRequest('/a'), createTxn('/a', 1));
@@ -314,7 +325,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('Answered', () => {
-    it('a request is answered while all is well', () => {
+    it('a request is answered if there is no fault', () => {
       const connection = script.join();
       script.send(connection, { type: OpCode.sync, path: '/' });
       script.checker.calm.begin([{ sid: 1, connections: [connection], watchCount: 0, lastZxid: script.last }]);
@@ -333,7 +344,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('WatchLeak', () => {
-    it('a server keeps no watch of which no client knows', () => {
+    it('a server keeps only the watches of its clients', () => {
       const connection = script.join();
       const created = script.create(connection, '/a');
       script.watch(connection, '/a', created, freshStat(created));
@@ -345,7 +356,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('ExpiredOnlyWhenClosed', () => {
-    it('a client is told of the end of its session when that is committed', () => {
+    it('a client is told of its expiry only after that is committed', () => {
       script.join();
       script.answerHandshake(script.dial(2, 0x1234n), 0, makeZxid(1, 1));
     });
@@ -378,7 +389,7 @@ describe('the checkers of clients', () => {
       const xid = script.send(connection, createRequest('/a'));
       script.reply(connection, xid, script.commit(createTxn('/a', 1), xid), { response: { type: OpCode.create, path: '/b' } });
     });
-    it('a setData is answered with the Stat that it makes', () => {
+    it('a setData returns the resulting Stat', () => {
       const connection = script.join();
       const created = script.create(connection, '/a');
       const xid = script.send(connection, { type: OpCode.setData, path: '/a', data: null, version: 0 });
@@ -395,7 +406,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('CommitConsistency', () => {
-    it('nobody is shown what is not committed', () => {
+    it('no client sees an uncommitted state', () => {
       const connection = script.join();
       script.reply(connection, script.send(connection, { type: OpCode.sync, path: '/' }), makeZxid(1, 9));
     });
@@ -409,7 +420,7 @@ describe('the checkers of clients', () => {
       const next = script.join({ server: 2, again: true });
       script.reply(next, script.send(next, { type: OpCode.exists, path: '/b', watch: false }), makeZxid(1, 1), { err: ErrorCode.NO_NODE });
     });
-    it('a server that is behind what a client has seen does not take it', () => {
+    it('a server refuses a client that has seen a later state', () => {
       const created = script.create(script.join(), '/a');
       script.answerHandshake(script.dial(2, 0x1234n, { lastZxidSeen: created }), 400, makeZxid(1, 1));
     });
@@ -427,7 +438,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('SequentialRead', () => {
-    it('a read shows what is there', () => {
+    it('a read finds a znode that exists', () => {
       const connection = script.join();
       const zxid = script.create(connection, '/a');
       script.reply(connection, script.send(connection, { type: OpCode.exists, path: '/a', watch: false }), zxid, {
@@ -457,7 +468,7 @@ describe('the checkers of clients', () => {
   });
 
   describe('WatchOrder', () => {
-    it('an event comes before what shows the change', () => {
+    it('an event precedes any reply that shows the change', () => {
       const connection = script.join();
       const created = script.create(connection, '/a');
       script.watch(connection, '/a', created, freshStat(created));
@@ -474,7 +485,7 @@ describe('the checkers of clients', () => {
       const connection = script.join();
       script.event(connection, EventType.nodeCreated, '/a', script.create(connection, '/a'));
     });
-    it('an event is of the change that fired the watch', () => {
+    it('an event describes the change that fired the watch', () => {
       const connection = script.join();
       const created = script.create(connection, '/a');
       script.watch(connection, '/a', created, freshStat(created));
@@ -488,7 +499,7 @@ describe('the checkers of clients', () => {
       script.event(connection, EventType.nodeDeleted, '/a', deleted);
       script.event(connection, EventType.nodeDeleted, '/a', deleted);
     });
-    it('setWatches tells of nothing that has not happened', () => {
+    it('setWatches fires no watch without a change', () => {
       const first = script.join();
       const created = script.create(first, '/a');
       script.watch(first, '/a', created, freshStat(created));
@@ -507,7 +518,7 @@ describe('the checkers of clients', () => {
       script.watch(first, '/a', created, freshStat(created));
       script.send(script.join({ again: true }), { type: OpCode.sync, path: '/' });
     });
-    it('what has happened meanwhile is told by setWatches', () => {
+    it('setWatches reports the changes that the client missed', () => {
       const first = script.join();
       const created = script.create(first, '/a');
       script.watch(first, '/a', created, freshStat(created));
@@ -519,7 +530,7 @@ describe('the checkers of clients', () => {
     afterEachExpect(() => script, 'WatchExactlyOnce');
   });
 
-  describe('watches that stay', () => {
+  describe('persistent watches', () => {
     const persistent = AddWatchMode.persistent;
     const recursive = AddWatchMode.persistentRecursive;
     let connection: ReturnType<ClientScript['join']>;
@@ -530,7 +541,7 @@ describe('the checkers of clients', () => {
     });
     const setData = (version: number): Zxid => script.commit(changed('/a', version));
 
-    it('are told of each change once, in order, whatever of them it matches', () => {
+    it('get each change once and in order, however many of them match', () => {
       script.watch(connection, '/a', created, freshStat(created));
       for (const mode of [persistent, recursive]) script.addWatch(connection, '/a', mode, created);
       script.addWatch(connection, '/', recursive, created);
@@ -549,7 +560,7 @@ describe('the checkers of clients', () => {
       script.checker.checkAnswered([{ sid: 1, connections: [connection], watchCount: 3, lastZxid: script.last }]);
       expect(script.verdict.violation).toBeUndefined();
     });
-    it('are armed again on the next connection, and told nothing of what was between', () => {
+    it('are armed again after a reconnect, without the missed events', () => {
       script.addWatch(connection, '/a', persistent, created);
       script.addWatch(connection, '/', recursive, created);
       script.checker.onLost(connection);
@@ -560,7 +571,7 @@ describe('the checkers of clients', () => {
       script.event(second, EventType.nodeDataChanged, '/a', setData(2));
       expect(script.verdict.violation).toBeUndefined();
     });
-    it('that were taken back are told nothing more', () => {
+    it('get no events after their removal', () => {
       script.addWatch(connection, '/a', persistent, created);
       script.watcher(connection, OpCode.checkWatches, '/a', WatcherType.persistent, created);
       script.watcher(connection, OpCode.removeWatches, '/a', WatcherType.any, created);
@@ -568,7 +579,7 @@ describe('the checkers of clients', () => {
       script.show(connection, setData(1));
       expect(script.verdict.violation).toBeUndefined();
     });
-    it('that are being taken back when the connection ends may be set again or not', () => {
+    it('need not be restored if their removal was pending when the connection closed', () => {
       for (const named of [[], ['/a']]) {
         const one = new ClientScript();
         const first = one.join();
@@ -589,25 +600,25 @@ describe('the checkers of clients', () => {
     });
 
     describe('WatchOrder', () => {
-      it('a watch that stays is told before what shows the change', () => {
+      it('an event precedes any reply that shows the change', () => {
         script.addWatch(connection, '/', recursive, created);
         script.show(connection, setData(1));
       });
-      it('a watch that stays is told again', () => {
+      it('a watch fires more than once', () => {
         script.addWatch(connection, '/a', persistent, created);
         script.event(connection, EventType.nodeDataChanged, '/a', setData(1));
         script.show(connection, setData(2));
       });
-      it('a watch that stays is told in the order of the changes', () => {
+      it('events arrive in the order of the changes', () => {
         script.addWatch(connection, '/a', persistent, created);
         setData(1);
         script.event(connection, EventType.nodeDataChanged, '/a', setData(2));
       });
-      it('a persistent watch is told of children', () => {
+      it('a persistent watch gets child events', () => {
         script.addWatch(connection, '/a', persistent, created);
         script.show(connection, script.commit(createTxn('/a/b', 1)));
       });
-      it('a watch that stays is armed again by the answer', () => {
+      it('a watch is armed again once setWatches is answered', () => {
         script.addWatch(connection, '/a', persistent, created);
         const second = script.join({ again: true });
         setAgain(second, created, ['/a'], []);
@@ -624,22 +635,22 @@ describe('the checkers of clients', () => {
         script.event(connection, EventType.nodeDataChanged, '/a', zxid);
         script.event(connection, EventType.nodeDataChanged, '/a', zxid);
       });
-      it('a recursive watch is told nothing of children', () => {
+      it('a recursive watch gets no childrenChanged event', () => {
         script.addWatch(connection, '/a', recursive, created);
         const zxid = script.commit(createTxn('/a/b', 1));
         script.event(connection, EventType.nodeCreated, '/a/b', zxid);
         script.event(connection, EventType.nodeChildrenChanged, '/a', zxid);
       });
-      it('a persistent watch is told of its own path alone', () => {
+      it('a persistent watch gets events only for its own path', () => {
         script.addWatch(connection, '/', persistent, created);
         script.event(connection, EventType.nodeDataChanged, '/a', setData(1));
       });
-      it('a watch that stays is told nothing of what was before it', () => {
+      it('a watch gets no event for an earlier change', () => {
         const zxid = setData(1);
         script.addWatch(connection, '/a', persistent, zxid);
         script.event(connection, EventType.nodeDataChanged, '/a', zxid);
       });
-      it('a watch that stays is told nothing of what was between two connections', () => {
+      it('a watch gets no event for a change between two connections', () => {
         script.addWatch(connection, '/a', persistent, created);
         const missed = setData(1);
         const second = script.join({ again: true });
@@ -647,7 +658,7 @@ describe('the checkers of clients', () => {
         script.event(second, EventType.nodeDataChanged, '/a', missed);
         script.reply(second, Xid.setWatches, missed);
       });
-      it('a watch that was taken back is told nothing', () => {
+      it('a removed watch gets no event', () => {
         script.addWatch(connection, '/a', persistent, created);
         script.watcher(connection, OpCode.removeWatches, '/a', WatcherType.persistent, created);
         script.event(connection, EventType.nodeDataChanged, '/a', setData(1));
@@ -656,7 +667,7 @@ describe('the checkers of clients', () => {
     });
 
     describe('WatchExactlyOnce', () => {
-      it.each([persistent, recursive])('a client sets its watches that stay again, mode %d', (mode) => {
+      it.each([persistent, recursive])('a client restores its watches after a reconnect, mode %d', (mode) => {
         script.addWatch(connection, '/a', mode, created);
         const second = script.join({ again: true });
         setAgain(second, created, mode === persistent ? [] : ['/a'], mode === persistent ? ['/a'] : []);
@@ -666,19 +677,19 @@ describe('the checkers of clients', () => {
     });
 
     describe('WatchRequest', () => {
-      it('a watch is set wherever it is asked for', () => {
+      it('addWatch succeeds even if the znode does not exist', () => {
         const xid = script.send(connection, { type: OpCode.addWatch, path: '/none', mode: persistent });
         script.reply(connection, xid, created, { err: ErrorCode.NO_NODE });
       });
-      it('what is set can be taken back', () => {
+      it('removeWatches succeeds for an existing watch', () => {
         script.addWatch(connection, '/a', recursive, created);
         script.watcher(connection, OpCode.removeWatches, '/a', WatcherType.persistentRecursive, created, ErrorCode.NO_WATCHER);
       });
-      it('what is not set cannot', () => {
+      it('removeWatches fails for a missing watch', () => {
         script.addWatch(connection, '/a', persistent, created);
         script.watcher(connection, OpCode.removeWatches, '/a', WatcherType.data, created);
       });
-      it('what is asked for is there', () => {
+      it('checkWatches finds an existing watch', () => {
         script.watch(connection, '/a', created, freshStat(created));
         script.watcher(connection, OpCode.checkWatches, '/a', WatcherType.data, created, ErrorCode.NO_WATCHER);
       });

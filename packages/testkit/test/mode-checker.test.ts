@@ -9,7 +9,7 @@ const NOWHERE = 0 as Zxid;
 const END: Request = { type: OpCode.closeSession };
 
 describe('local sessions', () => {
-  /** A server begins, and gives a client a session of which no txn tells. */
+  /** Starts a server and opens a local session there. */
   function joined(): { readonly script: ClientScript; readonly client: WireConnection } {
     const script = new ClientScript({ localSessions: true, enforcesQuotas: false });
     script.checker.onBegun(1);
@@ -24,12 +24,12 @@ describe('local sessions', () => {
     return connection;
   }
 
-  /** An ephemeral that the client asks for, and what is committed of it. */
+  /** Requests an ephemeral znode and commits the result. */
   function ephemeral(script: ClientScript, client: WireConnection, txn: Txn): void {
     script.commit(txn, script.send(client, createRequest('/a', CreateMode.EPHEMERAL)));
   }
 
-  it('are known to their server, which says so by its own word, and to no other', () => {
+  it('are resumed and closed by their own server, and unknown to the others', () => {
     const { script, client } = joined();
     script.create(client, '/a');
     taken(script, 1, SESSION);
@@ -40,20 +40,20 @@ describe('local sessions', () => {
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('are taken by no other server', () => {
+  it('cannot be resumed at another server', () => {
     const { script } = joined();
     taken(script, 2, SESSION);
     expect(script.property).toBe('LocalSession');
   });
 
-  it('end with the life of their server', () => {
+  it('end when their server restarts', () => {
     const { script } = joined();
     script.checker.onBegun(1);
     taken(script, 1, SESSION);
     expect(script.property).toBe('LocalSession');
   });
 
-  it('do not come back when they have ended', () => {
+  it('cannot be resumed after they are closed', () => {
     const { script, client } = joined();
     script.create(client, '/a');
     script.reply(client, script.send(client, END), script.last);
@@ -61,7 +61,7 @@ describe('local sessions', () => {
     expect(script.property).toBe('LocalSession');
   });
 
-  it('own nothing', () => {
+  it('cannot own ephemerals', () => {
     const { script, client } = joined();
     ephemeral(script, client, { type: OpCode.error, err: ErrorCode.EPHEMERAL_ON_LOCAL_SESSION });
     expect(script.verdict.violation).toBeUndefined();
@@ -69,7 +69,7 @@ describe('local sessions', () => {
     expect(script.property).toBe('RequestModel');
   });
 
-  it('own something once they are the ensemble’s, and are known everywhere then', () => {
+  it('can own ephemerals and move to other servers after an upgrade', () => {
     const { script, client } = joined();
     script.commit({ type: OpCode.createSession, timeOut: 400 });
     ephemeral(script, client, createTxn('/a', 1, true));
@@ -80,7 +80,7 @@ describe('local sessions', () => {
   });
 });
 
-describe('a server that only reads', () => {
+describe('a read-only server', () => {
   function readOnly(script: ClientScript, sessionId: bigint): WireConnection {
     const connection = script.dial(2, sessionId, { readOnly: true });
     script.answerHandshake(connection, 400, script.last, true);
@@ -98,12 +98,12 @@ describe('a server that only reads', () => {
       script.reply(reader, script.send(reader, request), created, { err: ErrorCode.NOT_READ_ONLY });
     const read = script.send(reader, { type: OpCode.exists, path: '/a', watch: false });
     script.reply(reader, read, created, { response: { type: OpCode.exists, stat: freshStat(created) } });
-    // What was under way elsewhere may be done yet.
+    // A request that was sent to another server may still be committed.
     script.commit(createTxn('/b', 2), late);
     expect(script.verdict.violation).toBeUndefined();
   });
 
-  it('takes nobody who does not put up with it', () => {
+  it('refuses clients that do not allow read-only mode', () => {
     const script = new ClientScript();
     script.answerHandshake(script.dial(2, 0n), 400, NOWHERE, true);
     expect(script.property).toBe('ReadOnly');
@@ -121,7 +121,7 @@ describe('a server that only reads', () => {
     expect(script.property).toBe('ReadOnly');
   });
 
-  it('has nothing done', () => {
+  it('causes no txn', () => {
     const script = new ClientScript();
     script.join();
     const reader = readOnly(script, SESSION);
@@ -129,7 +129,7 @@ describe('a server that only reads', () => {
     expect(script.property).toBe('ReadOnly');
   });
 
-  it('is not asked by a server that is led whether its own sessions live', () => {
+  it('has sessions that cannot be resumed at a server with a leader', () => {
     const script = new ClientScript();
     script.checker.onBegun(1);
     script.checker.onBegun(2);
@@ -146,7 +146,7 @@ describe('a server that only reads', () => {
 describe('quotas', () => {
   const LIMITS = 'count=1,bytes=-1=;byteHardLimit=4;countHardLimit=2';
 
-  /** `/d` with a quota and one child of three bytes, which is all that its byte limit leaves room for. */
+  /** Creates `/d` with a quota and one child of three bytes. */
   function scene(enforcesQuotas = true): { readonly script: ClientScript; readonly client: WireConnection } {
     const script = new ClientScript({ localSessions: false, enforcesQuotas });
     const client = script.join();
@@ -177,28 +177,28 @@ describe('quotas', () => {
   const changed = (text: string): Txn => ({ type: OpCode.setData, path: '/d/a', data: encodeUtf8(text), version: 1 });
   const exceeded: Txn = { type: OpCode.error, err: ErrorCode.QUOTA_EXCEEDED };
 
-  it('have stats that say what there is', () => {
+  it('have stats that match the subtree', () => {
     expect(shows('count=2,bytes=3')).toBeUndefined();
     expect(shows('count=1,bytes=3')).toBe('SequentialRead');
     expect(shows('count=2,bytes=4')).toBe('SequentialRead');
   });
 
   it.each<[string, boolean, Request, Txn, string | undefined]>([
-    ['refuse one more znode than there may be', true, create, exceeded, undefined],
-    ['do not let it pass', true, create, createTxn('/d/b', 2), 'RequestModel'],
-    ['let it pass where they are not kept', false, create, createTxn('/d/b', 2), undefined],
-    ['refuse nothing there', false, create, exceeded, 'RequestModel'],
-    ['bear as much as they say', true, setData('abcd'), changed('abcd'), undefined],
-    ['do not bear more', true, setData('abcde'), changed('abcde'), 'RequestModel'],
-    ['refuse that', true, setData('abcde'), exceeded, undefined],
-    ['say nothing of what is elsewhere', true, createRequest('/e'), createTxn('/e', 2), undefined],
+    ['may refuse a znode above the count limit', true, create, exceeded, undefined],
+    ['must not accept a znode above the count limit', true, create, createTxn('/d/b', 2), 'RequestModel'],
+    ['may be exceeded if they are not enforced', false, create, createTxn('/d/b', 2), undefined],
+    ['must not refuse a write if they are not enforced', false, create, exceeded, 'RequestModel'],
+    ['may accept data up to the byte limit', true, setData('abcd'), changed('abcd'), undefined],
+    ['must not accept data above the byte limit', true, setData('abcde'), changed('abcde'), 'RequestModel'],
+    ['may refuse data above the byte limit', true, setData('abcde'), exceeded, undefined],
+    ['do not apply outside their subtree', true, createRequest('/e'), createTxn('/e', 2), undefined],
   ])('%s', (_name, enforced, request, txn, property) => {
     const { script, client } = scene(enforced);
     script.ask(client, request, txn);
     expect(script.property).toBe(property);
   });
 
-  it('count what the operations of a multi have changed before', () => {
+  it('count the earlier operations of a multi', () => {
     const { script, client } = scene();
     const ops = [{ type: OpCode.delete, path: '/d/a', version: -1 } as const, createRequest('/d/b'), createRequest('/d/c')];
     const codes = [ErrorCode.OK, ErrorCode.OK, ErrorCode.QUOTA_EXCEEDED];

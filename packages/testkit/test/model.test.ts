@@ -13,8 +13,8 @@ afterEach(() => {
 });
 
 test.each<[string, Scope]>([
-  ['from after an election', TINY],
-  ['from the start', { ...TINY, from: 'start' }],
+  ['from after an election', { ...TINY, elections: 2 }],
+  ['from the start', { ...TINY, from: 'start', elections: 1 }],
   ['with a timeout', { ...TINY, crashes: 0, timeouts: 1 }],
   ['with a cut', { ...TINY, crashes: 0, cuts: 1 }],
 ])('every property holds %s, and breadth-first and depth-first find the same worlds', (_, scope) => {
@@ -27,35 +27,32 @@ test.each<[string, Scope]>([
   expect(breadth.depth).toBeLessThanOrEqual(depth.depth);
 });
 
-test('what has to happen happens', () => {
-  const { happened } = run({ ...TINY, txns: 2 });
-  for (const kind of ['DIFF', 'PROPOSAL', 'COMMIT', 'NEWLEADER', 'ACK', 'UPTODATE', 'crash', 'restart', 'complete', 'close'])
-    expect([kind, happened.get(kind) ?? 0]).not.toEqual([kind, 0]);
+test('the search reaches the important messages and actions', () => {
+  const { happened } = run({ ...TINY, elections: 1 });
+  const kinds = ['DIFF', 'PROPOSAL', 'COMMIT', 'NEWLEADER', 'ACK', 'UPTODATE', 'crash', 'restart', 'complete', 'close'];
+  expect(kinds.filter((kind) => !happened.has(kind))).toEqual([]);
 });
 
-test('a search that has seen enough says that it is not exhausted', () => {
+test('a search that stops at statesMax reports that it is not exhausted', () => {
   expect(run(TINY, 'breadth', 100)).toMatchObject({ exhausted: false, violation: undefined });
   expect(run(TINY, 'depth', 100)).toMatchObject({ exhausted: false, violation: undefined });
 });
 
-test.each(['breadth', 'depth'] as const)(
-  'a server that delivers what it has not flushed is found out, %s-first, and the way there is told',
-  (order) => {
-    vi.spyOn(Peer.prototype, 'deliver').mockImplementation(function (this: Peer) {
-      const { state } = this;
-      for (const part of state.log.runs(state.lastDelivered, state.lastCommitted)) this.effects.push({ type: 'deliver', run: part });
-      state.lastDelivered = state.lastCommitted;
-    });
-    // Three servers: a leader commits by the word of two others while its own disk is slow.
-    const { violation } = run({ ...TINY, servers: 3, crashes: 0 }, order);
-    expect(violation?.property).toBe('AppliedDurable');
-    expect(violation?.trace.length).toBeGreaterThan(violation?.depth ?? 0);
-    expect(violation?.trace.some((line) => /^S\d proposes$/.test(line))).toBe(true);
-    expect(violation?.trace.at(-1)).toMatch(/^S\d → S\d ACK 1\.1$/);
-  },
-);
+test.each(['breadth', 'depth'] as const)('a %s-first search detects a delivery before the flush, and reports the steps to it', (order) => {
+  vi.spyOn(Peer.prototype, 'deliver').mockImplementation(function (this: Peer) {
+    const { state } = this;
+    for (const part of state.log.runs(state.lastDelivered, state.lastCommitted)) this.effects.push({ type: 'deliver', run: part });
+    state.lastDelivered = state.lastCommitted;
+  });
+  // With three servers, two followers can form the quorum while the leader's disk is slow.
+  const { violation } = run({ ...TINY, servers: 3, crashes: 0, elections: 1, from: 'discovered' }, order);
+  expect(violation?.property).toBe('AppliedDurable');
+  expect(violation?.trace.length).toBeGreaterThan(violation?.depth ?? 0);
+  expect(violation?.trace.some((line) => /^S\d proposes$/.test(line))).toBe(true);
+  expect(violation?.trace.at(-1)).toMatch(/^S\d → S\d ACK 1\.1$/);
+});
 
-test('a server that promises nothing durable is found out', () => {
+test('the search detects a promise that was never flushed', () => {
   vi.spyOn(Peer.prototype, 'saveAcceptedEpoch').mockImplementation(function (this: Peer, epoch: number) {
     this.state.acceptedEpoch = epoch;
     this.state.durable.acceptedEpoch = epoch;

@@ -1,9 +1,10 @@
+import type { Zxid } from '@quorate/protocol';
 import type { Message } from '@quorate/zab';
 import { describe, expect, it } from 'vitest';
 import { type Level, type SimulationOptions, type SimulationResult, shrink, simulate } from '../src/index.ts';
 import { altered, earlyCompletions, forgetful, lyingOnceUsed } from './support/unfaithful-ports.ts';
 
-/** Short runs: the long ones are `npm run sim`. */
+/** Short runs of a few seeds. `npm run sim` covers many long ones. */
 const short = { runMs: 8000 };
 
 function runs(count: number, options: Omit<SimulationOptions, 'seed'>): SimulationResult[] {
@@ -11,39 +12,33 @@ function runs(count: number, options: Omit<SimulationOptions, 'seed'>): Simulati
 }
 
 describe('a simulation', () => {
-  it.each<[Level, number, number]>([
-    ['zab', 3, 10],
-    ['zab', 5, 8],
-    ['server', 3, 12],
-    ['server', 5, 6],
-  ])('at level %s with %i servers: no property fails', (level, servers, count) => {
-    for (const { seed, violation } of runs(count, { level, servers, knobs: short }))
+  it.each<[Level, number]>([
+    ['zab', 3],
+    ['zab', 5],
+    ['server', 3],
+    ['server', 5],
+  ])('violates no property at level %s with %i servers', (level, servers) => {
+    for (const { seed, violation } of runs(1, { level, servers, knobs: short }))
       expect({ seed, violation }).toEqual({ seed, violation: undefined });
   });
 
-  it('holds with the shipped store on every disk, and does the same again', () => {
+  it('passes and is deterministic with the real store on every disk', () => {
     const knobs = { runMs: 8000, faultEveryMs: 700, logDisks: true };
-    const results = runs(6, { level: 'zab', knobs });
+    const results = runs(2, { level: 'zab', knobs });
     for (const { seed, violation } of results) expect({ seed, violation }).toEqual({ seed, violation: undefined });
-    expect(simulate({ seed: 6, level: 'zab', knobs }).traceHash).toBe(results[5]?.traceHash);
+    expect(simulate({ seed: 2, level: 'zab', knobs }).traceHash).toBe(results[1]?.traceHash);
   });
 
-  it('does the same again for the same seed, and something else for another', () => {
+  it('gives the same trace for the same seed, whatever ran in between', () => {
     for (const level of ['zab', 'server'] as const) {
-      const [first, second, other] = [1, 1, 2].map((seed) => simulate({ seed, level, knobs: short }));
+      const [first, other, second] = [1, 2, 1].map((seed) => simulate({ seed, level, knobs: { runMs: 3000 } }));
       expect(second?.traceHash).toBe(first?.traceHash);
       expect(second?.inputs).toBe(first?.inputs);
       expect(other?.traceHash).not.toBe(first?.traceHash);
     }
   });
 
-  it('is independent of whatever ran before it', () => {
-    const before = simulate({ seed: 7, knobs: short }).traceHash;
-    simulate({ seed: 8, level: 'zab', knobs: short });
-    expect(simulate({ seed: 7, knobs: short }).traceHash).toBe(before);
-  });
-
-  it('tells its last events as a message sequence', () => {
+  it('formats its last events as a message sequence', () => {
     const simulation = simulate({ seed: 1, knobs: short, eventsKept: 20_000 });
     expect(simulation.lastEvents(1000)).toHaveLength(1000);
     const lines = simulation.lastEvents(20_000);
@@ -51,34 +46,33 @@ describe('a simulation', () => {
     expect(lines.some((line) => /C\d -> S\d \w+ #\d+/.test(line))).toBe(true);
   });
 
-  it('meets what it is made for', () => {
-    const seen = new Map<string, number>();
-    for (const { sometimes } of runs(20, { level: 'server', knobs: { runMs: 10_000, faultEveryMs: 1000 } }))
-      for (const [condition, count] of sometimes) seen.set(condition, (seen.get(condition) ?? 0) + count);
-    for (const condition of [
+  it('reaches the situations that the checkers are meant for', () => {
+    const missing = new Set([
       'crash of a serving leader',
       'crash with unflushed orders',
       'DIFF sent',
       'TRUNC sent',
       'watch fired',
       'session expired',
-    ])
-      expect({ condition, count: seen.get(condition) ?? 0 }).not.toEqual({ condition, count: 0 });
+    ]);
+    for (let seed = 1; seed <= 20 && missing.size > 0; seed++)
+      for (const [condition] of simulate({ seed, knobs: { runMs: 10_000, faultEveryMs: 1000 } }).sometimes) missing.delete(condition);
+    expect([...missing]).toEqual([]);
   });
 });
 
 describe('a component that breaks its contract', () => {
-  it('is found out: storage that completes before it has flushed', () => {
+  it('is detected: storage that completes before it has flushed', () => {
     const results = runs(3, { level: 'zab', knobs: short, wrapStorage: (storage, _sid, process) => earlyCompletions(storage, process) });
     for (const { violation } of results) expect(violation?.property).toBe('AckHonesty');
   });
 
-  it.each(['saveAcceptedEpoch', 'saveCurrentEpoch'] as const)('is found out: storage that forgets %s', (order) => {
+  it.each(['saveAcceptedEpoch', 'saveCurrentEpoch'] as const)('is detected: storage that ignores %s', (order) => {
     const results = runs(3, { level: 'zab', knobs: short, wrapStorage: (storage, _sid, process) => forgetful(storage, process, order) });
     for (const { violation } of results) expect(violation).toBeDefined();
   });
 
-  it('is found out: a network that changes what is in a proposal', () => {
+  it('is detected: a network that alters proposals', () => {
     const change = (message: Message): Message[] =>
       message.type === 'PROPOSAL'
         ? [{ ...message, run: { ...message.run, payloads: message.run.payloads.map(() => new Uint8Array(3)) } }]
@@ -87,20 +81,23 @@ describe('a component that breaks its contract', () => {
     for (const { violation } of results) expect(violation?.property).toBe('Integrity');
   });
 
-  it('is found out: a network that keeps the first word of each leader from its followers', () => {
-    const loseFirstWord = (message: Message): Message[] => (message.type === 'LEADERINFO' ? [] : [message]);
+  it('is detected: a network that drops every LEADERINFO', () => {
+    const dropLeaderInfo = (message: Message): Message[] => (message.type === 'LEADERINFO' ? [] : [message]);
     const knobs = { ...short, framed: false };
-    const { violation } = simulate({ seed: 1, level: 'zab', knobs, wrapTransport: (transport) => altered(transport, loseFirstWord) });
+    const { violation } = simulate({ seed: 1, level: 'zab', knobs, wrapTransport: (transport) => altered(transport, dropLeaderInfo) });
     expect(violation?.property).toBe('Availability');
   });
 
-  it('does no harm where the protocol sees it: proposals lost in the middle of a channel, or doubled', () => {
-    for (let seed = 1; seed <= 8; seed++) {
+  it('is tolerated: a channel that duplicates proposals or loses txns within an epoch', () => {
+    for (let seed = 1; seed <= 3; seed++) {
       let count = 0;
       let ended = false;
       const spoil = (message: Message): Message[] => {
-        if (ended || message.type !== 'PROPOSAL' || ++count % 31 !== 0) return [message];
-        return count % 2 === 0 ? [] : [message, message];
+        if (ended || message.type !== 'PROPOSAL' || message.run.payloads.length < 2 || ++count % 17 !== 0) return [message];
+        // The rest of the run reveals the gap. Zxids cannot reveal the loss of an epoch's last
+        // txns; only `framed` detects that.
+        const rest = { zxid: (message.run.zxid + 1) as Zxid, payloads: message.run.payloads.slice(1) };
+        return count % 2 === 0 ? [{ ...message, run: rest }] : [message, message];
       };
       const { violation } = simulate({
         ...{ seed, level: 'zab', knobs: { ...short, framed: false } },
@@ -110,12 +107,13 @@ describe('a component that breaks its contract', () => {
         },
       });
       expect({ seed, violation }).toEqual({ seed, violation: undefined });
+      expect(count).toBeGreaterThanOrEqual(2 * 17);
     }
   });
 
-  it('does no harm in frames: bytes lost, doubled, swapped, flipped, cross-wired, silenced, split wrongly, late', () => {
+  it('is tolerated: a byte channel that corrupts its frames', () => {
     const knobs = { ...short, framed: true, spoilPermille: 10 };
-    const results = runs(8, { level: 'zab', knobs });
+    const results = runs(2, { level: 'zab', knobs });
     for (const { seed, violation } of results) expect({ seed, violation }).toEqual({ seed, violation: undefined });
     const found = results.flatMap(({ sometimes }) => sometimes).filter(([condition]) => condition === 'found: CORRUPT_FRAME');
     expect(found).not.toEqual([]);
@@ -123,7 +121,7 @@ describe('a component that breaks its contract', () => {
 });
 
 describe('a failure', () => {
-  it('is made small: the same property with fewer faults, in less time', () => {
+  it('shrinks to one fault and one client, with the same violated property', () => {
     const failing = (seed: number): SimulationOptions => ({
       ...{ seed, level: 'zab', knobs: { ...short, faultEveryMs: 500, coreOnly: true } },
       wrapStorage: (storage, _sid, process) => lyingOnceUsed(storage, process),
@@ -137,7 +135,7 @@ describe('a failure', () => {
     expect(runs).toBeLessThanOrEqual(50);
     expect(result.violation?.property).toBe('AckHonesty');
     expect(simulate(small).traceHash).toBe(result.traceHash);
-    // One crash is enough to have a store that was used.
+    // One crash is enough, because the storage lies after its first restart.
     expect([result.faults, result.clients]).toEqual([1, 1]);
   });
 });

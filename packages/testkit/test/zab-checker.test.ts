@@ -2,19 +2,19 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { run, snapshot, ZabScript } from './support/zab-script.ts';
 
-/** Each property of the Zab checkers is broken once by hand, and has to be called by its name. */
+/** Each test violates one property of Zab in a script, and expects a report with that name. */
 describe('the checkers of Zab', () => {
   let script: ZabScript;
   beforeEach(() => {
     script = new ZabScript();
   });
 
-  it('say nothing where nothing is wrong', () => {
+  it('accept a correct execution', () => {
     const [channel = 0] = script.establish(1, 1, 2);
     const first = script.commit(1, 2, run(1, 1, 3));
     script.toLeader(2, channel, { type: 'ACK', zxid: makeZxid(1, 3) });
     script.synchronize(3, 1, 1);
-    expect(script.property).toBe('AckHonesty'); // It had nothing of the history that came before NEWLEADER.
+    expect(script.property).toBe('AckHonesty'); // Server 3 lacks the leader's history.
     script = new ZabScript();
     script.establish(1, 1, 2);
     script.commit(1, 2, first);
@@ -31,7 +31,7 @@ describe('the checkers of Zab', () => {
     expect(script.property).toBeUndefined();
   });
 
-  it('a leader that hands over and cannot know that its successor is gone, with its store, does nothing wrong', () => {
+  it('accept a hand-over to a successor whose lost store the leader cannot know of', () => {
     const [channel = 0] = script.establish(1, 1, 2, 3);
     script.checker.onDown(2);
     script.checker.onStoreLost(2, { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: undefined });
@@ -44,7 +44,7 @@ describe('the checkers of Zab', () => {
       script.establish(1, 1, 2);
       script.append(2, run(1, 1));
     });
-    it('it is stored as it was proposed', () => {
+    it('a txn is stored with the proposed content', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.append(2, { ...run(1, 1), payloads: [Uint8Array.of(9)] });
@@ -66,12 +66,12 @@ describe('the checkers of Zab', () => {
   });
 
   describe('HistoryConsistency', () => {
-    it('a txn stands behind the history that its proposer had', () => {
+    it('a txn follows the same history as at its proposer', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1, 2));
       script.append(2, run(1, 2));
     });
-    it('a history is cut at a place that is in it', () => {
+    it('a log is truncated only to one of its own txns', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.truncate(1, makeZxid(0, 7));
@@ -102,7 +102,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('Agreement', () => {
-    it('no two servers deliver different txns at one place', () => {
+    it('no two servers deliver different txns at the same position', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.flush(1, run(1, 1));
@@ -114,7 +114,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('PrefixConsistency', () => {
-    it('nothing is left out', () => {
+    it('a server skips no txn', () => {
       script.establish(1, 1, 2);
       const whole = script.propose(1, run(1, 1, 2));
       script.flush(1, whole);
@@ -125,14 +125,14 @@ describe('the checkers of Zab', () => {
   });
 
   describe('GlobalPrimaryOrder', () => {
-    it('a txn of an earlier epoch is not delivered after one of a later', () => {
+    it('txns are delivered in the order of their epochs', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.establish(2, 2, 3);
       script.commit(2, 3, run(2, 1));
       script.deliver(3, run(1, 1));
     });
-    it('a primary proposes above its history', () => {
+    it('a proposal has a higher zxid than the history before it', () => {
       script.establish(1, 1, 2);
       script.establish(2, 2, 3);
       script.propose(2, run(2, 1));
@@ -152,7 +152,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('InitialHistoryIntegrity', () => {
-    it('nothing of an earlier epoch is committed that a later leader began without', () => {
+    it('a txn is not committed if a later leader started without it', () => {
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.flush(1, run(1, 1));
@@ -181,7 +181,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('QuorumDurability', () => {
-    it('what is delivered first is on the disks of a quorum', () => {
+    it('a txn is durable on a quorum before its first delivery', () => {
       script.establish(1, 1, 2);
       const proposed = script.propose(1, run(1, 1));
       script.flush(1, proposed);
@@ -228,7 +228,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('QuorumPromise', () => {
-    it('a leader sends its history when a quorum has promised its epoch', () => {
+    it('a leader sends its history only after a quorum has promised its epoch', () => {
       script.flushAccepted(1, 1);
       const channel = script.connect(2, 1);
       script.toLearner(1, channel, { type: 'LEADERINFO', epoch: 1, ensembleId: 'test' });
@@ -247,7 +247,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('PrimaryIntegrity', () => {
-    it('a primary has delivered what others have before it proposes', () => {
+    it('a leader delivers all committed txns before it proposes', () => {
       script.establish(1, 1, 2);
       const first = script.propose(1, run(1, 1));
       script.flush(1, first);
@@ -262,7 +262,7 @@ describe('the checkers of Zab', () => {
   });
 
   describe('MendedWhole', () => {
-    /** Server 2 has two txns, which are committed, and of its disk only the first can be read. */
+    /** Commits two txns, then makes the second one unreadable on the disk of server 2. */
     const loseTheSecond = (): void => {
       script.establish(1, 1, 2, 3);
       const runs = [run(1, 1), run(1, 2)];
@@ -273,7 +273,7 @@ describe('the checkers of Zab', () => {
       const image = { acceptedEpoch: 1, currentEpoch: 1, snapshot: undefined, runs: [run(1, 1)], mark: { ensembleId: 'test' } };
       script.checker.onStoreLost(2, { ...image, damage: 'an entry cannot be read' });
     };
-    it('what is mended has all that it had', () => {
+    it('a mended store has all the committed txns that it had before', () => {
       loseTheSecond();
       script.checker.onFlushed(2, { type: 'mend', runs: [] });
     });
@@ -286,7 +286,7 @@ describe('the checkers of Zab', () => {
       script.append(2, script.propose(1, run(1, 1)));
       script.toLeader(2, channel, { type: 'ACK', zxid: makeZxid(1, 1) });
     });
-    it('and the store is marked', () => {
+    it('a server with an unmarked store acknowledges no txn', () => {
       const [channel = 0] = script.establish(1, 1, 2);
       script.checker.onFlushed(2, { type: 'saveMark', mark: undefined });
       script.store(2, script.propose(1, run(1, 1)));
@@ -311,7 +311,7 @@ describe('the checkers of Zab', () => {
       script.flushCurrent(3, 1);
       script.toLeader(3, channel, { type: 'ACK', zxid: makeZxid(1, 0) });
     });
-    it('one that comes as an observer is sent what is committed, also where its mark is on its disk by then', () => {
+    it('a learner that joined as an observer needs only the committed txns, even if its store is marked', () => {
       const observe = (epoch: number): void => {
         const channel = script.connect(3, 1);
         script.introduce(1, channel, 'OBSERVERINFO');
@@ -324,7 +324,7 @@ describe('the checkers of Zab', () => {
       script.commit(1, 2, run(1, 1));
       script.flushAccepted(3, 1);
       script.store(3, run(1, 1));
-      // What is proposed and not committed it is told of later.
+      // An observer does not get this txn until it is committed.
       script.propose(1, run(1, 2));
       observe(1);
       expect(script.property).toBeUndefined();
@@ -356,14 +356,14 @@ describe('the checkers of Zab', () => {
   });
 
   describe('EpochEnds', () => {
-    it('a leader proposes no more than an epoch may have, but for what was under way', () => {
+    it('a leader exceeds the txn limit of an epoch only by proposals in flight', () => {
       script = new ZabScript({ epochTxnsMax: 20 });
       script.establish(1, 1, 2);
       script.propose(1, run(1, 1, 120));
       expect(script.property).toBeUndefined();
       script.propose(1, run(1, 121));
     });
-    it('the next epoch of a leader begins when all of the last one is delivered', () => {
+    it('a leader delivers all txns of an epoch before it begins the next', () => {
       const [channel = 0] = script.establish(1, 1, 2);
       script.propose(1, run(1, 1));
       script.toLearner(1, channel, { type: 'LEADERINFO', epoch: 2, ensembleId: 'test' });
@@ -372,32 +372,32 @@ describe('the checkers of Zab', () => {
   });
 
   describe('ElectionQuorum', () => {
-    it('a server that follows has heard a quorum of its round', () => {
+    it('a follower needs a quorum of votes from its own round', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 3, 2);
       script.hears(1, 2, 'LOOKING', 3, 1);
       script.follows(1, 3);
     });
-    it('and one that leads too', () => {
+    it('a leader needs a quorum of votes', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2);
       script.hears(1, 2, 'LOOKING', 3, 2);
       script.follows(1, 1);
       expect(script.verdict.violation?.message).toContain('only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 1 ');
     });
-    it('the leader of others has said that it leads', () => {
+    it('a server joins only a leader that says it leads', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2);
       for (const from of [2, 3]) script.hears(1, from, 'FOLLOWING', 3, 7);
       script.follows(1, 3);
     });
-    it('and a quorum follows it', () => {
+    it('a server joins only a leader that a quorum follows', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2);
       script.hears(1, 3, 'LEADING', 3, 7);
       script.follows(1, 3);
     });
-    it('a better vote begins the wait again', () => {
+    it('a better vote restarts finalizeWait', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 2, 1);
       script.hears(1, 2, 'LOOKING', 2, 1);
@@ -405,7 +405,7 @@ describe('the checkers of Zab', () => {
       script.says(1, 'LOOKING', 3, 1);
       script.checker.onInput(1, { type: 'timer', name: 'finalize' });
     });
-    it('who has joined a leader tells of the round of those whom it has joined', () => {
+    it('a server that joins a leader announces the round of that election', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2);
       script.hears(1, 2, 'FOLLOWING', 3, 7);
@@ -415,7 +415,7 @@ describe('the checkers of Zab', () => {
       expect(script.property).toBeUndefined();
       script.says(1, 'FOLLOWING', 3, 2);
     });
-    it('either is enough', () => {
+    it('a server must either elect its leader or join it', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 3, 2);
       script.hears(1, 2, 'LOOKING', 3, 2);
@@ -441,7 +441,7 @@ describe('the checkers of Zab', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 1);
     });
-    it('nor before its mark is on its disk', () => {
+    it('a server has no vote before its mark is durable', () => {
       script.checker.onFlushed(1, { type: 'saveMark', mark: undefined });
       script.looks(1);
       script.says(1, 'LOOKING', 1, 1);
@@ -488,11 +488,11 @@ describe('the checkers of Zab', () => {
   });
 
   describe('PersistMonotonicity', () => {
-    it('acceptedEpoch does not descend', () => {
+    it('acceptedEpoch never decreases', () => {
       script.flushAccepted(1, 2);
       script.flushAccepted(1, 1);
     });
-    it('currentEpoch does not descend', () => {
+    it('currentEpoch never decreases', () => {
       script.flushAccepted(1, 2);
       script.flushCurrent(1, 2);
       script.flushCurrent(1, 1);
@@ -514,17 +514,17 @@ describe('the checkers of Zab', () => {
   });
 
   describe('CommittedLogDurability', () => {
-    it('TRUNC takes off no disk what is committed', () => {
+    it('TRUNC removes no committed txn from a disk', () => {
       script.establish(1, 1, 2);
       script.commit(1, 2, run(1, 1, 2));
       script.truncate(2, makeZxid(1, 1));
     });
-    it('SNAP takes off no disk what is committed', () => {
+    it('SNAP removes no committed txn from a disk', () => {
       script.establish(1, 1, 2);
       script.commit(1, 2, run(1, 1, 2));
       script.install(2, snapshot(1, 1));
     });
-    it('but it may be in the runs that come with the snapshot', () => {
+    it('the runs that come with a snapshot count as kept', () => {
       script.establish(1, 1, 2);
       script.commit(1, 2, run(1, 1, 2));
       script.install(2, snapshot(1, 1), run(1, 2));

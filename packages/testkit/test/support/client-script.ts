@@ -29,7 +29,7 @@ import { Sometimes } from '../../src/simulation/sometimes.ts';
 const SESSION = 0x1234n;
 const LEADER = 1;
 
-/** Plays clients and the log by hand: what is committed, sent and received, told to the checker as the simulator would. */
+/** Feeds scripted commits and client messages to the checker, as the simulator would. */
 export class ClientScript {
   readonly verdict = new Verdict();
   readonly witness = new Witness({ version: 0, voters: [1, 2, 3] }, this.verdict);
@@ -51,12 +51,12 @@ export class ClientScript {
     return this.verdict.violation?.property;
   }
 
-  /** Of the newest entry of G. */
+  /** The zxid of the last committed txn. */
   get last(): Zxid {
     return makeZxid(1, this.#counter);
   }
 
-  /** The next entry of G. */
+  /** Appends a txn to the committed log. */
   commit(txn: Txn, cxid = 0, session = SESSION, time = 1000): Zxid {
     const zxid = makeZxid(1, ++this.#counter);
     const header = { clientId: session, cxid, zxid, time, type: txn.type };
@@ -68,17 +68,17 @@ export class ClientScript {
     return zxid;
   }
 
-  /** A request that is sent and committed as `txn`. */
+  /** Sends a request and commits it as `txn`. */
   ask(connection: WireConnection, request: Request, txn: Txn): Zxid {
     return this.commit(txn, this.send(connection, request));
   }
 
-  /** The leader ends the session, because its client was silent for too long. */
+  /** Makes the leader expire the session. */
   expire(): void {
     this.checker.onExpiring(SESSION, LEADER, 1);
   }
 
-  /** A client with a session. */
+  /** Connects a client and gives it a session. */
   join(options: { readonly server?: Sid; readonly again?: boolean } = {}): WireConnection {
     if (options.again !== true) this.commit({ type: OpCode.createSession, timeOut: 400 });
     const connection = this.dial(options.server ?? 1, options.again === true ? SESSION : 0n);
@@ -102,7 +102,7 @@ export class ClientScript {
     return connection;
   }
 
-  /** A server that has applied all up to `lastZxid` answers; the client does not hear it yet. */
+  /** Answers a handshake from a server at `lastZxid`, without delivering the reply yet. */
   answerHandshake(connection: WireConnection, timeOut: number, lastZxid: Zxid, readOnly = false): void {
     this.checker.onHandshakeAnswered(connection, connectResponse(timeOut, readOnly), lastZxid);
   }
@@ -125,7 +125,7 @@ export class ClientScript {
     this.checker.onReceived(connection, event);
   }
 
-  /** A create that is sent, committed and answered. */
+  /** Sends, commits and answers a create. */
   create(connection: WireConnection, path: string, ephemeral = false): Zxid {
     const xid = this.send(connection, createRequest(path, ephemeral ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT));
     const zxid = this.commit(createTxn(path, 1, ephemeral), xid);
@@ -133,29 +133,29 @@ export class ClientScript {
     return zxid;
   }
 
-  /** A read that leaves a watch, answered at `zxid`. */
+  /** Sends a read that sets a watch, and answers it at `zxid`. */
   watch(connection: WireConnection, path: string, zxid: Zxid, stat: Stat): void {
     const xid = this.send(connection, { type: OpCode.exists, path, watch: true });
     this.reply(connection, xid, zxid, { response: { type: OpCode.exists, stat } });
   }
 
-  /** A watch that stays, set at `zxid`. */
+  /** Adds a persistent watch at `zxid`. */
   addWatch(connection: WireConnection, path: string, mode: number, zxid: Zxid): void {
     this.reply(connection, this.send(connection, { type: OpCode.addWatch, path, mode }), zxid, { response: { type: OpCode.addWatch } });
   }
 
-  /** A proof of who the client is, and its answer. */
+  /** Sends and answers an auth request. */
   prove(connection: WireConnection, { auth }: Identity): void {
     this.claim(connection, auth);
     this.reply(connection, Xid.auth, this.last);
   }
 
-  /** A proof whose answer has not come. */
+  /** Sends an auth request without answering it. */
   claim(connection: WireConnection, auth: Uint8Array, scheme = 'digest'): void {
     this.send(connection, { type: OpCode.auth, authType: 0, scheme, auth }, Xid.auth);
   }
 
-  /** Watches that are asked for or taken back, answered at `zxid`. */
+  /** Sends checkWatches or removeWatches, and answers it at `zxid`. */
   watcher(
     connection: WireConnection,
     type: WatcherRequest['type'],
@@ -167,7 +167,7 @@ export class ClientScript {
     this.reply(connection, this.send(connection, { type, path, watcherType }), zxid, { err });
   }
 
-  /** An answer that shows all up to `zxid`, and nothing else. */
+  /** Delivers a reply that only shows the client `zxid`. */
   show(connection: WireConnection, zxid: Zxid): void {
     this.reply(connection, this.send(connection, { type: OpCode.sync, path: '/' }), zxid);
   }
@@ -185,7 +185,7 @@ export function createTxn(path: string, parentCVersion: number, ephemeral = fals
   return { type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral, parentCVersion };
 }
 
-/** The Stat of a znode that was created and left alone. */
+/** Returns the Stat of a znode that has not changed since its creation. */
 export function freshStat(zxid: Zxid): Stat {
   return {
     ...{ czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 1000, mtime: 1000, version: 0, cversion: 0, aversion: 0 },

@@ -1,7 +1,7 @@
 import type { Clock } from '@quorate/ports';
 import type { Channel, ChannelHandler, Completion, Message, Storage, Transport } from '@quorate/zab';
 
-/** A storage that says "flushed" before it is: what many a disk with a volatile cache does. */
+/** Returns a storage that completes before flushing, like a disk with a volatile cache. */
 export function earlyCompletions(storage: Storage, clock: Clock): Storage {
   const early = (done: Completion): Completion => {
     clock.defer(() => done());
@@ -18,7 +18,7 @@ export function earlyCompletions(storage: Storage, clock: Clock): Storage {
   };
 }
 
-/** A storage that completes early from its second life on. */
+/** Returns a storage that completes before flushing once its server has restarted. */
 export function lyingOnceUsed(storage: Storage, clock: Clock): Storage {
   const honest = { ...storage };
   const lying = earlyCompletions(storage, clock);
@@ -33,12 +33,12 @@ export function lyingOnceUsed(storage: Storage, clock: Clock): Storage {
   return wrapped;
 }
 
-/** A storage that forgets one kind of order, and says that it is done. */
+/** Returns a storage that ignores one kind of order but reports success. */
 export function forgetful(storage: Storage, clock: Clock, forgotten: 'saveAcceptedEpoch' | 'saveCurrentEpoch'): Storage {
   return { ...storage, [forgotten]: (_epoch: number, done: Completion): void => clock.defer(() => done()) };
 }
 
-/** A transport whose learner channels, in both directions, go through `alter`: it may drop a message, or give others instead. */
+/** Returns a transport that lets `alter` drop or replace each message on a learner channel. */
 export function altered(transport: Transport, alter: (message: Message) => readonly Message[]): Transport {
   const near = (channel: Channel): Channel => ({
     send: (message) => {

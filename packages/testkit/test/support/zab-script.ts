@@ -3,13 +3,13 @@ import type { Effect, Group, Message, Notification, Run, ServerState, Sid, Snaps
 import { Verdict } from '../../src/check/verdict.ts';
 import { ZabChecker } from '../../src/check/zab-checker.ts';
 
-/** A run whose payloads say their zxids. */
+/** Returns a run whose payloads encode their zxids. */
 export function run(epoch: number, counter: number, length = 1): Run {
   const payloads = Array.from({ length }, (_, i) => Uint8Array.of(epoch, counter + i));
   return { zxid: makeZxid(epoch, counter), payloads };
 }
 
-/** A snapshot whose bytes are made of its zxid and of what may differ. */
+/** Returns a snapshot whose bytes encode its zxid and `difference`. */
 export function snapshot(epoch: number, counter: number, difference = 0): Snapshot {
   return { zxid: makeZxid(epoch, counter), pieces: [Uint8Array.of(epoch, counter), Uint8Array.of(difference)] };
 }
@@ -18,7 +18,7 @@ function notification(state: ServerState, leader: Sid, electionEpoch: number): N
   return { state, electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch: 0 } };
 }
 
-/** Plays an ensemble of three by hand: what servers do, told to the checker as the simulator would. */
+/** Feeds the scripted actions of three servers to the checker, as the simulator would. */
 export class ZabScript {
   readonly verdict = new Verdict();
   readonly checker: ZabChecker;
@@ -76,7 +76,7 @@ export class ZabScript {
     for (const one of runs) this.effect(sid, { type: 'append', run: one });
   }
 
-  /** Orders and flushes. */
+  /** Appends and flushes. */
   store(sid: Sid, ...runs: Run[]): void {
     this.append(sid, ...runs);
     this.flush(sid, ...runs);
@@ -128,7 +128,7 @@ export class ZabScript {
     this.checker.onInput(learner, { type: 'leaderMessage', channel, message: { type: 'LEADERINFO', epoch, ensembleId: 'test' } });
   }
 
-  /** A learner's promise, its disk first. */
+  /** Makes a learner flush and then send its promise. */
   promise(learner: Sid, leader: Sid, epoch: number): number {
     const channel = this.connect(learner, leader);
     this.invite(learner, channel, epoch);
@@ -137,7 +137,7 @@ export class ZabScript {
     return channel;
   }
 
-  /** A learner that takes over a history which it has already, and acknowledges it. */
+  /** Makes a learner acknowledge NEWLEADER for a history that it already has. */
   synchronize(learner: Sid, leader: Sid, epoch: number): number {
     const channel = this.promise(learner, leader, epoch);
     this.toLearner(leader, channel, { type: 'NEWLEADER', epoch });
@@ -150,7 +150,7 @@ export class ZabScript {
     this.effect(leader, { type: 'status', status: { state: 'LEADING', leader, epoch, serving: true, votes: true } });
   }
 
-  /** A leader whose learners have its history already is established. */
+  /** Establishes a leader whose learners already have its history. */
   establish(leader: Sid, epoch: number, ...learners: Sid[]): number[] {
     this.flushAccepted(leader, epoch);
     const channels = learners.map((learner) => this.synchronize(learner, leader, epoch));
@@ -159,7 +159,7 @@ export class ZabScript {
     return channels;
   }
 
-  /** A leader that has a txn stored by itself and one learner, delivered by both. */
+  /** Makes the leader and one learner store and deliver a run. */
   commit(leader: Sid, learner: Sid, proposed: Run): Run {
     this.propose(leader, proposed);
     this.flush(leader, proposed);
@@ -169,7 +169,7 @@ export class ZabScript {
     return proposed;
   }
 
-  /** A life ends, and the next one reads what was flushed. */
+  /** Restarts a server, which recovers the given image. */
   restart(sid: Sid, image: Partial<Parameters<ZabChecker['onRecovered']>[1]> = {}): void {
     this.checker.onDown(sid);
     this.checker.onRecovered(sid, {

@@ -312,8 +312,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: 'if (!this.#isLedByAll(notification)) return this.#decide();',
-        replace: 'if (!this.#isLedByAll(notification)) return;',
+        find: 'if (!this.#isLeaderConfirmed(notification)) return this.#decide();',
+        replace: 'if (!this.#isLeaderConfirmed(notification)) return;',
       },
     ],
     expects: 'ElectionQuorum',

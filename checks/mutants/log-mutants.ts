@@ -121,8 +121,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: '    this.#deliver();\n    this.#tellStatus();\n',
-        replace: '    this.#tellStatus();\n',
+        find: '    this.#deliver();\n    this.#reportServing();\n',
+        replace: '    this.#reportServing();\n',
       },
     ],
   },
@@ -319,8 +319,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOG,
-        find: '(Math.min(count, end) - segment.index) - 1) as Zxid;',
-        replace: '(Math.min(count, end) - segment.index)) as Zxid;',
+        find: '(Math.min(count, end) - span.index) - 1) as Zxid;',
+        replace: '(Math.min(count, end) - span.index)) as Zxid;',
       },
     ],
   },
@@ -394,8 +394,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOG,
-        find: 'const first = Math.max(from, segment.index);',
-        replace: 'const first = Math.max(from - 1, segment.index);',
+        find: 'const first = Math.max(from, span.index);',
+        replace: 'const first = Math.max(from - 1, span.index);',
       },
     ],
   },

@@ -6,21 +6,15 @@
  * receiver verifies it.
  */
 import type { Zxid } from '@quorate/protocol';
-import { isForeign } from './founding-plan.js';
+import { isForeign } from './ensemble-id.js';
 import type { ChannelId } from './io.js';
 import { lastZxidOf, type Run } from './log.js';
-import { endOf } from './mending-state.js';
+import { endOf, type Question } from './mending-state.js';
 import type { Message } from './messages.js';
 import type { Peer } from './peer.js';
 
 /** The maximum payload size of an answer. A single larger txn is still sent. */
 const ANSWER_BYTES_MAX = 64 * 1024;
-
-/** A request for the txns above `after` and below `before`. */
-export interface Question {
-  readonly after: Zxid;
-  readonly before: Zxid;
-}
 
 export class Answering {
   readonly #peer: Peer;
@@ -70,14 +64,18 @@ export class Answering {
       if (mending !== undefined) for (const run of mending.salvage.runs) answer.add(run);
     }
     const { runs, isFull } = answer;
-    this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'FOUND', runs, more: isPart || isFull, end: this.#end } });
+    this.#peer.effects.push({
+      type: 'sendToLearner',
+      channel,
+      message: { type: 'FOUND', runs, more: isPart || isFull, end: this.#lastZxidKnown },
+    });
   }
 
   /**
    * The last zxid that this store has or once had, readable or not. It is −1 if that is unknown, or
    * if the store may have lost txns.
    */
-  get #end(): Zxid {
+  get #lastZxidKnown(): Zxid {
     const { log, mending, damaged, durable } = this.#peer.state;
     if (!durable.marked || (damaged && mending === undefined)) return -1 as Zxid;
     return mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);

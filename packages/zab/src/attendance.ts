@@ -1,6 +1,7 @@
 /** Tracks which voters a LOOKING server hears from, to explain why it finds no leader. */
 import { type Config, mayLead, type Sid } from './config.js';
-import { isForeign, type Standing } from './founding-plan.js';
+import { isForeign } from './ensemble-id.js';
+import type { Standing } from './founding-plan.js';
 import type { Notification } from './messages.js';
 
 /** The reasons why a server finds no leader. Each voter appears in at most one list. */
@@ -44,13 +45,13 @@ export function hindranceOf(
   const voteless: Sid[] = [];
   const foreign: Sid[] = [];
   for (const voter of config.voters) {
-    const word = heard.get(voter);
+    const lastHeard = heard.get(voter);
     const standing = standings.others.get(voter);
     if (voter === sid) {
       if (!votes) voteless.push(voter);
     } else if (standing !== undefined && isForeign(standing.ensembleId, standings.own.ensembleId)) foreign.push(voter);
-    else if (word === undefined || calls - word.call >= SILENT_CALLS_MAX) unreached.push(voter);
-    else if (!word.votes) voteless.push(voter);
+    else if (lastHeard === undefined || calls - lastHeard.call >= SILENT_CALLS_MAX) unreached.push(voter);
+    else if (!lastHeard.votes) voteless.push(voter);
   }
   return unreached.length + voteless.length + foreign.length === 0 ? undefined : { unreached, voteless, foreign };
 }

@@ -14,23 +14,23 @@ interface LearnerChannel {
 
 export class Channels {
   readonly #transport: Transport;
-  readonly #take: (input: Input) => void;
+  readonly #enqueue: (input: Input) => void;
   readonly #learners = new Map<ChannelId, LearnerChannel>();
   #nextLearner = 1;
   #leader: { readonly id: ChannelId; readonly channel: Channel } | undefined;
 
   /** @param enqueue receives every event of a channel as an input for the core. */
-  constructor(transport: Transport, take: (input: Input) => void) {
+  constructor(transport: Transport, enqueue: (input: Input) => void) {
     this.#transport = transport;
-    this.#take = take;
+    this.#enqueue = enqueue;
   }
 
   // To the leader
 
   openToLeader(to: Sid, id: ChannelId): void {
     const channel = this.#transport.open(to, {
-      onMessage: (message) => this.#take({ type: 'leaderMessage', channel: id, message }),
-      onClose: () => this.#take({ type: 'leaderClosed', channel: id }),
+      onMessage: (message) => this.#enqueue({ type: 'leaderMessage', channel: id, message }),
+      onClose: () => this.#enqueue({ type: 'leaderClosed', channel: id }),
     });
     this.#leader = { id, channel };
   }
@@ -50,11 +50,11 @@ export class Channels {
   accept(from: Sid, channel: Channel): ChannelHandler {
     const id = this.#nextLearner++;
     this.#learners.set(id, { channel, snapshot: undefined });
-    this.#take({ type: 'learnerOpened', from, channel: id });
+    this.#enqueue({ type: 'learnerOpened', from, channel: id });
     return {
-      onMessage: (message: Message) => this.#take({ type: 'learnerMessage', channel: id, message }),
+      onMessage: (message: Message) => this.#enqueue({ type: 'learnerMessage', channel: id, message }),
       onClose: () => {
-        if (this.#forget(id) !== undefined) this.#take({ type: 'learnerClosed', channel: id });
+        if (this.#removeLearner(id) !== undefined) this.#enqueue({ type: 'learnerClosed', channel: id });
       },
     };
   }
@@ -64,11 +64,11 @@ export class Channels {
   }
 
   closeToLearner(id: ChannelId): void {
-    this.#forget(id)?.channel.close();
+    this.#removeLearner(id)?.channel.close();
   }
 
   awaitRoom(id: ChannelId): void {
-    this.#learners.get(id)?.channel.awaitRoom(() => this.#take({ type: 'room', channel: id }));
+    this.#learners.get(id)?.channel.awaitRoom(() => this.#enqueue({ type: 'room', channel: id }));
   }
 
   /** Reads the next snapshot piece for a learner. Calls `begin` if no snapshot is in progress. */
@@ -79,10 +79,10 @@ export class Channels {
     const { zxid } = learner.snapshot;
     const { bytes, last } = learner.snapshot.read();
     if (last) learner.snapshot = undefined;
-    this.#take({ type: 'snapshotRead', channel: id, zxid, bytes, last });
+    this.#enqueue({ type: 'snapshotRead', channel: id, zxid, bytes, last });
   }
 
-  #forget(id: ChannelId): LearnerChannel | undefined {
+  #removeLearner(id: ChannelId): LearnerChannel | undefined {
     const learner = this.#learners.get(id);
     this.#learners.delete(id);
     learner?.snapshot?.close();

@@ -7,8 +7,7 @@
  */
 import { EPOCH_MAX, type Zxid } from '@quorate/protocol';
 import type { HistorySender } from './history-sender.js';
-import { isSynchronized, type Learner } from './learners.js';
-import type { LearnerInfo } from './peer.js';
+import { isSynchronized, type Learner, type LearnerInfo } from './learners.js';
 import type { Term } from './term.js';
 
 export class Establishment {
@@ -55,7 +54,7 @@ export class Establishment {
     if (state.stage === 'DISCOVERY' && learners.quorumOf(({ stage }) => stage === 'INFORMED')) this.beginEpoch();
     if (state.stage === 'PROMISING' && peer.state.durable.acceptedEpoch === state.epoch) state.stage = 'EPOCH';
     if (state.stage === 'EPOCH') this.#countPromises();
-    if (state.stage === 'SYNCHRONIZATION' || state.stage === 'BROADCAST') this.#welcome();
+    if (state.stage === 'SYNCHRONIZATION' || state.stage === 'BROADCAST') this.#synchronizeLearners();
     if (state.stage === 'SYNCHRONIZATION') this.#establish();
   }
 
@@ -95,7 +94,7 @@ export class Establishment {
   }
 
   /** Invites and synchronizes every learner that is ready, in the first quorum or later. */
-  #welcome(): void {
+  #synchronizeLearners(): void {
     for (const learner of this.#term.learners.all) {
       this.#invite(learner);
       if (learner.stage === 'PROMISED') this.#history.begin(learner);
@@ -125,7 +124,7 @@ export class Establishment {
     state.stage = 'BROADCAST';
     this.#onEstablished();
     for (const learner of learners.all) if (isSynchronized(learner)) this.admit(learner);
-    this.#welcome();
+    this.#synchronizeLearners();
   }
 
   /** Tells a synchronized learner to serve. Unless it observes, quorums count it from now on. */

@@ -45,14 +45,14 @@ export interface FollowingState {
   /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
   /** SYNC replies that wait until the txns committed before them are delivered. */
-  syncs: PendingSync[];
+  syncs: SyncReply[];
 }
 
 /**
  * A SYNC reply that is passed on once `zxid` is delivered. `zxid` is undefined while this server is
  * still receiving the history of a new epoch.
  */
-export interface PendingSync {
+export interface SyncReply {
   readonly tag: number;
   readonly zxid: Zxid | undefined;
 }

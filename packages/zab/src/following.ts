@@ -17,8 +17,8 @@
  */
 import { assert, epochOf, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
 import { mayLead, type Sid } from './config.js';
+import { isForeign } from './ensemble-id.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
-import { isForeign } from './founding-plan.js';
 import type { ChannelId, TimerName } from './io.js';
 import { lastZxidOf, type Run } from './log.js';
 import type { Message, Notification, Vote } from './messages.js';
@@ -251,7 +251,7 @@ export class Following implements Role {
         this.#peer.saveMark({ ensembleId: state.ensembleId });
     }
     this.#deliver();
-    this.#tellStatus();
+    this.#reportServing();
   }
 
   /** Takes over the leadership, or follows the server that has taken it over. */
@@ -308,7 +308,7 @@ export class Following implements Role {
         // reconnects as a voter.
         if (this.#peer.votes === this.#peer.status.votes) return;
         if (this.state.isApaches) this.#peer.becomeLooking();
-        else this.#tellStatus();
+        else this.#reportServing();
         return;
       case 'DISCOVERY':
       case 'SYNCHRONIZATION':
@@ -362,7 +362,7 @@ export class Following implements Role {
     }
   }
 
-  #tellStatus(): void {
+  #reportServing(): void {
     this.#peer.setStatus({ state: this.name, leader: this.#leader, epoch: this.state.epoch, serving: true });
   }
 

@@ -34,7 +34,7 @@ export class HistorySender {
     if (plan.mode === 'SNAP') return this.#beginSnapshot(learner);
     learner.stage = 'LOG';
     learner.sent = plan.from;
-    if (plan.mode !== 'LOG') this.#plan(learner, plan.mode === 'DIFF' ? { type: 'DIFF' } : { type: 'TRUNC', zxid: plan.from });
+    if (plan.mode !== 'LOG') this.#sendPlan(learner, plan.mode === 'DIFF' ? { type: 'DIFF' } : { type: 'TRUNC', zxid: plan.from });
     this.#sendNext(learner);
   }
 
@@ -54,7 +54,7 @@ export class HistorySender {
 
   onSnapshotRead(learner: Learner, { zxid, bytes, last }: Input & { readonly type: 'snapshotRead' }): void {
     if (learner.stage !== 'SNAPSHOT') return;
-    if (!learner.planned) this.#plan(learner, { type: 'SNAP', zxid });
+    if (!learner.planned) this.#sendPlan(learner, { type: 'SNAP', zxid });
     this.#term.send(learner, { type: 'PIECE', bytes, last });
     if (last) {
       learner.stage = 'LOG';
@@ -74,7 +74,7 @@ export class HistorySender {
       else this.#beginSnapshot(learner);
       return;
     }
-    if (!learner.planned) this.#plan(learner, { type: 'DIFF' });
+    if (!learner.planned) this.#sendPlan(learner, { type: 'DIFF' });
     for (const run of runs) {
       // Stop at the base of the in-memory log. Txns above it may be uncommitted, and `#sendNext`
       // decides which of them to send.
@@ -99,7 +99,7 @@ export class HistorySender {
     const next = log.reach(learner.sent, through, PIECE_BYTES_MAX);
     for (const run of log.runs(learner.sent, next)) this.#term.send(learner, { type: 'PROPOSAL', run });
     learner.sent = next;
-    if (next === through) this.#finish(learner);
+    if (next === through) this.#startForwarding(learner);
     else this.#awaitRoom(learner);
   }
 
@@ -107,13 +107,13 @@ export class HistorySender {
    * Ends the history and starts forwarding: proposals to a follower, committed txns to an observer
    * (`Leader.startForwarding`).
    */
-  #finish(learner: Learner): void {
+  #startForwarding(learner: Learner): void {
     this.#term.send(learner, { type: 'COMMIT', zxid: this.#peer.state.lastCommitted });
     this.#term.send(learner, { type: 'NEWLEADER', epoch: this.#term.state.epoch });
     learner.stage = 'SYNCHRONIZING';
   }
 
-  #plan(learner: Learner, message: Message): void {
+  #sendPlan(learner: Learner, message: Message): void {
     learner.planned = true;
     this.#term.send(learner, message);
   }

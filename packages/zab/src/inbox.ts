@@ -57,7 +57,7 @@ export class Inbox {
     if (this.#takenCount === this.#taken.length) {
       empty(this.#taken);
       this.#takenCount = 0;
-      this.#gather();
+      this.#enqueueBatches();
       const arrived = this.#arrived;
       this.#arrived = this.#taken;
       this.#taken = arrived;
@@ -66,7 +66,7 @@ export class Inbox {
     return this.#taken[this.#takenCount++];
   }
 
-  #gather(): void {
+  #enqueueBatches(): void {
     if (this.#completed > 0) {
       this.put({ type: 'completed', count: this.#completed });
       this.#completed = 0;

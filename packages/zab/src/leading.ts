@@ -9,14 +9,14 @@
 import { counterOf, epochOf, unreachable, type Zxid } from '@quorate/protocol';
 import { Broadcast } from './broadcast.js';
 import type { Sid } from './config.js';
+import { isForeign } from './ensemble-id.js';
 import { Establishment } from './establishment.js';
-import { isForeign } from './founding-plan.js';
 import { HistorySender } from './history-sender.js';
 import type { ChannelId, Input, TimerName } from './io.js';
-import { isForwarded, isJoining, isSynchronized, type Learner } from './learners.js';
+import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner } from './learners.js';
 import type { Run } from './log.js';
 import type { Message, Notification, Vote } from './messages.js';
-import type { EarlyLearner, Peer } from './peer.js';
+import type { Peer } from './peer.js';
 import { clonePlain } from './plain.js';
 import { ReadBarrier } from './read-barrier.js';
 import type { Role } from './role.js';

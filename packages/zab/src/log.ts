@@ -34,8 +34,8 @@ export function follows(last: Zxid, zxid: Zxid): boolean {
   return zxid === last + 1 ? counterOf(last) !== COUNTER_MAX : epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1;
 }
 
-/** The first entry that the log holds of an epoch, and its index among the payloads. */
-interface Segment {
+/** The entries of one epoch, given by the zxid and the payload index of the first. */
+interface EpochSpan {
   readonly zxid: Zxid;
   readonly index: number;
 }
@@ -44,7 +44,7 @@ export class Log {
   /** The last zxid that only a snapshot covers. Invariant: base <= lastZxid. */
   #base: Zxid;
   readonly #payloads: Uint8Array[] = [];
-  #segments: Segment[] = [];
+  #spans: EpochSpan[] = [];
   /** The last zxid, cached because every message reads it. */
   #lastZxid: Zxid;
   /** The last run appended, while it still ends the log. `runs` returns it without a copy. */
@@ -77,23 +77,23 @@ export class Log {
     assert(run.payloads.length > 0, 'a run is never empty');
     assert(this.continues(run.zxid), 'the log has no holes');
     // The first entry above the base may be in the middle of its epoch.
-    if (this.#segments.length === 0 || counterOf(run.zxid) === 1) this.#segments.push({ zxid: run.zxid, index: this.#payloads.length });
+    if (this.#spans.length === 0 || counterOf(run.zxid) === 1) this.#spans.push({ zxid: run.zxid, index: this.#payloads.length });
     for (const payload of run.payloads) this.#payloads.push(payload);
     this.#lastZxid = lastZxidOf(run);
     this.#lastRun = run;
-    assert(this.#endAt(this.#lastZxid) === this.#payloads.length, 'the last entry is the last of the run');
+    assert(this.#countThrough(this.#lastZxid) === this.#payloads.length, 'the last entry is the last of the run');
   }
 
   /** Returns true if `zxid` is an entry or the base. */
   contains(zxid: Zxid): boolean {
-    return this.#endAt(zxid) !== -1;
+    return this.#countThrough(zxid) !== -1;
   }
 
   /** Returns the log's last zxid in `epoch`, which may be the base; undefined if there is none. */
   lastOfEpoch(epoch: number): Zxid | undefined {
-    for (let i = this.#segments.length - 1; i >= 0; i--) {
-      const segment = this.#segments[i] as Segment;
-      if (epochOf(segment.zxid) === epoch) return (segment.zxid + (this.#endOf(i) - segment.index) - 1) as Zxid;
+    for (let i = this.#spans.length - 1; i >= 0; i--) {
+      const span = this.#spans[i] as EpochSpan;
+      if (epochOf(span.zxid) === epoch) return (span.zxid + (this.#endOf(i) - span.index) - 1) as Zxid;
     }
     return epochOf(this.#base) === epoch ? this.#base : undefined;
   }
@@ -103,20 +103,20 @@ export class Log {
     const run = this.#lastRun;
     if (run !== undefined && through === this.#lastZxid && after === run.zxid - 1 && counterOf(run.zxid) !== 1 && after >= this.#base)
       return [run];
-    const from = this.#endAt(after);
-    const to = this.#endAt(through);
+    const from = this.#countThrough(after);
+    const to = this.#countThrough(through);
     assert(from !== -1, 'entries are asked for from a known place');
     assert(to !== -1, 'entries are asked for up to a known place');
-    const last = this.#segments[this.#segments.length - 1];
+    const last = this.#spans[this.#spans.length - 1];
     // Fast path: callers nearly always want the last few entries of the current epoch.
     if (last !== undefined && from >= last.index && from < to)
       return [{ zxid: (last.zxid + (from - last.index)) as Zxid, payloads: this.#payloads.slice(from, to) }];
     const runs: Run[] = [];
-    for (let i = 0; i < this.#segments.length; i++) {
-      const segment = this.#segments[i] as Segment;
-      const first = Math.max(from, segment.index);
+    for (let i = 0; i < this.#spans.length; i++) {
+      const span = this.#spans[i] as EpochSpan;
+      const first = Math.max(from, span.index);
       const end = Math.min(to, this.#endOf(i));
-      if (first < end) runs.push({ zxid: (segment.zxid + (first - segment.index)) as Zxid, payloads: this.#payloads.slice(first, end) });
+      if (first < end) runs.push({ zxid: (span.zxid + (first - span.index)) as Zxid, payloads: this.#payloads.slice(first, end) });
     }
     return runs;
   }
@@ -126,8 +126,8 @@ export class Log {
    * The first entry is included even if it is larger.
    */
   reach(after: Zxid, through: Zxid, bytesMax: number): Zxid {
-    const from = this.#endAt(after);
-    const to = this.#endAt(through);
+    const from = this.#countThrough(after);
+    const to = this.#countThrough(through);
     assert(from !== -1 && to !== -1, 'entries are asked for between known places');
     let bytes = 0;
     let end = from;
@@ -141,13 +141,13 @@ export class Log {
 
   /** Drops every entry above `zxid`, which the log must contain. */
   truncate(zxid: Zxid): void {
-    const end = this.#endAt(zxid);
+    const end = this.#countThrough(zxid);
     assert(end !== -1, 'a log is cut at a known place');
     this.#payloads.length = end;
-    while (this.#segments.length > 0 && (this.#segments[this.#segments.length - 1] as Segment).index >= end) this.#segments.pop();
+    while (this.#spans.length > 0 && (this.#spans[this.#spans.length - 1] as EpochSpan).index >= end) this.#spans.pop();
     this.#lastZxid = zxid;
     this.#lastRun = undefined;
-    assert(this.#endAt(zxid) === end, 'the cut is where it was asked for');
+    assert(this.#countThrough(zxid) === end, 'the cut is where it was asked for');
   }
 
   /** Drops the entries up to and including `zxid`, but always keeps the newest `keep` entries. */
@@ -156,20 +156,20 @@ export class Log {
     const count = Math.min(covered, this.#payloads.length - keep);
     if (count <= 0) return;
     let base = this.#base;
-    const segments: Segment[] = [];
-    for (let i = 0; i < this.#segments.length; i++) {
-      const segment = this.#segments[i] as Segment;
+    const spans: EpochSpan[] = [];
+    for (let i = 0; i < this.#spans.length; i++) {
+      const span = this.#spans[i] as EpochSpan;
       const end = this.#endOf(i);
-      if (segment.index < count) base = (segment.zxid + (Math.min(count, end) - segment.index) - 1) as Zxid;
+      if (span.index < count) base = (span.zxid + (Math.min(count, end) - span.index) - 1) as Zxid;
       if (end > count) {
-        const index = Math.max(segment.index, count);
-        segments.push({ zxid: (segment.zxid + (index - segment.index)) as Zxid, index: index - count });
+        const index = Math.max(span.index, count);
+        spans.push({ zxid: (span.zxid + (index - span.index)) as Zxid, index: index - count });
       }
     }
     this.#payloads.splice(0, count);
-    this.#segments = segments;
+    this.#spans = spans;
     this.#base = base;
-    if (segments.length === 0) this.#lastZxid = base;
+    if (spans.length === 0) this.#lastZxid = base;
     this.#lastRun = undefined;
   }
 
@@ -183,38 +183,38 @@ export class Log {
   /** Drops all entries, because a snapshot at `base` replaces them. */
   reset(base: Zxid): void {
     this.#payloads.length = 0;
-    this.#segments = [];
+    this.#spans = [];
     this.#base = base;
     this.#lastZxid = base;
     this.#lastRun = undefined;
   }
 
-  #endOf(segmentIndex: number): number {
+  #endOf(spanIndex: number): number {
     // Avoid reading past the end of the array, which is slow.
-    if (segmentIndex === this.#segments.length - 1) return this.#payloads.length;
-    return (this.#segments[segmentIndex + 1] as Segment).index;
+    if (spanIndex === this.#spans.length - 1) return this.#payloads.length;
+    return (this.#spans[spanIndex + 1] as EpochSpan).index;
   }
 
   /** Returns the number of entries up to and including `zxid`: 0 for the base, −1 if unknown. */
-  #endAt(zxid: Zxid): number {
+  #countThrough(zxid: Zxid): number {
     if (zxid === this.#base) return 0;
     const index = this.#indexOf(zxid);
     return index === -1 ? -1 : index + 1;
   }
 
   #zxidAt(index: number): Zxid {
-    let i = this.#segments.length - 1;
-    while ((this.#segments[i] as Segment).index > index) i--;
-    const segment = this.#segments[i] as Segment;
-    return (segment.zxid + (index - segment.index)) as Zxid;
+    let i = this.#spans.length - 1;
+    while ((this.#spans[i] as EpochSpan).index > index) i--;
+    const span = this.#spans[i] as EpochSpan;
+    return (span.zxid + (index - span.index)) as Zxid;
   }
 
   /** Returns the index of an entry, or −1. A linear search is enough, because epochs are few. */
   #indexOf(zxid: Zxid): number {
-    for (let i = this.#segments.length - 1; i >= 0; i--) {
-      const segment = this.#segments[i] as Segment;
-      if (zxid < segment.zxid) continue;
-      const index = segment.index + (zxid - segment.zxid);
+    for (let i = this.#spans.length - 1; i >= 0; i--) {
+      const span = this.#spans[i] as EpochSpan;
+      if (zxid < span.zxid) continue;
+      const index = span.index + (zxid - span.zxid);
       return index < this.#endOf(i) ? index : -1;
     }
     return -1;

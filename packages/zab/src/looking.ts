@@ -11,9 +11,10 @@ import { canElect, elect, isAheadOf, isCandidate, isPowerless, ownVote } from '.
 import type { Sid } from './config.js';
 import { Founding, isBelowFounders } from './founding.js';
 import type { ChannelId, TimerName } from './io.js';
+import type { EarlyLearner } from './learners.js';
 import { Mending } from './mending.js';
 import type { Message, Notification, Vote } from './messages.js';
-import type { EarlyLearner, Peer } from './peer.js';
+import type { Peer } from './peer.js';
 import { clonePlain } from './plain.js';
 import type { Role } from './role.js';
 import { backOffMs, finalizeWaitMs } from './timing.js';
@@ -158,7 +159,7 @@ export class Looking implements Role {
     } else if (this.#isBetter(notification.vote, this.state.vote)) {
       this.#unfinalize();
       this.state.vote = notification.vote;
-      this.#tell();
+      this.#announceIfVoting();
     } else if (this.#hasMissedOwnVote(from, notification.vote)) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);
     }
@@ -190,11 +191,11 @@ export class Looking implements Role {
     const own = ownVote(this.#peer);
     this.state.vote = vote !== undefined && this.#isBetter(vote, own) ? vote : own;
     this.#countOwn();
-    this.#tell();
+    this.#announceIfVoting();
   }
 
   /** Announces a changed vote, unless this server's vote does not count. */
-  #tell(): void {
+  #announceIfVoting(): void {
     if (this.#votes) this.#announce();
   }
 
@@ -203,14 +204,14 @@ export class Looking implements Role {
     const { state } = this.#peer;
     this.state.decided.set(from, notification);
     if (notification.electionEpoch === state.electionEpoch) this.state.received.set(from, notification);
-    if (!this.#isLedByAll(notification)) return this.#decide();
+    if (!this.#isLeaderConfirmed(notification)) return this.#decide();
     state.electionEpoch = notification.electionEpoch;
     this.state.vote = notification.vote;
     this.#conclude();
   }
 
   /** Returns true if a quorum supports this vote's leader, and that leader reports LEADING. */
-  #isLedByAll({ electionEpoch, vote }: Notification): boolean {
+  #isLeaderConfirmed({ electionEpoch, vote }: Notification): boolean {
     const { sid, state } = this.#peer;
     const { leader } = vote;
     const isInRound = electionEpoch === state.electionEpoch;
@@ -219,7 +220,7 @@ export class Looking implements Role {
     if (leader === sid && !isInRound) return false;
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
     const supporters = new Set<Sid>();
-    for (const [from, word] of this.state.decided) if (sameLeadership(word.vote, vote)) supporters.add(from);
+    for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
     // This server counts too, if it would vote for that leader in this round. An Apache leader
     // gets that support in any round: it waits its whole initLimit before it votes again.
     const maySupport = this.#votes && (isInRound || state.apaches.has(leader));
@@ -233,7 +234,7 @@ export class Looking implements Role {
     const { config, timing } = this.#peer;
     if (this.#isFollowed()) return this.#lead();
     const supporters = new Set<Sid>();
-    for (const [from, word] of this.state.received) if (sameVote(word.vote, this.state.vote)) supporters.add(from);
+    for (const [from, notification] of this.state.received) if (sameVote(notification.vote, this.state.vote)) supporters.add(from);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
     if (config.voters.every((voter) => this.state.received.has(voter))) {
@@ -286,7 +287,7 @@ export class Looking implements Role {
       return;
     }
     if (name !== 'election') return;
-    this.#relent();
+    this.#ageSuspicions();
     this.state.attendance.calls++;
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
@@ -305,7 +306,7 @@ export class Looking implements Role {
   }
 
   /** Counts down all suspicions, because a suspect may be the only server that can lead. */
-  #relent(): void {
+  #ageSuspicions(): void {
     const { suspects } = this.#peer.state;
     for (const [sid, left] of suspects) {
       if (left > 1) suspects.set(sid, left - 1);

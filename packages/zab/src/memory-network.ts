@@ -115,18 +115,18 @@ interface Delivery {
 class Arrival implements Delivery {
   readonly from: Sid;
   readonly to: Sid;
-  readonly #end: ChannelEnd;
+  readonly #sender: ChannelEnd;
   readonly #message: Message;
 
   constructor(end: ChannelEnd, message: Message) {
     this.from = end.from;
     this.to = end.to;
-    this.#end = end;
+    this.#sender = end;
     this.#message = message;
   }
 
   run(): void {
-    this.#end.arrive(this.#message);
+    this.#sender.arrive(this.#message);
   }
 }
 
@@ -235,14 +235,14 @@ class ChannelEnd implements Channel {
 
   close(): void {
     if (!this.#open) return;
-    this.#end();
+    this.#markClosed();
     this.#links.post({ from: this.from, to: this.to, run: () => this.#far?.closed() });
   }
 
   /** Reports that the other end has closed or was unreachable. */
   closed(): void {
     if (!this.#open) return;
-    this.#end();
+    this.#markClosed();
     this.handler?.onClose();
   }
 
@@ -250,7 +250,7 @@ class ChannelEnd implements Channel {
     if (this.#open) this.handler?.onMessage(message);
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.#open = false;
     this.#siblings.delete(this);
   }

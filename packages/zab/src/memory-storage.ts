@@ -27,7 +27,7 @@ export class MemoryStorage implements Storage {
   readonly #log = new Log(0 as Zxid);
   /** The pending callbacks in order, from `#nextWaiting` on. `close` cancels them. */
   readonly #waiting: ((() => void) | undefined)[] = [];
-  #told = 0;
+  #nextWaiting = 0;
   /** The number of times this store was closed. Closing abandons a snapshot in progress. */
   #lives = 0;
 
@@ -59,67 +59,67 @@ export class MemoryStorage implements Storage {
       runs: this.#log.runs(base, this.#log.lastZxid),
       mark: this.#mark,
     };
-    this.#later(() => done(image));
+    this.#deferCallback(() => done(image));
   }
 
   append(run: Run, done: Completion): void {
     this.#log.append(run);
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   truncate(zxid: Zxid, done: Completion): void {
     this.#log.truncate(zxid);
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   saveAcceptedEpoch(epoch: number, done: Completion): void {
     this.#acceptedEpoch = epoch;
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   saveCurrentEpoch(epoch: number, done: Completion): void {
     this.#currentEpoch = epoch;
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   saveMark(mark: Mark | undefined, done: Completion): void {
     this.#mark = mark;
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   installSnapshot(snapshot: Snapshot, runs: readonly Run[], done: Completion): void {
     this.#snapshot = snapshot;
     this.#log.reset(snapshot.zxid);
     for (const run of runs) this.#log.append(run);
-    this.#later(done);
+    this.#deferCallback(done);
   }
 
   /** Always fails, because a store in memory is never damaged. */
   mend(_runs: readonly Run[], done: Completion): void {
-    this.#later(() => done(new RangeError('only a damaged store can be mended, and this one is in memory')));
+    this.#deferCallback(() => done(new RangeError('only a damaged store can be mended, and this one is in memory')));
   }
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
-    this.#takePieces({ snapshot: { zxid, pieces: [] }, more: pieces[Symbol.iterator](), done, lives: this.#lives });
+    this.#readPieces({ snapshot: { zxid, pieces: [] }, more: pieces[Symbol.iterator](), done, lives: this.#lives });
   }
 
   /** Reads a few pieces per turn, because each takes time and there may be thousands. */
-  #takePieces(saving: Saving): void {
+  #readPieces(saving: Saving): void {
     const { snapshot, more, done, lives } = saving;
     if (lives !== this.#lives) return;
     for (let taken = 0; taken < PIECES_PER_TURN; taken++) {
       const piece = more.next();
       if (piece.done === true) {
-        this.#keep(snapshot);
-        this.#later(done);
+        this.#storeSnapshot(snapshot);
+        this.#deferCallback(done);
         return;
       }
       snapshot.pieces.push(piece.value);
     }
-    this.#clock.defer(() => this.#takePieces(saving));
+    this.#clock.defer(() => this.#readPieces(saving));
   }
 
-  #keep(snapshot: Snapshot): void {
+  #storeSnapshot(snapshot: Snapshot): void {
     const older = this.#snapshot?.zxid;
     // A newer snapshot was installed in the meantime.
     if (older !== undefined && older > snapshot.zxid) return;
@@ -130,24 +130,24 @@ export class MemoryStorage implements Storage {
   readLog(after: Zxid, bytesMax: number, done: (result: readonly Run[] | undefined | Error) => void): void {
     const { lastZxid } = this.#log;
     const runs = this.#log.contains(after) ? this.#log.runs(after, this.#log.reach(after, lastZxid, bytesMax)) : undefined;
-    this.#later(() => done(runs));
+    this.#deferCallback(() => done(runs));
   }
 
   close(): void {
     this.#lives++;
-    this.#waiting.fill(undefined, this.#told);
+    this.#waiting.fill(undefined, this.#nextWaiting);
   }
 
-  #later(done: () => void): void {
+  #deferCallback(done: () => void): void {
     this.#waiting.push(done);
     this.#clock.defer(this.#complete);
   }
 
   readonly #complete = (): void => {
-    const done = this.#waiting[this.#told++];
-    if (this.#told === this.#waiting.length) {
+    const done = this.#waiting[this.#nextWaiting++];
+    if (this.#nextWaiting === this.#waiting.length) {
       empty(this.#waiting);
-      this.#told = 0;
+      this.#nextWaiting = 0;
     }
     done?.();
   };

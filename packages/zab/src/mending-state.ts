@@ -6,6 +6,12 @@ import type { ChannelId } from './io.js';
 import { follows, type Run } from './log.js';
 import type { Gap, Salvage } from './storage.js';
 
+/** A request for the txns above `after` and below `before`. */
+export interface Question {
+  readonly after: Zxid;
+  readonly before: Zxid;
+}
+
 export interface MendingState {
   readonly salvage: Salvage;
   /** For each gap: the txns that others have sent. */

@@ -36,7 +36,7 @@ export class Mending {
   begin(): void {
     const state = this.#state;
     if (state === undefined) return;
-    this.#mendWhereComplete(state);
+    this.#mendIfComplete(state);
     if (!state.ordered) this.#ask(state);
   }
 
@@ -52,31 +52,31 @@ export class Mending {
     if (name !== 'mend' || state === undefined) return;
     // Either the back-off is over or the request has timed out.
     if (state.channel === undefined) this.#ask(state);
-    else this.#goOn(state);
+    else this.#askNext(state);
   }
 
   onClosed(channel: ChannelId): void {
     const state = this.#state;
-    if (state?.channel === channel) this.#goOn(state);
+    if (state?.channel === channel) this.#askNext(state);
   }
 
   onMessage(channel: ChannelId, message: Message): void {
     const state = this.#state;
     if (state === undefined || state.channel !== channel) return;
-    if (message.type !== 'FOUND' || !this.#take(state, message)) return this.#goOn(state);
-    this.#mendWhereComplete(state);
+    if (message.type !== 'FOUND' || !this.#recordAnswer(state, message)) return this.#askNext(state);
+    this.#mendIfComplete(state);
     if (state.ordered) return;
-    if (state.gap < state.salvage.gaps.length) this.#send(state);
-    else this.#goOn(state);
+    if (state.gap < state.salvage.gaps.length) this.#sendQuestion(state);
+    else this.#askNext(state);
   }
 
   /** Records an answer. Returns false if it contains txns that were not requested. */
-  #take(state: MendingState, { runs, more, end }: Message & { readonly type: 'FOUND' }): boolean {
+  #recordAnswer(state: MendingState, { runs, more, end }: Message & { readonly type: 'FOUND' }): boolean {
     const { gaps } = state.salvage;
     const gap = gaps[state.gap];
     // Txns that the other server got after its first answer were committed without this server.
-    const before = state.ends.get(this.#asked(state)) ?? end;
-    if (end >= 0) state.ends.set(this.#asked(state), end < before ? end : before);
+    const before = state.ends.get(this.#askedServer(state)) ?? end;
+    if (end >= 0) state.ends.set(this.#askedServer(state), end < before ? end : before);
     for (const { zxid, payloads } of runs) {
       if (gap === undefined || zxid <= state.after || zxid + payloads.length > gap.before) return false;
       for (let i = 0; i < payloads.length; i++) state.found[state.gap]?.set((zxid + i) as Zxid, payloads[i] as Uint8Array);
@@ -84,11 +84,11 @@ export class Mending {
     }
     if (more && runs.length > 0) return true;
     if (gap !== undefined) state.closed[state.gap] = isProven(gap, state.found[state.gap] as ReadonlyMap<Zxid, Uint8Array>);
-    this.#toGap(state, state.gap + 1);
+    this.#selectOpenGap(state, state.gap + 1);
     return true;
   }
 
-  #mendWhereComplete(state: MendingState): void {
+  #mendIfComplete(state: MendingState): void {
     if (state.closed.includes(false) || !this.#endIsKnown(state)) return;
     const runs = mended(state, this.#peer.state.log.lastZxid);
     // The store contradicts itself, so it stays as it is.
@@ -108,7 +108,7 @@ export class Mending {
 
   // Whom to ask, and when
 
-  #asked({ asked }: MendingState): Sid {
+  #askedServer({ asked }: MendingState): Sid {
     const others = this.#others;
     return others[asked % others.length] as Sid;
   }
@@ -117,19 +117,19 @@ export class Mending {
   #ask(state: MendingState): void {
     if (this.#others.length === 0) return;
     state.channel = ++this.#peer.state.channelsOpened;
-    this.#peer.effects.push({ type: 'openToLeader', to: this.#asked(state), channel: state.channel });
-    this.#toGap(state, 0);
-    this.#send(state);
+    this.#peer.effects.push({ type: 'openToLeader', to: this.#askedServer(state), channel: state.channel });
+    this.#selectOpenGap(state, 0);
+    this.#sendQuestion(state);
   }
 
-  #toGap(state: MendingState, from: number): void {
+  #selectOpenGap(state: MendingState, from: number): void {
     state.gap = from;
     while (state.closed[state.gap] === true) state.gap++;
     state.after = state.salvage.gaps[state.gap]?.after ?? endOf(state.salvage, this.#peer.state.log.lastZxid);
   }
 
   /** Requests the rest of a gap. If all gaps are closed, it requests only the peer's last zxid. */
-  #send({ salvage, after, gap, channel }: MendingState): void {
+  #sendQuestion({ salvage, after, gap, channel }: MendingState): void {
     const { ensembleId } = this.#peer.state;
     if (channel === undefined) return;
     const before = salvage.gaps[gap]?.before ?? ((after + 1) as Zxid);
@@ -138,7 +138,7 @@ export class Mending {
   }
 
   /** Moves on to the next server. Backs off after each full round. */
-  #goOn(state: MendingState): void {
+  #askNext(state: MendingState): void {
     const { length } = this.#others;
     this.#close(state);
     state.asked++;

@@ -1,12 +1,11 @@
 /** The state of a server that every role shares, as one plain record. */
 import { epochOf, type Zxid } from '@quorate/protocol';
-import type { Question } from './answering.js';
 import type { Sid } from './config.js';
 import { beginFounding, type FoundingState } from './founding.js';
 import { countsBy } from './founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
-import { beginMending, type MendingState } from './mending-state.js';
+import { beginMending, type MendingState, type Question } from './mending-state.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
 
 export interface PeerState {

@@ -14,14 +14,16 @@ import type { Hindrance } from './attendance.js';
 import { ownVote } from './candidates.js';
 import { type Config, checkConfig, type Sid } from './config.js';
 import { empty } from './empty.js';
+import { foundedName, nameOf } from './ensemble-id.js';
 import { Following } from './following.js';
-import { countsBy, type FoundingOptions, foundedName, markAtStart, nameOf, type Standing } from './founding-plan.js';
+import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leading.js';
+import type { EarlyLearner } from './learners.js';
 import type { Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Looking } from './looking.js';
-import type { Message, Notification, Vote } from './messages.js';
+import type { Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
 import type { Role } from './role.js';
@@ -468,13 +470,3 @@ export class Peer {
     this.effects.push({ type: 'restore', snapshot });
   }
 }
-
-/** A learner that connected before this server learned that it was elected. */
-export interface EarlyLearner {
-  readonly from: Sid;
-  /** Its first message, once that has arrived. */
-  info: LearnerInfo | undefined;
-}
-
-/** The message with which a learner introduces itself. */
-export type LearnerInfo = Message & { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' };

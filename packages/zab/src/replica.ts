@@ -99,7 +99,7 @@ export class Replica {
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotEvery = options.snapshotEvery ?? 100_000;
-    this.#channels = new Channels(options.transport, (input) => this.#take(input));
+    this.#channels = new Channels(options.transport, (input) => this.#enqueue(input));
   }
 
   get sid(): Sid {
@@ -148,7 +148,7 @@ export class Replica {
     this.#options.storage.recover((result) => {
       if (this.#stopped) return;
       if (result instanceof Error) this.#fail(result);
-      else this.#begin(result);
+      else this.#joinEnsemble(result);
     });
   }
 
@@ -180,27 +180,27 @@ export class Replica {
 
   /** Serving learner: sends a request to the leader's `onRequest`. Lost if the leader fails. */
   request(payload: Uint8Array): void {
-    this.#take({ type: 'request', payload });
+    this.#enqueue({ type: 'request', payload });
   }
 
   /** Serving learner: sends a question to the leader's `onRevalidate`. Lost if the leader fails. */
   revalidate(payload: Uint8Array): void {
-    this.#take({ type: 'revalidate', payload });
+    this.#enqueue({ type: 'revalidate', payload });
   }
 
   /** Leader: answers a learner's `revalidate`. */
   answerRevalidate(to: Sid, payload: Uint8Array): void {
-    this.#take({ type: 'answerRevalidate', to, payload });
+    this.#enqueue({ type: 'answerRevalidate', to, payload });
   }
 
   /** Serving server: calls `onSynced(tag)` once it has delivered every txn committed so far. */
   sync(tag: number): void {
-    this.#take({ type: 'sync', tag });
+    this.#enqueue({ type: 'sync', tag });
   }
 
   /** Serving learner: fetches the leader's whole state. Call it if a txn could not be applied. */
   renew(): void {
-    this.#take({ type: 'renew' });
+    this.#enqueue({ type: 'renew' });
   }
 
   /**
@@ -212,11 +212,11 @@ export class Replica {
    */
   handOver(to?: Sid): boolean {
     if (this.#leading?.canHandOver(to) !== true) return false;
-    this.#take({ type: 'handOver', to });
+    this.#enqueue({ type: 'handOver', to });
     return true;
   }
 
-  #begin(image: StoredImage): void {
+  #joinEnsemble(image: StoredImage): void {
     const { sid, config, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, limits, transport, application, founding } = this.#options;
     try {
       const timing = { tickTimeMs, initLimit, syncLimit };
@@ -226,17 +226,17 @@ export class Replica {
         this.#applied = image.snapshot.zxid;
       }
       startTransport(transport, {
-        onNotification: (from, notification) => this.#take({ type: 'notification', from, notification }),
+        onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
         onChannel: (from, channel) => this.#channels.accept(from, channel),
       });
     } catch (error) {
       this.#fail(error as Error);
       return;
     }
-    this.#take({ type: 'start' });
+    this.#enqueue({ type: 'start' });
   }
 
-  #take(input: Input): void {
+  #enqueue(input: Input): void {
     if (this.#stopped) return;
     this.#inbox.put(input);
     this.#schedule();
@@ -245,20 +245,20 @@ export class Replica {
   #schedule(): void {
     if (this.#scheduled || this.#inTurn || this.#stopped) return;
     this.#scheduled = true;
-    this.#clock.defer(this.#turn);
+    this.#clock.defer(this.#runTurn);
   }
 
   /**
    * Processes the queued inputs, including those that they cause, and then the application's
    * proposals. Yields after `TURN_TXNS_MAX` delivered txns and continues in another turn.
    */
-  readonly #turn = (): void => {
+  readonly #runTurn = (): void => {
     this.#scheduled = false;
     if (this.#stopped || this.#peer === undefined) return;
     this.#inTurn = true;
     this.#txnsLeft = TURN_TXNS_MAX;
     try {
-      while (this.#performEffects() && this.#takeNext());
+      while (this.#performEffects() && this.#stepNextInput());
     } catch (error) {
       this.#fail(error as Error);
     } finally {
@@ -268,7 +268,7 @@ export class Replica {
   };
 
   /** Feeds the next input to the core. Returns false if there is none. */
-  #takeNext(): boolean {
+  #stepNextInput(): boolean {
     const input = this.#inbox.take();
     if (input === undefined) return false;
     // An earlier input may have cancelled the timer while this one waited in the inbox.
@@ -366,7 +366,7 @@ export class Replica {
         this.#application.onRevalidate?.(effect.from, effect.payload);
         return;
       case 'heartbeat':
-        this.#take({ type: 'heartbeat', round: effect.round, payload: this.#application.heartbeat?.() ?? NOTHING });
+        this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#application.heartbeat?.() ?? NOTHING });
         return;
       case 'heartbeatReceived':
         this.#application.onHeartbeat?.(effect.from, effect.payload);
@@ -398,7 +398,7 @@ export class Replica {
   #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {
     if (this.#stopped) return;
     if (result instanceof Error) this.#fail(result);
-    else this.#take({ type: 'logRead', channel, runs: result });
+    else this.#enqueue({ type: 'logRead', channel, runs: result });
   }
 
   #setTimer(name: TimerName, ms: number): void {
@@ -407,7 +407,7 @@ export class Replica {
       const input: Input = { type: 'timer', name };
       this.#timers.delete(name);
       this.#firedTimers.set(name, input);
-      this.#take(input);
+      this.#enqueue(input);
     });
     this.#timers.set(name, timer);
   }
@@ -437,7 +437,7 @@ export class Replica {
     this.#options.storage.saveSnapshot(zxid, this.#options.application.snapshot(), (error) => {
       this.#savingSnapshot = false;
       if (error !== undefined) this.#fail(error);
-      else this.#take({ type: 'snapshotSaved', zxid });
+      else this.#enqueue({ type: 'snapshotSaved', zxid });
     });
   }
 

@@ -50,13 +50,13 @@ export class Succession {
     if (state.handOver !== undefined) return this.#chooseSuccessor(state.handOver.to);
     for (const learner of learners.all) {
       if (isJoining(learner)) this.#term.dismiss(learner);
-      else if (learner.serves) this.#goOver(learner);
+      else if (learner.serves) this.#resetForNextEpoch(learner);
     }
     this.#establishment.beginEpoch();
   }
 
   /** Resets a learner for the next epoch. A voter that was observing now receives proposals. */
-  #goOver(learner: Learner): void {
+  #resetForNextEpoch(learner: Learner): void {
     learner.stage = 'INFORMED';
     learner.promised = false;
     learner.acked = -1 as Zxid;

@@ -1,7 +1,8 @@
 /** Who may vote from the beginning, decision by decision (docs/decisions/0030). `packages/node/test/operators.test.ts` tries them together. */
 import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
-import { isForeign, markAtStart, type Standing, unanimity, VotersAbandonedError } from '../src/founding-plan.js';
+import { isForeign } from '../src/ensemble-id.js';
+import { markAtStart, type Standing, unanimity, VotersAbandonedError } from '../src/founding-plan.js';
 import type { Mark, StoredImage } from '../src/storage.js';
 
 const ID = '0123456789ab';

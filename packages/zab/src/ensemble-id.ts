@@ -1,0 +1,28 @@
+/**
+ * An ensemble id is a name plus a founding id, which the first leader appends: shop#5f0a61c2d3e4.
+ * Either part may be missing.
+ */
+
+const FOUNDING = /#[0-9a-f]{12}$/;
+
+/** Returns the ensemble's name without the founding id. */
+export function nameOf(ensembleId: string): string {
+  return ensembleId.replace(FOUNDING, '');
+}
+
+function foundingOf(ensembleId: string): string {
+  return FOUNDING.exec(ensembleId)?.[0] ?? '';
+}
+
+export function foundedName(name: string, id: string): string {
+  return `${name}#${id}`;
+}
+
+/** Returns true if two ids differ in their name or founding id. A missing part matches anything. */
+export function isForeign(a: string, b: string): boolean {
+  return differ(nameOf(a), nameOf(b)) || differ(foundingOf(a), foundingOf(b));
+}
+
+function differ(a: string, b: string): boolean {
+  return a !== '' && b !== '' && a !== b;
+}

@@ -20,8 +20,8 @@ export const DOCUMENT_MUTANTS: readonly Mutant[] = [
       },
       {
         file: FOLLOWING,
-        find: 'epochOf(run.zxid) > epoch || !log.continues(run.zxid)) return this.#reject();',
-        replace: 'epochOf(run.zxid) > epoch) return this.#reject();',
+        find: '!log.continues(run.zxid)) return this.#reject(`PROPOSAL',
+        replace: 'run.zxid < 0) return this.#reject(`PROPOSAL',
       },
     ],
   },

@@ -74,8 +74,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: 'if (epoch < (votes ? state.acceptedEpoch : state.currentEpoch) || ',
-        replace: 'void votes;\n    if (',
+        find: 'votes ? state.acceptedEpoch : state.currentEpoch',
+        replace: 'votes ? 0 : -1',
       },
       LOW_EPOCH,
     ],

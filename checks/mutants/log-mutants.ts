@@ -21,8 +21,8 @@ const CONFIG = 'packages/zab/src/config.ts';
  */
 const NO_CONTINUITY_CHECK: Edit = {
   file: FOLLOWING,
-  find: 'epochOf(run.zxid) > epoch || !log.continues(run.zxid)) return this.#reject();',
-  replace: 'epochOf(run.zxid) > epoch) return this.#reject();',
+  find: '!log.continues(run.zxid)) return this.#reject(`PROPOSAL',
+  replace: 'run.zxid < 0) return this.#reject(`PROPOSAL',
 };
 
 /** Removes the leader's check that no follower has a newer history. */
@@ -167,7 +167,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace:
           "    learner.stage = 'SYNCHRONIZING';\n    if (this.#term.state.stage === 'BROADCAST') this.#term.send(learner, { type: 'UPTODATE' });\n",
       },
-      { file: FOLLOWING, find: "if (this.state.stage !== 'ACKED') return this.#reject();", replace: '' },
+      { file: FOLLOWING, find: "if (this.state.stage !== 'ACKED') return this.#rejectOutOfOrder('UPTODATE');", replace: '' },
     ],
   },
   // Changes of role, and crashes
@@ -797,8 +797,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: "if (stage !== 'SYNCHRONIZATION' || !planned || epoch !== this.state.epoch",
-        replace: "if ((stage !== 'SYNCHRONIZATION' && stage !== 'BROADCAST') || !planned || epoch !== this.state.epoch",
+        find: "if (stage !== 'SYNCHRONIZATION' || !planned",
+        replace: "if ((stage !== 'SYNCHRONIZATION' && stage !== 'BROADCAST') || !planned",
       },
     ],
     survives: 'no leader sends it twice',

@@ -352,15 +352,15 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: ' || epoch !== this.state.epoch || replacement?.complete === false) return this.#reject();',
-        replace: ' || epoch !== this.state.epoch) return this.#reject();',
+        find: ' || !planned || replacement?.complete === false)',
+        replace: ' || !planned)',
       },
       {
         file: HISTORY_SENDER,
         find: "    if (last) {\n      learner.stage = 'LOG';",
         replace: "    if (learner.planned) {\n      learner.stage = 'LOG';",
       },
-      { file: FOLLOWING, find: 'if (!planned || replacement?.complete === false || run', replace: 'if (!planned || run' },
+      { file: FOLLOWING, find: 'if (!planned || replacement?.complete === false)', replace: 'if (!planned)' },
     ],
   },
   {

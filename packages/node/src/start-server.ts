@@ -268,6 +268,7 @@ export class RunningServer {
           { sid: this.sid, err },
           `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`,
         ),
+      onRejection: (rejection) => this.#log.warn({ sid: this.sid, ...rejection }, "a peer's message was rejected"),
       onFailure: (error) => this.#onFailure(error),
       ...(this.#timings !== undefined && { onInput: this.#timings.onInput, onEffect: this.#timings.onEffect }),
       ...(this.#isAudited && {

@@ -14,6 +14,7 @@ import {
   hasQuorum,
   type Input,
   type Limits,
+  type Rejection,
   Replica,
   type Sid,
   type Status,
@@ -74,6 +75,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly onInput?: (input: Input) => void;
   /** Sees every effect of the replica. For checkers and traces. */
   readonly onEffect?: (effect: Effect) => void;
+  /** Called when this server rejects a peer's message. For logs; it must not throw. */
+  readonly onRejection?: ((rejection: Rejection) => void) | undefined;
   /** Called when a storage or invariant failure has stopped the server. Throws when absent. */
   readonly onFailure?: (error: Error) => void;
 }
@@ -170,6 +173,7 @@ export class Server {
         onInput?.(input);
       },
       ...(onEffect !== undefined && { onEffect }),
+      onRejection: options.onRejection,
       onFailure,
     });
   }

@@ -6,7 +6,7 @@
  * receiver verifies it.
  */
 import type { Zxid } from '@quorate/protocol';
-import { isForeign } from './ensemble-id.js';
+import { foreignReason, isForeign } from './ensemble-id.js';
 import type { ChannelId } from './io.js';
 import { lastZxidOf, type Run } from './log.js';
 import { endOf, type Question } from './mending-state.js';
@@ -29,7 +29,7 @@ export class Answering {
       const answer: Message = { type: 'FOUND', runs: [], more: false, end: -1 as Zxid, standing: this.#peer.standing };
       effects.push({ type: 'sendToLearner', channel, message: answer });
     } else if (isForeign(state.ensembleId, ensembleId)) {
-      effects.push({ type: 'closeToLearner', channel });
+      effects.push({ type: 'closeToLearner', channel, reason: foreignReason({ type: 'MEND', ensembleId }, state.ensembleId) });
     } else if (after < state.log.base) {
       state.questions.set(channel, { after, before });
       effects.push({ type: 'readLog', channel, after });

@@ -5,8 +5,17 @@ import type { Message } from './messages.js';
 import type { SnapshotReader } from './snapshot-reader.js';
 import type { Channel, ChannelHandler, Transport } from './transport.js';
 
+/** The report that a server has rejected a peer's message and closed the channel. */
+export interface Rejection {
+  /** The sender; undefined if its channel had already closed. */
+  readonly peer: Sid | undefined;
+  /** The type of the message and what was wrong with it. The wording may change. */
+  readonly reason: string;
+}
+
 /** A channel that a learner has opened. */
 interface LearnerChannel {
+  readonly peer: Sid;
   readonly channel: Channel;
   /** The snapshot being sent on this channel. */
   snapshot: SnapshotReader | undefined;
@@ -15,14 +24,16 @@ interface LearnerChannel {
 export class Channels {
   readonly #transport: Transport;
   readonly #enqueue: (input: Input) => void;
+  readonly #onRejection: ((rejection: Rejection) => void) | undefined;
   readonly #learners = new Map<ChannelId, LearnerChannel>();
   #nextLearner = 1;
-  #leader: { readonly id: ChannelId; readonly channel: Channel } | undefined;
+  #leader: { readonly id: ChannelId; readonly peer: Sid; readonly channel: Channel } | undefined;
 
   /** @param enqueue receives every event of a channel as an input for the core. */
-  constructor(transport: Transport, enqueue: (input: Input) => void) {
+  constructor(transport: Transport, enqueue: (input: Input) => void, onRejection?: (rejection: Rejection) => void) {
     this.#transport = transport;
     this.#enqueue = enqueue;
+    this.#onRejection = onRejection;
   }
 
   // To the leader
@@ -32,24 +43,26 @@ export class Channels {
       onMessage: (message) => this.#enqueue({ type: 'leaderMessage', channel: id, message }),
       onClose: () => this.#enqueue({ type: 'leaderClosed', channel: id }),
     });
-    this.#leader = { id, channel };
+    this.#leader = { id, peer: to, channel };
   }
 
   sendToLeader(id: ChannelId, message: Message): void {
     if (this.#leader?.id === id) this.#leader.channel.send(message);
   }
 
-  closeToLeader(id: ChannelId): void {
+  closeToLeader(id: ChannelId, reason: string | undefined): void {
     if (this.#leader?.id !== id) return;
-    this.#leader.channel.close();
+    const { peer, channel } = this.#leader;
+    channel.close();
     this.#leader = undefined;
+    if (reason !== undefined) this.#onRejection?.({ peer, reason });
   }
 
   // To the learners
 
   accept(from: Sid, channel: Channel): ChannelHandler {
     const id = this.#nextLearner++;
-    this.#learners.set(id, { channel, snapshot: undefined });
+    this.#learners.set(id, { peer: from, channel, snapshot: undefined });
     this.#enqueue({ type: 'learnerOpened', from, channel: id });
     return {
       onMessage: (message: Message) => this.#enqueue({ type: 'learnerMessage', channel: id, message }),
@@ -63,8 +76,10 @@ export class Channels {
     this.#learners.get(id)?.channel.send(message);
   }
 
-  closeToLearner(id: ChannelId): void {
-    this.#removeLearner(id)?.channel.close();
+  closeToLearner(id: ChannelId, reason: string | undefined): void {
+    const learner = this.#removeLearner(id);
+    learner?.channel.close();
+    if (reason !== undefined) this.#onRejection?.({ peer: learner?.peer, reason });
   }
 
   awaitRoom(id: ChannelId): void {

@@ -23,6 +23,11 @@ export function isForeign(a: string, b: string): boolean {
   return differ(nameOf(a), nameOf(b)) || differ(foundingOf(a), foundingOf(b));
 }
 
+/** Returns the reason for rejecting a message from another ensemble. */
+export function foreignReason(message: { readonly type: string; readonly ensembleId: string }, ownId: string): string {
+  return `${message.type} comes from ensemble "${message.ensembleId}", but this server belongs to "${ownId}"`;
+}
+
 function differ(a: string, b: string): boolean {
   return a !== '' && b !== '' && a !== b;
 }

@@ -25,7 +25,7 @@ export class Establishment {
     const { state } = this.#term.peer;
     // No epoch can exceed this promise. Only a broken server sends it, and that server must not
     // block the ensemble.
-    if (acceptedEpoch >= EPOCH_MAX) return this.#term.dismiss(learner);
+    if (acceptedEpoch >= EPOCH_MAX) return this.#term.dismiss(learner, `${type} reports epoch ${acceptedEpoch}, and no later epoch exists`);
     learner.observes = type === 'OBSERVERINFO';
     learner.counts = !learner.observes;
     learner.acceptedEpoch = acceptedEpoch;

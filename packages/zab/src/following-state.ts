@@ -46,6 +46,8 @@ export interface FollowingState {
   silentHalfTicks: number;
   /** SYNC replies that wait until the txns committed before them are delivered. */
   syncs: SyncReply[];
+  /** The reason for leaving the leader, if this server has rejected one of its messages. */
+  rejection: string | undefined;
 }
 
 /**
@@ -75,5 +77,6 @@ export function beginFollowing(elected: Vote, channel: ChannelId): FollowingStat
     beats: false,
     silentHalfTicks: 0,
     syncs: [],
+    rejection: undefined,
   };
 }

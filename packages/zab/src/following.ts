@@ -15,9 +15,9 @@
  * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
  * while this server keeps serving.
  */
-import { assert, epochOf, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
+import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
 import { mayLead, type Sid } from './config.js';
-import { isForeign } from './ensemble-id.js';
+import { foreignReason, isForeign } from './ensemble-id.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
 import type { ChannelId, TimerName } from './io.js';
 import { lastZxidOf, type Run } from './log.js';
@@ -71,7 +71,7 @@ export class Following implements Role {
   leave(): void {
     this.#peer.cancelTimer('init');
     this.#peer.cancelTimer('tick');
-    this.#peer.effects.push({ type: 'closeToLeader', channel: this.state.channel });
+    this.#peer.effects.push({ type: 'closeToLeader', channel: this.state.channel, reason: this.state.rejection });
   }
 
   onLeaderMessage(channel: ChannelId, message: Message): void {
@@ -126,7 +126,7 @@ export class Following implements Role {
       case 'REQUEST':
       case 'MEND':
       case 'FOUND':
-        this.#reject();
+        this.#reject(`${message.type} is not a message that a leader sends`);
         return;
       default:
         unreachable(message);
@@ -136,11 +136,12 @@ export class Following implements Role {
   #onLeaderInfo(epoch: number, ensembleId: string): void {
     const { state, votes, timing } = this.#peer;
     const { stage } = this.state;
-    if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#reject();
-    if (isForeign(state.ensembleId, ensembleId)) return this.#reject();
+    if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#rejectOutOfOrder('LEADERINFO');
+    if (isForeign(state.ensembleId, ensembleId)) return this.#reject(foreignReason({ type: 'LEADERINFO', ensembleId }, state.ensembleId));
     // A leader whose epoch is below this server's promise has been superseded. A non-voter's
     // promise is not binding, so it follows any leader that is not older than its history.
-    if (epoch < (votes ? state.acceptedEpoch : state.currentEpoch) || epoch <= this.state.epoch) return this.#reject();
+    const epochMin = Math.max(votes ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
+    if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
     if (ensembleId !== '') state.ensembleId = ensembleId;
     this.state.isApaches = ensembleId === '';
     if (stage === 'DISCOVERY') {
@@ -159,21 +160,22 @@ export class Following implements Role {
 
   #onPlan(message: Message & { readonly type: 'DIFF' | 'TRUNC' | 'SNAP' }): void {
     const { log, lastDelivered } = this.#peer.state;
-    if (this.state.stage !== 'SYNCHRONIZATION' || this.state.planned) return this.#reject();
+    if (this.state.stage !== 'SYNCHRONIZATION' || this.state.planned) return this.#rejectOutOfOrder(message.type);
     this.state.planned = true;
     if (message.type === 'SNAP') {
       this.state.replacement = beginReplacement(message.zxid);
     } else if (message.type === 'TRUNC') {
       // A leader that has the committed history never truncates to an unknown zxid, or below a
       // delivered txn.
-      if (!log.contains(message.zxid) || message.zxid < lastDelivered) return this.#reject();
+      if (!log.contains(message.zxid)) return this.#reject(`TRUNC names ${formatZxid(message.zxid)}, which is not in the log`);
+      if (message.zxid < lastDelivered) return this.#reject(`TRUNC would drop the delivered txn ${formatZxid(lastDelivered)}`);
       this.#peer.truncate(message.zxid);
     }
   }
 
   #onPiece(bytes: Uint8Array, last: boolean): void {
     const { replacement } = this.state;
-    if (replacement === undefined || replacement.complete) return this.#reject();
+    if (replacement === undefined || replacement.complete) return this.#rejectOutOfOrder('PIECE');
     replacement.pieces.push(bytes);
     replacement.complete = last;
   }
@@ -181,8 +183,10 @@ export class Following implements Role {
   #onProposal(run: Run): void {
     const { planned, epoch, replacement } = this.state;
     const log = replacement?.log ?? this.#peer.state.log;
-    if (!planned || replacement?.complete === false || run.payloads.length === 0) return this.#reject();
-    if (epochOf(run.zxid) > epoch || !log.continues(run.zxid)) return this.#reject();
+    if (!planned || replacement?.complete === false) return this.#rejectOutOfOrder('PROPOSAL');
+    if (run.payloads.length === 0) return this.#reject('PROPOSAL has no txns');
+    if (epochOf(run.zxid) > epoch) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} is beyond epoch ${epoch}`);
+    if (!log.continues(run.zxid)) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} does not follow ${formatZxid(log.lastZxid)}`);
     if (replacement === undefined) this.#peer.append(run);
     else log.append(run);
   }
@@ -191,15 +195,20 @@ export class Following implements Role {
   #onInform(run: Run): void {
     const { log } = this.#peer.state;
     const { stage } = this.state;
-    const told = this.name === 'OBSERVING' && (stage === 'HISTORY' || stage === 'EPOCH' || stage === 'ACKED' || stage === 'BROADCAST');
-    if (!told || run.payloads.length === 0 || epochOf(run.zxid) !== this.state.epoch || !log.continues(run.zxid)) return this.#reject();
+    const hasHistory = stage === 'HISTORY' || stage === 'EPOCH' || stage === 'ACKED' || stage === 'BROADCAST';
+    if (this.name !== 'OBSERVING') return this.#reject('INFORM is for observers, but this server votes');
+    if (!hasHistory) return this.#rejectOutOfOrder('INFORM');
+    if (run.payloads.length === 0) return this.#reject('INFORM has no txns');
+    if (epochOf(run.zxid) !== this.state.epoch) return this.#reject(`INFORM ${formatZxid(run.zxid)} is not in epoch ${this.state.epoch}`);
+    if (!log.continues(run.zxid)) return this.#reject(`INFORM ${formatZxid(run.zxid)} does not follow ${formatZxid(log.lastZxid)}`);
     this.#peer.append(run);
     this.#peer.commit(lastZxidOf(run));
   }
 
   #onNewLeader(epoch: number): void {
     const { stage, planned, replacement } = this.state;
-    if (stage !== 'SYNCHRONIZATION' || !planned || epoch !== this.state.epoch || replacement?.complete === false) return this.#reject();
+    if (stage !== 'SYNCHRONIZATION' || !planned || replacement?.complete === false) return this.#rejectOutOfOrder('NEWLEADER');
+    if (epoch !== this.state.epoch) return this.#reject(`NEWLEADER names epoch ${epoch}, but LEADERINFO named ${this.state.epoch}`);
     if (replacement !== undefined) {
       const { zxid, pieces, log, lastCommitted } = replacement;
       this.state.replacement = undefined;
@@ -214,8 +223,9 @@ export class Following implements Role {
   #onCommit(zxid: Zxid): void {
     const { planned, replacement } = this.state;
     const log = replacement?.log ?? this.#peer.state.log;
+    if (!planned) return this.#rejectOutOfOrder('COMMIT');
     // Everything below the log's base is already committed. Any other zxid must be in the log.
-    if (!planned || (zxid >= log.base && !log.contains(zxid))) return this.#reject();
+    if (zxid >= log.base && !log.contains(zxid)) return this.#reject(`COMMIT names ${formatZxid(zxid)}, which is not in the log`);
     if (replacement !== undefined) {
       if (zxid > replacement.lastCommitted) replacement.lastCommitted = zxid;
       return;
@@ -234,7 +244,7 @@ export class Following implements Role {
   }
 
   #onUpToDate(): void {
-    if (this.state.stage !== 'ACKED') return this.#reject();
+    if (this.state.stage !== 'ACKED') return this.#rejectOutOfOrder('UPTODATE');
     const { state, config, sid } = this.#peer;
     assert(state.durable.currentEpoch === this.state.epoch, 'a server serves in the epoch that it has acknowledged');
     this.state.stage = 'BROADCAST';
@@ -257,8 +267,9 @@ export class Following implements Role {
   /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
     const { sid, config } = this.#peer;
-    if (this.state.stage !== 'BROADCAST' || !mayLead(config, leader)) return this.#reject();
-    if (leader === sid && !this.#peer.votes) return this.#reject();
+    if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
+    if (!mayLead(config, leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
+    if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');
     this.#peer.acceptSuccessor(leader);
   }
 
@@ -425,13 +436,22 @@ export class Following implements Role {
   }
 
   /** Closes the channel at once, so that the sender learns that this server does not lead. */
-  onLearnerMessage(channel: ChannelId): void {
-    this.#peer.effects.push({ type: 'closeToLearner', channel });
+  onLearnerMessage(channel: ChannelId, { type }: Message): void {
+    this.#peer.effects.push({
+      type: 'closeToLearner',
+      channel,
+      reason: `${type} is for a leader, but this server follows ${this.#leader}`,
+    });
   }
 
   /** Leaves a leader that broke the protocol or must not be followed, and starts an election. */
-  #reject(): void {
+  #reject(reason: string): void {
+    this.state.rejection = reason;
     this.#peer.becomeLooking();
+  }
+
+  #rejectOutOfOrder(type: Message['type']): void {
+    this.#reject(`${type} is out of order: this server is in stage ${this.state.stage}`);
   }
 
   #send(message: Message): void {

@@ -75,7 +75,9 @@ export class Founding {
   onMessage(channel: ChannelId, message: Message): void {
     const state = this.#state;
     if (state === undefined || state.channel !== channel) return;
-    if (message.type === 'FOUND' && message.standing !== undefined) state.standings.set(this.#others[state.asked] as Sid, message.standing);
+    if (message.type !== 'FOUND') return this.#askNext(state, `${message.type} is not an answer to MEND`);
+    if (message.standing === undefined) return this.#askNext(state, 'FOUND does not say whether the store is new');
+    state.standings.set(this.#others[state.asked] as Sid, message.standing);
     this.#askNext(state);
   }
 
@@ -96,8 +98,8 @@ export class Founding {
     peer.setTimer('mend', peer.timing.tickTimeMs);
   }
 
-  #askNext(state: FoundingState): void {
-    this.#close(state);
+  #askNext(state: FoundingState, reason?: string): void {
+    this.#close(state, reason);
     state.asked++;
     this.#ask(state);
   }
@@ -116,9 +118,9 @@ export class Founding {
     peer.becomeLooking();
   }
 
-  #close(state: FoundingState): void {
+  #close(state: FoundingState, reason?: string): void {
     if (state.channel === undefined) return;
-    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel });
+    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
     state.channel = undefined;
   }
 }

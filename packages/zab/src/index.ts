@@ -1,5 +1,6 @@
 export type { Application, ServerState, Status } from './application.js';
 export type { Hindrance } from './attendance.js';
+export type { Rejection } from './channels.js';
 export { type Config, checkConfig, type Group, hasQuorum, isObserver, mayLead, quorumValue, type Sid } from './config.js';
 export { extendChain } from './content-chain.js';
 export { nameOf } from './ensemble-id.js';

@@ -73,9 +73,11 @@ export type Effect =
    */
   | { readonly type: 'openToLeader'; readonly to: Sid; readonly channel: ChannelId }
   | { readonly type: 'sendToLeader'; readonly channel: ChannelId; readonly message: Message }
-  | { readonly type: 'closeToLeader'; readonly channel: ChannelId }
+  /** Transport: close the channel. `reason` is set if this server rejected a message on it. */
+  | { readonly type: 'closeToLeader'; readonly channel: ChannelId; readonly reason?: string | undefined }
   | { readonly type: 'sendToLearner'; readonly channel: ChannelId; readonly message: Message }
-  | { readonly type: 'closeToLearner'; readonly channel: ChannelId }
+  /** Transport: close the channel. `reason` is set if this server rejected a message on it. */
+  | { readonly type: 'closeToLearner'; readonly channel: ChannelId; readonly reason?: string | undefined }
   /** Storage: this effect and the next six are the log lane. `completed` answers each. */
   | { readonly type: 'append'; readonly run: Run }
   | { readonly type: 'truncate'; readonly zxid: Zxid }

@@ -6,10 +6,10 @@
  * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
  * - `succession.ts` ends an epoch without an election.
  */
-import { counterOf, epochOf, unreachable, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, formatZxid, unreachable, type Zxid } from '@quorate/protocol';
 import { Broadcast } from './broadcast.js';
 import type { Sid } from './config.js';
-import { isForeign } from './ensemble-id.js';
+import { foreignReason, isForeign } from './ensemble-id.js';
 import { Establishment } from './establishment.js';
 import { HistorySender } from './history-sender.js';
 import type { ChannelId, Input, TimerName } from './io.js';
@@ -101,9 +101,19 @@ export class Leading implements Role {
   }
 
   /** Closes the channel of a learner that has broken the protocol. */
-  #reject(learner: Learner): void {
-    this.#term.dismiss(learner);
+  #reject(learner: Learner, reason: string): void {
+    this.#term.dismiss(learner, reason);
     this.#checkQuorum();
+  }
+
+  #rejectOutOfOrder(learner: Learner, type: Message['type']): void {
+    this.#reject(learner, `${type} is out of order: the learner is in stage ${learner.stage}`);
+  }
+
+  /** Steps down because a learner is ahead of this leader. */
+  #stepDownFor(learner: Learner, reason: string): void {
+    this.#term.dismiss(learner, `${reason}, so this leader steps down`);
+    this.#peer.becomeLooking();
   }
 
   /**
@@ -124,7 +134,9 @@ export class Leading implements Role {
     switch (message.type) {
       case 'FOLLOWERINFO':
       case 'OBSERVERINFO':
-        if (learner.stage !== 'OPENED' || isForeign(this.#peer.state.ensembleId, message.ensembleId)) return this.#reject(learner);
+        if (learner.stage !== 'OPENED') return this.#rejectOutOfOrder(learner, message.type);
+        if (isForeign(this.#peer.state.ensembleId, message.ensembleId))
+          return this.#reject(learner, foreignReason(message, this.#peer.state.ensembleId));
         this.#dismissOlder(learner);
         this.#establishment.noteInfo(learner, message);
         this.#advance();
@@ -162,7 +174,7 @@ export class Leading implements Role {
       case 'HANDOVER':
       case 'MEND':
       case 'FOUND':
-        this.#reject(learner);
+        this.#reject(learner, `${message.type} is not a message that a learner sends`);
         return;
       default:
         unreachable(message);
@@ -172,8 +184,9 @@ export class Leading implements Role {
   // Discovery and synchronization
 
   #onAckEpoch(learner: Learner, currentEpoch: number, lastZxid: Zxid): void {
-    if (learner.stage !== 'INVITED') return this.#reject(learner);
-    if (!this.#establishment.notePromise(learner, currentEpoch, lastZxid)) return this.#peer.becomeLooking();
+    if (learner.stage !== 'INVITED') return this.#rejectOutOfOrder(learner, 'ACKEPOCH');
+    if (!this.#establishment.notePromise(learner, currentEpoch, lastZxid))
+      return this.#stepDownFor(learner, `ACKEPOCH reports a newer history (epoch ${currentEpoch}, zxid ${formatZxid(lastZxid)})`);
     this.#advance();
   }
 
@@ -182,8 +195,9 @@ export class Leading implements Role {
     // A voter that has promised a later epoch cannot follow this one. If this leader is not yet
     // established, it steps down. The next election yields an epoch above that promise.
     const { epoch, established, stage } = this.state;
-    if (epoch > 0 && !established && this.#term.learners.some((learner) => this.#establishment.mustWait(learner)))
-      return this.#peer.becomeLooking();
+    const ahead = this.#term.learners.all.find((learner) => this.#establishment.mustWait(learner));
+    if (epoch > 0 && !established && ahead !== undefined)
+      return this.#stepDownFor(ahead, `FOLLOWERINFO reports epoch ${ahead.acceptedEpoch}, which is above ${epoch}`);
     this.#establishment.advance();
     if (stage === 'DISCOVERY') this.#noteProgress();
     // Send the first heartbeat right after the first LEADERINFO. A learner that has seen a
@@ -242,19 +256,21 @@ export class Leading implements Role {
     const { epoch } = this.state;
     // The learner sent this before it heard of this leader's next epoch.
     if (learner.serves && epochOf(zxid) < epoch) return;
-    if (!isForwarded(learner) || epochOf(zxid) !== epoch || zxid <= learner.acked) return this.#reject(learner);
+    if (!isForwarded(learner)) return this.#rejectOutOfOrder(learner, 'ACK');
+    if (epochOf(zxid) !== epoch) return this.#reject(learner, `ACK ${formatZxid(zxid)} is not in epoch ${epoch}`);
+    if (zxid <= learner.acked) return this.#reject(learner, `ACK ${formatZxid(zxid)} is not above the last, ${formatZxid(learner.acked)}`);
     if (learner.stage === 'SYNCHRONIZING') {
       this.#onNewLeaderAck(learner, zxid);
     } else if (this.#broadcast.onAck(learner, zxid)) {
       this.#deliver();
     } else {
-      this.#reject(learner);
+      this.#reject(learner, `ACK names ${formatZxid(zxid)}, which was never proposed`);
     }
   }
 
   #onNewLeaderAck(learner: Learner, zxid: Zxid): void {
     // ACK(NEWLEADER) comes before the ACK of any proposal (ZOOKEEPER-4685).
-    if (counterOf(zxid) !== 0) return this.#reject(learner);
+    if (counterOf(zxid) !== 0) return this.#reject(learner, `ACK ${formatZxid(zxid)} came before the ACK of NEWLEADER`);
     learner.stage = 'SYNCHRONIZED';
     learner.acked = zxid;
     if (this.state.stage === 'SYNCHRONIZATION') this.#advance();
@@ -325,7 +341,7 @@ export class Leading implements Role {
   }
 
   #onPing(learner: Learner, round: number, payload: Uint8Array): void {
-    if (round > this.state.round) return this.#reject(learner);
+    if (round > this.state.round) return this.#reject(learner, `PING answers round ${round}, but the latest is ${this.state.round}`);
     learner.round = Math.max(learner.round, round);
     if (!learner.serves) return;
     if (payload.length > 0) this.#peer.effects.push({ type: 'heartbeatReceived', from: learner.sid, payload });

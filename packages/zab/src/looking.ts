@@ -348,7 +348,7 @@ export class Looking implements Role {
       this.#decide();
       return;
     }
-    this.#dismiss(channel);
+    this.#dismiss(channel, `${message.type} is for a leader, but this server is still looking for one`);
   }
 
   /** Closes a server's previous channel, as a leader would. */
@@ -356,9 +356,9 @@ export class Looking implements Role {
     for (const [channel, { from, info }] of this.state.early) if (from === sid && info !== undefined) this.#dismiss(channel);
   }
 
-  #dismiss(channel: ChannelId): void {
+  #dismiss(channel: ChannelId, reason?: string): void {
     this.state.early.delete(channel);
-    this.#peer.effects.push({ type: 'closeToLearner', channel });
+    this.#peer.effects.push({ type: 'closeToLearner', channel, reason });
   }
 
   onLearnerClosed(channel: ChannelId): void {

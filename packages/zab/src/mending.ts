@@ -63,7 +63,8 @@ export class Mending {
   onMessage(channel: ChannelId, message: Message): void {
     const state = this.#state;
     if (state === undefined || state.channel !== channel) return;
-    if (message.type !== 'FOUND' || !this.#recordAnswer(state, message)) return this.#askNext(state);
+    if (message.type !== 'FOUND') return this.#askNext(state, `${message.type} is not an answer to MEND`);
+    if (!this.#recordAnswer(state, message)) return this.#askNext(state, 'FOUND contains txns that were not requested');
     this.#mendIfComplete(state);
     if (state.ordered) return;
     if (state.gap < state.salvage.gaps.length) this.#sendQuestion(state);
@@ -138,9 +139,9 @@ export class Mending {
   }
 
   /** Moves on to the next server. Backs off after each full round. */
-  #askNext(state: MendingState): void {
+  #askNext(state: MendingState, reason?: string): void {
     const { length } = this.#others;
-    this.#close(state);
+    this.#close(state, reason);
     state.asked++;
     const round = Math.floor(state.asked / length);
     // One server may still hold txns that the others have truncated, and they would spoil the
@@ -150,9 +151,9 @@ export class Mending {
     else this.#ask(state);
   }
 
-  #close(state: MendingState): void {
+  #close(state: MendingState, reason?: string): void {
     if (state.channel === undefined) return;
-    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel });
+    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
     state.channel = undefined;
   }
 }

@@ -11,7 +11,7 @@ import type { Clock, Timer } from '@quorate/ports';
 import { assert, unreachable, type Zxid } from '@quorate/protocol';
 import type { Application, Status } from './application.js';
 import type { Hindrance } from './attendance.js';
-import { Channels } from './channels.js';
+import { Channels, type Rejection } from './channels.js';
 import type { Config, Sid } from './config.js';
 import { empty } from './empty.js';
 import type { FoundingOptions } from './founding-plan.js';
@@ -47,8 +47,10 @@ export interface ReplicaOptions {
   readonly limits?: Partial<Limits>;
   /** Called before the core handles each input. For checkers and traces. */
   readonly onInput?: (input: Input) => void;
-  /** Called before each effect is performed. For logs, checkers and traces. */
+  /** Called before each effect is performed. For checkers and traces. */
   readonly onEffect?: (effect: Effect) => void;
+  /** Called when this server rejects a peer's message. For logs; it must not throw. */
+  readonly onRejection?: ((rejection: Rejection) => void) | undefined;
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
 }
@@ -99,7 +101,7 @@ export class Replica {
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotEvery = options.snapshotEvery ?? 100_000;
-    this.#channels = new Channels(options.transport, (input) => this.#enqueue(input));
+    this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
   }
 
   get sid(): Sid {
@@ -319,10 +321,10 @@ export class Replica {
         this.#channels.openToLeader(effect.to, effect.channel);
         return;
       case 'closeToLeader':
-        this.#channels.closeToLeader(effect.channel);
+        this.#channels.closeToLeader(effect.channel, effect.reason);
         return;
       case 'closeToLearner':
-        this.#channels.closeToLearner(effect.channel);
+        this.#channels.closeToLearner(effect.channel, effect.reason);
         return;
       case 'awaitRoom':
         this.#channels.awaitRoom(effect.channel);

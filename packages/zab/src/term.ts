@@ -75,10 +75,10 @@ export class Term {
     this.peer.effects.push({ type: 'sendToLearner', channel, message });
   }
 
-  /** Closes the channel of a learner, which then looks for a leader again. */
-  dismiss({ channel }: Learner): void {
+  /** Closes a learner's channel. Pass a `reason` if one of its messages is rejected. */
+  dismiss({ channel }: Learner, reason?: string): void {
     this.learners.remove(channel);
-    this.peer.effects.push({ type: 'closeToLearner', channel });
+    this.peer.effects.push({ type: 'closeToLearner', channel, reason });
   }
 
   /** Returns true if the config lists the learner as a voter, even if it joined without a vote. */

@@ -311,6 +311,7 @@ export class TestEnsemble {
         return;
       }
       case 'closeToLeader': {
+        this.#noteRejection(sid, effect.reason);
         const key = `${sid}:${effect.channel}`;
         const channel = this.#channels.get(key);
         if (channel === undefined || !this.#channels.delete(key)) return;
@@ -325,6 +326,7 @@ export class TestEnsemble {
         return;
       }
       case 'closeToLearner': {
+        this.#noteRejection(sid, effect.reason);
         const channel = this.#atLeader(sid, effect.channel);
         if (channel === undefined) return;
         this.#channels.delete(`${channel.learner}:${channel.near}`);
@@ -396,6 +398,10 @@ export class TestEnsemble {
       case 'heartbeatReceived':
         this.lines.push(`  ${sid} got ${effect.type} of ${effect.from}`);
     }
+  }
+
+  #noteRejection(sid: Sid, reason: string | undefined): void {
+    if (reason !== undefined) this.lines.push(`  ${sid} rejects: ${reason}`);
   }
 
   #readSnapshot(sid: Sid, channel: ChannelId): void {

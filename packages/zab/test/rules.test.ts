@@ -1775,7 +1775,7 @@ describe('Rule 31', () => {
   test('Rule 31: and who does not ask is sent away by one that leads nobody', () => {
     const ensemble = serving([1, 2, 3]);
     const hello: Message = { type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: 'test' };
-    expect(effectsOf(ensemble, 1, hello)).toEqual([{ type: 'closeToLearner', channel: 77 }]);
+    expect(effectsOf(ensemble, 1, hello)).toMatchObject([{ type: 'closeToLearner', channel: 77 }]);
   });
 
   test('Rule 31: nobody of another ensemble is answered', () => {

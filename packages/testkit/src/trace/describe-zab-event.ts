@@ -66,11 +66,11 @@ export function describeEffect(effect: Effect, all: boolean, nameOf: LearnerName
     case 'sendToLeader':
       return isHidden(effect.message, all) ? undefined : `-> leader ${describeMessage(effect.message)}`;
     case 'closeToLeader':
-      return `closes channel ${effect.channel} to its leader`;
+      return `closes channel ${effect.channel} to its leader${because(effect.reason)}`;
     case 'sendToLearner':
       return isHidden(effect.message, all) ? undefined : `-> ${nameOf(effect.channel)} ${describeMessage(effect.message)}`;
     case 'closeToLearner':
-      return `closes the channel of ${nameOf(effect.channel)}`;
+      return `closes the channel of ${nameOf(effect.channel)}${because(effect.reason)}`;
     case 'append':
       return `disk! append ${describeRun(effect.run)}`;
     case 'truncate':
@@ -117,4 +117,8 @@ export function describeEffect(effect: Effect, all: boolean, nameOf: LearnerName
 
 function isHidden(message: Message, all: boolean): boolean {
   return !all && message.type === 'PING';
+}
+
+function because(reason: string | undefined): string {
+  return reason === undefined ? '' : `: ${reason}`;
 }

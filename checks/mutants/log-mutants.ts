@@ -831,7 +831,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     title: 'a snapshot taken between two runs of one delivery has the zxid of the last',
     origin: 'ZOOKEEPER-3127',
     level: 'zab',
-    test: { file: 'packages/zab/test/replica.test.ts', name: 'a restart from a snapshot of its own has every txn once' },
+    test: { file: 'packages/zab/test/replica.test.ts', name: 'a restart from a local snapshot applies every txn exactly once' },
     edits: [
       {
         file: REPLICA,

@@ -369,7 +369,13 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'decision 7',
     level: 'zab',
     rule: 29,
-    edits: [{ file: FOUNDING_PLAN, find: "return a !== '' && b !== '' && a !== b;", replace: "return a === '' && b === a && a !== b;" }],
+    edits: [
+      {
+        file: 'packages/zab/src/ensemble-id.ts',
+        find: "return a !== '' && b !== '' && a !== b;",
+        replace: "return a === '' && b === a && a !== b;",
+      },
+    ],
     survives: 'a simulation has one ensemble',
   },
   // Founding
@@ -415,12 +421,12 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FRAME,
-        find: "    if (sequence > due) return { rule: 'FRAME_LOST', message: `frame ${sequence} has come instead of ${due}` };\n",
+        find: "    if (sequence > due) return { rule: 'FRAME_LOST', message: `expected frame ${due}, but got frame ${sequence}` };\n",
         replace: '',
       },
       {
         file: FRAME,
-        find: "    if (sequence < due) return { rule: 'FRAME_REPEATED', message: `frame ${sequence} has come once more, instead of ${due}` };\n",
+        find: "    if (sequence < due) return { rule: 'FRAME_REPEATED', message: `expected frame ${due}, but got frame ${sequence} again` };\n",
         replace: '    void sequence;\n',
       },
     ],

@@ -1,16 +1,15 @@
 /**
- * A note that says how far a segment is safe. It is written when the log comes to rest, without a
- * flush of its own. Without it, a record at the end of the log that rots would look like one that a
- * crash has torn.
+ * A note records how much of a segment is durable. It is written, without a flush, when the log
+ * becomes idle. Without it, a corrupted last record would look like a write torn by a crash.
  *
- * A segment has two places for notes, which are used in turns. If a crash spoils one note, the one
- * before it is left. Each is alone in its sector. So a fault that destroys the last records, or one
- * note, does not destroy the other note too.
+ * A segment has two slots for notes and alternates between them. If a crash tears one note, the
+ * previous one remains. Each slot has its own sector, so a bad sector destroys at most one note and
+ * never a note together with records.
  */
 import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid } from '@quorate/protocol';
 import type { SegmentEnd } from './manifest.js';
 
-/** The number of a note's place in the head of a segment. */
+/** The index of a note's slot in the head of a segment. */
 export type NoteSlot = 0 | 1;
 
 export const NOTE_BYTES = 32;
@@ -18,9 +17,9 @@ export const NOTE_BYTES = 32;
 const MAGIC = 0x514e_4f54;
 
 /**
- * Returns the bytes of a note.
+ * Encodes a note.
  *
- * @param end the place up to which everything is safe.
+ * @param end the position up to which the segment is durable.
  */
 export function encodeNote({ offset, chain, zxid }: SegmentEnd, file: number, slot: NoteSlot): Uint8Array {
   const bytes = new Uint8Array(NOTE_BYTES);
@@ -36,10 +35,7 @@ export function encodeNote({ offset, chain, zxid }: SegmentEnd, file: number, sl
   return bytes;
 }
 
-/**
- * Reads a note. Returns undefined if the bytes are no note, if it belongs to another place, or if
- * it is not as it was written.
- */
+/** Decodes a note. Returns undefined if it is missing, corrupt or written for another slot. */
 export function decodeNote(bytes: Uint8Array, file: number, slot: NoteSlot): SegmentEnd | undefined {
   if (bytes.length < NOTE_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset);

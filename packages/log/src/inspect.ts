@@ -8,11 +8,11 @@ import { run } from './steps.js';
 /** The state of a store, and what a server would recover from it. */
 export interface Inspection {
   readonly image: StoredImage;
-  /** The damage of the store; undefined if everything that was ever safe is there. */
+  /** The store's damage; undefined if everything that was ever durable is readable. */
   readonly damage: Damage | undefined;
-  /** The parts that cannot be read and are not needed, because other files have the same. */
+  /** The unreadable parts that are not needed, because other files hold the same data. */
   readonly spared: readonly Damage[];
-  /** The files that no longer count: a crash has left them of something that was not finished. */
+  /** The orphaned files of operations that a crash interrupted. */
   readonly garbage: readonly string[];
   /**
    * The end of the log in a segment that was not closed. If the bytes after it are not zeros, a
@@ -21,10 +21,7 @@ export interface Inspection {
   readonly openEnd: { readonly file: string; readonly offset: number } | undefined;
 }
 
-/**
- * Inspects a store without changing anything. No server may use the store meanwhile. A caller that
- * is not sure of that must lock the disk before.
- */
+/** Inspects a store without changing it. Lock the disk first if a server might be using it. */
 export function inspect(disk: Disk, done: (result: Inspection | Error) => void): void {
   const store = new ManifestStore(disk);
   run(recover(disk, store), (result) => {

@@ -1,6 +1,6 @@
 /** The limits of a store. */
 
-/** The room for the records of a segment, in bytes, if the options do not say otherwise. */
+/** The default space for the records of a segment, in bytes. */
 export const SEGMENT_BYTES = 64 * 1024 * 1024;
 
 /**
@@ -9,10 +9,7 @@ export const SEGMENT_BYTES = 64 * 1024 * 1024;
  */
 export const FIRST_SEGMENT_BYTES = 1024 * 1024;
 
-/**
- * The size of the appends that are written and flushed together, in bytes of payload. A single
- * append may be larger.
- */
+/** The maximum payload size of a batch of appends that share a flush. One append may be larger. */
 export const BATCH_BYTES_MAX = 1024 * 1024;
 
 /**
@@ -24,10 +21,7 @@ export const RECORD_BYTES_MAX = 64 * 1024;
 /** The number of bytes that are read from a file at a time. */
 export const READ_BYTES = 256 * 1024;
 
-/**
- * The distance between two places of the log that are remembered, in bytes. To find a txn, no more
- * than this is read in vain.
- */
+/** The spacing of the log's sparse index, in bytes. It bounds the scan needed to find a txn. */
 export const INDEX_BYTES = 64 * 1024;
 
 /**
@@ -37,8 +31,8 @@ export const INDEX_BYTES = 64 * 1024;
 export const BACKGROUND_FLUSH_BYTES = 4 * 1024 * 1024;
 
 /**
- * The number of snapshots that are kept. The log reaches back to the oldest of them. So that one
- * can replace a newer one that has become unreadable.
+ * The number of snapshots kept. The log reaches back to the oldest, so the store can fall back to
+ * it if a newer one becomes unreadable.
  */
 export const SNAPSHOTS_KEPT = 2;
 

@@ -17,7 +17,7 @@ export interface LogRange {
 
 /** The part of a range that was read so far. */
 interface Progress {
-  /** The last entry that was read; at the beginning the one after which the range begins. */
+  /** The last entry read; initially the entry just before the range. */
   at: Zxid;
   readonly runs: Run[];
   bytes: number;
@@ -34,7 +34,7 @@ export function* readLog(disk: Disk, segments: readonly Segment[], range: LogRan
   if (first === -1 || after > through) return undefined;
   const progress: Progress = { at: after, runs: [], bytes: 0 };
   for (const segment of segments.slice(first)) {
-    // The last entry of a segment is the base of the next, which begins with what is wanted.
+    // Skip a segment that ends at the last entry read. The wanted entries begin in the next.
     if (segment.end.zxid === progress.at) continue;
     if (!(yield* readSegment(disk, segment, range, progress))) break;
     if (progress.at >= through || progress.bytes >= bytesMax) break;
@@ -71,8 +71,7 @@ function* readRecords(reader: SegmentReader, segment: Segment, { through, bytesM
     segment.pass({ ...place, zxid: previous });
     place = { offset: record.end, chain: record.chain };
     const last = Math.min(lastZxidIn(record), end.zxid, through) as Zxid;
-    // Between two epochs there are zxids that no entry has. So a jump is right only after the last
-    // entry before this record.
+    // Zxids jump between epochs. A jump is valid only from the entry just before this record.
     if (progress.at < record.zxid && progress.at !== previous) return false;
     if (last > progress.at) takeEntries({ zxid: record.zxid, payloads }, last, bytesMax, progress);
     previous = lastZxidIn(record);
@@ -80,7 +79,7 @@ function* readRecords(reader: SegmentReader, segment: Segment, { through, bytesM
   return true;
 }
 
-/** Takes the entries after the present progress, up to `last`, as far as there is room. */
+/** Adds the unread entries up to `last`, within the size limit. */
 function takeEntries(run: Run, last: Zxid, bytesMax: number, progress: Progress): void {
   const from = Math.max(0, progress.at + 1 - run.zxid);
   let to = from;

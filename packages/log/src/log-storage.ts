@@ -1,11 +1,11 @@
 /**
- * The storage of one server on a disk: a log in segments, snapshots, and a manifest that says which
- * files count.
+ * A server's storage on a disk: a segmented log, snapshots, and a manifest that lists the live
+ * files.
  *
- * Orders for the log are performed one after the other, in the *lane*. So what survives a crash is
- * always a prefix of what was ordered. Appends that come while another one is being flushed are
- * then written and flushed together. Snapshots and the removal of files go on at the same time.
- * Both sides meet only in the manifest, and each changes it within one turn.
+ * Writes to the log (*orders*) run one at a time in the *lane*, so a crash always leaves a prefix
+ * of them. Appends that arrive during a flush are written and flushed together afterwards.
+ * Snapshots and file removal run concurrently with the lane. They share only the manifest with it,
+ * and each side updates the manifest within a single turn.
  */
 import { type Clock, type Disk, DiskError } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
@@ -28,14 +28,14 @@ import { Tasks } from './tasks.js';
 
 export interface LogStorageOptions {
   readonly disk: Disk;
-  /** The clock. Only its `defer` is used: what is ordered in one turn is written together. */
+  /** The clock. Only `defer` is used, to batch the writes of one turn. */
   readonly clock: Pick<Clock, 'defer'>;
   /**
    * The room that is reserved for the records of a segment, in bytes; 64 MiB when absent. The first
    * segments after a start are shorter.
    */
   readonly segmentBytes?: number;
-  /** Is called with messages that an operator should read. */
+  /** Receives notices for the operator. */
   readonly onNotice?: (notice: Notice) => void;
 }
 
@@ -51,10 +51,7 @@ interface Waiting {
 
 interface PendingSnapshot {
   readonly zxid: Zxid;
-  /**
-   * True if the snapshot is no longer of this history, because one of the leader was installed
-   * after it was ordered.
-   */
+  /** True if a snapshot from the leader was installed after this one was requested. */
   superseded: boolean;
 }
 
@@ -80,7 +77,7 @@ export class LogStorage implements Storage {
   /** The writer of the last segment; undefined if the next append begins a new one. */
   #writer: SegmentWriter | undefined;
   #nextId = 1;
-  /** The last entry of the log after everything that was ordered. */
+  /** The log's last zxid once all pending writes have completed. */
   #tail = 0 as Zxid;
   readonly #lane: Order[] = [];
   #working = false;
@@ -109,10 +106,10 @@ export class LogStorage implements Storage {
   }
 
   /**
-   * Marks this empty store as that of one of the first voters of an ensemble. This must be done
-   * once for every voter, before `recover`.
+   * Marks this empty store as belonging to a founding voter of an ensemble. Call it once for each
+   * voter, before `recover`.
    *
-   * Completes with a RangeError if the store is not empty, or if the ensemble has no name.
+   * Completes with a RangeError if the store is not empty or the ensemble has no name.
    */
   format(mark: Mark, done: Completion): void {
     this.#tasks.runInBackground(
@@ -350,9 +347,9 @@ export class LogStorage implements Storage {
     return segment?.end.zxid ?? snapshot?.zxid ?? (0 as Zxid);
   }
 
-  // What counts
+  // Changes to the manifest
 
-  /** Changes the history by one new manifest, and removes the files that no longer count. */
+  /** Changes the history atomically with a new manifest, and removes the obsolete files. */
   *#restructure(change: () => void): Steps<void> {
     let before: readonly string[] = [];
     yield* this.#manifest.update((manifest) => {
@@ -367,7 +364,7 @@ export class LogStorage implements Storage {
   }
 
   #files(): string[] {
-    // The unreadable files of a damaged history count too, until a new history is begun.
+    // Keep the unreadable files of a damaged history until a new history replaces it.
     const { segments, snapshots } = this.#damaged ? this.#manifest.current : { segments: this.#segments, snapshots: this.#snapshots };
     return [...segments.map(({ id }) => fileName('segment', id)), ...snapshots.map(({ id }) => fileName('snapshot', id))];
   }
@@ -378,7 +375,7 @@ export class LogStorage implements Storage {
     return { ...manifest, historyLost: false, snapshots: [...this.#snapshots], segments };
   }
 
-  // Beside the lane
+  // Background work
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     if (this.#tasks.refuses(done)) return;
@@ -448,10 +445,7 @@ export class LogStorage implements Storage {
     this.#makeSpare();
   }
 
-  /**
-   * Begins to make the file of the next segment. This is no background task, because it would then
-   * wait for a snapshot.
-   */
+  /** Starts to preallocate the next segment. As a background task it would wait for a snapshot. */
   #makeSpare(): void {
     if (this.#spare.isThere || this.#damaged) return;
     const bytes = this.#nextBytes;

@@ -55,27 +55,23 @@ export class ManifestStore {
       this.#found[copy] = bytes;
       return decodeManifest(bytes, copy);
     } catch (error) {
-      // A copy that the device cannot read counts as lost, like one with wrong bytes. The other
-      // copy has the same.
+      // Treat a read error like a corrupt copy, and rely on the other copy.
       if (error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO')) return undefined;
       throw error;
     }
   }
 
-  /**
-   * Sets the manifest from which the store goes on, if neither copy can be read. Nothing is written
-   * before the first change.
-   */
+  /** Sets the fallback for two unreadable copies. Nothing is written until the first change. */
   assume(manifest: Manifest): void {
     this.#manifest = manifest;
   }
 
   /**
-   * Writes both copies anew, because the manifest that was read may be in only one of them, or only
-   * in the memory of the system.
+   * Rewrites both copies, because the manifest that was read may be in only one of them, or only in
+   * the page cache.
    *
-   * The newer copy is made safe first. It is written again as it was read, because a flush alone
-   * writes nothing if an earlier flush has failed.
+   * The newer copy is made durable first. It must be rewritten, because a flush alone writes
+   * nothing after an earlier flush has failed.
    */
   *settle(change: Change = (manifest) => manifest): Steps<void> {
     const [newest, bytes] = [this.#files[this.#last], this.#found[this.#last]];

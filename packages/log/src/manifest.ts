@@ -1,8 +1,7 @@
 /**
- * The manifest of a store: the epochs, the mark, and the list of those files that count.
+ * A store's manifest: the epochs, the mark, and the list of live files.
  *
- * A change of more than one file is made by a new manifest. Before the manifest is written, nothing
- * has changed. After that, everything has.
+ * Writing a new manifest is the atomic commit point of any change that spans several files.
  */
 import { crc32, isProtocolError, type JuteReader, JuteWriter, JuteReader as Reader, type Zxid } from '@quorate/protocol';
 import type { Mark } from '@quorate/zab';
@@ -17,10 +16,7 @@ export interface Manifest {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly mark: Mark | undefined;
-  /**
-   * True if a manifest was lost. This one then says nothing of the history that there was, until a
-   * new history is begun.
-   */
+  /** True if a manifest was lost. The earlier history is then unknown until it is replaced. */
   readonly historyLost: boolean;
   /** The snapshots, the oldest first. Their files were flushed and read back. */
   readonly snapshots: readonly SnapshotEntry[];
@@ -136,10 +132,10 @@ function writeSegment(writer: JuteWriter, { id, base, end }: SegmentEntry): void
 }
 
 /**
- * Reads one copy. Bytes after it in the file are left over from a longer one. Returns undefined if
- * the bytes are no manifest, not whole, or the other copy.
+ * Decodes one copy, ignoring trailing bytes left by a longer manifest. Returns undefined if the
+ * bytes are corrupt, incomplete or belong to the other copy.
  *
- * @throws RangeError if this program does not know the version of the manifest.
+ * @throws RangeError if the manifest has an unknown version.
  */
 export function decodeManifest(bytes: Uint8Array, copy: number): Manifest | undefined {
   if (bytes.length < HEAD_BYTES) return undefined;
@@ -152,7 +148,7 @@ export function decodeManifest(bytes: Uint8Array, copy: number): Manifest | unde
   try {
     return readManifest(new Reader(bytes, HEAD_BYTES, length - 4), version);
   } catch (error) {
-    // The checksum of other bytes may fit by chance. They are no manifest either.
+    // Garbage can match the checksum by chance. Treat it as corrupt too.
     if (!isProtocolError(error)) throw error;
     return undefined;
   }

@@ -1,7 +1,7 @@
 import type { Zxid } from '@quorate/protocol';
 import type { Damage } from './recovery.js';
 
-/** A message that an operator should read, about something for which the server does not stop. */
+/** A problem that an operator should know about, but that does not stop the server. */
 export type Notice =
   /**
    * The disk has no room for the next segment of the log. The server will stop when the present one
@@ -13,8 +13,5 @@ export type Notice =
    * so that the rest of the room is for the log.
    */
   | { readonly type: 'snapshotSkipped'; readonly zxid: Zxid }
-  /**
-   * Something cannot be read, but is not needed, because another file has the same. The store no
-   * longer uses it.
-   */
+  /** Some data is unreadable, but another file holds the same data. The store uses that instead. */
   | { readonly type: 'spared'; readonly damage: Damage };

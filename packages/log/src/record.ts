@@ -1,18 +1,17 @@
 /**
- * A record of the log: consecutive txns of one epoch that were written together. It is bound to the
- * place where it was written.
+ * A log record: consecutive txns of one epoch that were written together. A record is valid only at
+ * the position where it was written.
  *
- * It has two checksums, which prove different things:
- * - The checksum of the header covers the number of the file and the offset. So if a header is in
- *   order, this store has written it here, and its statements were true then. No other record is
- *   needed to know that.
- * - `prev` and `chain` are the checksums of the segment's txns (`extendChain`), without and with
- *   those of this record. So they bind a record to all records before it. If those cannot be read,
- *   `prev` still proves what they were.
+ * Its checksums prove two different things:
  *
- * `durableTo` distinguishes a crash from corruption: up to this offset the file had been flushed
- * when the record was written. So if something below the `durableTo` of a record is unreadable, it
- * was whole and safe once.
+ * - The header's checksum covers the file number and the offset. So a valid header proves by itself
+ *   that this store wrote it here.
+ * - `prev` and `chain` are the running checksum (`extendChain`) of the segment's txns before and
+ *   after this record. They tie it to all earlier records. If those are lost, `prev` can verify
+ *   their replacements.
+ *
+ * `durableTo` tells a torn write from corruption. It is the offset up to which the file had been
+ * flushed when this record was written. So unreadable data below it was once durable.
  */
 import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
 import { extendChain } from '@quorate/zab';
@@ -65,8 +64,8 @@ export interface RecordContent {
 }
 
 /**
- * Writes a record into bytes that will stand at `start` of the segment `file`. These bytes must be
- * zeros before. Returns the place after the record.
+ * Encodes a record for position `start` of segment `file`. The target bytes must be zero. Returns
+ * the position after the record.
  */
 export function writeRecord(
   bytes: Uint8Array,
@@ -101,8 +100,8 @@ export function writeRecord(
 }
 
 /**
- * Reads the header of a record that stands at `offset` of the segment `file`. Returns undefined if
- * there is none, if it belongs to another segment, or if it is not as it was written.
+ * Decodes the record header at `offset` of segment `file`. Returns undefined if it is missing,
+ * corrupt or written for another segment.
  */
 export function readHeader(bytes: Uint8Array, at: number, file: number, offset: number): Record | undefined {
   // This is called for every place after a torn record, and most places have zeros. Making a view
@@ -127,10 +126,7 @@ export function readHeader(bytes: Uint8Array, at: number, file: number, offset: 
   };
 }
 
-/**
- * Returns the txns of a record, without copying them; undefined if the body is not as it was
- * written.
- */
+/** Returns a record's txns without copying them, or undefined if the body is corrupt. */
 export function payloadsOf(record: Record, body: Uint8Array): Uint8Array[] | undefined {
   if (body.length !== record.bodyBytes) return undefined;
   const view = new DataView(body.buffer, body.byteOffset);

@@ -1,10 +1,9 @@
 /**
- * Reads what a store has, without changing anything, and finds out if all of it is there.
+ * Reads a store without changing it, and checks that nothing is missing.
  *
- * Everything except the end of the last segment was flushed before the manifest named it. So
- * anything unreadable there is damage. At the end of the last segment a crash may have torn records
- * that were not flushed yet. They are cut off, unless something after them proves that they were
- * whole.
+ * Everything but the tail of the last segment was flushed before the manifest listed it, so
+ * unreadable data there is damage. In the tail, a crash may have torn unflushed records. They are
+ * dropped, unless a later record or a note proves that they were once durable.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { formatZxid, type Zxid } from '@quorate/protocol';
@@ -19,7 +18,7 @@ import { placeAfter, type Read, SegmentReader } from './segment-reader.js';
 import { readSnapshot } from './snapshot-file.js';
 import { type Steps, wait } from './steps.js';
 
-/** A part of a store that cannot be read although it was safe once. */
+/** A part of a store that was once durable but is now unreadable. */
 export interface Damage {
   readonly file: string;
   /** The offset in the file, in bytes. */
@@ -34,16 +33,16 @@ export interface Recovered {
    * has the part before it.
    */
   readonly damage: Damage | undefined;
-  /** The parts that cannot be read and are not needed, because other files have the same. */
+  /** The unreadable parts that are not needed, because other files hold the same data. */
   readonly spared: readonly Damage[];
   readonly isNew: boolean;
   readonly manifest: Manifest;
   /** The segments that can be read and continued. */
   readonly segments: readonly Segment[];
   readonly snapshots: readonly SnapshotEntry[];
-  /** The records at the end of the last segment of which nothing proves that they were flushed. */
+  /** The trailing records of the last segment that may never have been flushed. */
   readonly doubtful: readonly Read[];
-  /** The files that no longer count. */
+  /** The obsolete files. */
   readonly garbage: readonly string[];
   readonly nextId: number;
 }
@@ -107,7 +106,7 @@ function* readHistory(disk: Disk, manifest: Manifest): Steps<History> {
     manifest.segments.map(({ id, base }) => new Segment(id, base)),
     from,
   );
-  // The log begins only after the newest snapshot that can be read.
+  // There is a gap between the newest readable snapshot and the start of the log.
   if (first === -1 && (manifest.segments.length > 0 || spared.length > 0)) {
     const hole = { file: MANIFEST_NAMES[0], offset: 0, reason: `the log does not reach back to ${formatZxid(from)}` };
     return { ...NO_HISTORY, snapshot, snapshots, damage: spared[0] ?? hole };
@@ -130,7 +129,7 @@ class LogScan {
   readonly #disk: Disk;
   readonly #gathered: RunGatherer;
   readonly segments: Segment[] = [];
-  /** The records of which neither a later record nor a note says that they were flushed. */
+  /** The records that no later record or note confirms as flushed. */
   doubtful: Read[] = [];
   lastZxid = 0 as Zxid;
 

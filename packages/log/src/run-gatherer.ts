@@ -1,7 +1,7 @@
 import { counterOf, type Zxid } from '@quorate/protocol';
 import type { Read } from './segment-reader.js';
 
-/** The number of txns up to which runs are joined that were written one by one. */
+/** The maximum length of a run that is merged from separate records. */
 const RUN_TXNS_MAX = 1024;
 
 /** Gathers the txns after a zxid from records, which must come in their order. */

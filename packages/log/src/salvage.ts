@@ -1,11 +1,10 @@
 /**
- * Reads that part of a log which can be read after its damage, and describes each gap: the txns
- * before and after it, and their chains. Another server that has the txns of all gaps can make the
- * log whole again, and the chains prove that they are the right ones.
+ * Reads what remains of a log after its damage, and describes each gap by the zxids and checksums
+ * on both sides. Peers can then supply the missing txns, and the checksums verify them.
  *
- * After a gap the log goes on at the next header that is as it was written. That header has the
- * chain of the txns before it. If there is no such header, the manifest has the end of a closed
- * segment, and a note has the place up to which the last segment was safe.
+ * A gap ends at the next valid header, which holds the checksum of the txns before it. If there is
+ * no such header, the manifest gives the end of a closed segment, and a note gives the durable end
+ * of the last segment.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
@@ -44,7 +43,7 @@ export function* salvage(
 interface OpenSegment {
   readonly reader: SegmentReader;
   readonly size: number;
-  /** The place up to which it was safe at least, according to its note. */
+  /** The position up to which its note says that it was durable. */
   readonly note: SegmentEnd | undefined;
 }
 
@@ -64,7 +63,7 @@ class Salvager {
     return this.#gathered.runs;
   }
 
-  /** Reads a segment. Returns false if it does not show what it has lost. */
+  /** Reads a segment. Returns false if its losses cannot be determined. */
   *read(entry: SegmentEntry, start: SegmentEnd): Steps<boolean> {
     let file: DiskFile | undefined;
     try {
@@ -103,8 +102,8 @@ class Salvager {
       const next: SegmentEnd | undefined = yield* this.#readRecord(reader, at);
       // A record that was never safe was torn by a crash. It ends the log.
       if (next === undefined && at.offset >= safeTo) break;
-      // If the log has come to rest, the note has the end of a record that can be read. If the note
-      // is about an unreadable one, more may have been lost with it.
+      // In an idle log, the note points to the end of a readable record. If that record is
+      // unreadable, later records may have been lost with it.
       this.endIsKnown = next !== undefined && next.offset === note?.offset;
       at = next ?? this.#noteGap(at, (yield* this.#nextPlace(reader, headers, at.offset, safeTo)) ?? note);
     }
@@ -126,8 +125,8 @@ class Salvager {
   }
 
   /**
-   * Returns the next place after an offset where the log goes on: at a record that can be read, or
-   * at one that need not have been safe.
+   * Returns the next position after an offset at which the log resumes: a readable record, or a
+   * record that may never have been durable.
    */
   *#nextPlace(reader: SegmentReader, headers: readonly Record[], offset: number, safeTo: number): Steps<SegmentEnd | undefined> {
     for (const header of headers) {

@@ -41,7 +41,7 @@ export function encodeSegmentHeader({ id, base, reserved }: SegmentHeader): Uint
   return bytes;
 }
 
-/** Reads a header. Returns undefined if the bytes are no header, or not as they were written. */
+/** Decodes a header. Returns undefined if it is missing or corrupt. */
 export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefined {
   if (bytes.length < SEGMENT_HEADER_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset);

@@ -56,7 +56,7 @@ export class SegmentReader {
     return this.#failed;
   }
 
-  /** Reads the header. Returns undefined if the file does not begin as this segment must. */
+  /** Reads the header. Returns undefined if it is corrupt or does not match this segment. */
   *header(): Steps<SegmentHeader | undefined> {
     const header = decodeSegmentHeader(yield* this.#readBytes(0, SEGMENT_HEADER_BYTES));
     return header?.id === this.#id ? header : undefined;
@@ -76,10 +76,7 @@ export class SegmentReader {
     return decodeNote(yield* this.#readBytes(noteOffset(slot), NOTE_BYTES), this.#id, slot);
   }
 
-  /**
-   * Reads the record at a place. Returns undefined if there is none that follows the txns before
-   * it.
-   */
+  /** Reads a record. Returns undefined unless it is valid and continues the txns before it. */
   *next(place: Place): Steps<Read | undefined> {
     const head = this.#bufferedBytes(place.offset, RECORD_HEADER_BYTES) ?? (yield* this.#readBytes(place.offset, RECORD_HEADER_BYTES));
     const record = readHeader(head, 0, this.#id, place.offset);
@@ -91,10 +88,10 @@ export class SegmentReader {
   }
 
   /**
-   * Returns true if the unreadable record at `offset` was whole once.
+   * Returns true if the unreadable record at `offset` was once durable.
    *
-   * After a crash nothing in the file says that: a crash spoils only what was not flushed, and no
-   * record can speak of a flush that never happened.
+   * A crash alone never makes this true. It tears only unflushed data, and no record can report a
+   * flush that did not happen.
    */
   *wasDurable(offset: number): Steps<boolean> {
     for (let at = offset + RECORD_ALIGNMENT; ; ) {
@@ -110,14 +107,12 @@ export class SegmentReader {
     }
   }
 
-  /**
-   * Returns every header between two offsets that is as it was written, whatever stands before it.
-   */
+  /** Returns every valid header between two offsets, even after corrupt data. */
   *headers(from: number, to: number): Steps<Record[]> {
     const headers: Record[] = [];
     for (let at = from; at < to; at += SCAN_BYTES) {
       let bytes = yield* this.#readBytes(at, SCAN_BYTES + RECORD_HEADER_BYTES - RECORD_ALIGNMENT);
-      // The device may fail to read only the bytes after this part.
+      // The read error may lie in the read-ahead, beyond the requested bytes.
       if (bytes.length === 0) bytes = yield* this.#readBytes(at, SCAN_BYTES);
       const last = Math.min(SCAN_BYTES, to - at, bytes.length - RECORD_HEADER_BYTES + 1);
       for (let i = 0; i < last; i += RECORD_ALIGNMENT) {

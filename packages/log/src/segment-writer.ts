@@ -97,12 +97,12 @@ export class SegmentWriter {
 }
 
 /**
- * Writes records again at their places, and flushes them.
+ * Rewrites records in place and flushes them.
  *
- * A flush alone is not enough. If the system fails to write a page, it reports that once, and then
- * takes the page for written. The page can be read, and the next flush succeeds without writing it.
+ * A flush alone is not enough. If the kernel fails to write a page, it reports the error once and
+ * marks the page clean. The page stays readable, and the next flush succeeds without writing it.
  *
- * @param reads at least one record. Each follows the one before it.
+ * @param reads one or more consecutive records.
  */
 export function* rewrite(disk: Disk, id: number, reads: readonly Read[]): Steps<void> {
   const start = (reads[0] as Read).record.offset;

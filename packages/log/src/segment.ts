@@ -1,7 +1,4 @@
-/**
- * A segment of the log in a running store: the facts that the manifest has, and places in it from
- * which reading can begin.
- */
+/** A log segment in a running store: its manifest entry and a sparse index of its records. */
 import type { Zxid } from '@quorate/protocol';
 import { INDEX_BYTES } from './limits.js';
 import type { SegmentEnd, SegmentEntry } from './manifest.js';

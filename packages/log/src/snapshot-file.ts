@@ -57,9 +57,7 @@ function* chunksOf(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
   yield new Uint8Array(0);
 }
 
-/**
- * Returns the pieces of a snapshot; undefined if it does not exist, or is not as it was written.
- */
+/** Returns the pieces of a snapshot, or undefined if it is missing or corrupt. */
 export function* readSnapshot(disk: Disk, entry: SnapshotEntry): Steps<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = [];
   return (yield* readChunks(disk, entry, (chunk) => pieces.push(chunk))) ? pieces : undefined;

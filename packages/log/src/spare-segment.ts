@@ -1,6 +1,6 @@
 /**
- * The file of the next segment, which is made before it is needed. So no append waits until zeros
- * fill it. While there is such a file, a full disk makes nothing fail.
+ * Preallocates the file of the next segment, so that no append waits for it to be zero-filled.
+ * While a spare file exists, appends succeed even on a full disk.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { fileName } from './file-names.js';

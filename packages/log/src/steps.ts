@@ -1,9 +1,8 @@
 /**
- * Work on a disk that has many steps, each of which waits for the one before. It is written as a
- * generator, which stops at each step.
+ * Sequential disk operations, written as generators that yield at each call.
  *
- * There are no promises here. The disk alone decides the order of its callbacks. So the same disk
- * always gives the same order.
+ * There are no promises here, so only the disk decides the order of callbacks. A deterministic disk
+ * therefore gives a deterministic run.
  */
 import { DiskError } from '@quorate/ports';
 

@@ -1,9 +1,8 @@
 /**
- * The tasks that a store has under way.
+ * A store's running tasks.
  *
- * The first failure of any task ends all of them, because nobody knows what a disk has stored that
- * has failed once. After it nothing completes any more. All callers that wait, and all later ones,
- * get the error.
+ * The first failure stops all tasks, because the contents of a disk are unknown after an error.
+ * Every waiting and every later caller receives that error.
  */
 import type { Clock } from '@quorate/ports';
 import { run, type Steps } from './steps.js';
@@ -11,7 +10,7 @@ import { run, type Steps } from './steps.js';
 export interface TasksOptions {
   readonly clock: Pick<Clock, 'defer'>;
   readonly onFailure: (error: Error) => void;
-  /** Is called when no task may go on any more, after a failure or by `close`. */
+  /** Called when all tasks must stop, after a failure or on `close`. */
   readonly onEnd: () => void;
 }
 
@@ -19,7 +18,7 @@ export class Tasks {
   readonly #options: TasksOptions;
   /** The tasks that are under way. */
   readonly #running = new Set<Steps<unknown>>();
-  /** The functions that must be called with a failure. */
+  /** The callbacks to notify of a failure. */
   readonly #concerned = new Set<(error: Error) => void>();
   readonly #background: (() => Steps<void>)[] = [];
   #inBackground = false;

@@ -1,9 +1,12 @@
-/** A manifest whose checksum fits and that makes no sense is none: the other copy tells, and where there is none the store is damaged, not unreadable. */
+/**
+ * A manifest with a valid checksum but impossible contents decodes to undefined and does not throw.
+ * The store then uses the other copy, or reports damage.
+ */
 import { crc32 } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest } from '../src/manifest.js';
 
-/** Where the counts stand in a manifest without a name. */
+/** The offsets of the counts in a manifest without a mark. */
 const SNAPSHOTS_AT = 16 + 8 + 4 + 4 + 4 + 1;
 const SEGMENTS_AT = SNAPSHOTS_AT + 4;
 
@@ -19,7 +22,7 @@ test.each<[string, (view: DataView) => void]>([
   ['a generation beyond 2^53', (view) => view.setInt32(16, 0x7fff_ffff)],
   ['2^31 snapshots', (view) => view.setInt32(SNAPSHOTS_AT, 0x7fff_ffff)],
   ['2^31 segments', (view) => view.setInt32(SEGMENTS_AT, 0x7fff_ffff)],
-  ['fewer than no segments', (view) => view.setInt32(SEGMENTS_AT, -2)],
+  ['a negative number of segments', (view) => view.setInt32(SEGMENTS_AT, -2)],
 ])('%s', (_what, change) => {
   expect(
     decodeManifest(

@@ -1,4 +1,4 @@
-/** A damaged store says what it lacks, and is made whole by it: whatever is lost of it, and whenever the power fails meanwhile. */
+/** A damaged store reports its gaps and can be mended, even if power fails during the repair. */
 import { MemoryDisk, type Random, randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { extendChain, type Gap, type Run, type Salvage, type StoredImage } from '@quorate/zab';
@@ -12,7 +12,9 @@ const entriesOf = (runs: readonly Run[]): Entry[] =>
   runs.flatMap(({ zxid, payloads }) => payloads.map((payload, i): Entry => [(zxid + i) as Zxid, payload]));
 const printed = (entries: readonly Entry[]): string => entries.map(([zxid, payload]) => `${zxid}=${[...payload]}`).join(' ');
 
-/** A store at rest, in several segments and epochs, with runs of one txn and more, perhaps cut in the middle of one; and what it holds. */
+/**
+ * Returns a closed store and its contents: several segments and epochs, with random truncations.
+ */
 function used(random: Random): { files: Map<string, Uint8Array>; entries: Entry[]; snapshot: Zxid } {
   const clock = new VirtualClock();
   const disk = new MemoryDisk({ clock });
@@ -43,7 +45,7 @@ function used(random: Random): { files: Map<string, Uint8Array>; entries: Entry[
   return { files: new Map(disk.files()), entries, snapshot };
 }
 
-/** The txns of a gap, by one who has them all. */
+/** Returns the txns that fill a gap, as an intact peer would, and checks them against its proof. */
 function closing({ after, before, chain, proof }: Gap, entries: readonly Entry[]): Entry[] {
   const found = entries.filter(([zxid]) => zxid > after && zxid < before);
   expect(found.reduce((reached, [zxid, payload]) => extendChain(reached, zxid, payload), chain)).toBe(proof);
@@ -58,7 +60,7 @@ function mendedRuns(image: StoredImage, salvage: Salvage, entries: readonly Entr
     .map(([zxid, payload]) => ({ zxid, payloads: [payload] }));
 }
 
-/** Spoils a part of the log: a stretch of it, a whole file, or a place that the device cannot read. */
+/** Damages the log by overwriting a range of a segment or deleting a whole segment. */
 function spoil(random: Random, files: Map<string, Uint8Array>): void {
   const segments = [...files].filter(([name, bytes]) => name.startsWith('segment') && bytes.some((byte) => byte !== 0));
   const victim = segments[randomBelow(random, Math.max(1, segments.length))];
@@ -75,7 +77,7 @@ function spoil(random: Random, files: Map<string, Uint8Array>): void {
 }
 
 describe('a damaged store', () => {
-  test('is whole again when its gaps are closed, whatever was lost', () => {
+  test('is intact again once its gaps are filled, after any damage', () => {
     const seen = { mended: 0, 'several gaps': 0, 'end not known': 0, 'not to be mended': 0, 'nothing needed': 0 };
     for (let seed = 1; seed <= runs(200); seed++) {
       const random = new SeededRandom(seed);
@@ -105,7 +107,7 @@ describe('a damaged store', () => {
       expect(after.damage, `seed ${seed}`).toBeUndefined();
       expect(after.snapshot?.zxid ?? 0).toBe(snapshot);
       const found = entriesOf(after.runs);
-      // Where it says that its end is not known, others have to be asked; else it has all that it had.
+      // A store that knows its end has recovered everything. Otherwise it has a prefix.
       if (salvage.endIsKnown) expect(printed(found), `seed ${seed}`).toBe(printed(wanted));
       else expect(printed(wanted).startsWith(printed(found)), `seed ${seed}`).toBe(true);
       seen.mended++;
@@ -113,7 +115,7 @@ describe('a damaged store', () => {
     for (const [what, times] of Object.entries(seen)) expect(times, what).toBeGreaterThan(0);
   });
 
-  test('goes on where it ends, once it is mended', () => {
+  test('accepts appends once it is mended', () => {
     const { disk, clock, entries } = lostInTheMiddle();
     const { storage, image } = open(disk, clock);
     storage.mend(mendedRuns(image, image.salvage as Salvage, entries), () => {});
@@ -124,7 +126,7 @@ describe('a damaged store', () => {
     expect(entriesOf(after.runs).map(([, payload]) => payload[0])).toEqual([1, 2, 3, 4, 5]);
   });
 
-  test('is damaged still, or whole, wherever the power fails while it is mended', () => {
+  test('is either unchanged or fully mended if power fails during the repair', () => {
     const { disk: whole, clock: firstClock, entries } = lostInTheMiddle();
     const states = new Set<string>();
     for (let call = 1; call < 40; call++) {
@@ -148,7 +150,7 @@ describe('a damaged store', () => {
   });
 });
 
-/** Four entries, of which the second cannot be read. */
+/** Returns a store with four entries, of which the second is unreadable. */
 function lostInTheMiddle(): { disk: MemoryDisk; clock: VirtualClock; entries: Entry[] } {
   const clock = new VirtualClock();
   const disk = new MemoryDisk({ clock });

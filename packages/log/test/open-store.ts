@@ -1,4 +1,4 @@
-/** A store on a disk, in segments of 512 bytes, that has been recovered. */
+/** Opens and recovers a store with segments of 512 bytes. */
 import { LogStorage, type Notice } from '@quorate/log';
 import type { MemoryDisk, VirtualClock } from '@quorate/ports';
 import type { StoredImage } from '@quorate/zab';

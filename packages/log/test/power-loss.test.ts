@@ -1,4 +1,4 @@
-/** Many lives of one store, each ended by the loss of power: what completed is there in the next, and it can be gone on with. */
+/** After any number of power losses, a store has every completed write and accepts new ones. */
 import { LogStorage, type Notice } from '@quorate/log';
 import { MemoryDisk, randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
@@ -13,7 +13,7 @@ const runOf = (counter: number, ...payloads: number[]): Run => ({
 const payloadsOf = (image: StoredImage): number[] => image.runs.flatMap(({ payloads }) => payloads.map(({ length }) => length));
 
 describe('a store whose power fails', () => {
-  test.each([1, 2, 3, 4, 5])('keeps what had completed, life after life (seed %i)', (seed) => {
+  test.each([1, 2, 3, 4, 5])('keeps every completed write through repeated crashes (seed %i)', (seed) => {
     const random = new SeededRandom(seed);
     const clock = new VirtualClock();
     let disk = new MemoryDisk({ clock, sectorBytes: 64 });
@@ -38,7 +38,7 @@ describe('a store whose power fails', () => {
     }
   });
 
-  test('starts from any part of what it had begun to write when it was new', () => {
+  test('recovers from a crash at any point of its initialization', () => {
     for (let calls = 0; calls < 20; calls++) {
       const clock = new VirtualClock();
       const disk = new MemoryDisk({ clock });
@@ -52,7 +52,7 @@ describe('a store whose power fails', () => {
 });
 
 describe('a store that is damaged', () => {
-  /** A store at rest with three runs, and the place of the bit in the middle one. */
+  /** Returns a closed store with three runs and a flipped bit in the second. */
   function damaged(): { disk: MemoryDisk; clock: VirtualClock } {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock });
@@ -68,7 +68,7 @@ describe('a store that is damaged', () => {
     return { disk: disk.reopen(), clock };
   }
 
-  test('gives what is below the damage, says where that is, and changes nothing of the log', () => {
+  test('returns the txns below the damage, reports its position, and leaves the log unchanged', () => {
     const { disk, clock } = damaged();
     const before = disk.files().get('segment-0000000001');
     const { storage, image } = open(disk, clock);
@@ -81,7 +81,7 @@ describe('a store that is damaged', () => {
     expect(open(disk.reopen(), clock).image.damage).toBe(image.damage);
   });
 
-  test('is whole again once it has been cut there and gone on with', () => {
+  test('is intact again after a truncation at the damage and a new append', () => {
     const { disk, clock } = damaged();
     const { storage } = open(disk, clock);
     storage.truncate(makeZxid(1, 1), () => {});
@@ -93,7 +93,7 @@ describe('a store that is damaged', () => {
     expect(payloadsOf(image)).toEqual([10, 21]);
   });
 
-  test('tells when an older snapshot and the log have taken the place of a newer one', () => {
+  test('falls back to an older snapshot and the log, and reports that', () => {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock });
     const { storage } = open(disk, clock);
@@ -118,7 +118,7 @@ describe('a store that is damaged', () => {
 });
 
 describe('a disk that is nearly full', () => {
-  test('loses its snapshots first, then tells, and at last fails an append with all that completed safe', () => {
+  test('first skips snapshots, then warns, and finally fails an append without losing a completed one', () => {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock, capacityBytes: 2 * 4096 + 3 * (12_288 + 512) + 400 });
     const told: string[] = [];
@@ -139,8 +139,8 @@ describe('a disk that is nearly full', () => {
   });
 });
 
-describe('a disk that fails to flush once, and then flushes nothing more', () => {
-  test('loses nothing that the next start has found on it', () => {
+describe('a disk that never retries the pages of a failed flush', () => {
+  test('loses no txn that a restart has recovered from it', () => {
     const clock = new VirtualClock();
     let fails = false;
     const disk = new MemoryDisk({
@@ -159,7 +159,7 @@ describe('a disk that fails to flush once, and then flushes nothing more', () =>
     clock.advance(1);
     first.close();
 
-    // The restarted server finds the second txn in the system's memory, and others believe it.
+    // The restarted server reads the second txn from the page cache, and its peers rely on that.
     const again = disk.reopen();
     expect(payloadsOf(open(again, clock).image)).toEqual([10, 20]);
     const afterPowerLoss = again.afterPowerLoss(again.unflushed().map(() => 0));
@@ -170,7 +170,7 @@ describe('a disk that fails to flush once, and then flushes nothing more', () =>
 describe('the segments of a new store', () => {
   const MEBIBYTE = 1024 * 1024;
 
-  /** Appends half a mebibyte so many times; gives what the store has told, and how long each segment's file is. */
+  /** Appends 512 KiB `times` times. Returns the notices, and the segment lengths in MiB. */
   function fill(times: number, capacityBytes?: number) {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock, sectorBytes: MEBIBYTE, ...(capacityBytes !== undefined && { capacityBytes }) });
@@ -190,13 +190,13 @@ describe('the segments of a new store', () => {
     return { told, lengths };
   }
 
-  test('are short at first, so that the first append does not wait, and then as long as they are to be', () => {
+  test('start short, so that the first append does not wait, and then grow to full size', () => {
     const { told, lengths } = fill(8);
     expect(told).toEqual([]);
     expect(lengths.map(Math.floor)).toEqual([1, 2, 4, 4]);
   });
 
-  test('are short on a nearly full disk too, which is told at once', () => {
+  test('do not delay the warning about a nearly full disk', () => {
     expect(fill(1, 5 * MEBIBYTE).told).toContain('nearlyFull');
   });
 });

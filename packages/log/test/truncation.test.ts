@@ -1,4 +1,4 @@
-/** A history that was cut stays cut: the leader's txns are to follow, and the old ones must not come back under them. */
+/** A truncation must be durable, or the dropped txns could reappear below the leader's. */
 import { MemoryDisk, SeededRandom, VirtualClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
 import { expect, test } from 'vitest';

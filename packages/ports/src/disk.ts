@@ -12,9 +12,8 @@
  */
 export interface Disk {
   /**
-   * Takes the directory for this process alone. This must be the first call. `close` gives the
-   * directory back, and so does the end of the process, however it comes. The error is LOCKED if
-   * another process has the directory.
+   * Locks the directory for this process. This must be the first call. `close` releases the lock,
+   * and so does any exit of the process. The error is LOCKED if another process holds it.
    */
   lock(done: Finished): void;
   /** Lists the names of all files, in no particular order. */
@@ -30,7 +29,7 @@ export interface Disk {
    * if there is no such file.
    */
   remove(name: string, done: Finished): void;
-  /** Makes the creations and removals of files until now survive a loss of power. */
+  /** Makes all earlier creations and removals of files durable. */
   flushDirectory(done: Finished): void;
   /** Reports how many bytes can still be written, roughly. */
   freeBytes(done: Answered<number>): void;
@@ -60,8 +59,8 @@ export interface DiskFile {
    */
   reserve(length: number, done: Finished): void;
   /**
-   * Makes everything that was written before the call survive a loss of power. After an error
-   * nobody knows what survives, and another flush does not tell.
+   * Makes all earlier writes durable. After an error it is unknown what survives, even if a later
+   * flush succeeds.
    */
   flush(done: Finished): void;
   /** Closes the file. It is not used again after this. */
@@ -74,7 +73,7 @@ export type Answered<T> = (result: T | DiskError) => void;
 export type DiskErrorCode =
   /** There is no such file. */
   | 'NOT_FOUND'
-  /** There is such a file. */
+  /** The file already exists. */
   | 'EXISTS'
   /** No room is left. */
   | 'NO_SPACE'

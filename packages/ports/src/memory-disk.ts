@@ -30,7 +30,7 @@ export interface MemoryDiskOptions {
   readonly onCall?: (call: DiskCall) => DiskFault | undefined;
 }
 
-/** A part of what a loss of power may take: bytes within one sector, or the change of a name. */
+/** A unit that a power loss may discard: bytes within one sector, or one directory change. */
 export interface Unflushed {
   readonly file: string;
   /** The number of bytes; 1 for a name. */
@@ -149,7 +149,7 @@ export class MemoryDisk implements Disk {
     return Array.from(all, ([content, name]) => [name, content]);
   }
 
-  // Decay
+  // Corruption
 
   /** Inverts one bit, both in what is flushed and in what a process reads. */
   flip(file: string, bit: number): void {
@@ -296,7 +296,7 @@ class Content {
   #liveLength: number;
   #flushed: Uint8Array<ArrayBuffer>;
   unflushed: Part[] = [];
-  /** The number of unflushed parts that no flush makes safe any more, because one has failed. */
+  /** The number of unflushed parts that later flushes skip, because their flush failed. */
   #lost = 0;
 
   constructor(bytes: Uint8Array) {
@@ -349,8 +349,8 @@ class Content {
   }
 
   /**
-   * Fails as Linux does: what was not safe can still be read, and the next flush succeeds without
-   * writing it, unless it has been written again.
+   * Fails a flush as Linux does. The unflushed data stays readable, but later flushes succeed
+   * without writing it unless it is rewritten.
    */
   failFlush(): void {
     this.#lost = this.unflushed.length;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { allowManyListeners } from '../src/index.js';
 
-test('a signal with many listeners is not warned of', async () => {
+test('allowManyListeners suppresses the warning about a listener leak', async () => {
   const warnings: Error[] = [];
   const note = (warning: Error): number => warnings.push(warning);
   process.on('warning', note);
@@ -10,6 +10,6 @@ test('a signal with many listeners is not warned of', async () => {
   for (const signal of [quiet, plain]) for (let count = 0; count < 20; count++) signal.addEventListener('abort', () => {});
   await new Promise((resolve) => setImmediate(resolve));
   process.off('warning', note);
-  // Without the permission there is a warning, or this test would say nothing.
+  // The one warning comes from the plain signal, which is the control.
   expect(warnings).toHaveLength(1);
 });

@@ -12,7 +12,7 @@ test('the same seed gives the same stream, another seed another', () => {
     );
   expect(draw(1)).toEqual(draw(1));
   expect(draw(1)).not.toEqual(draw(2));
-  // Written down, so that a change of the generator, which would change what every seed means, is noticed.
+  // The values are pinned, because a change to the generator changes what every seed means.
   expect(draw(42)).toMatchInlineSnapshot(`
     [
       1959603763,
@@ -24,7 +24,7 @@ test('the same seed gives the same stream, another seed another', () => {
   `);
 });
 
-test('randomBelow stays below and reaches every value evenly', () => {
+test('randomBelow is uniform below its bound', () => {
   const random = new SeededRandom(7);
   const counts = new Array<number>(10).fill(0);
   for (let i = 0; i < 100_000; i++) {
@@ -41,14 +41,14 @@ test('a draw that would favour small results is drawn again', () => {
   expect(randomBelow({ uint32: () => draws.shift() as number }, 3)).toBe(2);
 });
 
-test('oneIn is true that often', () => {
+test('oneIn(n) is true once in n calls on average', () => {
   const random = new SeededRandom(3);
   let hits = 0;
   for (let i = 0; i < 40_000; i++) if (oneIn(random, 4)) hits++;
   expect(Math.abs(hits - 10_000)).toBeLessThan(500);
 });
 
-test('the platform gives 32 bits, and not always the same', () => {
+test('realRandom returns varying unsigned 32-bit integers', () => {
   const draws = new Set(Array.from({ length: 8 }, () => realRandom.uint32()));
   expect(draws.size).toBeGreaterThan(1);
   for (const draw of draws) expect(draw).toBe(draw >>> 0);

@@ -14,7 +14,7 @@ test('deferred tasks run after the current stack, in order, before the next time
   expect(ran).toEqual(['first', 'second', 'third', 'timer']);
 });
 
-test('an endless chain of deferred tasks lets the platform have its turn', async () => {
+test('an endless chain of deferred tasks does not starve the event loop', async () => {
   let go = true;
   let links = 0;
   const link = () => {
@@ -27,7 +27,7 @@ test('an endless chain of deferred tasks lets the platform have its turn', async
   expect(links).toBeGreaterThan(0);
 });
 
-test('many deferred tasks at once are cut into turns, in their order, and so are those that they defer', async () => {
+test('a large batch of deferred tasks runs in order over several turns', async () => {
   const ran: number[] = [];
   let turns = 0;
   const countTurns = (): void => {
@@ -48,7 +48,7 @@ test('many deferred tasks at once are cut into turns, in their order, and so are
   expect(turns).toBeGreaterThan(3);
 });
 
-test('monotonic time ascends and wall time is whole milliseconds of today', () => {
+test('monotonic time never decreases, and wall time is the current time in whole milliseconds', () => {
   const before = realClock.now();
   expect(realClock.now()).toBeGreaterThanOrEqual(before);
   expect(Number.isInteger(realClock.wallNow())).toBe(true);
@@ -63,7 +63,7 @@ describe('fake timers of a test runner', () => {
     vi.resetModules();
   });
 
-  test('whatever was loaded before goes on by the real time', async () => {
+  test('a clock that was loaded earlier keeps using real time', async () => {
     vi.useFakeTimers();
     const wallBefore = realClock.wallNow();
     vi.setSystemTime(0);
@@ -89,7 +89,7 @@ describe('fake timers of a test runner', () => {
     expect(clock.now()).toBeGreaterThan(before);
   });
 
-  test('a timer of more than 2^31 − 1 ms does not fire at once, and can be cancelled in any leg', async () => {
+  test('a timer of more than 2^31 − 1 ms fires on time, and can be cancelled until then', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     // Bound copies hide that they are fakes, so the clock uses them.
     vi.stubGlobal('setTimeout', setTimeout.bind(globalThis));

@@ -2,7 +2,7 @@ import { VirtualClock } from '@quorate/ports';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-test('tasks run in the order of a sorted list of (due, order of setting), and time stands where each is due', () => {
+test('timers fire at their due time, and ties fire in the order in which they were set', () => {
   const delays = fc.array(fc.record({ delayMs: fc.nat(20), cancel: fc.boolean(), child: fc.option(fc.nat(5)) }), { maxLength: 60 });
   fc.assert(
     fc.property(delays, (plan) => {
@@ -30,7 +30,7 @@ test('tasks run in the order of a sorted list of (due, order of setting), and ti
   );
 });
 
-test('deferred tasks run before any timer, in order, those deferred meanwhile last', () => {
+test('deferred tasks run before any timer, in the order in which they were deferred', () => {
   const clock = new VirtualClock();
   const ran: string[] = [];
   clock.setTimer(0, () => ran.push('timer'));
@@ -45,7 +45,7 @@ test('deferred tasks run before any timer, in order, those deferred meanwhile la
   expect(clock.nextDue()).toBeUndefined();
 });
 
-test('advance ends where it was told, and a timer beyond that waits', () => {
+test('advance stops at the given time and leaves later timers pending', () => {
   const clock = new VirtualClock(1_000);
   let fired = false;
   clock.setTimer(10, () => {

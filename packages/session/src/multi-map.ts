@@ -70,9 +70,7 @@ export class MultiMap<K, V> {
   }
 }
 
-/**
- * Two or more values. The class is different from all others, so no value can be mistaken for it.
- */
+/** Two or more values. A private class, so that it cannot be confused with a single value. */
 class Several<V> extends Set<V> {}
 
 function isSeveral<V>(held: V | Several<V> | undefined): held is Several<V> {

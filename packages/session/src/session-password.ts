@@ -32,10 +32,7 @@ export function sessionPassword(sessionId: bigint): Uint8Array {
   return password;
 }
 
-/**
- * Returns true if `password` is that of the session. The time that this takes does not tell where
- * the two differ.
- */
+/** Returns true if `password` is the session's. The comparison takes constant time. */
 export function passwordMatches(sessionId: bigint, password: Uint8Array): boolean {
   if (password.length !== SESSION_PASSWORD_BYTES) return false;
   const expected = sessionPassword(sessionId);

@@ -14,10 +14,7 @@
  */
 import { assert } from '@quorate/protocol';
 
-/**
- * The greatest number of ticks between two looks. If there are more, the caller's process stood
- * still, not the clients.
- */
+/** The maximum number of ticks between calls of `look`. A longer gap means the server stalled. */
 const TICKS_OF_A_STALL = 2;
 
 /**
@@ -31,9 +28,7 @@ export interface TrackedSession<Owner> {
    * The time of the bucket that holds the session. Once the session is closing, no bucket holds it.
    */
   expiresAt: number;
-  /**
-   * True from the decision to close the session until `close`. No touch saves the session any more.
-   */
+  /** True from the decision to close the session until `close`. A touch no longer renews it. */
   closing: boolean;
   owner: Owner | undefined;
 }
@@ -161,8 +156,7 @@ export class SessionTracker<Owner = number> {
   }
 
   /**
-   * Records that the caller is at work now. If it was not for more than two ticks, every session
-   * gets its full timeout again.
+   * Detects a stall of the caller. After more than two ticks without a call, all timeouts restart.
    */
   look(nowMs: number): void {
     if (this.lastLookMs !== undefined && nowMs - this.lastLookMs > TICKS_OF_A_STALL * this.tickMs) this.restart(nowMs);

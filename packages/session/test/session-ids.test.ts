@@ -17,7 +17,7 @@ test.each(FROM_JAVA)('at %s ms the first id of server %s is the one that Java ma
   expect([ids.next(), ids.next(), ids.next()]).toEqual([first, first + 1n, first + 2n]);
 });
 
-test('no id is 0n, which is no session, or the owner of containers', () => {
+test('ids skip the values reserved for "no session" and for containers', () => {
   expect(new SessionIds({ sid: 0, wallMs: 0 }).next()).toBe(1n);
   expect(new SessionIds({ sid: 128, wallMs: 0 }).next()).toBe(-(2n ** 63n) + 1n);
 });

@@ -5,7 +5,7 @@ import { SessionTracker } from '../src/index.js';
 
 const TICK_MS = 100;
 
-/** Sessions by what they are promised: no end before `notBefore`. */
+/** The reference model: a session must not expire before `notBefore`. */
 class TrackerModel {
   sessions = new Map<bigint, { timeoutMs: number; notBefore: number; closing: boolean; owner: number | undefined }>();
 }
@@ -111,7 +111,7 @@ function take(tracker: SessionTracker, model: TrackerModel, { kind, id, timeoutM
 }
 
 describe('the buckets of ExpiryQueue', () => {
-  test('a time is rounded up to the next multiple of the tick, from a multiple by a whole tick', () => {
+  test('an expiry time is rounded up to the next greater multiple of the tick', () => {
     const tracker = new SessionTracker(TICK_MS);
     tracker.open(1n, 400, 0);
     expect(tracker.nextExpiryMs).toBe(500);
@@ -131,7 +131,7 @@ describe('the buckets of ExpiryQueue', () => {
     expect(tracker.expired(5000)).toEqual([]);
   });
 
-  test('after a stall that outlasted every timeout nobody is expired, because the caller restarts first', () => {
+  test('restart gives every session its full timeout after a long stall', () => {
     const tracker = new SessionTracker(TICK_MS);
     for (let id = 1n; id <= 1000n; id++) tracker.open(id, 400, 0);
     tracker.restart(60_000);
@@ -140,7 +140,7 @@ describe('the buckets of ExpiryQueue', () => {
     expect(tracker.expired(60_500)).toHaveLength(1000);
   });
 
-  test('a look that comes more than two ticks after the last one gives everybody the full time again, and no other does', () => {
+  test('look restarts all timeouts only after a stall of more than two ticks', () => {
     for (const [pauseMs, expired] of [
       [2 * TICK_MS, [1n]],
       [2 * TICK_MS + 1, []],

@@ -24,11 +24,11 @@ interface Event {
   readonly path: string;
 }
 
-/** What a table fires, one watcher after the other. */
+/** Flattens firings into one event per watcher. */
 const eachOf = (firings: readonly WatchFiring<string>[]): Event[] =>
   firings.flatMap(({ type, path, watchers }) => watchers.map((watcher) => ({ watcher, type, path })));
 
-/** Watches as a list of triples, searched from end to end: of each table what matches, one after the other. */
+/** The reference model: a list of watches with linear search. */
 class WatchModel {
   watches: ModelWatch[] = [];
 
@@ -66,7 +66,7 @@ class WatchModel {
     return [...tell([...ofData, ...others], EventType.nodeDeleted, path), ...tell(ofChild(parent), EventType.nodeChildrenChanged, parent)];
   }
 
-  /** Each watcher once, in the order of the questions and then of the list; standard watches go. */
+  /** Returns each matching watcher once, ordered by predicate. Removes the standard watches. */
   private take(matches: ((one: ModelWatch) => boolean)[]): string[] {
     const fired = matches.flatMap((match) => this.watches.filter(match));
     this.watches = this.watches.filter((one) => !fired.includes(one) || one.table === 'persistent' || one.table === 'recursive');
@@ -119,7 +119,7 @@ test('a table fires what the model fires, in its order, and forgets what the mod
   );
 });
 
-describe('the firing table of zookeeper.md 1.9', () => {
+describe('the events that a change fires', () => {
   const c = {
     created: EventType.nodeCreated,
     deleted: EventType.nodeDeleted,
@@ -150,7 +150,7 @@ describe('the firing table of zookeeper.md 1.9', () => {
     expect(eachOf(table.trigger(change, '/a/b'))).toEqual([]);
   });
 
-  test('a deletion tells a watcher once, and takes its child watch too', () => {
+  test('a deletion notifies a watcher once, and also removes its child watch', () => {
     const table = new WatchTable<string>();
     table.add('exist', '/a', 'both');
     table.add('child', '/a', 'both');
@@ -178,7 +178,7 @@ describe('the firing table of zookeeper.md 1.9', () => {
     ['recursive', '/a', 'dataChanged', [[c.data, '/a/b']]],
     ['recursive', '/a/b/c', 'dataChanged', []],
     ['recursive', '/a/bc', 'deleted', []],
-  ])('a %s watch on %s, when /a/b is %s, and each time again', (watchKind, watched, change, events) => {
+  ])('a %s watch on %s, each time /a/b is %s', (watchKind, watched, change, events) => {
     const table = new WatchTable<string>();
     table.add(watchKind, watched, 'w');
     for (let time = 0; time < 2; time++)
@@ -186,7 +186,7 @@ describe('the firing table of zookeeper.md 1.9', () => {
     expect(table.watchCount).toBe(1);
   });
 
-  test('a watcher is told once of what several of its watches match, and only standard ones go', () => {
+  test('several matching watches fire one event, and only the standard ones are removed', () => {
     const table = new WatchTable<string>();
     for (const watchKind of KINDS) table.add(watchKind, '/a', 'w');
     table.add('recursive', '/', 'w');
@@ -198,8 +198,8 @@ describe('the firing table of zookeeper.md 1.9', () => {
   });
 });
 
-describe('what a change and a leaving watcher cost, in look-ups of a map', () => {
-  /** Watches of one kind below /other, each by a watcher of its own. */
+describe('the cost in map operations', () => {
+  /** Returns a table with `count` watches below /other, each with its own watcher. */
   function tableWith(kind: WatchKind, count: number): WatchTable<string> {
     const table = new WatchTable<string>();
     for (let i = 0; i < count; i++) table.add(kind, `/other/${i}`, `watcher-${i}`);
@@ -214,7 +214,7 @@ describe('what a change and a leaving watcher cost, in look-ups of a map', () =>
     return count;
   }
 
-  test('recursive watches are found by the ancestors of a path, however many there are', () => {
+  test('finding recursive watches depends on the depth of the path, not on their number', () => {
     const cost = (watches: number, depth: number) => {
       const table = tableWith('recursive', watches);
       return lookUps(() => table.trigger('dataChanged', '/a'.repeat(depth)));
@@ -223,13 +223,16 @@ describe('what a change and a leaving watcher cost, in look-ups of a map', () =>
     expect(cost(10_000, 50) - cost(10_000, 5)).toBe(45);
   });
 
-  test.each<WatchKind>(['data', 'child', 'persistent', 'recursive'])('a watcher leaves at the cost of its own watches: %s', (watchKind) => {
-    const cost = (others: number, own: number) => {
-      const table = tableWith(watchKind, others);
-      for (let i = 0; i < own; i++) table.add(watchKind, `/own/${i}`, 'leaver');
-      return lookUps(() => table.removeWatcher('leaver'));
-    };
-    expect(cost(10_000, 3)).toBe(cost(0, 3));
-    expect(cost(100, 30)).toBeLessThanOrEqual(cost(100, 3) * 10);
-  });
+  test.each<WatchKind>(['data', 'child', 'persistent', 'recursive'])(
+    'removing a watcher depends only on its own watches: %s',
+    (watchKind) => {
+      const cost = (others: number, own: number) => {
+        const table = tableWith(watchKind, others);
+        for (let i = 0; i < own; i++) table.add(watchKind, `/own/${i}`, 'leaver');
+        return lookUps(() => table.removeWatcher('leaver'));
+      };
+      expect(cost(10_000, 3)).toBe(cost(0, 3));
+      expect(cost(100, 30)).toBeLessThanOrEqual(cost(100, 3) * 10);
+    },
+  );
 });

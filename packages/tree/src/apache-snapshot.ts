@@ -31,8 +31,7 @@ export function readApacheTree(reader: JuteReader, store: ZnodeStore): void {
 
 function readZnode(reader: JuteReader, store: ZnodeStore, path: string, lists: ReadonlyMap<bigint, readonly Acl[]>): void {
   const data = reader.buffer();
-  // −1 is the open list. A number without a list belongs to a txn that follows, and the list comes
-  // with that txn.
+  // −1 is the open ACL. An unknown number was assigned by a later txn, whose replay sets the list.
   const acl = lists.get(reader.long()) ?? OPEN_ACL_UNSAFE;
   const { rows } = store;
   const node = placeOf(store, path, data, acl);

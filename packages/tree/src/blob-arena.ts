@@ -75,7 +75,7 @@ export class BlobArena {
   private readonly freeOwn: number[] = [];
   /** The chunk that is being filled. */
   private open = NO_BLOB;
-  // The parts of the blob that `locate` was called for last.
+  // The fields of the blob last passed to `locate`.
   private bytes: Uint8Array = new Uint8Array(0);
   private at = 0;
   private isAscii = true;

@@ -1,12 +1,10 @@
 /**
- * The znode tree of one server (ZooKeeper: `DataTree`): what each txn does to it, and what can be
- * read from it.
+ * A server's znode tree (ZooKeeper: `DataTree`). It applies txns and answers reads.
  *
- * A txn that reaches `apply` cannot fail, because the leader has checked everything when it
- * prepared the txn, against the same tree (ARCHITECTURE.md, decision 7). So a violated precondition
- * is a bug of ours and never an answer. `apply` does exactly what the txn says, and never skips a
- * part that seems to be done already. `replay` does that, for the snapshots of Apache servers,
- * which are not of one moment.
+ * A txn that reaches `apply` cannot fail, because the leader checked it against the same tree when
+ * it prepared it. So a violated precondition is a bug, never an error for the client. `apply` does
+ * exactly what the txn says. Only `replay`, which is for Apache's fuzzy snapshots, skips parts that
+ * are already done.
  */
 import {
   type Acl,
@@ -517,10 +515,9 @@ export class DataTree {
     const parent = this.store.findParent(path);
     assert(parent !== undefined, 'the parent of a created znode exists');
     assert(this.ephemeralOwner(parent) === NO_SESSION, 'an ephemeral has no children');
-    // ZooKeeper moves the parent's cversion and pzxid only forward, because it also replays txns
-    // over fuzzy snapshots. So its cversion stands still when the int32 wraps. Here the txn is
-    // always exactly the next one, because the leader has added one to the very value that stands
-    // here.
+    // ZooKeeper only ever increases the parent's cversion and pzxid, because it also replays txns
+    // over fuzzy snapshots. So its cversion stops at the int32 limit. Here the txn always carries
+    // the next cversion, because the leader computed it from the same value.
     assert(txn.parentCVersion === ((rows.int(parent, Int.cversion) + 1) | 0), 'a creation counts its parent one up');
     const node = this.store.insert(parent, path, txn.data, txn.acl);
     const owner = ownerAfter(txn, clientId);

@@ -1,9 +1,9 @@
 /**
- * The znodes that do not stay for ever, by their owner: the session of an ephemeral, being a
- * container, or a TTL (`DataTree`'s `ephemerals`, `containers` and `ttls`).
+ * An index of ephemeral, container and TTL znodes by owner (`DataTree`'s `ephemerals`, `containers`
+ * and `ttls`). An owner is a session, the container marker or a TTL.
  *
- * Outside of this file an owner is a `bigint` as in `StatPersisted.ephemeralOwner`. A znode only
- * keeps a small number for it. TTLs have such numbers too, because there are few different ones.
+ * Outside this file an owner is a `bigint`, as in `StatPersisted.ephemeralOwner`. A znode stores
+ * only a small number for it. TTLs are numbered too, because few distinct ones occur.
  */
 import { assert, CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol';
 import type { NodeHandle } from './znode-pages.js';

@@ -15,7 +15,7 @@
  */
 import { encodeUtf8 } from '@quorate/protocol';
 
-/** The znode below which the quotas are. */
+/** The root of the quota subtree. */
 export const QUOTA_PATH = '/zookeeper/quota';
 
 const LIMITS = '/zookeeper_limits';
@@ -121,7 +121,7 @@ export function formatQuotaNumbers(numbers: QuotaNumbers): Uint8Array {
   return encodeUtf8(others.length === 0 ? head : [`${head}=`, ...others.map((name) => `${name}=${numbers.get(name)}`)].join(';'));
 }
 
-/** Returns bytes as text. Bytes beyond ASCII become a character that is in no number either. */
+/** Decodes ASCII. Any other byte becomes a character that cannot be parsed as a digit. */
 function asciiOf(data: Uint8Array): string {
   let text = '';
   for (const byte of data) text += byte < 0x80 ? String.fromCharCode(byte) : '\uFFFD';

@@ -1,16 +1,14 @@
 /**
- * Applies txns to a tree in which they may already be done, in whole or in part
- * (`DataTree.processTxn`; ZOOKEEPER-3249).
+ * Applies txns to a tree that may already contain some of their effects (`DataTree.processTxn`;
+ * ZOOKEEPER-3249).
  *
- * Apache ZooKeeper writes a snapshot while it applies txns. So each znode in it is of another
- * moment, and all txns since the first of these moments must be applied again. After the last txn
- * that was made before the snapshot was finished, the tree is the same as on the server that wrote
- * it.
+ * Apache ZooKeeper writes fuzzy snapshots: it keeps applying txns, so each znode is captured at a
+ * different time. All txns since the start of the snapshot must be replayed. Once replay passes the
+ * end of the snapshot, the tree equals the writer's.
  *
- * The znode itself decides whether a txn is about it. If its czxid is greater than the zxid of the
- * txn, it is a later znode with the same path, and the txn does not concern it. The cversion and
- * pzxid of a parent only move forward, as on Apache's servers. So a cversion that has reached 2^31
- * − 1 stands still there.
+ * A txn is skipped for a znode whose czxid is above the txn's zxid, because that is a later znode
+ * with the same path. As on Apache servers, a parent's cversion and pzxid only increase. So a
+ * cversion stops at 2^31 − 1.
  */
 import {
   assert,

@@ -37,7 +37,7 @@ export interface PersistedStat {
 /** A Stat whose fields are to be filled in. */
 export type StatSlot = { -readonly [Field in keyof PersistedStat]: PersistedStat[Field] };
 
-/** Returns an empty one. */
+/** Returns a blank Stat. */
 export function statSlot(): StatSlot {
   return { czxid: 0, mzxid: 0, pzxid: 0, ctime: 0, mtime: 0, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n };
 }
@@ -92,7 +92,7 @@ function highOf(value: number): number {
   return Math.floor(value / 0x1_0000_0000) | 0;
 }
 
-/** Nearly every znode has no owner, and bigints are slow. So 0n has a path of its own. */
+/** Fast path: nearly every znode has no owner, and bigints are slow. */
 function crc32OfOwner(remainder: number, owner: bigint): number {
   if (owner === 0n) return crc32OfInts(remainder, 0, 0);
   return crc32OfInts(remainder, Number(BigInt.asIntN(32, owner >> 32n)), Number(BigInt.asIntN(32, owner)));

@@ -3,10 +3,7 @@ import type { OpResult, Stat } from '@quorate/protocol';
 /** The kind of a change of a znode, for watches. */
 export type ChangeType = 'created' | 'deleted' | 'dataChanged';
 
-/**
- * Is called directly after each change, in the order in which a txn makes them. It must not apply a
- * txn.
- */
+/** Called right after each change, in the order of the txn. It must not apply a txn. */
 export type ChangeListener = (type: ChangeType, path: string) => void;
 
 /** The result of a txn, from which the reply to its request is made. */

@@ -13,7 +13,7 @@ import { EphemeralIndex, NO_OWNER, type Owned } from './ephemeral-index.js';
 import { type NameHash, nameHash } from './name-hash.js';
 import { Int, NO_NODE, type NodeHandle, ROOT, ZnodePages } from './znode-pages.js';
 
-/** The number of names in the lists of children that are kept for the next reader. */
+/** The maximum total number of names in the cached lists of children. */
 const LISTED_NAMES_MAX = 64 * 1024;
 
 /** Options for the layout of a store. They have no visible effect. */
@@ -176,8 +176,8 @@ export class ZnodeStore {
   }
 
   setAcl(node: NodeHandle, acl: readonly Acl[]): void {
-    // The new list is acquired first. Otherwise a list that only this znode uses would be dropped
-    // in between if it stays the same.
+    // Acquire before releasing. Otherwise an unchanged list that only this znode uses would be
+    // dropped.
     const number = this.acls.acquire(acl);
     this.acls.release(this.rows.int(node, Int.acl));
     this.rows.setInt(node, Int.acl, number);
@@ -260,7 +260,7 @@ interface NewChild {
   readonly acl: readonly Acl[];
 }
 
-/** Returns true if each surrogate of a text has its partner, from `start` on. */
+/** Returns true if the text has no lone surrogate from `start` on. */
 function isWellFormed(text: string, start: number): boolean {
   for (let at = start; at < text.length; at++) {
     const unit = text.charCodeAt(at);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BlobArena, NO_BLOB } from '../src/blob-arena.js';
 
-/** Sizes of every magnitude: as many below ten as between ten thousand and a hundred thousand. */
+/** Sizes up to 128 KiB, spread evenly over the orders of magnitude. */
 const size = fc.integer({ min: 0, max: 17 }).chain((bits) => fc.nat((1 << bits) - 1));
 
 const step = fc.oneof(
@@ -16,7 +16,7 @@ test.each([
   [128, undefined],
   [4096, 2],
   [128, 1],
-])('blobs of every size are what was written, in chunks of %s bytes, at most %s of them', (chunkBytes, chunksMax) => {
+])('blobs of every size read back unchanged (chunkBytes %s, chunksMax %s)', (chunkBytes, chunksMax) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const places = new Map<number, number>();

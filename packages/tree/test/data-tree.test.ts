@@ -5,7 +5,7 @@ import { BUILT_IN, writeSnapshot } from './snapshot-writer.js';
 
 const SESSION = 0x1234n;
 
-/** A tree and the zxid of its next txn. */
+/** A tree that assigns zxids to the txns applied to it. */
 class Bench {
   tree = new DataTree();
   changes: string[] = [];
@@ -58,7 +58,7 @@ describe('a fresh tree', () => {
   });
 });
 
-describe('a precondition that prepare should have seen is an InvariantError', () => {
+describe('a txn that prepare should have refused is an InvariantError', () => {
   const bench = new Bench();
   bench.create('/a');
   bench.create('/a/e', { ephemeral: true });
@@ -111,7 +111,7 @@ test('a listener sees the tree as it is directly after each change of a multi', 
   expect(seen).toEqual([5, 6, 5]);
 });
 
-test('rows and lists are used again: creating and deleting for long does not grow the tree', () => {
+test('rows and ACL lists are reused, so repeated creates and deletes do not grow the tree', () => {
   const bench = new Bench();
   for (let round = 0; round < 5000; round++) {
     bench.create(`/n${round}`, { ephemeral: round % 2 === 0, acl: [{ perms: 31, id: { scheme: 'digest', id: `u${round}:x` } }] });
@@ -125,7 +125,7 @@ test('rows and lists are used again: creating and deleting for long does not gro
   expect(bench.tree.serialize().length).toBe(DataTree.deserialize(bench.tree.serialize()).serialize().length);
 });
 
-test('an operation after the failed one of a multi has −2, also where the leader left it as it was', () => {
+test('operations after the failed one in a multi report −2, even if the leader did not rewrite them', () => {
   const bench = new Bench();
   const create = bench.creation('/a');
   const result = bench.apply({ type: OpCode.multi, txns: [create, { type: OpCode.error, err: -101 }, create] });

@@ -1,4 +1,4 @@
-/** The digest of a tree from scratch: every znode's bytes in one array, the checksum of zlib, and a bigint for the sum. */
+/** A reference implementation of the tree digest, using zlib's CRC-32 and a bigint sum. */
 import { crc32 } from 'node:zlib';
 import type { TxnDigest } from '@quorate/protocol';
 

@@ -6,7 +6,7 @@ import type { NodeHandle } from '../src/znode-pages.js';
 
 const digest = (scheme: string, id: string): Acl[] => [{ perms: 3, id: { scheme, id } }];
 
-test('a list is kept once, goes with its last user, and its number is used again', () => {
+test('an ACL list is stored once, is dropped with its last user, and its number is reused', () => {
   const cache = new AclCache();
   const first = cache.acquire(digest('digest', 'a'));
   expect(cache.acquire(digest('digest', 'a'))).toBe(first);
@@ -19,20 +19,20 @@ test('a list is kept once, goes with its last user, and its number is used again
   expect(cache.snapshot().filter((acl) => acl !== undefined)).toHaveLength(cache.size);
 });
 
-test('OPEN_ACL_UNSAFE is always there, whoever made the list', () => {
+test('any list equal to OPEN_ACL_UNSAFE maps to the permanent entry', () => {
   const cache = new AclCache();
   expect(cache.acquire([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }])).toBe(OPEN_ACL);
   cache.release(OPEN_ACL);
   expect(cache.get(OPEN_ACL)).toEqual(OPEN_ACL_UNSAFE);
 });
 
-test('lists whose parts run together are told apart', () => {
+test('lists whose fields concatenate to the same text stay distinct', () => {
   const cache = new AclCache();
   const lists = [digest('a', 'b0,'), digest('a3,b', ''), [...digest('a', ''), ...digest('', 'a')], digest('a', '3,0,1,a'), []];
   expect(new Set(lists.map((list) => cache.acquire(list))).size).toBe(lists.length);
 });
 
-test('a list that its maker changes afterwards stays as it was', () => {
+test('a cached list is not affected if the caller modifies the original', () => {
   const cache = new AclCache();
   const list = digest('digest', 'a');
   const number = cache.acquire(list);
@@ -40,7 +40,7 @@ test('a list that its maker changes afterwards stays as it was', () => {
   expect(cache.get(number)).toEqual(digest('digest', 'a'));
 });
 
-test('a session goes with its last ephemeral, and its number is used again', () => {
+test('a session is dropped with its last ephemeral, and its number is reused', () => {
   const index = new EphemeralIndex();
   const number = index.add(-5n, 7 as NodeHandle);
   expect(index.add(-5n, 8 as NodeHandle)).toBe(number);

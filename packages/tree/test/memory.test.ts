@@ -11,7 +11,7 @@ const DATA = new Uint8Array(100);
 setFlagsFromString('--expose_gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** What lives, in bytes. */
+/** Returns the live memory in bytes. */
 function held(): number {
   collect();
   collect();
@@ -40,7 +40,7 @@ function setAll(tree: DataTree, version: number): void {
   }
 }
 
-test('a znode with 100 B of data takes half of what it takes in ZooKeeper, and not much more after many changes', () => {
+test("a znode with 100 B of data needs half of ZooKeeper's memory, and little more after many changes", () => {
   filled();
   const before = held();
   const tree = filled();
@@ -51,7 +51,7 @@ test('a znode with 100 B of data takes half of what it takes in ZooKeeper, and n
   expect((held() - before) / COUNT).toBeLessThan(100);
 }, 180_000);
 
-test('a snapshot that nobody wants any more keeps nothing', () => {
+test('an abandoned snapshot retains no memory', () => {
   const tree = filled();
   setAll(tree, 1);
   const before = held();

@@ -28,7 +28,7 @@ test.each<[string, Record<string, bigint> | undefined]>([
   expect(parsed && Object.fromEntries(parsed)).toEqual(numbers);
 });
 
-test('stats keep what else they say, in order of name', () => {
+test('updated stats keep their other fields, sorted by name', () => {
   const after = (content: string) => textOf(statsAfter(bytes(content), { count: 1, bytes: -4 }));
   expect(after('count=5,bytes=9')).toBe('count=6,bytes=5');
   expect(after('count=100,bytes=-1;x=+5,y=-3;byteHardLimit=7')).toBe('count=101,bytes=-5=;byteHardLimit=7;x=5;y=-3');
@@ -46,7 +46,7 @@ test('a path counts in the deepest quota at or above it', () => {
   expect(['/a/b/c', '/a/b/c/d/e'].map(over)).toEqual(['/a/b/c', '/a/b/c']);
 });
 
-/** A tree under one txn after the other; what is created has as many children before it as it says. */
+/** A tree that fills in the zxid and parentCVersion of its txns. */
 class Bench {
   tree = new DataTree();
   #counts = new Map<string, number>();
@@ -71,8 +71,8 @@ class Bench {
 const STATS = '/zookeeper/quota/a/zookeeper_stats';
 const LIMITS = '/zookeeper/quota/a/zookeeper_limits';
 
-/** What Apache ZooKeeper 3.8.0 showed, step by step. */
-test('stats are counted when they are created, and go along with what is below their quota', () => {
+/** The expected values were observed on Apache ZooKeeper 3.8.0. */
+test('stats are computed when their znode is created, and then track the subtree', () => {
   const bench = new Bench();
   bench.create('/a', 'xx');
   bench.create('/a/b', 'yyy');
@@ -97,7 +97,7 @@ test('stats are counted when they are created, and go along with what is below t
   expect(bench.data(STATS)).toBe('count=4,bytes=5');
 });
 
-test('stats of what is not there yet, of a quota on /zookeeper, and directly below /zookeeper/quota', () => {
+test('stats for a missing path, for /zookeeper, and directly below /zookeeper/quota', () => {
   const bench = new Bench();
   bench.create('/zookeeper/quota/z', null);
   bench.create('/zookeeper/quota/z/zookeeper_stats', 'x');
@@ -106,7 +106,8 @@ test('stats of what is not there yet, of a quota on /zookeeper, and directly bel
   bench.create('/zookeeper/quota/zookeeper', null);
   bench.create('/zookeeper/quota/zookeeper/zookeeper_limits', null);
   bench.create(own, 'abc');
-  // Eight znodes, itself among them, whose data were counted, and then it is created below the quota that it belongs to.
+  // The initial count finds eight znodes, including the stats znode. Its creation then counts once
+  // more, because it lies below its own quota.
   expect(bench.data(own)).toBe('count=9,bytes=21');
   bench.create('/zookeeper/quota/zookeeper_limits', null);
   bench.create('/zookeeper/quota/zookeeper_stats', 'mine');

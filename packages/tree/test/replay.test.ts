@@ -1,4 +1,4 @@
-/** A snapshot as Apache writes it, while txns are applied: replay makes of it the tree that never stopped. */
+/** Replaying the log over a fuzzy Apache snapshot must yield the original tree. */
 import {
   type Acl,
   JuteReader,
@@ -23,7 +23,7 @@ interface Logged {
   readonly txn: Txn;
 }
 
-/** The txns that these steps come to, in order. */
+/** Returns the txns that these steps produce, in order. */
 function txnsOf(history: readonly Step[]): Logged[] {
   const model = new TreeModel();
   const log: Logged[] = [];
@@ -39,7 +39,7 @@ function txnsOf(history: readonly Step[]): Logged[] {
   return log;
 }
 
-/** Writes the tree as Apache does: each znode as it is when its turn comes, its children as they are then. `pass` lets time pass in between. */
+/** Writes a fuzzy snapshot, as Apache does. `pass` runs between znodes and may apply txns. */
 function writeWhileChanging(tree: DataTree, pass: () => void): Uint8Array {
   const writer = new JuteWriter();
   const lists = new Map<readonly Acl[], bigint>();
@@ -78,7 +78,7 @@ function* pathsOf(tree: DataTree, path = '/'): Generator<string> {
   for (const name of tree.children(tree.find(path) as never)) yield* pathsOf(tree, joinPath(path, name));
 }
 
-/** All that can be seen of a tree. */
+/** Returns the observable state of a tree. */
 function look(tree: DataTree) {
   const znodes = [...pathsOf(tree)].sort().map((path) => {
     const node = tree.find(path) as never;
@@ -87,7 +87,7 @@ function look(tree: DataTree) {
   return { znodes, digest: { ...tree.digest }, ephemerals: SESSIONS.map((session) => tree.ephemeralsOf(session).sort()) };
 }
 
-test('a tree that changed while it was written becomes the tree that it was written of', () => {
+test('replay over a fuzzy snapshot yields the original tree', () => {
   const pace = fc.array(fc.nat(4), { minLength: 1, maxLength: 12 });
   fc.assert(
     fc.property(steps, steps, steps, pace, (before, during, after, paces) => {
@@ -123,7 +123,7 @@ const create = (path: string, parentCVersion: number): Txn => ({
 
 const headerOf = (zxid: number, type: number): TxnHeader => ({ clientId: 1n, cxid: 1, zxid: zxid as Zxid, time: zxid, type });
 
-test('a txn is not about a znode that has come in the place of an earlier one', () => {
+test('a replayed txn does not affect a later znode with the same path', () => {
   const log: readonly Txn[] = [
     create('/a', 1),
     { type: OpCode.setACL, path: '/a', acl: [], version: 1 },
@@ -138,7 +138,7 @@ test('a txn is not about a znode that has come in the place of an earlier one', 
     if (txn !== undefined) tree.apply(headerOf(++zxid, txn.type), txn, () => {});
   };
   applyNext();
-  // The root is written as it was before all that, its child as it is after.
+  // The root is written before the remaining txns are applied, and its child after them.
   const bytes = writeWhileChanging(tree, () => {
     while (zxid < log.length) applyNext();
   });
@@ -149,7 +149,7 @@ test('a txn is not about a znode that has come in the place of an earlier one', 
   expect(look(read)).toEqual(look(tree));
 });
 
-test('the parts of a multi are replayed one by one, and those of one that failed not at all', () => {
+test('a multi is replayed operation by operation, and a failed multi is skipped', () => {
   const tree = new DataTree();
   tree.apply(headerOf(1, OpCode.create), create('/a', 1), () => {});
   const multi: Txn = {

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RowPages } from '../src/row-pages.js';
 
-/** Into the second page. */
+/** Enough rows to reach the second page. */
 const ROWS = 1_100;
 
-test('rows keep their numbers as the first page grows and others follow, and what was frozen keeps its own', () => {
+test('rows keep their values as pages grow, and frozen rows do not see later writes', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: ROWS }), (frozenAt) => {
       const rows = new RowPages({ longs: 1, ints: 2 });

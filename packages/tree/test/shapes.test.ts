@@ -7,11 +7,11 @@ import { BUILT_IN, writeSnapshot } from './snapshot-writer.js';
 
 const DEPTH = 500_000;
 
-test('a path of a million characters in half a million components is found, extended, cut, counted, written and read', () => {
+test('every operation works on a path with half a million components', () => {
   const chain = Array.from({ length: DEPTH }, (_, index) => ({ depth: index + 1, name: 'd' }));
   const bytes = writeSnapshot({ znodes: [...BUILT_IN, ...chain] });
   const tree = DataTree.deserialize(bytes);
-  // Versions and what follows the znodes apart.
+  // Ignore the format version and the trailing digest.
   expect(Buffer.compare(tree.serialize().subarray(4, bytes.length), bytes.subarray(4))).toBe(0);
   const deepest = '/d'.repeat(DEPTH);
   const apply = applier(tree);
@@ -24,7 +24,7 @@ test('a path of a million characters in half a million components is found, exte
   expect(tree.childCount(tree.find(deepest) as NodeHandle)).toBe(0);
 }, 180_000);
 
-test('children of one parent by the hundred thousand keep their order while others come and go anywhere among them', () => {
+test('100,000 children keep their order through scattered deletes and further creates', () => {
   const count = 100_000;
   const tree = new DataTree();
   const apply = applier(tree);
@@ -36,7 +36,7 @@ test('children of one parent by the hundred thousand keep their order while othe
   expect(tree.children(tree.find('/') as NodeHandle).join()).toBe(expected.join());
 }, 30_000);
 
-test('a list of children that was read stays as it was when they change', () => {
+test('a returned list of children is not affected by later changes', () => {
   const tree = new DataTree();
   const apply = applier(tree);
   const root = tree.find('/') as NodeHandle;
@@ -48,7 +48,7 @@ test('a list of children that was read stays as it was when they change', () => 
   expect(read).toEqual([['zookeeper'], ['zookeeper', 'a'], ['zookeeper', 'a'], ['zookeeper']]);
 });
 
-test('a parent that is gone is not found any more, though another znode has its place', () => {
+test('a deleted parent is not found after another znode reuses its handle', () => {
   const store = new ZnodeStore(OPEN_ACL_UNSAFE);
   const root = store.find('/') as NodeHandle;
   const insert = (parent: NodeHandle, path: string): NodeHandle => store.insert(parent, path, null, OPEN_ACL_UNSAFE);
@@ -61,22 +61,25 @@ test('a parent that is gone is not found any more, though another znode has its 
   expect(store.find('/a/x')).toBeUndefined();
 });
 
-test.each(['\ud83d', '\ude00', 'a\ude00\ud83d', '\ud83d\ud83d\ude00'])('a surrogate without its partner names no znode: %j', (name) => {
-  const tree = new DataTree();
-  // Prepare answers BAD_ARGUMENTS: ZooKeeper's rules for a path forbid every surrogate.
-  expect(() => applier(tree)(creation(`/${name}`, 1))).toThrow(InvariantError);
-  applier(tree)(creation('/?', 1));
-  expect(tree.find(`/${name}`)).toBeUndefined();
-});
+test.each(['\ud83d', '\ude00', 'a\ude00\ud83d', '\ud83d\ud83d\ude00'])(
+  'a name with a lone surrogate can be neither created nor found: %j',
+  (name) => {
+    const tree = new DataTree();
+    // Prepare answers BAD_ARGUMENTS: ZooKeeper's rules for a path forbid every surrogate.
+    expect(() => applier(tree)(creation(`/${name}`, 1))).toThrow(InvariantError);
+    applier(tree)(creation('/?', 1));
+    expect(tree.find(`/${name}`)).toBeUndefined();
+  },
+);
 
 test.each(['', 'a', 'a/b', '//', '/zookeeper/', '//zookeeper', '/zookeeper//quota', '/zookeeper/quota/'])(
-  '%j is the path of no znode',
+  'the malformed path %j is not found',
   (path) => {
     expect(new DataTree().find(path)).toBeUndefined();
   },
 );
 
-test('names in a row hash as if by chance, and under another key differently', () => {
+test('sequential names hash uniformly, and differently under another key', () => {
   const count = 1 << 16;
   const [one, other] = [nameHash(1), nameHash(2 ** 40)];
   const seen = new Set<number>();
@@ -89,7 +92,8 @@ test('names in a row hash as if by chance, and under another key differently', (
     buckets[hash & 63] = (buckets[hash & 63] as number) + 1;
     if ((hash & 63) === (other(7, name, 0, name.length) & 63)) same++;
   }
-  // By chance half a pair falls together; a bucket has 1,024 with a deviation of 32, and so have those that stay in theirs.
+  // A random hash gives 0.5 collisions on average, and 1,024 names per bucket with a standard
+  // deviation of 32. The same figures apply to the names that keep their bucket under another key.
   expect(seen.size).toBeGreaterThan(count - 8);
   for (const found of [...buckets, same]) expect(Math.abs(found - 1024)).toBeLessThan(32 * 6);
   expect(one(7, 'ab', 0, 2)).not.toBe(one(8, 'ab', 0, 2));

@@ -7,7 +7,7 @@ import { TIGHT } from './layout.js';
 import { TreeModel } from './tree-model.js';
 import { type At, attempt, SESSIONS, type Step, steps } from './txn-generator.js';
 
-/** A tree that takes the single steps of the generator. */
+/** A tree that applies the generator's single-txn steps. */
 class Machine {
   readonly tree = new DataTree(TIGHT);
   private readonly model = new TreeModel();
@@ -24,14 +24,14 @@ class Machine {
   }
 }
 
-test('pieces that are taken while txns are applied are the snapshot of the tree as it was at the beginning', () => {
+test('a snapshot shows the tree as of its start, although txns are applied between its pieces', () => {
   const pace = fc.array(fc.nat(3), { minLength: 1, maxLength: 8 });
   const pieceBytes = fc.integer({ min: 1, max: 300 });
   fc.assert(
     fc.property(steps, steps, fc.array(fc.record({ pace, pieceBytes }), { minLength: 1, maxLength: 3 }), (before, during, snapshots) => {
       const machine = new Machine();
       for (const step of before) machine.take(step);
-      // Each begins a third of the way later than the one before it, so that several run at once.
+      // The snapshots start a third of the run apart, so that they overlap.
       const begun: { expected: Uint8Array; pieces: Generator<Uint8Array>; got: number[]; pace: number[]; max: number }[] = [];
       during.forEach((step, index) => {
         const next = snapshots[begun.length];
@@ -65,7 +65,7 @@ function takePiece({ pieces, got, max }: { pieces: Generator<Uint8Array>; got: n
   return true;
 }
 
-test('data that were handed out stay what they are when the znode gets others, goes, and its chunk is emptied', () => {
+test('returned data stay unchanged through setData, delete and the compaction of their chunk', () => {
   const tree = new DataTree(TIGHT);
   const apply = applier(tree);
   const create = (path: string, cversion: number, data: Uint8Array): void =>
@@ -85,7 +85,7 @@ test('data that were handed out stay what they are when the znode gets others, g
   for (const { view, copy } of views) expect(view).toEqual(copy);
 });
 
-test('one owner of many, and many lists, are as they were when they change while they are written', () => {
+test('a snapshot keeps the ephemerals and ACL lists that are removed while it is written', () => {
   const tree = new DataTree();
   const apply = applier(tree);
   const ephemerals = Array.from({ length: 50 }, (_, index) => `/e${index}`);

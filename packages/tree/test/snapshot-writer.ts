@@ -1,4 +1,4 @@
-/** The format of a snapshot written down a second time, so that a test can write one that no tree would. */
+/** An independent snapshot encoder, with which tests can write invalid snapshots. */
 import { type Acl, JuteWriter, OPEN_ACL_UNSAFE, writeAclList, type Zxid } from '@quorate/protocol';
 
 export interface SnapshotZnode {

@@ -10,10 +10,10 @@ import { type ModelZnode, TreeModel } from './tree-model.js';
 import { type At, attempt, type Expected, SESSIONS, type Step, steps } from './txn-generator.js';
 
 test.each([
-  ['as it is shipped', {}],
-  ['where hashes fall together and chunks are small', TIGHT],
+  ['with the default layout', {}],
+  ['with hash collisions and small chunks', TIGHT],
 ])(
-  'a tree %s does what the model does, through any txns, multis, closed sessions and reloads',
+  'a tree %s matches the model through random txns, multis, closed sessions and reloads',
   (_, layout) => {
     fc.assert(
       fc.property(steps, (sequence) => {
@@ -141,7 +141,7 @@ function seenInModel(model: TreeModel, path: string): unknown {
   return [path, model.stat(path), textOf(data), acl, children, counts];
 }
 
-/** Data as a text, which is compared at once and not byte by byte. */
+/** Converts data to a string, which is much faster to compare than an array. */
 function textOf(data: ArrayLike<number> | null): string | null {
   return data === null ? null : Buffer.from(data).toString('latin1');
 }

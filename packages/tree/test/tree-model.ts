@@ -1,5 +1,6 @@
 /**
- * The tree as simply as it can be said: a map from path to a plain record, every counter counted on its own. It applies what it is asked to and checks nothing.
+ * The reference model of the tree: a map from path to a plain record, with every counter stored
+ * separately. It checks no preconditions.
  */
 import { type Acl, OPEN_ACL_UNSAFE, READ_ACL_UNSAFE, type Stat, type Zxid } from '@quorate/protocol';
 
@@ -101,7 +102,7 @@ export class TreeModel {
     return this.ephemerals.filter((ephemeral) => ephemeral.session === session).map((ephemeral) => ephemeral.path);
   }
 
-  /** Below a path, at any depth. */
+  /** Returns the number of descendants of a path. */
   countBelow(path: string): number {
     return [...this.znodes.keys()].filter((other) => other !== '/' && other.startsWith(path === '/' ? '/' : `${path}/`)).length;
   }

@@ -35,7 +35,7 @@ test('ephemerals come back in order of creation, which is not the order of the t
   expect(DataTree.deserialize(tree.serialize()).ephemeralsOf(9n)).toEqual(['/b/1', '/a/2']);
 });
 
-test('a tree and its copy write the same bytes, whatever lists the tree has had before and both get after', () => {
+test('a tree and its reloaded copy serialize alike, whatever ACL lists were dropped earlier', () => {
   const restricted = (path: string, id: string, parentCVersion: number): Txn =>
     ({ ...creation(path, { parentCVersion }), acl: [{ perms: 1, id: { scheme: 'digest', id } }] }) as Txn;
   const tree = new DataTree();
@@ -51,7 +51,7 @@ test('a tree and its copy write the same bytes, whatever lists the tree has had 
   expect(copy.serialize()).toEqual(tree.serialize());
 });
 
-test('a snapshot is what the tree was, whatever the tree becomes', () => {
+test('serialized bytes are not affected by later txns', () => {
   const tree = new DataTree();
   apply(tree, creation('/a', { parentCVersion: 1 }));
   const bytes = tree.serialize();
@@ -67,7 +67,7 @@ test('a snapshot cut short or made longer is a ProtocolError', () => {
   expectProtocolError(Uint8Array.of(...bytes, 0));
 });
 
-test('a snapshot that is well written is read', () => {
+test('a well-formed snapshot is accepted', () => {
   const znodes = [...BUILT_IN, { depth: 1, name: 'e' }, { depth: 1, name: 'f' }];
   const tree = read(writeSnapshot({ znodes, ephemerals: [{ session: 5n, positions: [5, 4] }] }));
   expect(tree?.ephemeralsOf(5n)).toEqual(['/f', '/e']);
@@ -105,19 +105,19 @@ test.each<[string, Snapshot]>([
   expectProtocolError(writeSnapshot(snapshot));
 });
 
-test('a snapshot of another tree than its digest says is a ProtocolError', () => {
+test('a snapshot that does not match its digest is a ProtocolError', () => {
   const bytes = example();
   const data = bytes.findIndex((byte, at) => byte === 1 && bytes[at + 1] === 2 && bytes[at + 2] === 3);
   bytes[data] = 7;
   expectProtocolError(bytes);
-  // Without a digest, or where none is kept, nobody can tell.
+  // With digests disabled, the change goes unnoticed.
   expect(DataTree.deserialize(bytes, { digest: false }).nodeCount).toBe(8);
   expect(DataTree.deserialize(bytes, { digest: false }).digest).toBeUndefined();
   expect(read(DataTree.deserialize(bytes, { digest: false }).serialize())?.digest).toBeDefined();
 });
 
 test('any bytes give a tree or a ProtocolError, and a tree that was read can be written and read again', () => {
-  // A digest would refuse nearly all.
+  // Omit the digest, which would reject nearly every mutation.
   const bytes = DataTree.deserialize(example(), { digest: false }).serialize();
   const damage = fc.array(fc.tuple(fc.nat(bytes.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 });
   fc.assert(
@@ -149,7 +149,7 @@ function apply(tree: DataTree, txn: Txn): void {
   tree.apply({ clientId: 9n, cxid: 1, zxid: (tree.lastZxid + 1) as Zxid, time: 1, type: txn.type }, txn, () => {});
 }
 
-/** The tree of the bytes; undefined where they are answered by a ProtocolError. */
+/** Deserializes a tree. Returns undefined on a ProtocolError. */
 function read(bytes: Uint8Array): DataTree | undefined {
   try {
     return DataTree.deserialize(bytes);

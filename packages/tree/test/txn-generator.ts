@@ -1,13 +1,11 @@
-/**
- * Random txns, as a prepare would let them pass: fast-check draws what to attempt, and the model decides what that comes to.
- */
+/** Generates valid random txns. fast-check draws an attempt, and the model turns it into a txn. */
 import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, OpCode, type OpResult, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol';
 import fc from 'fast-check';
 import type { TreeModel } from './tree-model.js';
 
 export const SESSIONS = [0x1000_0000_0000_0001n, 2n, -3n] as const;
 
-/** Names that trip maps made of objects, names whose UTF-8 is another name read byte by byte, one that is longer than a chunk of a test, and others. */
+/** Awkward names: Object's properties, UTF-8 misread as Latin-1, and one longer than a chunk. */
 const NAMES = ['a', 'b', '__proto__', 'constructor', 'zookeeper', 'été', 'Ã©tÃ©', '漢', '\u{1f600}', 'x'.repeat(150), 'n0000000000'];
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL_UNSAFE,
@@ -19,7 +17,7 @@ const ACLS: readonly (readonly Acl[])[] = [
   [{ perms: 31, id: { scheme: 'digest', id: 'a:' } }],
 ];
 
-/** What to attempt; numbers choose among what there is. */
+/** An operation to attempt. Its numbers select among the existing znodes, names and so on. */
 export interface Attempt {
   readonly kind:
     | 'create'
@@ -47,7 +45,7 @@ export type Step =
   | { readonly kind: 'multi'; readonly attempts: readonly Attempt[]; readonly failure: 'none' | 'ours' | 'apache' }
   | { readonly kind: 'reload' };
 
-/** Of every magnitude up to 32 KiB: a shared chunk holds what is up to half as long, and gives a chunk of its own to what is longer. */
+/** Data of every order of magnitude up to 32 KiB. Above 16 KiB, a blob gets its own array. */
 const LONG_DATA = fc
   .integer({ min: 4, max: 15 })
   .chain((bits) => fc.integer({ min: 1 << (bits - 1), max: 1 << bits }))
@@ -97,14 +95,14 @@ export const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 60, size: 'max' },
 );
 
-/** When and for whom a txn is. */
+/** The zxid, time and session of a txn. */
 export interface At {
   readonly zxid: number;
   readonly time: number;
   readonly session: bigint;
 }
 
-/** A txn, what the model says comes of it, and what the model says changes. The model has applied it. */
+/** A txn that the model has applied, with its expected result and changes. */
 export interface Expected {
   readonly txn: Txn;
   readonly result: OpResult | { readonly err: number };
@@ -112,7 +110,7 @@ export interface Expected {
   readonly changes: readonly (readonly [string, string])[];
 }
 
-/** Applies the attempt to the model; undefined where a prepare would refuse it. */
+/** Applies an attempt to the model. Returns undefined if prepare would refuse it. */
 export function attempt(model: TreeModel, { kind, node, name, data, acl: aclIndex, session }: Attempt, at: At): Expected | undefined {
   const paths = [...model.znodes.keys()];
   const path = paths[node % paths.length] as string;
@@ -136,7 +134,7 @@ export function attempt(model: TreeModel, { kind, node, name, data, acl: aclInde
     case 'ttl': {
       const child = `${path === '/' ? '' : path}/${NAMES[name]}`;
       if (model.znodes.has(child) || model.get(path).owner !== 0n) return undefined;
-      // Few TTLs, so that znodes share them, the longest among them.
+      // Use only a few TTLs, including the maximum, so that znodes share them.
       const ttl = session === 0 ? 2 ** 40 - 1 : session;
       model.create(child, data, acl, 0n, at, kind === 'ttl' ? ttl : 'container');
       const made = { path: child, data: bytes, acl, parentCVersion: model.get(path).creations };

@@ -98,16 +98,16 @@ export function checkConfig({ voters, observers = [], groups, neverLead = [] }: 
   const seen = new Set<Sid>();
   for (const sid of [...voters, ...observers]) {
     if (!Number.isInteger(sid) || sid < 1 || sid > 254) throw new RangeError(`a sid is a whole number from 1 to 254, not ${sid}`);
-    if (seen.has(sid)) throw new RangeError(`server ${sid} is named twice: it is a voter or an observer, once`);
+    if (seen.has(sid)) throw new RangeError(`server ${sid} is named twice: list it once, as a voter or an observer`);
     seen.add(sid);
   }
-  for (const sid of neverLead) if (!voters.includes(sid)) throw new RangeError(`server ${sid} is to follow for ever and is no voter`);
+  for (const sid of neverLead) if (!voters.includes(sid)) throw new RangeError(`server ${sid} is in neverLead, but is not a voter`);
   if (groups === undefined) return;
   const grouped = new Set<Sid>();
   let weightOfAll = 0;
   for (const { weights } of groups) {
     for (const [sid, weight] of weights) {
-      if (!voters.includes(sid)) throw new RangeError(`server ${sid} is in a group and is no voter`);
+      if (!voters.includes(sid)) throw new RangeError(`server ${sid} is in a group, but is not a voter`);
       if (grouped.has(sid)) throw new RangeError(`server ${sid} is in two groups`);
       if (!Number.isInteger(weight) || weight < 0)
         throw new RangeError(`the weight of server ${sid} is a whole number from 0, not ${weight}`);
@@ -116,5 +116,5 @@ export function checkConfig({ voters, observers = [], groups, neverLead = [] }: 
     }
   }
   for (const sid of voters) if (!grouped.has(sid)) throw new RangeError(`server ${sid} votes and is in no group`);
-  if (weightOfAll === 0) throw new RangeError('some voter has a weight: nobody could be elected');
+  if (weightOfAll === 0) throw new RangeError('at least one voter needs a weight above 0, or nobody can be elected');
 }

@@ -105,8 +105,8 @@ export class Log {
       return [run];
     const from = this.#countThrough(after);
     const to = this.#countThrough(through);
-    assert(from !== -1, 'entries are asked for from a known place');
-    assert(to !== -1, 'entries are asked for up to a known place');
+    assert(from !== -1, 'the log contains the start of the range');
+    assert(to !== -1, 'the log contains the end of the range');
     const last = this.#spans[this.#spans.length - 1];
     // Fast path: callers nearly always want the last few entries of the current epoch.
     if (last !== undefined && from >= last.index && from < to)
@@ -128,7 +128,7 @@ export class Log {
   reach(after: Zxid, through: Zxid, bytesMax: number): Zxid {
     const from = this.#countThrough(after);
     const to = this.#countThrough(through);
-    assert(from !== -1 && to !== -1, 'entries are asked for between known places');
+    assert(from !== -1 && to !== -1, 'the log contains both ends of the range');
     let bytes = 0;
     let end = from;
     while (end < to) {
@@ -142,12 +142,12 @@ export class Log {
   /** Drops every entry above `zxid`, which the log must contain. */
   truncate(zxid: Zxid): void {
     const end = this.#countThrough(zxid);
-    assert(end !== -1, 'a log is cut at a known place');
+    assert(end !== -1, 'the log contains the zxid to truncate to');
     this.#payloads.length = end;
     while (this.#spans.length > 0 && (this.#spans[this.#spans.length - 1] as EpochSpan).index >= end) this.#spans.pop();
     this.#lastZxid = zxid;
     this.#lastRun = undefined;
-    assert(this.#countThrough(zxid) === end, 'the cut is where it was asked for');
+    assert(this.#countThrough(zxid) === end, 'a truncated log ends at the requested zxid');
   }
 
   /** Drops the entries up to and including `zxid`, but always keeps the newest `keep` entries. */

@@ -320,7 +320,7 @@ export class Peer {
   /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
   mend(runs: readonly Run[]): void {
     const { log } = this.state;
-    assert(this.state.damaged && this.state.durable.marked, 'what is mended is damaged, and nothing has been put in its place');
+    assert(this.state.damaged && this.state.durable.marked, 'only a damaged store that still has its mark is mended');
     for (const run of runs) log.append(run);
     this.#order({ type: 'mend', lastZxid: log.lastZxid }, { type: 'mend', runs });
   }

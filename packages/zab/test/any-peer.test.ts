@@ -1,4 +1,4 @@
-/** Sends a server all kinds of messages in any order. It may close the channel, and must never end. */
+/** Sends a server arbitrary messages in any order. It may close a channel, but must not crash. */
 import { COUNTER_MAX, EPOCH_MAX, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Sid, Vote } from '@quorate/zab';
 import fc from 'fast-check';
@@ -11,7 +11,7 @@ import { damaged, image, run } from './scenes.js';
 
 const OTHERS: readonly Sid[] = [2, 3];
 
-/** Small numbers, so that much of what is said fits together; and the greatest. */
+/** Mostly small numbers, so that messages often fit together, and sometimes the maximum. */
 const epoch = fc.oneof({ weight: 9, arbitrary: fc.integer({ min: 0, max: 4 }) }, { weight: 1, arbitrary: fc.constant(EPOCH_MAX) });
 const counter = fc.oneof({ weight: 9, arbitrary: fc.integer({ min: 0, max: 5 }) }, { weight: 1, arbitrary: fc.constant(COUNTER_MAX) });
 const zxid = fc.tuple(epoch, counter).map(([e, c]) => makeZxid(e, c));
@@ -51,7 +51,7 @@ const channel = fc.integer({ min: 1, max: 4 });
 const toLeader = (ensemble: TestEnsemble, said: Message): void =>
   ensemble.step(1, { type: 'leaderMessage', channel: ensemble.peer(1).state.channelsOpened, message: said });
 
-/** What a good peer would say next, so that the other acts meet every stage. */
+/** Sends what a correct peer would send next, so that the random actions reach every stage. */
 const goOn: Act = (ensemble) => {
   const { role, state } = ensemble.peer(1);
   if (role instanceof Following) {
@@ -73,7 +73,7 @@ const goOn: Act = (ensemble) => {
   }
 };
 
-/** The others want the same leader. */
+/** Makes both other servers cast this vote. */
 const electBy =
   (vote: Vote): Act =>
   (ensemble) => {
@@ -137,7 +137,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   },
 );
 
-/** What the server has been told first: nothing, or what makes it follow or lead. */
+/** A correct opening that leaves the server looking, following or leading. */
 const past: fc.Arbitrary<readonly Act[]> = fc
   .tuple(fc.constantFrom<readonly Act[]>([], [electBy({ leader: 3, zxid: makeZxid(9, 9), peerEpoch: 9 })]), fc.nat({ max: 8 }))
   .map(([first, count]) => [...first, ...new Array<Act>(count).fill(goOn)]);
@@ -146,13 +146,13 @@ test.each([
   ['is new', {}],
   ['has a history', image(2, run(1, 1, 'a', 'b'), run(2, 1, 'c'))],
   ['has a damaged store', damaged({ ...run(1, 1, 'a', 'b', 'c', 'd'), epoch: 1 }, 'b')],
-])('nothing that peers say ends a server that %s', (_, stored) => {
+])('no message from a peer crashes a server that %s', (_, stored) => {
   fc.assert(
     fc.property(past, fc.array(act, { maxLength: 20 }), (before, acts) => {
       const ensemble = new TestEnsemble([1, 2, 3]);
       ensemble.start(1, stored);
       for (const one of [...before, ...acts]) {
-        // The others do not run, and their side is played here.
+        // The test plays the other servers, so hide that they are down.
         ensemble.drop((line) => line.includes('refused'));
         ensemble.run();
         one(ensemble);

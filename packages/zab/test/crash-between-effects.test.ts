@@ -1,4 +1,7 @@
-/** Every path of the protocol, with a crash between any two effects of it: the servers come back unaided, and nothing that was delivered is lost. */
+/**
+ * Runs each path of the protocol with a crash between every two effects. The servers must recover
+ * unaided and lose no delivered txn.
+ */
 import { expect, test } from 'vitest';
 import { BLANK, TestEnsemble } from './ensemble.js';
 import { image, run, snapshotAt } from './scenes.js';
@@ -7,9 +10,9 @@ const VOTERS = [1, 2, 3];
 
 interface Path {
   readonly limits?: ConstructorParameters<typeof TestEnsemble>[2];
-  /** What stands before the crash. */
+  /** The setup, which runs without a crash. */
   readonly before: (ensemble: TestEnsemble) => void;
-  /** What happens, with a crash somewhere in it. */
+  /** The steps during which a server crashes. */
   readonly path: (ensemble: TestEnsemble) => void;
 }
 
@@ -24,7 +27,7 @@ const leadsAfter = (prepare: (ensemble: TestEnsemble) => void): ((ensemble: Test
   };
 };
 
-/** Proposes where somebody leads; otherwise there is nobody to propose to. */
+/** Proposes the txns if there is a leader. */
 function propose(ensemble: TestEnsemble, ...texts: string[]): void {
   const leader = ensemble.leader();
   if (leader !== undefined) ensemble.propose(leader, ...texts);
@@ -100,7 +103,7 @@ function made({ limits, before }: Path): TestEnsemble {
   return ensemble;
 }
 
-/** How many effects a path has when nothing goes wrong. */
+/** Returns the number of effects in a path without a crash. */
 function lengthOf(path: Path): number {
   const ensemble = made(path);
   const before = ensemble.performed;

@@ -1,6 +1,6 @@
 /**
- * A few state machines joined by hand, for transcripts: every message, order and timer is a line of text, and nothing happens
- * that the test did not ask for. Storage completes at once unless a server's is held back.
+ * A manually driven ensemble of state machines. It records every message, write and timer as a line
+ * of text, and does nothing unless the test asks. Writes complete at once unless they are held.
  */
 import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
 import {
@@ -21,25 +21,25 @@ import {
 
 const MARK: Mark = { ensembleId: 'test' };
 const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: MARK };
-/** What an observer, or a voter whose disk was lost, begins with. */
+/** The initial store of an observer, or of a voter that has lost its disk. */
 export const BLANK: StoredImage = { ...EMPTY, mark: undefined };
-/** How many txns one piece of a snapshot of the tests has. */
+/** The number of txns in one piece of a test snapshot. */
 const PIECE_TXNS = 2;
 
 interface Member {
   peer: Peer;
   readonly delivered: Zxid[];
   readonly timers: Map<TimerName, number>;
-  /** Every one that was set, in order. */
+  /** Every timer that was set, in order. */
   readonly timersSet: TimerName[];
-  /** The store, as far as it is flushed. */
+  /** The flushed contents of the store. */
   image: StoredImage;
-  /** Orders of the log lane that wait for `flush`; undefined where each completes at once. */
+  /** The writes that wait for `flush`; undefined if writes complete at once. */
   held: Effect[] | undefined;
   readonly sentToLeader: Message[];
-  /** What is left of the snapshots that are being read, by channel. */
-  /** Whether it serves as the leader, as its application knows. */
+  /** True if its application has been told that it is the serving leader. */
   leads: boolean;
+  /** The unread pieces of the snapshots being sent, by channel. */
   readonly snapshots: Map<ChannelId, { readonly zxid: Zxid; readonly left: Uint8Array[] }>;
 }
 
@@ -66,7 +66,7 @@ export class TestEnsemble {
     this.#limits = { ...DEFAULT_LIMITS, ...limits };
   }
 
-  /** Starts a server, from an image or from what its store holds. A store is marked unless the image says otherwise. */
+  /** Starts a server from an image, or from its store. The store is marked by default. */
   start(sid: Sid, given: Partial<StoredImage> = this.#members.get(sid)?.image ?? EMPTY): void {
     this.note(`start ${sid}`);
     const image: StoredImage = { ...EMPTY, ...given };
@@ -92,7 +92,7 @@ export class TestEnsemble {
     this.step(sid, { type: 'start' });
   }
 
-  /** Drops a server with all that is not flushed; its peers see their channels close. */
+  /** Crashes a server, losing its unflushed writes. Its peers see their channels close. */
   crash(sid: Sid): void {
     this.note(`crash ${sid}`);
     const member = this.#member(sid);
@@ -124,12 +124,12 @@ export class TestEnsemble {
     return this.#member(sid).delivered;
   }
 
-  /** All that a learner has sent to its leaders. */
+  /** Returns every message that a learner has sent to its leaders. */
   sentToLeader(sid: Sid): readonly Message[] {
     return this.#member(sid).sentToLeader;
   }
 
-  /** The leader's number of a learner's channel. */
+  /** Returns the id of a learner's channel on the leader. */
   channelOf(learner: Sid): ChannelId {
     for (const channel of this.#channels.values()) if (channel.learner === learner) return channel.id;
     throw new Error(`server ${learner} has no channel`);
@@ -146,7 +146,7 @@ export class TestEnsemble {
     return undefined;
   }
 
-  /** A comment in the transcript. */
+  /** Adds a comment to the transcript. */
   note(text: string): void {
     this.lines.push(`# ${text}`);
   }
@@ -164,12 +164,12 @@ export class TestEnsemble {
     }
   }
 
-  /** How many effects were performed, over all servers. */
+  /** The number of effects performed by all servers. */
   get performed(): number {
     return this.#performed;
   }
 
-  /** The server that is about to perform the effect of this number crashes instead. */
+  /** Crashes the server that is about to perform the effect with this number. */
   crashAt(number: number): void {
     this.#crashAt = number;
   }
@@ -178,7 +178,7 @@ export class TestEnsemble {
     return !this.#isDown(sid);
   }
 
-  /** Delivers everything and lets timers fire until a leader serves and everybody that is up follows it, or nothing helps any more. */
+  /** Delivers messages and fires timers until all live servers serve, for at most 40 rounds. */
   settle(): void {
     for (let round = 0; round < 40; round++) {
       this.run();
@@ -210,17 +210,17 @@ export class TestEnsemble {
     return this.#member(sid).timers.has(name);
   }
 
-  /** How often a server has set a timer. */
+  /** Returns how often a server has set a timer. */
   timesSet(sid: Sid, name: TimerName): number {
     return this.#member(sid).timersSet.filter((set) => set === name).length;
   }
 
-  /** From now on the log lane of a server completes only by `flush`. */
+  /** Holds a server's writes from now on, until `flush` completes them. */
   hold(sid: Sid): void {
     this.#member(sid).held ??= [];
   }
 
-  /** Completes the oldest orders of a held log lane; all of them when no count is given. */
+  /** Completes the oldest `count` held writes; by default all of them. */
   flush(sid: Sid, count = Number.POSITIVE_INFINITY): void {
     const member = this.#member(sid);
     const done = member.held?.splice(0, count) ?? [];
@@ -235,7 +235,7 @@ export class TestEnsemble {
     return this.#member(sid).held ?? [];
   }
 
-  /** Delivers messages, oldest first, until none is left or `until` holds. Returns how many were delivered. */
+  /** Delivers messages in order until none is left or `until` holds. Returns their number. */
   run(until: () => boolean = () => false): number {
     let count = 0;
     while (this.#wire.length > 0 && !until()) {
@@ -260,7 +260,7 @@ export class TestEnsemble {
     throw new Error('no leader was elected');
   }
 
-  /** Drops what is on its way to a server and was described so. */
+  /** Drops the messages in flight whose transcript line matches. */
   drop(matches: (line: string) => boolean): void {
     this.#wire = this.#wire.filter((packet) => {
       if (!matches(packet.line)) return true;
@@ -431,7 +431,7 @@ export class TestEnsemble {
   }
 }
 
-/** The state of an application of the tests: the zxids of what it was given. */
+/** Encodes the test application's state, which is the list of delivered zxids. */
 function piecesOf(delivered: readonly Zxid[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let i = 0; i < delivered.length; i += PIECE_TXNS) {
@@ -444,7 +444,7 @@ function zxidsOf(pieces: readonly Uint8Array[]): Zxid[] {
   return pieces.flatMap((piece) => Array.from(new Float64Array(piece.slice().buffer)) as Zxid[]);
 }
 
-/** What the storage has above a place: one run at a time, so that there is something to be continued. */
+/** Reads the stored txns above `after`. Returns one run at a time, to exercise repeated reads. */
 function readLog({ runs, snapshot }: StoredImage, after: Zxid): Run[] | undefined {
   const places = runs.flatMap((run) => run.payloads.map((_, i) => run.zxid + i));
   if (!places.includes(after) && after !== (snapshot?.zxid ?? 0)) return undefined;
@@ -458,7 +458,7 @@ function repaired({ acceptedEpoch, currentEpoch, snapshot, runs, mark }: StoredI
   return { acceptedEpoch, currentEpoch, snapshot, runs, mark };
 }
 
-/** What a store holds after one more order. */
+/** Returns the contents of a store after one more write. */
 function applied(before: StoredImage, effect: Effect): StoredImage {
   const repairs = effect.type === 'truncate' || effect.type === 'installSnapshot' || effect.type === 'mend';
   const image = repairs ? repaired(before) : before;

@@ -1,4 +1,7 @@
-/** Who may vote from the beginning, decision by decision (docs/decisions/0030). `packages/node/test/operators.test.ts` tries them together. */
+/**
+ * Tests each decision about founding by itself (docs/decisions/0030).
+ * `packages/node/test/operators.test.ts` tests them together.
+ */
 import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
 import { isForeign } from '../src/ensemble-id.js';
@@ -24,13 +27,13 @@ describe('the mark with which a server starts', () => {
     expect(start(image(undefined, 2), [1, 2, 3])).toBeUndefined();
   });
 
-  test('a mark of an earlier version counts as it is', () => {
+  test('a mark from an earlier release is kept unchanged', () => {
     const mark = { ensembleId: 'shop' };
     expect(start(image(mark, 2), [1, 2, 3])).toBe(mark);
     expect(start(image(mark, 2), [1])).toBe(mark);
   });
 
-  test('a server that was alone founds an ensemble with what it has', () => {
+  test('a former standalone server founds an ensemble from its history', () => {
     const mark = { ensembleId: `shop#${ID}`, voters: [1], begins: 0 as Zxid };
     expect(start(image(mark, 2), [1, 2, 3])).toEqual({ ...mark, isPending: true, voters: [1, 2, 3], begins: zxid(2) });
   });
@@ -41,7 +44,7 @@ describe('the mark with which a server starts', () => {
     [[1, 2, 3], [1, 2, 3, 4], true],
     [[1, 2, 3, 4, 5], [1, 2, 3], false],
     [[1, 2, 3, 4, 5], [1, 2, 3, 4], true],
-  ])('from the voters %j to %j: %s', (known, voters, may) => {
+  ])('changing the voters from %j to %j is allowed: %s', (known, voters, may) => {
     const mark = { ensembleId: 'shop', voters: known };
     if (may) expect(start(image(mark, 2), voters)).toBe(mark);
     else {
@@ -56,13 +59,13 @@ describe('founders', () => {
   const agree = (...standings: Standing[]): Standing | undefined =>
     unanimity({ version: 0, voters: [1, 2, 3] }, new Map(standings.map((standing, i) => [i + 1, standing])));
 
-  test('are all voters or none', () => {
+  test('agree only if every voter is new', () => {
     expect(agree(isNew, isNew, isNew)).toEqual(isNew);
     expect(agree(isNew, isNew)).toBeUndefined();
     expect(agree(isNew, isNew, { ...isNew, isNew: false })).toBeUndefined();
   });
 
-  test('begin with the greatest history, and never with those of two ensembles', () => {
+  test('start from the newest history, and never mix the histories of two ensembles', () => {
     const [one, other] = ['a', 'b'].map((name, i) => ({ ...isNew, ensembleId: name, currentEpoch: 1, lastZxid: zxid(i + 1) })) as [
       Standing,
       Standing,

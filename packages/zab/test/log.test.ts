@@ -3,7 +3,7 @@ import { Log, planSync, type Run } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 
-/** The dumb twin: a list of entries. */
+/** The reference model: a list of entries. */
 interface Model {
   base: Zxid;
   entries: { zxid: Zxid; payload: Uint8Array }[];
@@ -103,29 +103,29 @@ describe('planSync', () => {
     ['is behind by an epoch', makeZxid(1, 6), { mode: 'DIFF', from: makeZxid(1, 6) }],
     ['is where the log begins', makeZxid(1, 5), { mode: 'DIFF', from: makeZxid(1, 5) }],
     ['is below what the log still has', makeZxid(1, 4), { mode: 'LOG', from: makeZxid(1, 4) }],
-    ['is empty and the log is not whole', makeZxid(0, 0), { mode: 'LOG', from: makeZxid(0, 0) }],
-    ['is below it in an epoch that the leader may not have', makeZxid(0, 7), { mode: 'LOG', from: makeZxid(0, 7) }],
+    ['is empty, while the log has been compacted', makeZxid(0, 0), { mode: 'LOG', from: makeZxid(0, 0) }],
+    ['is below the base, in an epoch that the leader may lack', makeZxid(0, 7), { mode: 'LOG', from: makeZxid(0, 7) }],
     ['is ahead in the last epoch', makeZxid(3, 9), { mode: 'TRUNC', from: makeZxid(3, 2) }],
     ['is ahead in an earlier epoch', makeZxid(1, 9), { mode: 'TRUNC', from: makeZxid(1, 7) }],
-    ['is in an epoch that the leader has not, in between', makeZxid(2, 1), { mode: 'SNAP' }],
-    ['is in an epoch that the leader has not, above', makeZxid(4, 1), { mode: 'SNAP' }],
+    ['ends in an epoch that the leader skipped', makeZxid(2, 1), { mode: 'SNAP' }],
+    ['ends in a later epoch than the leader', makeZxid(4, 1), { mode: 'SNAP' }],
   ] as const)('a learner that %s', (_, learner, plan) => {
     expect(planSync(log, learner)).toEqual(plan);
   });
 
-  test('a learner that is ahead in the epoch of the base, of which nothing is left above it, is cut there', () => {
+  test('a learner that is ahead in an epoch which ends at the base is truncated to the base', () => {
     const short = new Log(makeZxid(1, 5));
     short.append({ zxid: makeZxid(3, 1), payloads: [new Uint8Array()] });
     expect(planSync(short, makeZxid(1, 8))).toEqual({ mode: 'TRUNC', from: makeZxid(1, 5) });
   });
 
-  test('a snapshot of Apache’s at the beginning of its epoch is no place to cut at, because a learner that got the txns of the epoch does not have it', () => {
+  test('a learner is never truncated to counter 0, at which an Apache snapshot may end', () => {
     const learner = new Log(makeZxid(1, 5));
     learner.append({ zxid: makeZxid(2, 1), payloads: [new Uint8Array()] });
     const leader = new Log(makeZxid(2, 0));
     expect(learner.contains(leader.base)).toBe(false);
     expect(planSync(leader, learner.lastZxid)).toEqual({ mode: 'SNAP' });
-    // And the other way round: one that has nothing but that place.
+    // The reverse case: the learner's history ends at counter 0.
     expect(planSync(learner, leader.lastZxid)).toEqual({ mode: 'SNAP' });
     expect(planSync(leader, leader.lastZxid)).toEqual({ mode: 'DIFF', from: leader.base });
   });

@@ -1,4 +1,4 @@
-/** What each server knows of the voters that take part. A heartbeat names them only when they have changed. */
+/** Each server knows the synchronized voters, although heartbeats report only changes. */
 import { expect, test } from 'vitest';
 import type { TestEnsemble } from './ensemble.js';
 import { serving } from './scenes.js';

@@ -3,11 +3,11 @@ import { type Channel, type ChannelHandler, MemoryNetwork, type Sid, type Transp
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-/** One server of the network, which notes what it is told. */
+/** A server that records the events it receives. */
 class Station implements TransportHandler {
   readonly heard: string[] = [];
   readonly channels: Channel[] = [];
-  /** Done once, before the next message is noted. */
+  /** A hook that runs once, before the next message is recorded. */
   act: (() => void) | undefined;
 
   onNotification(from: Sid): void {
@@ -63,7 +63,7 @@ test('a channel delivers a prefix, in order, in both directions, and both ends l
   expect(one.heard).toEqual(['to 2: 3']);
 });
 
-test('a server that is not there, or has stopped, is a closed channel', () => {
+test('a channel to an absent or stopped server is closed', () => {
   const { clock, one, two, first, second } = network();
   first.open(3, one.handler('to 3'));
   first.open(2, one.handler('to 2'));
@@ -76,7 +76,7 @@ test('a server that is not there, or has stopped, is a closed channel', () => {
   expect(two.heard).toEqual(['channel of 1']);
 });
 
-test('what a partition holds up arrives in order when it ends, whatever partitions came in between', () => {
+test('messages held by any sequence of partitions arrive in order after healing', () => {
   const step = fc.oneof(
     fc.constant('send' as const),
     fc.constant('cut' as const),

@@ -61,7 +61,7 @@ test('a crash ends a snapshot that is being taken', () => {
   expect(recovered().snapshot).toBe(undefined);
 });
 
-test('a snapshot that is received while an older one is taken stays', () => {
+test('an installed snapshot is not overwritten by an older one that was being saved', () => {
   const { clock, storage, recovered } = setUp();
   let done = false;
   storage.saveSnapshot(zxid(2), pieces(), () => {

@@ -29,7 +29,7 @@ const plain = fc.letrec((tie) => ({
   ),
 })).value;
 
-test('a copy is equal, has the same fingerprint, and another value has another one', () => {
+test('a copy has the same value and fingerprint, and different values have different fingerprints', () => {
   fc.assert(
     fc.property(plain, plain, (a, b) => {
       expect(clonePlain(a)).toEqual(a);
@@ -50,7 +50,7 @@ test('a copy shares nothing that can change', () => {
   expect(print(copy)).not.toBe(print(value));
 });
 
-test('the order of the entries of a Map counts for nothing', () => {
+test('the order of Map entries does not affect the fingerprint', () => {
   const entries: [number, string][] = [
     [1, 'a'],
     [2, 'b'],
@@ -58,7 +58,7 @@ test('the order of the entries of a Map counts for nothing', () => {
   expect(print(new Map(entries))).toBe(print(new Map(entries.reverse())));
 });
 
-test('a copied server does what the first one does, and neither touches the other', () => {
+test('a cloned peer behaves like the original and shares no state with it', () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   const seen = new Map<string, string>();
   const check = (): void => {

@@ -1,4 +1,4 @@
-/** A history that takes long: synchronization goes on as long as it makes progress. */
+/** Synchronization may take any time as long as it makes progress. */
 import { VirtualClock } from '@quorate/ports';
 import { type Application, type Channel, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid, type Transport } from '@quorate/zab';
 import { expect, test } from 'vitest';
@@ -68,7 +68,7 @@ test.each([
     replica.start();
     return { replica, application };
   };
-  // The last server has no part in the history, which the others have made without it.
+  // The other servers write the history without the last one.
   const late = voters.length as Sid;
   const first = voters.slice(0, -1).map((sid) => start(sid, voters.slice(0, -1)));
   clock.advance(10 * TICK_MS);

@@ -20,7 +20,7 @@ test('a follower that wants the whole state joins its leader again and gets a sn
   expect(ensemble.lines.filter((line) => line.includes('3 → 1 SNAP'))).toHaveLength(1);
 });
 
-test('a leader, and a server without one, keep what they have', () => {
+test('a leader and a LOOKING server ignore renew', () => {
   const ensemble = serving([1, 2, 3]);
   ensemble.step(3, { type: 'renew' });
   ensemble.run();

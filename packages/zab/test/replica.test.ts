@@ -1,11 +1,11 @@
-/** The driver over the memory twins and the virtual clock: whole ensembles, as an application uses them. */
+/** Tests the driver as an application uses it: whole ensembles in memory, on a virtual clock. */
 import { VirtualClock } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid, type Status, type Storage } from '@quorate/zab';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 
-/** An application whose state is the list of what it was given. */
+/** An application whose state is the list of delivered txns. */
 class Recorder implements Application {
   entries: string[] = [];
   readonly statuses: Status[] = [];
@@ -19,7 +19,7 @@ class Recorder implements Application {
     run.payloads.forEach((payload, i) => void this.entries.push(`${run.zxid + i}:${payload.join('.')}`));
   }
 
-  /** Three bytes at a time, so that a snapshot has many pieces. */
+  /** Returns pieces of three bytes, so that a snapshot has many. */
   snapshot(): Uint8Array[] {
     const bytes = Uint8Array.from(this.entries.join(','), (c) => c.charCodeAt(0));
     return Array.from({ length: Math.ceil(bytes.length / 3) }, (_, i) => bytes.slice(i * 3, i * 3 + 3));
@@ -99,7 +99,7 @@ class World {
   }
 
   get leader(): Replica | undefined {
-    // While a partition lasts, an old leader may not yet know that it is one.
+    // During a partition, an old leader may not know yet that it has been replaced.
     let leader: Replica | undefined;
     for (const replica of this.replicas.values()) {
       if (replica.isServingLeader && (leader === undefined || replica.status.epoch > leader.status.epoch)) leader = replica;
@@ -156,7 +156,7 @@ test('proposals of one turn travel as one run and are delivered everywhere in or
   world.expectAgreement();
 });
 
-test('many proposals at once are delivered in turns, and others have theirs in between', () => {
+test('a large batch is delivered over several turns, so that other tasks can run', () => {
   const alone = new World(1);
   alone.clock.advance(0);
   const { entries } = alone.application(1);
@@ -234,7 +234,7 @@ test('snapshots shorten the log, a restart begins with one, and a learner that i
 });
 
 describe('partition', () => {
-  test('the minority’s leader steps down, the majority goes on, and after healing what the minority proposed is gone', () => {
+  test("a leader in the minority steps down, the majority continues, and the minority's proposals are dropped", () => {
     world.propose(1);
     world.clock.advance(0);
     world.network.partition([[3], [1, 2]]);
@@ -250,7 +250,7 @@ describe('partition', () => {
     world.expectAgreement();
   });
 
-  test('a short one is bridged without an election', () => {
+  test('a short partition causes no election', () => {
     const { epoch } = (world.leader as Replica).status;
     world.network.partition([[1, 2], [3]]);
     world.propose(1);
@@ -262,7 +262,7 @@ describe('partition', () => {
     world.expectAgreement();
   });
 
-  test('groups that overlap are refused by name', () => {
+  test('overlapping groups are refused, and the error names the server', () => {
     expect(() =>
       world.network.partition([
         [1, 2],
@@ -272,7 +272,7 @@ describe('partition', () => {
   });
 });
 
-test('sync on a follower is answered after it has been given all that was committed before', () => {
+test("a follower's sync completes after it has delivered all earlier commits", () => {
   const [follower] = world.followers() as [Sid];
   world.propose(1);
   world.replica(follower).sync(5);
@@ -343,7 +343,7 @@ describe('Rule 30: a server that must not go on', () => {
   });
 });
 
-test('whatever crashes, returns and is cut off: servers agree, and nothing delivered is ever lost', () => {
+test('under random crashes, restarts and partitions, servers agree and lose no delivered txn', () => {
   const action = fc.oneof(
     { weight: 6, arbitrary: fc.record({ type: fc.constant('propose' as const), count: fc.integer({ min: 1, max: 5 }) }) },
     { weight: 3, arbitrary: fc.record({ type: fc.constant('pass' as const), ms: fc.nat(400) }) },
@@ -388,7 +388,7 @@ test('whatever crashes, returns and is cut off: servers agree, and nothing deliv
   );
 });
 
-test('a restart from a snapshot of its own has every txn once', () => {
+test('a restart from a local snapshot applies every txn exactly once', () => {
   const clock = new VirtualClock();
   const network = new MemoryNetwork({ clock });
   const storage = new MemoryStorage({ clock }).format({ ensembleId: 'test' });
@@ -402,7 +402,8 @@ test('a restart from a snapshot of its own has every txn once', () => {
     return { replica, application };
   };
   const first = start();
-  // They are committed together, and delivered in several runs: the snapshot is taken between two of them.
+  // These txns are committed together but delivered in several runs. The snapshot is taken between
+  // two runs.
   for (let i = 1; i <= 2000; i++) first.replica.propose(Uint8Array.of(i % 256));
   clock.advance(1);
   const { entries } = first.application;

@@ -1,4 +1,7 @@
-/** The rules of docs/zab.md, each by its number, on the smallest history that would show it broken. `npm run check:rules` breaks them in the source. */
+/**
+ * Tests each numbered rule of docs/zab.md on the smallest history that would expose a violation.
+ * `npm run check:rules` breaks each rule in the source and expects one of its tests to fail.
+ */
 import { COUNTER_MAX, makeZxid } from '@quorate/protocol';
 import { type Effect, extendChain, hasQuorum, Log, type Message, type ServerState, type Vote } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
@@ -7,11 +10,11 @@ import { damaged, followBy, image, joinAs, kinds, leadBy, leaderInfo, run, servi
 
 const EMPTY = new Uint8Array();
 
-/** A line of the transcript that contains all of these. */
+/** Returns true if some line of the transcript contains all of these parts. */
 const said = (ensemble: TestEnsemble, ...parts: string[]): boolean =>
   ensemble.lines.some((line) => parts.every((part) => line.includes(part)));
 
-/** Server 1, which looks for a leader, hears what another one wants. */
+/** Delivers another server's vote to server 1. */
 const say = (ensemble: TestEnsemble, from: number, leader: number, state: ServerState = 'LOOKING'): void =>
   ensemble.step(1, {
     type: 'notification',
@@ -22,7 +25,8 @@ const say = (ensemble: TestEnsemble, from: number, leader: number, state: Server
 describe('Rule 1', () => {
   test('Rule 1: a vote is ordered by epoch before zxid before sid', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
-    // Server 1 is of the latest epoch. Server 2 has the greatest zxid, and lost its power before it had saved the epoch of that txn.
+    // Server 1 has the latest epoch. Server 2 has the highest zxid, but lost power before it saved
+    // that txn's epoch.
     ensemble.start(1, image(2, run(2, 1, 'x')));
     ensemble.start(2, { acceptedEpoch: 3, currentEpoch: 1, runs: [run(1, 1, 'a'), run(3, 1, 'y')] });
     ensemble.start(3, image(1, run(1, 1, 'a')));
@@ -37,9 +41,9 @@ describe('Rule 1', () => {
     expect(ensemble.elect()).toBe(1);
   });
 
-  test('Rule 1: a log that ends in a later epoch counts less than currentEpoch', () => {
+  test('Rule 1: currentEpoch outweighs a log that ends in a later epoch', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
-    // Server 3 lost its power between a history of epoch 2 and its currentEpoch.
+    // Server 3 lost power after saving the history of epoch 2, but before saving currentEpoch.
     ensemble.start(3, { acceptedEpoch: 2, currentEpoch: 1, runs: [run(2, 1, 'x')] });
     ensemble.start(2, { ...image(2), runs: [run(1, 1, 'a')] });
     ensemble.drop((line) => line.startsWith('3'));
@@ -48,7 +52,7 @@ describe('Rule 1', () => {
     expect(ensemble.peer(3).role.vote.leader).toBe(2);
   });
 
-  test('Rule 1: a vote of an earlier round does not count, and its sender is told of the present one', () => {
+  test('Rule 1: a vote from an earlier round is ignored, and its sender is told the current round', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1);
     ensemble.start(3);
@@ -62,7 +66,7 @@ describe('Rule 1', () => {
     expect(said(ensemble, '1 → 3 LOOKING round 1')).toBe(true);
   });
 
-  test('Rule 1: a later round starts the counting anew', () => {
+  test('Rule 1: a later round discards the votes counted so far', () => {
     const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
     ensemble.start(1);
     const vote = { leader: 5, zxid: makeZxid(0, 0), peerEpoch: 0 };
@@ -76,7 +80,7 @@ describe('Rule 1', () => {
     expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
   });
 
-  test('Rule 1: a better vote that comes within finalizeWait is taken, and the wait begins again', () => {
+  test('Rule 1: a better vote within finalizeWait is adopted and cancels the wait', () => {
     const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
     ensemble.start(1);
     say(ensemble, 2, 3);
@@ -87,7 +91,7 @@ describe('Rule 1', () => {
     expect(ensemble.peer(1).role.vote.leader).toBe(4);
   });
 
-  test('Rule 1: the wait begins again also where a quorum is for the better vote at once', () => {
+  test('Rule 1: finalizeWait restarts if the better vote has a quorum at once', () => {
     const weights = new Map([2, 2, 2, 4, 1].map((weight, i) => [i + 1, weight]));
     const ensemble = new TestEnsemble([1, 2, 3, 4, 5], { groups: [{ weights }] });
     ensemble.start(1);
@@ -98,16 +102,19 @@ describe('Rule 1', () => {
     expect([ensemble.peer(1).status.state, ensemble.timesSet(1, 'finalize')]).toEqual(['LOOKING', 2]);
   });
 
-  test.each(['LOOKING', 'FOLLOWING'] as const)('Rule 1: the wait ends where one of the quorum is %s for another one', (state) => {
-    const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
-    ensemble.start(1);
-    for (const from of [2, 3]) say(ensemble, from, 4);
-    expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
-    // An older vote that was overtaken, or the decision for a better one of which this server has not heard.
-    say(ensemble, 3, 3, state);
-    expect(ensemble.hasTimer(1, 'finalize')).toBe(false);
-    expect(ensemble.peer(1).status.state).toBe('LOOKING');
-  });
+  test.each(['LOOKING', 'FOLLOWING'] as const)(
+    'Rule 1: finalizeWait is cancelled if a member of the quorum is %s with another vote',
+    (state) => {
+      const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
+      ensemble.start(1);
+      for (const from of [2, 3]) say(ensemble, from, 4);
+      expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
+      // This is either a delayed older vote, or a decision that server 1 has not heard about.
+      say(ensemble, 3, 3, state);
+      expect(ensemble.hasTimer(1, 'finalize')).toBe(false);
+      expect(ensemble.peer(1).status.state).toBe('LOOKING');
+    },
+  );
 
   test('Rule 1: a vote from outside the configuration, or for one outside it, does not count', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
@@ -119,7 +126,7 @@ describe('Rule 1', () => {
 });
 
 describe('Rule 2', () => {
-  test('Rule 2: a server votes with its log, also with what it had not committed (ZOOKEEPER-2845)', () => {
+  test('Rule 2: a server votes with its whole log, including uncommitted txns (ZOOKEEPER-2845)', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'a');
     ensemble.run((): boolean => said(ensemble, '3 → 1 PROPOSAL'));
@@ -131,7 +138,7 @@ describe('Rule 2', () => {
     for (const sid of [1, 2]) expect(ensemble.delivered(sid)).toEqual([makeZxid(1, 1)]);
   });
 
-  test('Rule 2: the application is not given what is in the log and not committed', () => {
+  test('Rule 2: uncommitted txns in the log are not delivered', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1, image(1, run(1, 1, 'a')));
     const receive = followBy(ensemble, 1, 2);
@@ -160,7 +167,7 @@ describe('Rule 3', () => {
     expect(ensemble.peer(1).status).toMatchObject({ state: 'FOLLOWING', leader: 5 });
   });
 
-  test('Rule 3: a quorum has to follow it (ZOOKEEPER-1419)', () => {
+  test('Rule 3: a leader is joined only if a quorum follows it (ZOOKEEPER-1419)', () => {
     const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
     ensemble.start(1);
     tell(ensemble, 5, 'LEADING');
@@ -173,7 +180,7 @@ describe('Rule 3', () => {
   test.each([
     ['better', 9, 'FOLLOWING'],
     ['worse', 0, 'LOOKING'],
-  ] as const)('Rule 3: a server counts for a leader of its own round whose vote is %s than its own', (_, peerEpoch, state) => {
+  ] as const)("Rule 3: a server adds itself to a leader's quorum only for a better vote (the vote is %s)", (_, peerEpoch, state) => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, image(1, run(1, 1, 'a')));
     const vote = { leader: 3, zxid: makeZxid(peerEpoch, 9), peerEpoch };
@@ -181,7 +188,7 @@ describe('Rule 3', () => {
     expect(ensemble.peer(1).status.state).toBe(state);
   });
 
-  test('Rule 3: who joins an established leader is in its round from then on', () => {
+  test('Rule 3: a server that joins an established leader adopts its round', () => {
     const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
     ensemble.start(1);
     for (const from of [3, 4]) tell(ensemble, from, 'FOLLOWING');
@@ -189,7 +196,7 @@ describe('Rule 3', () => {
     expect(ensemble.peer(1).state.electionEpoch).toBe(7);
   });
 
-  test('Rule 3: a server is not told that it leads by those who elected it in another round', () => {
+  test('Rule 3: votes from another round do not make a server lead', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1);
     for (const from of [2, 3])
@@ -201,7 +208,7 @@ describe('Rule 3', () => {
     expect(ensemble.peer(1).status.state).toBe('LOOKING');
   });
 
-  test('Rule 3: a vote is repeated as long as nothing is decided, for it may have been lost', () => {
+  test('Rule 3: a server resends its vote until the election is decided', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1);
     ensemble.drop(() => true);
@@ -213,7 +220,7 @@ describe('Rule 3', () => {
     expect(ensemble.hasTimer(1, 'election')).toBe(true);
   });
 
-  test('Rule 3: those who follow and those who lead answer one that is looking', () => {
+  test('Rule 3: followers and the leader answer a LOOKING server', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -226,7 +233,7 @@ describe('Rule 3', () => {
 });
 
 describe('Rule 4', () => {
-  test('Rule 4: servers that elected the same leader by different votes tell the same of it once its epoch is known (ZOOKEEPER-1732)', () => {
+  test('Rule 4: servers that elected a leader with different votes report the same epoch (ZOOKEEPER-1732)', () => {
     const told = [9, 4].map((peerEpoch) => {
       const ensemble = new TestEnsemble([1, 2]);
       ensemble.start(1);
@@ -237,7 +244,7 @@ describe('Rule 4', () => {
     expect(serving([1, 2, 3]).peer(3).role.vote.peerEpoch).toBe(1);
   });
 
-  test('Rule 4: they agree though their zxids differ (ZOOKEEPER-1805)', () => {
+  test('Rule 4: votes for the same leader and epoch match even if their zxids differ (ZOOKEEPER-1805)', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1);
     const tell = (from: number, state: 'FOLLOWING' | 'LEADING', counter: number) =>
@@ -253,10 +260,10 @@ describe('Rule 4', () => {
 });
 
 describe('Rule 5', () => {
-  test('Rule 5: a server votes for another after it has waited for the first word of a leader in vain', () => {
+  test('Rule 5: a server changes its vote if the elected leader never answers', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [1, 2]) ensemble.start(sid);
-    // Server 3 is heard and does not hear.
+    // Server 3 can send but not receive.
     const deaf = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 3, zxid: makeZxid(9, 9), peerEpoch: 9 } } as const;
     for (const sid of [1, 2]) ensemble.step(sid, { type: 'notification', from: 3, notification: deaf });
     const follows = (sid: number): boolean => ensemble.peer(sid).status.leader === 3;
@@ -276,7 +283,7 @@ describe('Rule 5', () => {
     expect(ensemble.elect()).toBe(2);
   });
 
-  test('Rule 5: a server votes for another after its leader has fallen silent', () => {
+  test('Rule 5: a server changes its vote after its leader has fallen silent', () => {
     const ensemble = serving([1, 2, 3]);
     // Nothing that server 3 sends over its channels arrives, and others pass on its vote.
     const mute = { state: 'LOOKING', vote: { leader: 3, zxid: makeZxid(9, 9), peerEpoch: 9 } } as const;
@@ -290,7 +297,7 @@ describe('Rule 5', () => {
     expect(ensemble.elect()).toBe(2);
   });
 
-  test('Rule 5: the suspicion passes, because it may be the only one left', () => {
+  test('Rule 5: a suspicion expires, because the suspect may be the only possible leader', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1);
     followBy(ensemble, 1, 2);
@@ -351,7 +358,7 @@ describe('Rule 7', () => {
     expect(ensemble.peer(1).status).toMatchObject({ serving: true });
   });
 
-  test('Rule 7: one that has opened a channel and said nothing does not count for it', () => {
+  test('Rule 7: a learner does not count in discovery until it has sent FOLLOWERINFO', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(3, image(1));
     leadBy(ensemble, 3, [1, 2]);
@@ -377,7 +384,7 @@ describe('Rule 7', () => {
     expect(ensemble.sentToLeader(1)).toContainEqual({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: 0 });
   });
 
-  test('Rule 7: and that does not count for the quorum of promises', () => {
+  test('Rule 7: an ACKEPOCH with −1 does not count toward the quorum of promises', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(3, image(1));
     leadBy(ensemble, 3, [1, 2]);
@@ -428,13 +435,13 @@ describe('Rule 8', () => {
     expect(ahead('discovery').peer(3).status.state).toBe('LOOKING');
   });
 
-  test('Rule 8: also when a quorum has promised already', () => {
+  test('Rule 8: a leader steps down for a newer history even after a quorum has promised', () => {
     expect(ahead('synchronization').peer(3).status.state).toBe('LOOKING');
   });
 });
 
 describe('Rule 9', () => {
-  /** Server 1 has the longest history, and hears servers of Apache's that are looking for a leader too. */
+  /** Starts server 1 with the longest history, among Apache servers that are LOOKING. */
   const amongApaches = (apaches: readonly number[]): TestEnsemble => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, image(1, run(1, 1, 'a')));
@@ -451,7 +458,7 @@ describe('Rule 9', () => {
     ensemble.step(1, { type: 'notification', from, notification: { state: 'LOOKING', electionEpoch, vote, isApache: true } });
   };
 
-  test('Rule 9: a server of ours that only servers of Apache’s could follow votes for one of those', () => {
+  test('Rule 9: a lone Quorate server among Apache servers votes for one of them', () => {
     const ensemble = amongApaches([2, 3]);
     for (const from of [2, 3]) voteOfApaches(ensemble, from, { leader: 3, zxid: makeZxid(1, 1), peerEpoch: 1 });
     expect(ensemble.peer(1).status).toMatchObject({ state: 'FOLLOWING', leader: 3 });
@@ -468,7 +475,7 @@ describe('Rule 9', () => {
     expect(ensemble.peer(1).status.state).toBe(state);
   });
 
-  test('Rule 9: it elects none that lacks its txns, brings them to a quorum of Apache’s, and then steps down', () => {
+  test('Rule 9: a server that is ahead of the Apache servers sends them its txns and then steps down', () => {
     const ensemble = amongApaches([2, 3]);
     for (const from of [2, 3]) voteOfApaches(ensemble, from, { leader: 3, zxid: makeZxid(0, 0), peerEpoch: 0 });
     expect(ensemble.peer(1).role.vote.peerEpoch).toBe(-1);
@@ -487,12 +494,12 @@ describe('Rule 9', () => {
     learn({ type: 'ACK', zxid: makeZxid(2, 0) });
     ensemble.run();
     expect(ensemble.peer(1).status).toMatchObject({ state: 'LOOKING', serving: false });
-    // Now the other one has everything, and may lead.
+    // Server 2 now has the whole history and may lead.
     voteOfApaches(ensemble, 2, { leader: 2, zxid: makeZxid(1, 1), peerEpoch: 2 });
     expect(ensemble.peer(1).role.vote.leader).toBe(2);
   });
 
-  test('Rule 9: a vote of Apache’s does not elect a server of ours, and ours that are a quorum elect one of them', () => {
+  test('Rule 9: if Quorate servers form a quorum, only their votes elect one of them', () => {
     const ensemble = amongApaches([3]);
     const { electionEpoch } = ensemble.peer(1).state;
     const { vote } = ensemble.peer(1).role;
@@ -534,7 +541,7 @@ describe('Rule 9', () => {
     expect(ensemble.peer(3).state.acceptedEpoch).toBe(1);
   });
 
-  test('Rule 9: an observer’s acknowledgements commit nothing, and it hears of what is committed', () => {
+  test('Rule 9: an observer does not help to commit, and receives only committed txns', () => {
     const ensemble = new TestEnsemble([1, 2, 3], { observers: [4] });
     for (const sid of [1, 2, 3, 4]) ensemble.start(sid);
     ensemble.elect();
@@ -550,7 +557,7 @@ describe('Rule 9', () => {
     expect(ensemble.delivered(4)).toEqual([makeZxid(1, 1)]);
   });
 
-  test('Rule 9: more than half of the weight in more than half of the groups that have any', () => {
+  test('Rule 9: a quorum needs a majority of the weight in a majority of the groups that have weight', () => {
     const weights = (sids: number[], weight: number) => ({ weights: new Map(sids.map((sid) => [sid, weight])) });
     const config = {
       version: 0,
@@ -573,10 +580,10 @@ describe('Rule 9', () => {
     expect(ensemble.peer(3).status).toMatchObject({ state: 'FOLLOWING', leader: 2, serving: true });
   });
 
-  test('Rule 9: whoever has no vote that counts is answered, and does not answer back', () => {
+  test('Rule 9: a server whose vote does not count gets an answer and does not reply to it', () => {
     const ensemble = new TestEnsemble([1, 2, 3], { observers: [4, 5], groups });
     for (const sid of [3, 4, 5]) ensemble.start(sid);
-    // They have looked for a while, in rounds of their own.
+    // These servers have been looking for a while and are in a later round.
     for (const sid of [3, 4, 5]) ensemble.peer(sid).state.electionEpoch = 7;
     ensemble.start(1);
     for (const sid of [3, 4, 5]) ensemble.fire(sid, 'election');
@@ -619,7 +626,7 @@ describe('Rule 10', () => {
     expect(ensemble.peer(1).status.serving).toBe(true);
   });
 
-  test('Rule 10: ACK(NEWLEADER) does not follow what became durable between the history and currentEpoch', () => {
+  test('Rule 10: a proposal that becomes durable before currentEpoch does not trigger ACK(NEWLEADER)', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1);
     const receive = followBy(ensemble, 1, 2);
@@ -656,7 +663,7 @@ describe('Rule 10', () => {
 });
 
 describe('Rule 11', () => {
-  test('Rule 11: a learner that is told NEWLEADER a second time acknowledges nothing and leaves', () => {
+  test('Rule 11: a learner rejects a second NEWLEADER without acknowledging it', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1);
     const receive = followBy(ensemble, 1, 2);
@@ -669,7 +676,7 @@ describe('Rule 11', () => {
     expect(ensemble.peer(1).status.state).toBe('LOOKING');
   });
 
-  test('Rule 11: a proposal that is acknowledged before NEWLEADER is not counted, and its sender is sent away (ZOOKEEPER-4685)', () => {
+  test('Rule 11: a learner that acknowledges a proposal before NEWLEADER is disconnected (ZOOKEEPER-4685)', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -706,7 +713,7 @@ describe('Rule 11', () => {
 });
 
 describe('Rule 12', () => {
-  test('Rule 12: what an earlier term ordered and was not flushed counts for nothing in the next (ZOOKEEPER-4712)', () => {
+  test('Rule 12: an unflushed write from an earlier term is not taken as durable in the next (ZOOKEEPER-4712)', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.hold(1);
     ensemble.propose(3, 'a');
@@ -715,7 +722,7 @@ describe('Rule 12', () => {
     ensemble.run();
     for (const sid of [1, 2]) if (ensemble.hasTimer(sid, 'finalize')) ensemble.fire(sid, 'finalize');
     ensemble.run();
-    // Server 1 is in the next term, and the append of the last one is still on its way to its disk.
+    // Server 1 is in the next term, while its append from the last term is still pending.
     expect(kinds(ensemble.heldOrders(1))).toEqual(['append', 'saveAcceptedEpoch']);
     expect(ensemble.peer(1).state.durable.lastZxid).toBe(makeZxid(0, 0));
     ensemble.flush(1, 1);
@@ -751,7 +758,7 @@ describe('Rule 13', () => {
 });
 
 describe('Rule 14', () => {
-  test('Rule 14: an observer gets what is committed while its currentEpoch is on its way to the disk', () => {
+  test('Rule 14: an observer receives the txns committed while it saves currentEpoch', () => {
     const ensemble = serving([1, 2, 3], { observers: [4] });
     ensemble.start(4);
     ensemble.hold(4);
@@ -769,7 +776,7 @@ describe('Rule 14', () => {
     expect(ensemble.delivered(4)).toEqual([makeZxid(1, 1)]);
   });
 
-  test('Rule 14: a learner that joins a leader with a slow disk has everything that is committed at its first attempt', () => {
+  test("Rule 14: a learner gets all committed txns at its first attempt, even if the leader's disk is slow", () => {
     const ensemble = serving([1, 2, 3, 4, 5]);
     ensemble.crash(4);
     ensemble.run();
@@ -794,7 +801,7 @@ describe('Rule 14', () => {
     return ensemble;
   };
 
-  test('Rule 14: what is proposed behind NEWLEADER goes to a learner that has not acknowledged it', () => {
+  test('Rule 14: a learner receives new proposals before it has acknowledged NEWLEADER', () => {
     const ensemble = joins();
     ensemble.lines.length = 0;
     ensemble.propose(3, 'b');
@@ -803,7 +810,7 @@ describe('Rule 14', () => {
     expect(said(ensemble, '3 → 1 COMMIT 1.1')).toBe(true);
   });
 
-  test('Rule 14: what is proposed and not committed when a learner comes is in its history', () => {
+  test("Rule 14: a joining learner's history includes the uncommitted proposals", () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -814,7 +821,7 @@ describe('Rule 14', () => {
     ensemble.lines.length = 0;
     ensemble.run();
     expect(said(ensemble, '3 → 1 PROPOSAL 1.1[a]')).toBe(true);
-    // And it is not called committed.
+    // The COMMIT that ends the history does not cover that proposal.
     const told = ensemble.lines.findIndex((line) => line.includes('3 → 1 COMMIT 0.0'));
     expect(told).toBeGreaterThan(0);
     expect(told).toBeLessThan(ensemble.lines.findIndex((line) => line.includes('NEWLEADER')));
@@ -838,9 +845,9 @@ describe('Rule 15', () => {
     return { ensemble, before, receive };
   };
 
-  test('Rule 15: a history is replaced in one order: the snapshot may be older than what is committed here (ZOOKEEPER-3642)', () => {
+  test('Rule 15: a history is replaced atomically, because the snapshot may lack committed txns (ZOOKEEPER-3642)', () => {
     const { ensemble, before, receive } = replaced();
-    // Whatever happens up to here, the store has what it had.
+    // Until NEWLEADER, the store is unchanged.
     expect(ensemble.heldOrders(1)).toEqual([]);
     expect(ensemble.image(1).runs).toEqual(before.runs);
     receive({ type: 'NEWLEADER', epoch: 3 });
@@ -856,7 +863,7 @@ describe('Rule 15', () => {
     expect(kinds(ensemble.heldOrders(1))).toEqual(['saveCurrentEpoch']);
   });
 
-  test('Rule 15: also when its server has left the leader meanwhile', () => {
+  test('Rule 15: a durable snapshot is restored even if the server has left its leader', () => {
     const { ensemble, receive } = replaced();
     receive({ type: 'NEWLEADER', epoch: 3 });
     ensemble.step(1, { type: 'leaderClosed', channel: 1 });
@@ -864,13 +871,13 @@ describe('Rule 15', () => {
     expect(said(ensemble, '1 restores')).toBe(true);
   });
 
-  test('Rule 15: a replacement that is broken off leaves the history as it was', () => {
+  test('Rule 15: an interrupted snapshot transfer leaves the history unchanged', () => {
     const { ensemble } = replaced();
     ensemble.step(1, { type: 'leaderClosed', channel: 1 });
     expect(ensemble.peer(1).role.vote).toEqual({ leader: 1, zxid: makeZxid(2, 1), peerEpoch: 2 });
   });
 
-  test('Rule 15: a snapshot of which pieces are missing is no history', () => {
+  test('Rule 15: an incomplete snapshot is rejected', () => {
     for (const early of [
       { type: 'NEWLEADER', epoch: 3 },
       { type: 'PROPOSAL', run: run(1, 2, 'b') },
@@ -889,7 +896,7 @@ describe('Rule 15', () => {
 });
 
 describe('Rule 16', () => {
-  test('Rule 16: a learner that is ahead within an epoch of the leader is cut, one that is elsewhere gets a snapshot', () => {
+  test('Rule 16: a learner that is ahead gets TRUNC if the leader has txns of its epoch, and SNAP otherwise', () => {
     const sync = (...runs: Parameters<typeof image>[1][]) => {
       const ensemble = new TestEnsemble([1, 2, 3]);
       for (const sid of [1, 2]) ensemble.start(sid, image(2, run(1, 1, 'a')));
@@ -905,7 +912,7 @@ describe('Rule 16', () => {
     expect(sync(run(1, 1, 'a'), run(2, 1, 'never committed'))).toEqual(['SNAP']);
   });
 
-  test('Rule 16: a cut at a place that the learner does not have, or below what it has applied, is refused (ZOOKEEPER-1154)', () => {
+  test('Rule 16: a learner rejects a TRUNC to a zxid that it does not have (ZOOKEEPER-1154)', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1, { ...image(1, run(1, 4, 'd')), snapshot: snapshotAt(1, 2, 3) });
     const cut = (counter: number) => {
@@ -919,7 +926,7 @@ describe('Rule 16', () => {
     expect(ensemble.peer(1).state.log.lastZxid).toBe(makeZxid(1, 4));
   });
 
-  test('Rule 16: what is cut is cut on the storage too (ZOOKEEPER-3701, 2846)', () => {
+  test('Rule 16: TRUNC also truncates the storage (ZOOKEEPER-3701, 2846)', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1, image(1, run(1, 1, 'a', 'b')));
     const receive = followBy(ensemble, 1, 2);
@@ -931,10 +938,10 @@ describe('Rule 16', () => {
     expect(ensemble.peer(1).state.log.lastZxid).toBe(makeZxid(1, 1));
   });
 
-  test('Rule 16: DIFF from the storage only where it has the place; else a snapshot', () => {
+  test("Rule 16: the leader sends a DIFF from storage only if that has the learner's last zxid", () => {
     const joins = (counter: number) => {
       const ensemble = new TestEnsemble([1, 2, 3], {}, { committedLogTxns: 0 });
-      // The logs of 2 and 3 begin at 1.3: what is below went with their snapshot.
+      // The logs of servers 2 and 3 begin after 1.3. Earlier txns are only in their snapshots.
       for (const sid of [2, 3]) ensemble.start(sid, { ...image(1, run(1, 4, 'd')), snapshot: snapshotAt(1, 2, 3) });
       ensemble.elect();
       ensemble.run();
@@ -951,7 +958,7 @@ describe('Rule 16', () => {
 });
 
 describe('Rule 17', () => {
-  test('Rule 17: a log takes nothing that leaves a hole', () => {
+  test('Rule 17: the log refuses a run that would leave a hole', () => {
     const log = new Log(makeZxid(1, 3));
     expect(log.continues(makeZxid(1, 5))).toBe(false);
     expect(log.continues(makeZxid(2, 2))).toBe(false);
@@ -969,7 +976,7 @@ describe('Rule 17', () => {
     expect(ensemble.peer(1).status.state).toBe('LOOKING');
   });
 
-  test('Rule 17: and so is one that was sent before', () => {
+  test('Rule 17: a repeated proposal is refused', () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1, image(1, run(1, 1, 'a')));
     const receive = followBy(ensemble, 1, 2);
@@ -982,7 +989,7 @@ describe('Rule 17', () => {
 });
 
 describe('Rule 18', () => {
-  test('Rule 18: a learner acknowledges what it has flushed, and not all that it has', () => {
+  test('Rule 18: a learner acknowledges only the txns that it has flushed', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.hold(1);
     for (const text of ['a', 'b']) ensemble.propose(3, text);
@@ -1007,7 +1014,7 @@ describe('Rule 18', () => {
     expect(said(ensemble, '3 → 1 COMMIT 1.1')).toBe(true);
   });
 
-  test('Rule 18: of four servers two are no quorum', () => {
+  test('Rule 18: two of four servers are not a quorum', () => {
     const ensemble = serving([1, 2, 3, 4]);
     for (const sid of [1, 2, 3, 4]) ensemble.hold(sid);
     ensemble.propose(4, 'a');
@@ -1021,7 +1028,7 @@ describe('Rule 18', () => {
     expect(said(ensemble, 'COMMIT 1.1')).toBe(true);
   });
 
-  test('Rule 18: an acknowledgement counts once, however often it is sent, and never for what was not proposed', () => {
+  test('Rule 18: neither a repeated ACK nor an ACK of an unproposed txn counts', () => {
     const ensemble = serving([1, 2, 3, 4, 5]);
     for (const sid of [1, 2, 3, 4, 5]) ensemble.hold(sid);
     ensemble.propose(5, 'a');
@@ -1038,7 +1045,7 @@ describe('Rule 18', () => {
 });
 
 describe('Rule 19', () => {
-  test('Rule 19: what is committed and not flushed here is not applied here (ZOOKEEPER-4882)', () => {
+  test('Rule 19: a server applies a committed txn only after flushing it (ZOOKEEPER-4882)', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.hold(3);
     ensemble.propose(3, 'a');
@@ -1050,7 +1057,7 @@ describe('Rule 19', () => {
     expect(ensemble.delivered(3)).toEqual([makeZxid(1, 1)]);
   });
 
-  test('Rule 19: nor on an observer', () => {
+  test('Rule 19: an observer also flushes a txn before applying it', () => {
     const ensemble = new TestEnsemble([1], { observers: [4] });
     for (const sid of [1, 4]) ensemble.start(sid);
     ensemble.elect();
@@ -1107,7 +1114,7 @@ describe('Rule 21', () => {
     expect(ensemble.lines.filter((line) => line.includes('3 synced 1'))).toHaveLength(1);
   });
 
-  test('Rule 21: a quorum has to answer that round', () => {
+  test('Rule 21: a sync waits until a quorum has answered its heartbeat round', () => {
     const ensemble = serving([1, 2, 3, 4, 5]);
     ensemble.step(5, { type: 'sync', tag: 1 });
     ensemble.drop((line) => line.includes('5 → 2 PING') || line.includes('5 → 3 PING') || line.includes('5 → 4 PING'));
@@ -1116,7 +1123,7 @@ describe('Rule 21', () => {
     expect(said(ensemble, 'synced')).toBe(false);
   });
 
-  test('Rule 21: what was proposed when it came is applied first, where it was asked', () => {
+  test('Rule 21: a sync completes only after its server has applied all earlier proposals', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.hold(1);
     ensemble.propose(3, 'a');
@@ -1128,7 +1135,7 @@ describe('Rule 21', () => {
     expect(ensemble.lines.indexOf('  1 synced 7')).toBeGreaterThan(ensemble.lines.findIndex((line) => line.startsWith('  1 delivers')));
   });
 
-  test('Rule 21: an answer that comes while the leader goes on to another epoch waits for the history of that epoch', () => {
+  test("Rule 21: a SYNC reply during an epoch change waits for the new epoch's history", () => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1);
     const receive = followBy(ensemble, 1, 2);
@@ -1144,7 +1151,7 @@ describe('Rule 21', () => {
     receive(leaderInfo(3));
     receive({ type: 'SYNC', tag: 7 });
     ensemble.run();
-    // What was committed in epoch 3 before the sync was asked for is still to come.
+    // The txns committed in epoch 3 before the sync have not arrived yet.
     expect(said(ensemble, '1 synced')).toBe(false);
     receive({ type: 'DIFF' });
     receive({ type: 'PROPOSAL', run: run(3, 1, 'a') });
@@ -1181,7 +1188,7 @@ describe('Rule 22', () => {
   test.each([
     ['syncLimit if it is invited', [], 11],
     ['initLimit if it is sent a snapshot', [{ type: 'ACKEPOCH', currentEpoch: 0, lastZxid: makeZxid(0, 0) }], 21],
-  ] as const)('Rule 22: a leader that needs a silent learner for its quorum gives it up after %s', (_, said, halfTicks) => {
+  ] as const)('Rule 22: a leader gives up on a silent learner that its quorum needs after %s', (_, said, halfTicks) => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(2, { ...image(1), snapshot: snapshotAt(1, 2) });
     leadBy(ensemble, 2, [1]);
@@ -1210,7 +1217,7 @@ describe('Rule 22', () => {
 });
 
 describe('Rule 23', () => {
-  test('Rule 23: an epoch that has had its txns is followed by another of the same leader', () => {
+  test('Rule 23: a leader begins a new epoch when it reaches epochTxnsMax', () => {
     const ensemble = serving([1, 2, 3], {}, { epochTxnsMax: 2 });
     ensemble.propose(3, 'a', 'b');
     ensemble.run();
@@ -1220,7 +1227,7 @@ describe('Rule 23', () => {
     expect(said(ensemble, 'LOOKING')).toBe(false);
   });
 
-  test('Rule 23: the counter never runs into the epoch, whatever is proposed (ZOOKEEPER-1277)', () => {
+  test('Rule 23: the counter never overflows into the epoch (ZOOKEEPER-1277)', () => {
     const ensemble = serving([1, 2, 3]);
     // Four billion txns later.
     const { log } = ensemble.peer(3).state;
@@ -1230,7 +1237,7 @@ describe('Rule 23', () => {
     expect(log.lastZxid).toBe(makeZxid(1, COUNTER_MAX));
   });
 
-  test('Rule 23: a voter that has promised a later epoch waits, and the leader goes on to one above it', () => {
+  test('Rule 23: a voter that has promised a later epoch waits until the leader moves above that epoch', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1));
     ensemble.elect();
@@ -1245,7 +1252,7 @@ describe('Rule 23', () => {
     expect([2, 3].some((sid) => said(ensemble, `${sid} is LOOKING`))).toBe(false);
   });
 
-  test('Rule 23: a leader that is not established makes room for it by an election', () => {
+  test('Rule 23: a leader that is not established steps down for a voter with a later promise', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(3, image(1));
     leadBy(ensemble, 3, [1, 2]);
@@ -1270,7 +1277,7 @@ describe('Rule 24', () => {
     expect(said(ensemble, '3 orders acceptedEpoch 2')).toBe(true);
   });
 
-  test('Rule 24: what the application has proposed before it stopped belongs to the old epoch, and nothing is taken afterwards', () => {
+  test('Rule 24: proposals before the pause belong to the old epoch, and proposals during it are dropped', () => {
     const ensemble = serving([1, 2, 3], {}, { epochTxnsMax: 1 });
     ensemble.propose(3, 'a');
     ensemble.propose(3, 'b');
@@ -1282,7 +1289,7 @@ describe('Rule 24', () => {
   });
 });
 
-/** Server 1 has lost its store, and its leader has begun another epoch; the mark that gives it back its vote is ordered. */
+/** Returns an ensemble in which server 1 has lost its store and is now saving its new mark. */
 function markOnItsWay(): TestEnsemble {
   const ensemble = serving([1, 2, 3]);
   ensemble.crash(1);
@@ -1308,7 +1315,7 @@ describe('Rule 25', () => {
     for (const sid of [1, 2, 3]) expect(ensemble.peer(sid).status).toMatchObject({ state: 'LOOKING', votes: false });
   });
 
-  test('Rule 25: one of them makes no quorum, and is not elected by those who do not know', () => {
+  test('Rule 25: an unmarked server neither completes a quorum nor leads if others vote for it', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1);
     ensemble.start(3, BLANK);
@@ -1324,7 +1331,7 @@ describe('Rule 25', () => {
     for (const sid of [1, 3]) expect(ensemble.peer(sid).status.state).toBe('LOOKING');
   });
 
-  test('Rule 25: what it acknowledges commits nothing before another epoch, and does then', () => {
+  test('Rule 25: an unmarked server helps to commit only from the next epoch on', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -1349,7 +1356,7 @@ describe('Rule 25', () => {
     expect(ensemble.delivered(3)).toEqual([makeZxid(1, 1), makeZxid(2, 1)]);
   });
 
-  test('Rule 25: the epoch that gives it its vote is begun by a quorum of the others', () => {
+  test('Rule 25: the epoch that restores a vote needs a quorum of the other servers', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -1369,7 +1376,7 @@ describe('Rule 25', () => {
     expect(ensemble.leader()).toBe(3);
   });
 
-  test('Rule 25: it acknowledges and votes once its mark is durable', () => {
+  test('Rule 25: a server acknowledges and votes once its mark is durable', () => {
     const ensemble = markOnItsWay();
     ensemble.lines.length = 0;
     ensemble.propose(3, 'a');
@@ -1383,7 +1390,7 @@ describe('Rule 25', () => {
     expect(said(ensemble, '1 → 3 ACK 2.1')).toBe(true);
   });
 
-  test('Rule 25: one that gets its vote while it looks for a leader begins again', () => {
+  test('Rule 25: a server that regains its vote while LOOKING restarts its election', () => {
     const ensemble = markOnItsWay();
     ensemble.crash(3);
     ensemble.run((): boolean => ensemble.peer(1).status.state === 'LOOKING');
@@ -1393,7 +1400,7 @@ describe('Rule 25', () => {
     expect(ensemble.peer(1).role.vote).toEqual({ leader: 1, zxid: 0, peerEpoch: 2 });
   });
 
-  test('Rule 25: what was durable before its mark is acknowledged with the mark', () => {
+  test('Rule 25: txns flushed before the mark are acknowledged once the mark is durable', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, BLANK);
     const vote = { leader: 2, zxid: makeZxid(1, 1), peerEpoch: 1 };
@@ -1422,7 +1429,7 @@ describe('Rule 25', () => {
     expect(acks()).toEqual([makeZxid(2, 0), makeZxid(3, 0), makeZxid(3, 1)]);
   });
 
-  test('Rule 25: a damaged store is one without a vote, mark or not', () => {
+  test('Rule 25: a server with a damaged store has no vote, even if the store is marked', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, { ...image(1, run(1, 1, 'a')), damage: 'an entry cannot be read' });
     expect(ensemble.peer(1).status.votes).toBe(false);
@@ -1431,7 +1438,7 @@ describe('Rule 25', () => {
 });
 
 describe('Rule 26', () => {
-  test('Rule 26: a damaged store loses its mark, durably, before it asks for anything that repairs it', () => {
+  test("Rule 26: a damaged store's mark is durably removed before any repair", () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1, run(1, 1, 'a', 'b')));
     ensemble.elect();
@@ -1440,7 +1447,7 @@ describe('Rule 26', () => {
     ensemble.hold(1);
     ensemble.run();
     expect(said(ensemble, '1 → 3 OBSERVERINFO')).toBe(true);
-    // A promise may take the place of one that cannot be read.
+    // Even the promise must wait, because it may overwrite an unreadable one.
     expect(kinds(ensemble.heldOrders(1))).toEqual(['saveMark']);
     ensemble.flush(1);
     expect(kinds(ensemble.heldOrders(1))).toEqual(['saveAcceptedEpoch']);
@@ -1449,14 +1456,14 @@ describe('Rule 26', () => {
     expect(said(ensemble, '1 → 3 ACKEPOCH')).toBe(true);
   });
 
-  test('Rule 26: and keeps it until a leader has been found, for it may be mended yet', () => {
+  test('Rule 26: a damaged store keeps its mark until a leader is found, so that it can still be mended', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, { ...image(1, run(1, 1, 'a')), damage: 'an entry cannot be read' });
     ensemble.run();
     expect(ensemble.image(1).mark).toEqual({ ensembleId: 'test' });
   });
 
-  test('Rule 26: also where the promise that it is asked for stands on its disk already', () => {
+  test("Rule 26: ACKEPOCH waits for the mark's removal even if the promise is already stored", () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1, run(1, 1, 'a', 'b')));
     ensemble.elect();
@@ -1469,7 +1476,7 @@ describe('Rule 26', () => {
     expect(said(ensemble, '1 → 3 ACKEPOCH')).toBe(false);
   });
 
-  test('Rule 26: what cannot be read stays until something takes its place', () => {
+  test('Rule 26: unreadable data is kept until its replacement arrives', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1, run(1, 1, 'a', 'b')));
     ensemble.elect();
@@ -1509,7 +1516,7 @@ describe('Rule 27', () => {
     expect(ensemble.lines.findIndex((line) => line.includes('3 → 2 HANDOVER to 1'))).toBeGreaterThan(leads);
   });
 
-  test('Rule 27: it goes to a voter that may lead, or not at all', () => {
+  test('Rule 27: a hand-over to a server that cannot take over is ignored', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(1);
     ensemble.run();
@@ -1540,11 +1547,11 @@ describe('Rule 28', () => {
     expect(pieces).toHaveLength(3);
     const rooms = ensemble.lines.flatMap((line, i) => (line.includes('3 has room') ? [i] : []));
     expect(rooms[0]).toBeLessThan(pieces[1] as number);
-    // A heartbeat does not wait for all of it.
+    // A heartbeat does not wait for the whole snapshot.
     expect(ensemble.lines.findIndex((line) => line.includes('3 → 2 PING'))).toBeLessThan(pieces[2] as number);
   });
 
-  test('Rule 28: so does each part of a long log', () => {
+  test('Rule 28: each part of a long log waits for room', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     const runs = { zxid: makeZxid(1, 1), payloads: [large, large, large] };
     for (const sid of [2, 3]) ensemble.start(sid, image(1, runs));
@@ -1560,7 +1567,7 @@ describe('Rule 28', () => {
 });
 
 describe('Rule 29', () => {
-  test('Rule 29: a leader does not take a learner of another ensemble', () => {
+  test('Rule 29: a leader rejects a learner from another ensemble', () => {
     const ensemble = serving([1, 2, 3]);
     joinAs(ensemble, 3, { from: 1, channel: 50 })({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: 'another' });
     expect(ensemble.lines.some((line) => line.includes('LEADERINFO'))).toBe(false);
@@ -1580,7 +1587,7 @@ describe('Rule 29', () => {
 describe('Rule 31', () => {
   const whole = { ...run(1, 1, 'a', 'b', 'c', 'd'), epoch: 1 };
 
-  /** What comes of a message of somebody who opens a channel. */
+  /** Sends a message on a new channel and returns the effects. */
   const effectsOf = (ensemble: TestEnsemble, sid: number, message: Message): Effect[] => {
     const peer = ensemble.peer(sid);
     peer.step({ type: 'learnerOpened', from: 9, channel: 77 });
@@ -1588,7 +1595,7 @@ describe('Rule 31', () => {
     return peer.effects.splice(0);
   };
 
-  /** What a server answers to a question. */
+  /** Sends MEND to a server and returns its replies. */
   const answerOf = (
     ensemble: TestEnsemble,
     sid: number,
@@ -1598,12 +1605,12 @@ describe('Rule 31', () => {
     return effectsOf(ensemble, sid, question).flatMap((effect) => (effect.type === 'sendToLearner' ? [effect.message] : []));
   };
 
-  test('Rule 31: damaged servers are made whole by one another, and then elect a leader', () => {
+  test('Rule 31: servers with damaged stores mend each other and then elect a leader', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, damaged(whole, 'b', 'd'));
     ensemble.start(2, damaged(whole, 'a', 'c'));
     ensemble.run();
-    // The first asked while nobody else was there.
+    // Server 1 first asked while no other server was up.
     ensemble.fire(1, 'mend');
     ensemble.elect();
     ensemble.run();
@@ -1612,7 +1619,7 @@ describe('Rule 31', () => {
     expect(ensemble.image(1).mark).toEqual({ ensembleId: 'test' });
   });
 
-  test('Rule 31: a question that comes late does not take the place of the channel on which its server follows', () => {
+  test('Rule 31: a late MEND does not replace the channel on which its sender follows', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [1, 2, 3]) ensemble.start(sid);
     ensemble.elect();
@@ -1630,7 +1637,7 @@ describe('Rule 31', () => {
     expect(peer.status).toMatchObject({ state: 'LEADING', serving: true });
   });
 
-  test('a server that follows anew has the older of its channels closed, before an election ends and after it', () => {
+  test("a follower's new channel replaces its old one, both during and after an election", () => {
     const looking = new TestEnsemble([1, 2, 3]);
     looking.start(2, image(1));
     const info: Message = { type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: 'test' };
@@ -1647,7 +1654,7 @@ describe('Rule 31', () => {
     }
   });
 
-  test('Rule 31: nothing is believed but what has the chain that the store has kept', () => {
+  test('Rule 31: txns that do not match the stored checksum are not accepted', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, damaged(whole, 'b'));
     ensemble.start(2, image(1, run(1, 1, 'a', 'x', 'c', 'd')));
@@ -1660,14 +1667,14 @@ describe('Rule 31', () => {
     expect(said(ensemble, '1 orders mend')).toBe(false);
   });
 
-  test('Rule 31: what some have and others have cut off does not stand in the way', () => {
+  test('Rule 31: a peer that holds an uncommitted txn inside the gap does not prevent mending', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     const twoEpochs = [...run(1, 1, 'a', 'b').payloads, ...run(2, 1, 'c').payloads];
     const [a, b, c] = twoEpochs as [Uint8Array, Uint8Array, Uint8Array];
     const chain = extendChain(0, makeZxid(1, 1), a);
     const proof = extendChain(extendChain(chain, makeZxid(1, 2), b), makeZxid(2, 1), c);
     const gap = { after: makeZxid(1, 1), before: makeZxid(2, 2), chain, proof };
-    // Server 2 has what never was committed.
+    // Server 2 holds a txn that was never committed.
     ensemble.start(2, { ...image(1, run(1, 1, 'a', 'b', 'z')), mark: undefined });
     ensemble.start(3, { ...image(2, run(1, 1, 'a', 'b'), run(2, 1, 'c')), mark: undefined });
     ensemble.start(1, { ...image(2, run(1, 1, 'a')), damage: 'b and c', salvage: { gaps: [gap], runs: [], endIsKnown: true } });
@@ -1685,14 +1692,14 @@ describe('Rule 31', () => {
     ensemble.run();
     expect(said(ensemble, '2 → 1 FOUND 1.2[b]')).toBe(true);
     expect(said(ensemble, '1 orders mend')).toBe(false);
-    // The one that has it comes later.
+    // The server that has the second missing txn starts later.
     ensemble.start(3, image(1, run(1, 1, 'a', 'b', 'c', 'd')));
     ensemble.fire(1, 'mend');
     ensemble.run();
     expect(said(ensemble, '1 orders mend 1.2[b,c,d]')).toBe(true);
   });
 
-  test('Rule 31: a server has its vote back when what was mended is durable, and not before', () => {
+  test('Rule 31: a server regains its vote only when the mended txns are durable', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(2, damaged(whole, 'c'));
     ensemble.start(1, damaged(whole, 'b'));
@@ -1706,7 +1713,7 @@ describe('Rule 31', () => {
     expect(ensemble.peer(1).role.vote).toMatchObject({ leader: 1, zxid: makeZxid(1, 4) });
   });
 
-  test('Rule 31: it follows nobody in between', () => {
+  test('Rule 31: a server follows no leader while it writes the mended txns', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1, run(1, 1, 'a', 'b', 'c', 'd')));
     ensemble.elect();
@@ -1723,7 +1730,7 @@ describe('Rule 31', () => {
 
   const found = (text: string): Message => ({ type: 'FOUND', runs: [run(1, 2, text)], more: false, end: makeZxid(1, 4) });
 
-  test('Rule 31: where a store does not know its end, so many have to say that they have no more that this server is in no quorum without them', () => {
+  test('Rule 31: a store that has lost its end waits until a peer in every quorum reports no later txn', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(2, damaged(whole, 'c'));
     ensemble.hold(2);
@@ -1740,7 +1747,7 @@ describe('Rule 31', () => {
     expect(said(ensemble, '1 orders mend')).toBe(true);
   });
 
-  test('Rule 31: one that has more, and one that has forgotten what it had, do not say so', () => {
+  test('Rule 31: a peer with later txns or without a mark does not confirm the end of the log', () => {
     const more = image(1, run(1, 1, 'a', 'b', 'c', 'd', 'e'));
     const forgotten = { ...image(1, run(1, 1, 'a', 'b', 'c', 'd')), mark: undefined };
     for (const other of [more, forgotten]) {
@@ -1757,7 +1764,7 @@ describe('Rule 31', () => {
     }
   });
 
-  test('Rule 31: whoever is asked answers in every role, with what is behind its own damage too', () => {
+  test('Rule 31: a server answers MEND in every role, including txns after its own damage', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'a', 'b', 'c');
     ensemble.run();
@@ -1772,18 +1779,18 @@ describe('Rule 31', () => {
     ]);
   });
 
-  test('Rule 31: and who does not ask is sent away by one that leads nobody', () => {
+  test('Rule 31: a follower closes an incoming channel that does not begin with MEND', () => {
     const ensemble = serving([1, 2, 3]);
     const hello: Message = { type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: 'test' };
     expect(effectsOf(ensemble, 1, hello)).toMatchObject([{ type: 'closeToLearner', channel: 77 }]);
   });
 
-  test('Rule 31: nobody of another ensemble is answered', () => {
+  test('Rule 31: MEND from another ensemble gets no answer', () => {
     const ensemble = serving([1, 2, 3]);
     expect(answerOf(ensemble, 1, { after: 0, before: 5, ensembleId: 'other' })).toEqual([]);
   });
 
-  test('Rule 31: a leader that is found before ends it', () => {
+  test('Rule 31: mending stops if a leader is found first', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [2, 3]) ensemble.start(sid, image(1, run(1, 1, 'a', 'x', 'c', 'd')));
     ensemble.elect();
@@ -1797,7 +1804,7 @@ describe('Rule 31', () => {
 });
 
 describe('Rule 32', () => {
-  /** Server 2 has led with server 1, which is gone; server 3 has heard of both before, and follows server 2 now. */
+  /** Server 2 led until server 1 crashed. Server 3 now gets their stale votes and follows 2. */
   const lateVote = (): TestEnsemble => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [1, 2]) ensemble.start(sid);
@@ -1822,7 +1829,7 @@ describe('Rule 32', () => {
     expect(ensemble.peer(3).status).toMatchObject({ state: 'FOLLOWING', serving: true });
   });
 
-  test('Rule 32: one that has left again does not count', () => {
+  test('Rule 32: a follower that has disconnected does not count', () => {
     const ensemble = lateVote();
     ensemble.crash(3);
     ensemble.run();
@@ -1831,7 +1838,7 @@ describe('Rule 32', () => {
 });
 
 describe('Rule 33', () => {
-  /** A learner that writes its history to a slow disk, while its leader says nothing for so many ticks. */
+  /** Lets a learner write its history to a slow disk while its leader is silent for `ticks`. */
   const writing = (ticks: number, ...before: Message[]): TestEnsemble => {
     const ensemble = new TestEnsemble([1, 2]);
     ensemble.start(1);
@@ -1851,11 +1858,11 @@ describe('Rule 33', () => {
     return ensemble;
   };
 
-  test('Rule 33: a leader that sends no heartbeats yet is waited for while the history goes to the disk', () => {
+  test('Rule 33: a learner that saves its history keeps a leader that has not begun its heartbeats', () => {
     expect(writing(40).sentToLeader(1)).toContainEqual({ type: 'ACK', zxid: makeZxid(2, 0) });
   });
 
-  test('Rule 33: one whose heartbeats have stopped is not', () => {
+  test('Rule 33: a learner that saves its history leaves a leader whose heartbeats have stopped', () => {
     expect(writing(40, { type: 'PING', round: 1, payload: EMPTY }).peer(1).status.state).toBe('LOOKING');
   });
 });

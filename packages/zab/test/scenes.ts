@@ -1,4 +1,4 @@
-/** Servers brought to where a test begins. */
+/** Fixtures that bring servers into a test's starting state. */
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { type Effect, extendChain, type Gap, type Input, type Message, type Run, type Sid, type StoredImage } from '@quorate/zab';
 import { expect } from 'vitest';
@@ -6,20 +6,20 @@ import { TestEnsemble } from './ensemble.js';
 
 export const text = (...texts: string[]): Uint8Array[] => texts.map((t) => Uint8Array.from(t, (c) => c.charCodeAt(0)));
 
-/** A run of txns that say what they are. */
+/** Returns a run with these texts as payloads. */
 export const run = (epoch: number, counter: number, ...texts: string[]): Run => ({
   zxid: makeZxid(epoch, counter),
   payloads: text(...texts),
 });
 
-/** A store of this epoch with these runs. */
+/** Returns a store with this epoch and these runs. */
 export const image = (epoch: number, ...runs: Run[]): Pick<StoredImage, 'acceptedEpoch' | 'currentEpoch' | 'runs'> => ({
   acceptedEpoch: epoch,
   currentEpoch: epoch,
   runs,
 });
 
-/** The same of which some texts cannot be read. What is lost side by side is one gap. */
+/** Returns a store in which the txns `lost` are unreadable. Adjacent ones form one gap. */
 export function damaged(
   { zxid, payloads, epoch, endIsKnown = true }: Run & { readonly epoch: number; readonly endIsKnown?: boolean },
   ...lost: string[]
@@ -41,7 +41,7 @@ export function damaged(
   return { ...image(epoch, ...below), damage: `${lost} cannot be read`, salvage };
 }
 
-/** The state of an application that was given these counters of epoch 1. */
+/** Returns the snapshot of an application that has applied these counters of epoch 1. */
 export function snapshotAt(...counters: number[]): { readonly zxid: Zxid; readonly pieces: readonly Uint8Array[] } {
   const zxids = counters.map((counter) => makeZxid(1, counter));
   return { zxid: zxids[zxids.length - 1] as Zxid, pieces: [new Uint8Array(new Float64Array(zxids).buffer)] };
@@ -49,10 +49,9 @@ export function snapshotAt(...counters: number[]): { readonly zxid: Zxid; readon
 
 export const leaderInfo = (epoch: number): Message => ({ type: 'LEADERINFO', epoch, ensembleId: 'test' });
 
-/** The kinds of effects. */
 export const kinds = (effects: readonly Effect[]): string[] => effects.map(({ type }) => type);
 
-/** All servers up, one of them leading. */
+/** Returns an ensemble in which all voters are up and serving. */
 export function serving(
   voters: number[],
   ...rest: ConstructorParameters<typeof TestEnsemble> extends [unknown, ...infer R] ? R : never
@@ -65,7 +64,7 @@ export function serving(
   return ensemble;
 }
 
-/** Brings a lone server to follow `leader`, whose side the test plays; gives the way to say something as the leader. */
+/** Makes a lone server follow `leader`. Returns a function that sends messages as that leader. */
 export function followBy(ensemble: TestEnsemble, sid: Sid, leader: Sid, peerEpoch = 9): (message: Message) => void {
   const vote = { leader, zxid: makeZxid(peerEpoch, 9), peerEpoch };
   ensemble.step(sid, { type: 'notification', from: leader, notification: { state: 'LOOKING', electionEpoch: 1, vote } });
@@ -74,7 +73,7 @@ export function followBy(ensemble: TestEnsemble, sid: Sid, leader: Sid, peerEpoc
   return (message) => ensemble.step(sid, { type: 'leaderMessage', channel: 1, message });
 }
 
-/** Brings a lone server to lead by the votes of others, whose side the test plays. */
+/** Makes a lone server lead by giving it the votes of `voters`. */
 export function leadBy(ensemble: TestEnsemble, sid: Sid, voters: readonly Sid[]): void {
   const { vote } = ensemble.peer(sid).role;
   for (const from of voters) {
@@ -85,7 +84,7 @@ export function leadBy(ensemble: TestEnsemble, sid: Sid, voters: readonly Sid[])
   expect(ensemble.peer(sid).status.state).toBe('LEADING');
 }
 
-/** Opens a learner channel to a server that leads, as another server whose side the test plays; gives the way to say something on it. */
+/** Opens a channel to a leader. Returns a function that sends messages as the learner. */
 export function joinAs(
   ensemble: TestEnsemble,
   leader: Sid,

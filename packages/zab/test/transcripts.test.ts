@@ -1,4 +1,7 @@
-/** The paths of the protocol as readable message sequences. A change of the protocol shows as a diff; `vitest -u` rewrites them. */
+/**
+ * The paths of the protocol as readable message sequences. A protocol change shows up as a diff.
+ * `vitest -u` rewrites the transcripts.
+ */
 import { makeZxid } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { BLANK, TestEnsemble } from './ensemble.js';
@@ -71,7 +74,7 @@ test('DIFF: a learner that was away gets what it missed', async () => {
   await expectTranscript(ensemble, 'sync-diff');
 });
 
-test('TRUNC: a learner that is ahead in its own epoch is cut', async () => {
+test('TRUNC: a learner that is ahead in its own epoch is truncated', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   ensemble.start(1, image(1, run(1, 1, 'a')));
   ensemble.start(2, image(1, run(1, 1, 'a')));
@@ -84,7 +87,7 @@ test('TRUNC: a learner that is ahead in its own epoch is cut', async () => {
   await expectTranscript(ensemble, 'sync-trunc');
 });
 
-test('SNAP: a learner whose history parts in an epoch that the leader never saw gets a snapshot', async () => {
+test('SNAP: a learner that diverges in an epoch unknown to the leader gets a snapshot', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   ensemble.start(1, image(2, run(1, 1, 'a')));
   ensemble.start(2, image(2, run(1, 1, 'a')));
@@ -98,7 +101,7 @@ test('SNAP: a learner whose history parts in an epoch that the leader never saw 
   await expectTranscript(ensemble, 'sync-snap');
 });
 
-test('join during broadcast: what is proposed meanwhile comes after the history, COMMIT before UPTODATE is kept', async () => {
+test('join during broadcast: new proposals follow the history, and a COMMIT before UPTODATE is kept', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   ensemble.start(1);
   ensemble.start(2);
@@ -124,7 +127,7 @@ test('join during broadcast: what is proposed meanwhile comes after the history,
   await expectTranscript(ensemble, 'join-during-broadcast');
 });
 
-test('step-down: a leader that loses its quorum stops serving at once and its proposal is lost or kept by the next', async () => {
+test('step-down: a leader that loses its quorum stops serving at once', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   for (const sid of [1, 2, 3]) ensemble.start(sid);
   ensemble.elect();
@@ -137,9 +140,9 @@ test('step-down: a leader that loses its quorum stops serving at once and its pr
   await expectTranscript(ensemble, 'step-down');
 });
 
-test('counter: what was the last zxid of an epoch is followed by the first of the next', async () => {
+test('counter: the last possible zxid of an epoch is followed by the first of the next', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
-  // A snapshot at the last counter but one stands for four billion txns.
+  // A snapshot at the second-last counter stands in for four billion txns.
   const spent = { acceptedEpoch: 1, currentEpoch: 1, snapshot: { zxid: makeZxid(1, 2 ** 32 - 2), pieces: [] } };
   for (const sid of [1, 2, 3]) ensemble.start(sid, { ...spent, runs: [run(1, 2 ** 32 - 1, 'last of epoch 1')] });
   ensemble.elect();
@@ -150,7 +153,7 @@ test('counter: what was the last zxid of an epoch is followed by the first of th
   await expectTranscript(ensemble, 'counter');
 });
 
-test('rollover: an epoch that has had its txns ends, and the leader begins the next over the same channels', async () => {
+test('rollover: at epochTxnsMax the leader begins the next epoch over the same channels', async () => {
   const ensemble = new TestEnsemble([1, 2, 3], { observers: [4] }, { epochTxnsMax: 3 });
   for (const sid of [1, 2, 3]) ensemble.start(sid);
   ensemble.elect();
@@ -196,7 +199,7 @@ test('a voter whose disk was lost follows without a vote, and has it back with t
   await expectTranscript(ensemble, 'lost-disk');
 });
 
-test('a damaged store: what can be read is kept, what cannot is cut off when the leader has it at hand', async () => {
+test('damaged store: readable txns are kept, and the rest is dropped when the leader replaces it', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   const whole = image(1, run(1, 1, 'a', 'b', 'c'));
   ensemble.start(2, whole);
@@ -213,7 +216,7 @@ test('a damaged store: what can be read is kept, what cannot is cut off when the
   await expectTranscript(ensemble, 'damaged-store');
 });
 
-test('mending: two servers with damage and none that is whole put their stores together again, and elect', async () => {
+test('mending: two damaged servers restore each other and elect a leader', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   const whole = { ...run(1, 1, 'a', 'b', 'c', 'd'), epoch: 1 };
   ensemble.start(1, damaged(whole, 'b', 'd'));
@@ -222,7 +225,7 @@ test('mending: two servers with damage and none that is whole put their stores t
   ensemble.run();
   ensemble.fire(1, 'mend');
   ensemble.run();
-  // Server 2 does not know whether it has had more, and server 3 is the only one who may know that.
+  // Server 2 does not know whether it had later txns. Only server 3 can rule that out.
   ensemble.start(3, image(1, run(1, 1, 'a', 'b')));
   ensemble.fire(2, 'mend');
   ensemble.elect();
@@ -231,7 +234,7 @@ test('mending: two servers with damage and none that is whole put their stores t
   await expectTranscript(ensemble, 'mending');
 });
 
-test('a voter that has promised a later epoch waits, and the leader goes on to one above it', async () => {
+test('a voter that has promised a later epoch waits until the leader moves above that epoch', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   for (const sid of [2, 3]) ensemble.start(sid, image(1));
   ensemble.elect();
@@ -264,7 +267,7 @@ test('hand-over: everything is committed, the successor has it, and leads withou
   await expectTranscript(ensemble, 'hand-over');
 });
 
-test('hand-over: a successor that is gone leaves an ordinary election', async () => {
+test('hand-over: if the successor fails, an ordinary election follows', async () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   for (const sid of [1, 2, 3]) ensemble.start(sid);
   ensemble.elect();
@@ -281,7 +284,7 @@ test('hand-over: a successor that is gone leaves an ordinary election', async ()
   await expectTranscript(ensemble, 'hand-over-to-the-dead');
 });
 
-test('DIFF from the log on the storage, where the one in memory does not reach back', async () => {
+test('DIFF from storage if the in-memory log does not reach back far enough', async () => {
   const ensemble = new TestEnsemble([1, 2, 3], {}, { committedLogTxns: 1 });
   for (const sid of [1, 2, 3]) ensemble.start(sid);
   ensemble.elect();
@@ -299,7 +302,7 @@ test('DIFF from the log on the storage, where the one in memory does not reach b
   await expectTranscript(ensemble, 'sync-diff-from-storage');
 });
 
-test('SNAP in pieces: what is proposed meanwhile follows the snapshot', async () => {
+test('SNAP in pieces: txns proposed during the transfer follow the snapshot', async () => {
   const ensemble = new TestEnsemble([1, 2, 3], {}, { committedLogTxns: 0 });
   for (const sid of [2, 3]) ensemble.start(sid, { ...image(1, run(1, 4, 'd')), snapshot: snapshotAt(1, 2, 3) });
   ensemble.elect();

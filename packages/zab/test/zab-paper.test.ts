@@ -1,6 +1,7 @@
 /**
- * The properties of the Zab paper (DSN 2011, section III), each stated as there, on the smallest history that would break it, and all of them on random
- * ones. How they are kept is the affair of `rules.test.ts`; the simulator of the testkit looks for the same under every fault that it knows.
+ * Tests the properties in section III of the Zab paper (DSN 2011): each on the smallest history
+ * that could break it, and all together on random histories. `rules.test.ts` tests the mechanisms
+ * behind them. The simulator checks the same properties under faults.
  */
 import { VirtualClock } from '@quorate/ports';
 import { epochOf, makeZxid, type Zxid } from '@quorate/protocol';
@@ -11,7 +12,7 @@ import { TestEnsemble } from './ensemble.js';
 import { image, run, serving } from './scenes.js';
 
 describe('Reliability (section III-B)', () => {
-  test('Integrity: what is delivered was broadcast by a primary', () => {
+  test('Integrity: every delivered txn was broadcast by a primary', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'a');
     ensemble.run();
@@ -19,11 +20,11 @@ describe('Reliability (section III-B)', () => {
     ensemble.crash(3);
     ensemble.elect();
     ensemble.run();
-    // A new epoch alone brings nothing.
+    // A new epoch by itself delivers nothing.
     for (const sid of [1, 2]) expect(ensemble.delivered(sid)).toEqual([makeZxid(1, 1)]);
   });
 
-  test('Total order: who delivers a later transaction has delivered the earlier one before it', () => {
+  test('Total order: a server delivers an earlier txn before a later one', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.hold(1);
     ensemble.propose(3, 'a');
@@ -36,7 +37,7 @@ describe('Reliability (section III-B)', () => {
     expect(ensemble.delivered(1)).toEqual([makeZxid(1, 1), makeZxid(1, 2)]);
   });
 
-  test('Agreement: of two that have delivered different transactions one has delivered both', () => {
+  test('Agreement: if two servers deliver different txns, one of them delivers both', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'a');
     ensemble.run((): boolean => ensemble.delivered(3).length > 0);
@@ -50,18 +51,18 @@ describe('Reliability (section III-B)', () => {
 });
 
 describe('Primary order (section III-C)', () => {
-  test('Local primary order: what a primary broadcasts later is not delivered without what it broadcast before', () => {
+  test("Local primary order: a primary's txn is delivered only after its earlier txns", () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'first');
     ensemble.drop((line) => line.includes('→ 1 PROPOSAL'));
     ensemble.propose(3, 'second');
     ensemble.run();
-    // Server 1 got the second one only: it takes nothing of it and comes again.
+    // Server 1 received only the second txn, so it rejects that and reconnects.
     expect(ensemble.delivered(1)).toEqual(ensemble.delivered(3));
     expect(ensemble.delivered(1)).toEqual([makeZxid(1, 1), makeZxid(1, 2)]);
   });
 
-  test('Global primary order: what an earlier primary broadcast alone is not delivered after a later one has begun', () => {
+  test("Global primary order: an earlier primary's txn is never delivered after a later primary's", () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'lost');
     ensemble.drop((line) => line.includes('PROPOSAL'));
@@ -74,7 +75,7 @@ describe('Primary order (section III-C)', () => {
     for (const sid of [1, 2, 3]) expect(ensemble.delivered(sid)).toEqual([makeZxid(2, 1)]);
   });
 
-  test('Primary integrity: before it broadcasts, a primary has delivered what anybody has delivered of earlier epochs', () => {
+  test('Primary integrity: a primary delivers the txns of earlier epochs before it broadcasts', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     ensemble.start(1, image(1, run(1, 1, 'a')));
     ensemble.start(2, image(1, run(1, 1, 'a', 'b')));
@@ -86,7 +87,7 @@ describe('Primary order (section III-C)', () => {
   });
 });
 
-/** What happens in a run, in order: broadcasts of primaries, deliveries of all. */
+/** A broadcast by a primary, or a delivery on any server. */
 interface Event {
   readonly type: 'broadcast' | 'deliver';
   readonly sid: Sid;
@@ -122,7 +123,7 @@ class World {
     replica.start();
   }
 
-  /** There are no snapshots: a life delivers its whole history again. */
+  /** Returns an application that records its deliveries and has no snapshots. */
   #recorder(sid: Sid): Application {
     return {
       deliver: (run: Run) =>
@@ -143,7 +144,7 @@ class World {
     }
   }
 
-  /** What each life has delivered, in its order; and what was broadcast, in its order. */
+  /** The broadcasts, in order. */
   get broadcasts(): Event[] {
     return this.events.filter(({ type }) => type === 'broadcast');
   }
@@ -153,7 +154,7 @@ class World {
   }
 }
 
-test('all six on random histories', () => {
+test('all six properties hold on random histories', () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.constant({ type: 'broadcast' as const }) },
     { weight: 3, arbitrary: fc.record({ type: fc.constant('pass' as const), ms: fc.nat(300) }) },
@@ -187,10 +188,10 @@ function expectProperties(world: World): void {
   // Integrity.
   const known = new Set(broadcasts.map(key));
   for (const history of histories) for (const event of history) expect(known).toContain(key(event));
-  // Total order and Agreement: the shorter history begins the longer one.
+  // Total order and Agreement: every history is a prefix of the longest.
   const longest = histories.reduce((a, b) => (a.length >= b.length ? a : b)).map(key);
   for (const history of histories) expect(history.map(key)).toEqual(longest.slice(0, history.length));
-  // Local and global primary order: by epoch, and within it as they were broadcast, without a hole.
+  // Local and global primary order: txns are ordered by epoch, and consecutive within an epoch.
   const order = longest.map((text) => Number(text.split(':')[0]) as Zxid);
   for (let i = 1; i < order.length; i++) {
     const [before, after] = [order[i - 1], order[i]] as [Zxid, Zxid];
@@ -198,7 +199,8 @@ function expectProperties(world: World): void {
     else expect(after).toBe(makeZxid(epochOf(after), 1));
     expect(after).toBeGreaterThan(before);
   }
-  // Primary integrity: what anybody delivers of an earlier epoch, the primary had delivered before its first broadcast of a later one.
+  // Primary integrity: before it broadcasts, a primary has delivered every txn of an earlier epoch
+  // that any server delivers.
   for (const [at, event] of events.entries()) {
     if (event.type !== 'broadcast') continue;
     const earlier = order.filter((zxid) => epochOf(zxid) < epochOf(event.zxid));

@@ -1,4 +1,4 @@
-/** The part of the platform that the real ports use. Every runtime that Quorate names has it. */
+/** The platform APIs that the real ports use. Every supported runtime has them. */
 interface Platform {
   readonly performance: { now(): number };
   readonly Date: { now(): number };
@@ -20,10 +20,10 @@ interface Platform {
 export const platform = globalThis as unknown as Platform;
 
 /**
- * The functions that tell the time and wait, taken once, when this module is loaded.
+ * The clock and timer functions, captured when this module loads.
  *
- * Test runners replace the global ones to fake the time. Servers and clients that run meanwhile
- * would wait for ever for a timer that the fake never calls, also after the fake has gone.
+ * Test runners replace the global ones with fakes. A running server or client would then wait
+ * forever for a fake timer, even after the real functions are restored.
  */
 export const time = {
   monotonicNow: unfaked('performance').now.bind(unfaked('performance')),

@@ -16,7 +16,7 @@ const LEG_MS = 2_147_483_647;
  */
 const TURN_MS_MAX = 4;
 
-/** The number of tasks that run between two looks at the time. */
+/** The number of tasks that run between two reads of the clock. */
 const TASKS_PER_LOOK = 4;
 
 function createRealClock(): Clock {

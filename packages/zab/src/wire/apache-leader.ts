@@ -1,8 +1,10 @@
 /**
- * What a learner of ours says to a leader of Apache's, and hears from it (classes `Learner`, `Follower`, `Observer`, as `LearnerHandler` takes them).
+ * Translates between a Quorate learner and an Apache leader (classes `Learner`, `Follower`,
+ * `Observer` and `LearnerHandler`).
  *
- * Apache's packets carry one txn each and acknowledge one each, where ours carry runs and are cumulative: proposals and commits that come together become one run and
- * one commit, and an acknowledgement becomes one packet for every proposal that it covers.
+ * An Apache packet carries or acknowledges one txn. Quorate's messages carry runs and are
+ * cumulative. So proposals and commits that arrive together become one run and one commit, and an
+ * ACK becomes one packet for each proposal that it covers.
  */
 import { counterOf, epochOf, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import { lastZxidOf } from '../log.js';
@@ -21,10 +23,13 @@ export interface ApacheLeaderOptions {
   readonly onMessage: (message: Message) => void;
 }
 
-/** Record `FileHeader`: what a snapshot of Apache's begins with in a file, and on a channel does not. It tells the application whose bytes these are. */
+/**
+ * The record `FileHeader`. An Apache snapshot begins with it in a file, but not on the wire. It is
+ * prepended here so that the application recognizes the format.
+ */
 const SNAPSHOT_FILE_HEADER = Uint8Array.of(0x5a, 0x4b, 0x53, 0x4e, 0, 0, 0, 2, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff);
 
-/** Packets whose zxid is a place in a history. */
+/** The packet types whose zxid is a position in a history, and so cannot be negative. */
 const PLACES: ReadonlySet<number> = new Set([
   ...[PacketType.PROPOSAL, PacketType.INFORM, PacketType.COMMIT],
   ...[PacketType.TRUNC, PacketType.SNAP, PacketType.NEWLEADER],
@@ -33,7 +38,7 @@ const PLACES: ReadonlySet<number> = new Set([
 const NOTHING = new Uint8Array(0);
 const NO_ZXID_TOLD = -1 as Zxid;
 
-/** A run that is being gathered. */
+/** A run being assembled from single txns. */
 interface Gathering {
   readonly type: 'PROPOSAL' | 'INFORM';
   readonly zxid: Zxid;
@@ -43,19 +48,19 @@ interface Gathering {
 
 export class ApacheLeader {
   readonly #options: ApacheLeaderOptions;
-  /** Where a snapshot is being read. */
+  /** The scanner of the snapshot being received, if any. */
   #snapshot: SnapshotScanner | undefined;
-  /** Whether NEWLEADER has come, and UPTODATE. */
+  /** True once NEWLEADER has arrived. `#serving` is the same for UPTODATE. */
   #synchronized = false;
   #serving = false;
   #run: Gathering | undefined;
-  /** A commit behind it that has not been told. */
+  /** The latest commit that has not been passed to the core. It follows `#run`. */
   #commit: Zxid | undefined;
   #lastCommit = 0 as Zxid;
   #lastZxid = 0 as Zxid;
-  /** All that needs an acknowledgement up to here has one. */
+  /** The zxid up to which no more ACKs are owed. */
   #acked = 0 as Zxid;
-  /** Of the syncs that are not answered, in order. */
+  /** The tags of the unanswered syncs, oldest first. */
   readonly #syncs: number[] = [];
 
   constructor(options: ApacheLeaderOptions) {
@@ -80,12 +85,15 @@ export class ApacheLeader {
         this.#syncs.push(message.tag);
         return this.#send(PacketType.REQUEST, NO_ZXID_TOLD, payloads.syncRequest());
       default:
-        // A learner says nothing else.
+        // A learner sends no other messages.
         return;
     }
   }
 
-  /** Each proposal has one of its own (`Leader.processAck`, `SyncLimitCheck`); what was committed before NEWLEADER was acknowledged needs none. */
+  /**
+   * Sends one ACK per proposal (`Leader.processAck`, `SyncLimitCheck`). Txns that were committed
+   * before ACK(NEWLEADER) need none.
+   */
   #acknowledge(zxid: Zxid): void {
     if (counterOf(zxid) === 0) {
       this.#send(PacketType.ACK, zxid, null);
@@ -97,13 +105,13 @@ export class ApacheLeader {
   }
 
   onPacket({ type, zxid, data }: QuorumPacket): void {
-    if (zxid < 0 && PLACES.has(type)) throw new ProtocolError('BAD_VALUE', 'a place in a history is negative');
+    if (zxid < 0 && PLACES.has(type)) throw new ProtocolError('BAD_VALUE', 'the zxid of a txn or snapshot is negative');
     switch (type) {
       case PacketType.PROPOSAL:
         return this.#onTxn('PROPOSAL', zxid, data);
       case PacketType.INFORM:
         if (this.#synchronized) return this.#onTxn('INFORM', zxid, data);
-        // Committed while the history was being sent: a part of it.
+        // This txn was committed during synchronization, so it is part of the history.
         this.#onTxn('PROPOSAL', zxid, data);
         return this.#onCommit(zxid);
       case PacketType.COMMIT:
@@ -115,7 +123,7 @@ export class ApacheLeader {
   }
 
   #onTxn(type: Gathering['type'], zxid: Zxid, data: Uint8Array | null): void {
-    if (data === null || counterOf(zxid) === 0) throw new ProtocolError('BAD_VALUE', 'a proposal is none of a txn');
+    if (data === null || counterOf(zxid) === 0) throw new ProtocolError('BAD_VALUE', 'a proposal has no data, or has counter 0');
     this.#lastZxid = zxid;
     const payload = this.#options.payloads.txn?.(data) ?? data;
     const run = this.#run;
@@ -128,56 +136,57 @@ export class ApacheLeader {
     this.#run = { type, zxid, payloads: [payload], bytes: data.length };
   }
 
-  /** It says the same a little later: it is cumulative, and what waits for it comes behind it. */
+  /** Defers a commit. That is safe: commits are cumulative, and other packets flush it first. */
   #onCommit(zxid: Zxid): void {
     this.#commit = zxid;
     this.#lastCommit = zxid;
   }
 
-  /** Tells what has been gathered. */
+  /** Passes the buffered run and commit to the core. */
   flush(): void {
     const run = this.#run;
     const zxid = this.#commit;
     this.#run = undefined;
     this.#commit = undefined;
-    if (run !== undefined) this.#tell({ type: run.type, run: { zxid: run.zxid, payloads: run.payloads } });
-    if (zxid !== undefined) this.#tell({ type: 'COMMIT', zxid });
+    if (run !== undefined) this.#passToCore({ type: run.type, run: { zxid: run.zxid, payloads: run.payloads } });
+    if (zxid !== undefined) this.#passToCore({ type: 'COMMIT', zxid });
   }
 
   #onOther(type: number, zxid: Zxid, data: Uint8Array): void {
     switch (type) {
       case PacketType.DIFF:
-        return this.#tell({ type: 'DIFF' });
+        return this.#passToCore({ type: 'DIFF' });
       case PacketType.TRUNC:
-        return this.#tell({ type: 'TRUNC', zxid });
+        return this.#passToCore({ type: 'TRUNC', zxid });
       case PacketType.SNAP:
         this.#snapshot = new SnapshotScanner();
-        this.#tell({ type: 'SNAP', zxid });
-        return this.#tell({ type: 'PIECE', bytes: SNAPSHOT_FILE_HEADER, last: false });
+        this.#passToCore({ type: 'SNAP', zxid });
+        return this.#passToCore({ type: 'PIECE', bytes: SNAPSHOT_FILE_HEADER, last: false });
       case PacketType.NEWLEADER:
         this.#synchronized = true;
-        return this.#tell({ type: 'NEWLEADER', epoch: epochOf(zxid) });
+        return this.#passToCore({ type: 'NEWLEADER', epoch: epochOf(zxid) });
       case PacketType.UPTODATE:
         this.#serving = true;
         this.#send(PacketType.ACK, makeZxid(this.#options.epoch, 0), null);
-        return this.#tell({ type: 'UPTODATE' });
+        return this.#passToCore({ type: 'UPTODATE' });
       case PacketType.PING:
-        // As long as it waits for an acknowledgement, Apache's leader takes nothing else; and it does not wait for answers to these.
-        if (this.#serving) this.#tell({ type: 'PING', round: Math.max(0, zxid), payload: NOTHING });
+        // An Apache leader accepts nothing else while it waits for ACK(NEWLEADER). It needs no
+        // replies to the heartbeats that it sends until then.
+        if (this.#serving) this.#passToCore({ type: 'PING', round: Math.max(0, zxid), payload: NOTHING });
         return;
       case PacketType.REVALIDATE:
-        return this.#tell({ type: 'REVALIDATE', payload: this.#options.payloads.revalidated(data, this.#lastZxid) });
+        return this.#passToCore({ type: 'REVALIDATE', payload: this.#options.payloads.revalidated(data, this.#lastZxid) });
       case PacketType.SYNC: {
         const tag = this.#syncs.shift();
-        if (tag === undefined) throw new ProtocolError('BAD_VALUE', 'a sync is answered that was not asked for');
-        return this.#tell({ type: 'SYNC', tag });
+        if (tag === undefined) throw new ProtocolError('BAD_VALUE', 'the leader answered a sync that was not requested');
+        return this.#passToCore({ type: 'SYNC', tag });
       }
       default:
-        throw new ProtocolError('UNKNOWN_OPCODE', `a leader sends no packet of the type ${type}, or none that is understood here`);
+        throw new ProtocolError('UNKNOWN_OPCODE', `the leader sent a packet of the unsupported type ${type}`);
     }
   }
 
-  /** Takes what has come of a snapshot; false where none is being sent. */
+  /** Consumes the queued bytes of a snapshot. Returns false if no snapshot is in progress. */
   takeSnapshot(queue: ByteQueue): boolean {
     const scanner = this.#snapshot;
     if (scanner === undefined) return false;
@@ -185,7 +194,7 @@ export class ApacheLeader {
     const length = scanner.scan(queue.peek(queue.length));
     const last = scanner.isComplete;
     if (last) this.#snapshot = undefined;
-    this.#tell({ type: 'PIECE', bytes: queue.take(length), last });
+    this.#passToCore({ type: 'PIECE', bytes: queue.take(length), last });
     return true;
   }
 
@@ -193,8 +202,8 @@ export class ApacheLeader {
     this.#options.link.send({ type, zxid, data, authinfo: NO_IDS });
   }
 
-  /** Nothing more is told once somebody has closed the channel. */
-  #tell(message: Message): void {
+  /** Passes a message to the core, unless the channel has closed. */
+  #passToCore(message: Message): void {
     if (!this.#options.link.isClosed) this.#options.onMessage(message);
   }
 }

@@ -1,15 +1,16 @@
 /**
- * What a leader of ours says to a follower of Apache's, and hears from it (classes `LearnerHandler`,
- * `Learner.syncWithLeader`). It is only brought to this leader's history: the leader steps down once a
- * quorum has that.
+ * Translates between a Quorate leader and an Apache follower (classes `LearnerHandler`,
+ * `Learner.syncWithLeader`). The leader only transfers its history, and steps down once a quorum
+ * has it.
  *
- * Apache's follower writes the proposals of a DIFF to its log after NEWLEADER, and acknowledges each one
- * that is on its disk. Its ACK of NEWLEADER does not wait for them (ZOOKEEPER-4646), so the core hears
- * that ACK only when all of them are acknowledged. No COMMIT is sent, so that the follower shows no client
- * what a quorum may lack.
+ * An Apache follower logs the proposals of a DIFF after NEWLEADER, and acknowledges each once it is
+ * on disk. Its ACK(NEWLEADER) does not wait for them (ZOOKEEPER-4646). So that ACK is withheld from
+ * the core until all proposals are acknowledged. No COMMIT is sent, so the follower never shows a
+ * client a txn that a quorum may lack.
  *
- * A follower takes what is in its log into its next election only if it has served (`canShutdown` of
- * `ZooKeeperServer`). So it gets UPTODATE, too, and its channel stays open until it has acknowledged that.
+ * The follower votes with these txns in its next election only if it has served
+ * (`ZooKeeperServer.canShutdown`). So it is also sent UPTODATE, and the channel stays open until it
+ * has acknowledged that.
  */
 import { counterOf, JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import { lastZxidOf } from '../log.js';
@@ -29,16 +30,16 @@ const NONE = -1 as Zxid;
 
 export class ApacheLearner {
   readonly #options: ApacheLearnerOptions;
-  /** NEWLEADER, once it has been sent. */
+  /** The zxid of NEWLEADER, once it has been sent. */
   #newLeader = NONE;
   #lastProposed = NONE;
-  /** What the follower has acknowledged last of NEWLEADER and UPTODATE, and of the proposals. */
+  /** The last handshake message that the follower has acknowledged. */
   #stage: 'JOINING' | 'NEWLEADER' | 'UPTODATE' = 'JOINING';
   #lastAcked = NONE;
   #toldToServe = false;
-  /** The snapshot of this server, as far as it is known. */
+  /** The pieces of this server's snapshot collected so far. */
   #snapshot: { readonly zxid: Zxid; readonly pieces: Uint8Array[] } | undefined;
-  /** What is to be said behind a snapshot that is on its way. */
+  /** The messages queued behind the snapshot being sent. */
   #waiting: Message[] | undefined;
 
   constructor(options: ApacheLearnerOptions) {
@@ -75,12 +76,12 @@ export class ApacheLearner {
       case 'UPTODATE':
         return this.#fail('cannot follow this server, which leads without it');
       default:
-        // A follower of Apache's ends if a heartbeat comes before its history, and needs none of the rest.
+        // An Apache follower fails on a heartbeat before its history. It needs no other message.
         return;
     }
   }
 
-  /** Apache's format can only be written when all of this server's snapshot is here. */
+  /** Converts and sends the snapshot. The conversion to Apache's format needs all pieces. */
   #beginSnapshot(): void {
     const { payloads } = this.#options;
     const { zxid, pieces } = this.#snapshot as { zxid: Zxid; pieces: Uint8Array[] };
@@ -107,7 +108,7 @@ export class ApacheLearner {
   }
 
   onPacket({ type, zxid, data }: QuorumPacket): void {
-    if (zxid < 0) throw new ProtocolError('BAD_VALUE', 'a follower names a place below 0');
+    if (zxid < 0) throw new ProtocolError('BAD_VALUE', 'the follower sent a negative zxid');
     if (type === PacketType.ACKEPOCH) {
       const currentEpoch = new JuteReader(data ?? new Uint8Array(0)).int();
       this.#options.onMessage({ type: 'ACKEPOCH', currentEpoch, lastZxid: zxid });
@@ -117,7 +118,7 @@ export class ApacheLearner {
   }
 
   #onAck(zxid: Zxid): void {
-    if (this.#newLeader === NONE) throw new ProtocolError('BAD_VALUE', 'a follower acknowledges what was not sent');
+    if (this.#newLeader === NONE) throw new ProtocolError('BAD_VALUE', 'the follower sent ACK before it was sent NEWLEADER');
     if (counterOf(zxid) > 0) this.#lastAcked = zxid;
     else this.#stage = this.#toldToServe ? 'UPTODATE' : 'NEWLEADER';
     if (this.#stage === 'UPTODATE') return this.#options.onMessage({ type: 'ACK', zxid: this.#newLeader });

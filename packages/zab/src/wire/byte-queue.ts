@@ -1,13 +1,12 @@
-/** Above this, the room is given back once everything has been taken out. */
+/** The largest buffer that is kept for reuse when the queue becomes empty. */
 const CAPACITY_KEPT_MAX = 64 * 1024;
 
 /**
- * Bytes that have arrived in chunks and are taken out in other sizes.
- *
- * Time is linear in the bytes that come in, memory in the bytes that stand in it.
+ * A queue of bytes that arrive in chunks and are consumed in other sizes. Time is linear in the
+ * bytes pushed, and memory is linear in the bytes queued.
  */
 export class ByteQueue {
-  /** Arrived and not taken out is what lies from `#head` up to `#tail`. */
+  /** The buffer. The queued bytes lie between `#head` and `#tail`. */
   #bytes = new Uint8Array(0);
   #head = 0;
   #tail = 0;
@@ -16,19 +15,21 @@ export class ByteQueue {
     return this.#tail - this.#head;
   }
 
-  /** Adds what has arrived. The bytes are copied. */
+  /** Appends a copy of the chunk. */
   push(chunk: Uint8Array): void {
     if (this.#tail + chunk.length > this.#bytes.length) this.#makeRoom(chunk.length);
     this.#bytes.set(chunk, this.#tail);
     this.#tail += chunk.length;
   }
 
-  /** The next `count` bytes, which are there, as a view that holds until the next call. */
+  /**
+   * Returns a view of the next `count` bytes, which must be queued. The next push invalidates it.
+   */
   peek(count: number): Uint8Array {
     return this.#bytes.subarray(this.#head, this.#head + count);
   }
 
-  /** Takes out the next `count` bytes, which are there, in an array of their own. */
+  /** Removes the next `count` bytes, which must be queued, and returns a copy. */
   take(count: number): Uint8Array {
     const taken = this.#bytes.slice(this.#head, this.#head + count);
     this.skip(count);
@@ -46,7 +47,7 @@ export class ByteQueue {
     if (this.#bytes.length > CAPACITY_KEPT_MAX) this.#bytes = new Uint8Array(0);
   }
 
-  /** Moves or copies what is there to the front. Half of the room is free afterwards, so a byte is moved once on average. */
+  /** Compacts or grows the buffer. Half of it stays free, so each byte moves once on average. */
   #makeRoom(count: number): void {
     const needed = this.length + count;
     if (needed * 2 <= this.#bytes.length) {

@@ -1,8 +1,10 @@
 /**
- * The election connection between this server and one other (class `QuorumCnxManager`), which both send on. Two servers keep one: that which the greater of the
- * two sids has opened. The lesser one that wants a connection opens one too, says who it is, and is dialled back.
+ * The two-way election connection to one peer (class `QuorumCnxManager`). Two servers keep only the
+ * connection that the higher sid has opened. To ask for one, the lower sid connects, identifies
+ * itself and waits to be dialled back.
  *
- * Only the newest notification counts: where there is no connection, it waits for one, and after a while for none.
+ * Only the newest notification matters. If there is no connection, it waits for one until it
+ * expires.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
 import { isProtocolError, type JuteWriter } from '@quorate/protocol';
@@ -15,7 +17,7 @@ import { takeNotification, writeElectionHello, writeNotification } from './zooke
 export interface ElectionPeerOptions {
   readonly sid: Sid;
   readonly peer: Sid;
-  /** Where this server takes such connections: `host:port`. */
+  /** This server's election address, as `host:port`. */
   readonly address: string;
   /** The text of the config, in UTF-8. */
   readonly config: Uint8Array;
@@ -28,28 +30,34 @@ export interface ElectionPeerOptions {
   readonly onBadMessage: (message: string) => void;
 }
 
-/** The pause after the first failure; it doubles. */
+/** The delay after the first failure. It doubles with each further failure. */
 const BACK_OFF_MS_MIN = 50;
 const BACK_OFF_MS_MAX = 2_000;
-/** The same for the lesser server: until it is dialled back. Asking again ends what the greater one has opened meanwhile. */
+/**
+ * The initial delay of the lower sid, which waits to be dialled back. It is longer, because asking
+ * again would close the connection that the higher sid has just opened.
+ */
 const DIALLED_BACK_MS_MIN = 400;
-/** A connection that is younger is not given up because the lesser server asks for one: it asked before it had this one. */
+/**
+ * The age below which a connection survives a request to dial back. Such a request was probably
+ * sent before the connection was made.
+ */
 const YOUNG_MS = 1_000;
 
 export class ElectionPeer {
   readonly #options: ElectionPeerOptions;
-  /** The connection that both use. */
+  /** The current connection. */
   #line: Line | undefined;
-  /** Not sent yet. */
+  /** The newest notification, if it has not been sent yet. */
   #newest: Waiting | undefined;
-  /** What was sent last. It goes once more over the next connection: the former may have ended before it arrived. */
+  /** The last notification sent. It may have been lost, so the next connection resends it. */
   #last: Waiting | undefined;
   #lineSinceMs = 0;
-  /** Runs while no connection may be opened. */
+  /** The back-off timer. No connection is opened while it runs. */
   #pause: Timer | undefined;
-  /** Connections in a row on which nothing was heard. */
+  /** The number of consecutive connections on which nothing was received. */
   #failures = 0;
-  /** When the first notification was sent since anything was heard; undefined where all is answered. */
+  /** The time of the first send since the last receive, if any. */
   #unansweredSinceMs: number | undefined;
   #stopped = false;
 
@@ -61,16 +69,20 @@ export class ElectionPeer {
     const { clock, answerTimeoutMs } = this.#options;
     const nowMs = clock.now();
     this.#newest = { notification, sinceMs: nowMs };
-    // A connection over which nothing gets through any more shows nothing else: those who look are answered, and those who have decided are asked.
+    // Silence is the only sign of a dead connection. On a live one, every notification is either
+    // answered or is itself an answer.
     if (this.#unansweredSinceMs !== undefined && nowMs - this.#unansweredSinceMs > 2 * answerTimeoutMs) this.#hangUp();
     this.#sendNewest();
   }
 
-  /** The peer has opened a connection and said who it is. Gives who takes what follows, and undefined where this server dials back. */
+  /**
+   * Accepts a connection from the peer. Returns its handler, or undefined if the connection is only
+   * a request to dial back.
+   */
   accept(stream: ByteChannel, queue: ByteQueue): ByteChannelHandler | undefined {
     const { sid, peer, clock } = this.#options;
     if (peer < sid && this.#line !== undefined && clock.now() - this.#lineSinceMs < YOUNG_MS) return undefined;
-    // It has opened one because it has none: what is here of it is old.
+    // The peer connects only if it has no connection, so the existing one is stale.
     this.#hangUp();
     this.#pause?.cancel();
     this.#pause = undefined;
@@ -85,7 +97,7 @@ export class ElectionPeer {
     return line;
   }
 
-  /** Ends, with no word to anybody. */
+  /** Stops without notifying the peer or the handler. */
   stop(): void {
     this.#stopped = true;
     this.#pause?.cancel();
@@ -143,7 +155,7 @@ export class ElectionPeer {
     this.#line = line;
     this.#lineSinceMs = this.#options.clock.now();
     this.#newest ??= this.#last;
-    this.#forgetOld();
+    this.#dropExpired();
     return line;
   }
 
@@ -153,7 +165,10 @@ export class ElectionPeer {
     this.#unansweredSinceMs = undefined;
   }
 
-  /** Between this connection and the next: doubled with every failure, and shortened by chance, so that servers which start together do not go on together. */
+  /**
+   * Starts the back-off before the next connection. It doubles with each failure. Jitter keeps
+   * servers that started together from retrying together.
+   */
   #beginPause(): void {
     const { clock, random, sid, peer } = this.#options;
     this.#pause?.cancel();
@@ -165,18 +180,18 @@ export class ElectionPeer {
 
   #onPauseOver(): void {
     this.#pause = undefined;
-    this.#forgetOld();
+    this.#dropExpired();
     if (this.#line === undefined) this.#sendNewest();
   }
 
-  /** What the core still means it says again. */
-  #forgetOld(): void {
+  /** Drops an expired notification. The core resends its vote if that still matters. */
+  #dropExpired(): void {
     const { clock, answerTimeoutMs } = this.#options;
     if (this.#newest !== undefined && clock.now() - this.#newest.sinceMs > answerTimeoutMs) this.#newest = undefined;
   }
 }
 
-/** A notification, and since when this server means it. */
+/** A notification and the time at which the core sent it. */
 interface Waiting {
   readonly notification: Notification;
   readonly sinceMs: number;
@@ -188,7 +203,7 @@ interface LineHandler {
   readonly onClose: () => void;
 }
 
-/** A connection in use. */
+/** An open election connection. */
 class Line implements ByteChannelHandler {
   readonly #queue: ByteQueue;
   readonly #peer: Sid;
@@ -213,7 +228,7 @@ class Line implements ByteChannelHandler {
     this.takeAll();
   }
 
-  /** Takes every notification that is complete. */
+  /** Handles every complete notification in the queue. */
   takeAll(): void {
     try {
       while (!this.#closed) {

@@ -1,9 +1,12 @@
 /**
- * The notifications to one peer: a channel that is opened when there is something to say, one notification underway on it, and behind that the newest alone.
+ * Sends notifications to one peer, over a channel that is opened on demand. One notification is in
+ * flight at a time, and only the newest waits behind it.
  *
- * The peer acknowledges each by an empty frame. So old notifications never pile up in front of the newest, and a channel over which nothing gets through any
- * more – its peer has lost power, or a router has forgotten it – is found by the silence and given up, where TCP alone may take a quarter of an hour.
- * What is lost with a channel is not sent again: the core repeats what still counts.
+ * The peer acknowledges each with an empty frame. So stale notifications never pile up. A missing
+ * acknowledgement also reveals a dead channel, for example after the peer has lost power or a
+ * router has dropped the connection. TCP alone may take 15 minutes to notice that.
+ *
+ * Lost notifications are not resent here. The core repeats its vote.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import type { JuteWriter } from '@quorate/protocol';
@@ -13,7 +16,7 @@ import { encodeNotification } from './message-codec.js';
 
 export interface ElectionSenderOptions {
   readonly clock: Clock;
-  /** How long an acknowledgement may take. */
+  /** The timeout for an acknowledgement. */
   readonly answerTimeoutMs: number;
   readonly writer: JuteWriter;
   readonly open: () => FramedLink;
@@ -22,9 +25,9 @@ export interface ElectionSenderOptions {
 export class ElectionSender implements LinkHandler {
   readonly #options: ElectionSenderOptions;
   #link: FramedLink | undefined;
-  /** Not sent yet. */
+  /** The newest notification, if it has not been sent yet. */
   #newest: Notification | undefined;
-  /** The next notification can be sent: the channel is open, and everything on it has been acknowledged. */
+  /** True if the channel is open and no notification is in flight. */
   #isFree = false;
   #timer: Timer | undefined;
 
@@ -41,7 +44,7 @@ export class ElectionSender implements LinkHandler {
     this.#sendNewest();
   }
 
-  /** Ends, with no word to anybody. */
+  /** Stops without notifying the peer. */
   stop(): void {
     this.#timer?.cancel();
   }
@@ -51,7 +54,7 @@ export class ElectionSender implements LinkHandler {
     this.#sendNewest();
   }
 
-  /** An acknowledgement. */
+  /** Handles an acknowledgement. */
   onBody(body: Uint8Array): void {
     if (body.length > 0 || this.#isFree) {
       this.#link?.fail({
@@ -65,7 +68,7 @@ export class ElectionSender implements LinkHandler {
     this.#sendNewest();
   }
 
-  /** The channel has closed, or could not be opened. What has not been sent is not kept: the next notification is newer. */
+  /** Forgets the channel. An unsent notification is not retried; the next one replaces it. */
   onClose(): void {
     this.#timer?.cancel();
     this.#link = undefined;

@@ -1,17 +1,22 @@
 /**
- * Frames, which make faults of a byte channel visible.
+ * Frames, which make the faults of a byte channel detectable.
  *
- * | bytes | header |
+ * | bytes | header field |
  * |---|---|
  * | 4 | length of the body |
- * | 8 | nonce of the end that the frame is meant for, drawn by that end for this connection (as the verification tag of SCTP, RFC 9260 section 8.5) |
- * | 8 | number of the frame in its direction, from 0 |
+ * | 8 | the receiver's nonce for this connection |
+ * | 8 | sequence number in this direction, from 0 |
  * | 4 | CRC-32 of the body |
- * | 4 | CRC-32 of the header up to here |
+ * | 4 | CRC-32 of the preceding header fields |
  *
- * The header has a checksum of its own because its length must not be believed unseen: a length that a flipped bit has made larger would swallow the frames
- * behind it in silence. A nonce that the receiver has drawn itself cannot be in anything that was sent before this connection, or for another one.
- * No fault of a transport gets past all of this but by a chance of 2^−32; somebody who means harm does, and needs TLS below.
+ * The header has its own checksum to protect the length. Otherwise a flipped bit could enlarge the
+ * length and silently swallow the following frames.
+ *
+ * The receiver draws the nonce, like SCTP's verification tag (RFC 9260, section 8.5). So frames of
+ * an earlier or a different connection cannot contain it.
+ *
+ * An accidental fault passes these checks with a chance of 2^−32. An attacker can pass them, so use
+ * TLS underneath on an untrusted network.
  */
 import type { Random } from '@quorate/ports';
 import { crc32 } from '@quorate/protocol';
@@ -19,8 +24,10 @@ import { ByteQueue } from './byte-queue.js';
 import type { WireFault } from './violation.js';
 
 /**
- * The largest body: 16 MiB. A frame carries one message, and runs are cut to `RUN_BYTES_MAX`, so that only a single payload can be as large: sixteen times what
- * ZooKeeper lets a client send (`jute.maxbuffer`), for applications that propose more. Whoever connects can make a server hold as many bytes.
+ * The maximum size of a body: 16 MiB. A frame carries one message, and runs are split at
+ * `RUN_BYTES_MAX`, so only a single payload can reach this size. It is 16 times ZooKeeper's request
+ * limit (`jute.maxbuffer`), for applications with larger txns. Anyone who can connect can make a
+ * server buffer this much.
  */
 export const FRAME_BODY_BYTES_MAX = 16 * 1024 * 1024;
 
@@ -36,7 +43,7 @@ export interface Nonce {
   readonly low: number;
 }
 
-/** In the first frame of a connection, whose sender does not know the other end's. */
+/** The nonce in a connection's first frame, sent before the receiver's nonce is known. */
 export const NO_NONCE: Nonce = { high: 0, low: 0 };
 
 export function drawNonce(random: Random): Nonce {
@@ -46,13 +53,13 @@ export function drawNonce(random: Random): Nonce {
   }
 }
 
-/** @throws RangeError where the body is larger than `FRAME_BODY_BYTES_MAX`. */
+/** @throws RangeError if the body is larger than `FRAME_BODY_BYTES_MAX`. */
 export function checkFits(body: Uint8Array): void {
   if (body.length > FRAME_BODY_BYTES_MAX)
     throw new RangeError(`a message of ${body.length} bytes does not fit into a frame: ${FRAME_BODY_BYTES_MAX} are allowed`);
 }
 
-/** Makes the frames of one direction of one connection. */
+/** Encodes the frames for one direction of a connection. */
 export class FrameWriter {
   /** A reused header. A view of each new frame would cost more than the copy does. */
   readonly #header = new Uint8Array(HEADER_BYTES);
@@ -60,12 +67,16 @@ export class FrameWriter {
   #nonce = NO_NONCE;
   #sequence = 0;
 
-  /** From now on frames are meant for the end that has drawn this. */
+  /** Sets the receiver's nonce for all following frames. */
   address(nonce: Nonce): void {
     this.#nonce = nonce;
   }
 
-  /** The next frame, in an array of its own. @throws RangeError where the body is larger than `FRAME_BODY_BYTES_MAX`. */
+  /**
+   * Returns the next frame in a new array.
+   *
+   * @throws RangeError if the body is larger than `FRAME_BODY_BYTES_MAX`.
+   */
   frame(body: Uint8Array): Uint8Array {
     checkFits(body);
     const view = this.#headerView;
@@ -85,8 +96,8 @@ export class FrameWriter {
 }
 
 /**
- * Takes the bytes of one direction of one connection, cut anywhere, and gives the bodies of its frames, up to the first fault.
- * Take out all bodies after every `push`.
+ * Decodes the frames in one direction of a connection, up to the first fault. The bytes may be
+ * split anywhere. After each `push`, call `next` until it returns undefined.
  */
 export class FrameReader {
   readonly #queue = new ByteQueue();
@@ -94,7 +105,7 @@ export class FrameReader {
   #bodyBytesMax: number;
   /** The number of the next frame. */
   #sequence = 0;
-  /** Of the frame whose header has been read and whose body has not; −1 between frames. */
+  /** The length of the body being awaited; −1 between frames. */
   #bodyBytes = -1;
   #bodyCrc = 0;
   #fault: WireFault | undefined;
@@ -104,29 +115,29 @@ export class FrameReader {
     this.#bodyBytesMax = bodyBytesMax;
   }
 
-  /** What was wrong; no body is given any more. */
+  /** The first fault found. After it, `next` returns no more bodies. */
   get fault(): WireFault | undefined {
     return this.#fault;
   }
 
-  /** The frames that follow are meant for the end that has drawn this nonce, and may be so large. */
+  /** Sets the expected nonce and the size limit for all following frames. */
   expect(nonce: Nonce, bodyBytesMax: number): void {
     this.#nonce = nonce;
     this.#bodyBytesMax = bodyBytesMax;
   }
 
-  /** Adds what has arrived. The bytes are copied. */
+  /** Appends a copy of the chunk. */
   push(chunk: Uint8Array): void {
     if (this.#fault === undefined) this.#queue.push(chunk);
   }
 
-  /** The body of the next frame, in an array of its own; undefined where it is not complete, or `fault` says why there is none. */
+  /** Returns a copy of the next body; undefined if it is incomplete or `fault` is set. */
   next(): Uint8Array | undefined {
     if (this.#bodyBytes === -1 && !this.#readHeader()) return undefined;
     if (this.#queue.length < this.#bodyBytes) return undefined;
     const body = this.#queue.take(this.#bodyBytes);
     if (crc32(body) !== this.#bodyCrc) {
-      this.#fail({ rule: 'CORRUPT_FRAME', message: `the body of frame ${this.#sequence} has another checksum` });
+      this.#fail({ rule: 'CORRUPT_FRAME', message: `the body of frame ${this.#sequence} does not match its checksum` });
       return undefined;
     }
     this.#bodyBytes = -1;
@@ -134,7 +145,7 @@ export class FrameReader {
     return body;
   }
 
-  /** Whether the header of the next frame is there and right. */
+  /** Consumes the next header. Returns false if it is incomplete or invalid. */
   #readHeader(): boolean {
     if (this.#queue.length < HEADER_BYTES) return false;
     const header = this.#queue.peek(HEADER_BYTES);
@@ -150,25 +161,25 @@ export class FrameReader {
     return true;
   }
 
-  /** What is wrong with a header. Nothing in it is looked at before its checksum. */
+  /** Returns a header's fault, if any. It verifies the checksum before it reads any field. */
   #faultOf(header: Uint8Array, view: DataView): WireFault | undefined {
     const due = this.#sequence;
     if (crc32(header, 0, HEADER_CRC_AT) !== view.getUint32(HEADER_CRC_AT))
-      return { rule: 'CORRUPT_FRAME', message: `where frame ${due} should begin is no header` };
+      return { rule: 'CORRUPT_FRAME', message: `the header of frame ${due} does not match its checksum` };
     const bodyBytes = view.getUint32(0);
     if (bodyBytes > this.#bodyBytesMax)
       return { rule: 'FRAME_TOO_LARGE', message: `a body has ${bodyBytes} bytes; ${this.#bodyBytesMax} are allowed` };
     if (view.getUint32(NONCE_AT) !== this.#nonce.high || view.getUint32(NONCE_AT + 4) !== this.#nonce.low)
-      return { rule: 'FOREIGN_FRAME', message: `a frame of another connection has come instead of frame ${due}` };
+      return { rule: 'FOREIGN_FRAME', message: `expected frame ${due}, but got a frame of another connection` };
     const sequence = view.getUint32(SEQUENCE_AT) * 0x1_0000_0000 + view.getUint32(SEQUENCE_AT + 4);
-    if (sequence > due) return { rule: 'FRAME_LOST', message: `frame ${sequence} has come instead of ${due}` };
-    if (sequence < due) return { rule: 'FRAME_REPEATED', message: `frame ${sequence} has come once more, instead of ${due}` };
+    if (sequence > due) return { rule: 'FRAME_LOST', message: `expected frame ${due}, but got frame ${sequence}` };
+    if (sequence < due) return { rule: 'FRAME_REPEATED', message: `expected frame ${due}, but got frame ${sequence} again` };
     return undefined;
   }
 
   #fail(fault: WireFault): void {
     this.#fault = fault;
-    // What is left is never looked at: no header is ever complete again.
+    // Discard the rest. `push` adds nothing from now on, so no further header is read.
     this.#queue.clear();
     this.#bodyBytes = -1;
   }

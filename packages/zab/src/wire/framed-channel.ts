@@ -1,4 +1,4 @@
-/** A learner channel over a link: messages to bodies and back. */
+/** A learner channel over a framed link. It encodes and decodes the messages. */
 import { isProtocolError, type JuteWriter, type Zxid } from '@quorate/protocol';
 import type { Run } from '../log.js';
 import type { Message } from '../messages.js';
@@ -7,8 +7,8 @@ import type { FramedLink, LinkHandler } from './framed-link.js';
 import { decodeMessage, encodeMessage } from './message-codec.js';
 
 /**
- * A run with more bytes of payload is sent as several, which says the same: 1 MiB, as much as one payload can have that comes from a client of ZooKeeper.
- * A payload that is larger travels alone.
+ * The payload size above which a run is split into several messages: 1 MiB, the limit of a
+ * ZooKeeper client's request. A larger single payload is sent alone.
  */
 export const RUN_BYTES_MAX = 1024 * 1024;
 
@@ -23,12 +23,12 @@ export class FramedChannel implements Channel, LinkHandler {
     link.handle(this);
   }
 
-  /** Sets who is told what arrives. */
+  /** Sets the handler for incoming messages. */
   handle(handler: ChannelHandler): void {
     this.#handler = handler;
   }
 
-  /** @throws RangeError where a message is larger than `FRAME_BODY_BYTES_MAX`: one payload of it is. */
+  /** @throws RangeError if a single payload does not fit in `FRAME_BODY_BYTES_MAX`. */
   send(message: Message): void {
     if (this.#link.isClosed) return;
     if (message.type !== 'PROPOSAL' && message.type !== 'INFORM') {
@@ -68,7 +68,7 @@ export class FramedChannel implements Channel, LinkHandler {
   }
 }
 
-/** The run in parts that have at most `bytesMax` bytes of payload each, or one payload alone. */
+/** Splits a run into parts of at most `bytesMax` payload bytes. A larger payload stands alone. */
 export function cutRun(run: Run, bytesMax: number): readonly Run[] {
   const parts: Run[] = [];
   let start = 0;

@@ -1,7 +1,8 @@
 /**
- * One end of a byte channel under frames: the handshake, then whole bodies in their order, up to the first fault.
+ * One end of a framed byte channel. It performs the handshake, and then delivers whole bodies in
+ * order.
  *
- * A fault closes the channel, is reported once, and is to the owner a close like any other.
+ * The first fault closes the channel and is reported once. The owner sees an ordinary close.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
 import { assert } from '@quorate/protocol';
@@ -11,31 +12,31 @@ import { checkFits, drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, t
 import { decodeHello, encodeHello, faultOf, HELLO_BYTES_MAX } from './hello.js';
 import type { ChannelPurpose, WireFault, WireViolation } from './violation.js';
 
-/** The owner of a link. Nothing is called after `onClose`, or after the owner has closed the link. */
+/** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
 export interface LinkHandler {
-  /** The handshake is done. Called only on the end that opened the link. */
+  /** Reports that the handshake is complete. Called only on the end that opened the link. */
   onOpen(): void;
   onBody(body: Uint8Array): void;
   onClose(): void;
 }
 
-/** What all links of a server share. */
+/** The state that all links of a server share. */
 export interface LinkContext {
   readonly sid: Sid;
-  /** Empty where it is not known. */
+  /** The id of this server's ensemble; empty if unknown. */
   readonly ensembleId: string;
   readonly clock: Clock;
   readonly random: Random;
-  /** How long a handshake may take. */
+  /** The timeout for a handshake. */
   readonly answerTimeoutMs: number;
   /** The links that are not closed. */
   readonly links: Set<FramedLink>;
-  /** A peer has opened this link, and the handshake is done: its owner is to be given to `handle`. */
+  /** Reports an incoming link after its handshake. The callee must call `link.handle`. */
   onAccepted(link: FramedLink): void;
   onViolation(violation: WireViolation): void;
 }
 
-/** HELLO: the other end's is awaited. READY: the opener's proof that its hello is of now is. */
+/** In HELLO a link awaits the peer's hello; in READY, the proof that this hello is no replay. */
 type Stage = 'HELLO' | 'READY' | 'OPEN' | 'CLOSED';
 
 const EMPTY = new Uint8Array(0);
@@ -43,7 +44,7 @@ const EMPTY = new Uint8Array(0);
 export class FramedLink implements ByteChannelHandler {
   readonly #context: LinkContext;
   readonly #isOpener: boolean;
-  /** What is meant for this end bears it. */
+  /** The nonce that incoming frames must carry. */
   readonly #nonce: Nonce;
   readonly #reader = new FrameReader(HELLO_BYTES_MAX);
   readonly #writer = new FrameWriter();
@@ -52,11 +53,11 @@ export class FramedLink implements ByteChannelHandler {
   #purpose: ChannelPurpose | undefined;
   #handler: LinkHandler | undefined;
   #channel: ByteChannel | undefined;
-  /** What was sent and who asked for room before the handshake was done. */
+  /** The bodies and the `awaitRoom` callbacks queued during the handshake. */
   #waiting: Uint8Array[] = [];
   #waitingForRoom: (() => void)[] = [];
   readonly #timer: Timer;
-  /** A link has at most one violation. */
+  /** True once a violation has been reported. A link reports at most one. */
   #reported = false;
 
   private constructor(context: LinkContext, asked?: { readonly peer: Sid; readonly purpose: ChannelPurpose }) {
@@ -66,12 +67,12 @@ export class FramedLink implements ByteChannelHandler {
     this.#purpose = asked?.purpose;
     this.#nonce = drawNonce(context.random);
     if (this.#isOpener) this.#reader.expect(this.#nonce, HELLO_BYTES_MAX);
-    // Silence is no violation: a network that is cut shows nothing else.
+    // A timeout is not a violation, because a network partition looks the same.
     this.#timer = context.clock.setTimer(context.answerTimeoutMs, () => this.giveUp());
     context.links.add(this);
   }
 
-  /** Opens a link to a peer. It can be sent on at once; nothing is called before this has returned. */
+  /** Opens a link, which can be used at once. No callback runs before this method returns. */
   static open(context: LinkContext, transport: ByteTransport, asked: { readonly peer: Sid; readonly purpose: ChannelPurpose }): FramedLink {
     const link = new FramedLink(context, asked);
     link.#channel = transport.open(asked.peer, link);
@@ -79,7 +80,7 @@ export class FramedLink implements ByteChannelHandler {
     return link;
   }
 
-  /** Takes a channel that a peer has opened. `LinkContext.onAccepted` is called once it is known who and what for. */
+  /** Accepts an incoming channel. Calls `LinkContext.onAccepted` after the handshake. */
   static accept(context: LinkContext, channel: ByteChannel): FramedLink {
     const link = new FramedLink(context);
     link.#channel = channel;
@@ -93,12 +94,12 @@ export class FramedLink implements ByteChannelHandler {
 
   /** The server at the other end. Known once the handshake is done. */
   get peer(): Sid {
-    assert(this.#peer !== undefined, 'who the peer is has been said');
+    assert(this.#peer !== undefined, 'the handshake has named the peer');
     return this.#peer;
   }
 
   get purpose(): ChannelPurpose {
-    assert(this.#purpose !== undefined, 'what the link is for has been said');
+    assert(this.#purpose !== undefined, 'the handshake has named the purpose');
     return this.#purpose;
   }
 
@@ -106,16 +107,16 @@ export class FramedLink implements ByteChannelHandler {
     return this.#stage === 'CLOSED';
   }
 
-  /** @throws RangeError where the body is larger than `FRAME_BODY_BYTES_MAX`. */
+  /** @throws RangeError if the body is larger than `FRAME_BODY_BYTES_MAX`. */
   send(body: Uint8Array): void {
     if (this.#stage === 'CLOSED') return;
-    // Here, and not when the handshake is done: the error is the caller's.
+    // Check now and not after the handshake, so that the caller gets the error.
     checkFits(body);
     if (this.#stage === 'OPEN') this.#channel?.send(this.#writer.frame(body));
     else this.#waiting.push(body);
   }
 
-  /** As `Channel.awaitRoom`. There is none before the handshake is done. */
+  /** Works like `Channel.awaitRoom`. There is no room until the handshake is complete. */
   awaitRoom(ready: () => void): void {
     if (this.#stage === 'CLOSED') return;
     if (this.#stage !== 'OPEN') this.#waitingForRoom.push(ready);
@@ -127,27 +128,27 @@ export class FramedLink implements ByteChannelHandler {
 
   close(): void {
     if (this.#stage === 'CLOSED') return;
-    this.#end();
+    this.#markClosed();
     this.#channel?.close();
   }
 
-  /** Closes it, and tells the owner: nobody answers. */
+  /** Closes the link and notifies its owner. */
   giveUp(): void {
     if (this.#stage === 'CLOSED') return;
     this.close();
     this.#handler?.onClose();
   }
 
-  /** Forgets it, with no word to anybody: the byte transport closes all channels. */
+  /** Drops the link silently. Used when the byte transport is about to close all channels. */
   abandon(): void {
-    if (this.#stage !== 'CLOSED') this.#end();
+    if (this.#stage !== 'CLOSED') this.#markClosed();
   }
 
-  /** Something on it is not as it must be: closes it, and tells everybody. */
+  /** Reports a violation, closes the link and notifies its owner. */
   fail(fault: WireFault): void {
     if (this.#stage === 'CLOSED') return;
     this.#report(fault);
-    // Whoever was told may have stopped the server; then there is nothing left to close.
+    // The callback may have stopped the server. In that case this call does nothing.
     this.giveUp();
   }
 
@@ -155,25 +156,25 @@ export class FramedLink implements ByteChannelHandler {
 
   onBytes(bytes: Uint8Array): void {
     if (this.#stage === 'CLOSED') {
-      this.#report({ rule: 'BYTES_AFTER_CLOSE', message: `${bytes.length} bytes have come after the close` });
+      this.#report({ rule: 'BYTES_AFTER_CLOSE', message: `${bytes.length} bytes arrived after the close` });
       return;
     }
     this.#reader.push(bytes);
     for (let body = this.#reader.next(); body !== undefined; body = this.#reader.next()) {
-      this.#take(body);
+      this.#dispatchBody(body);
       if (this.isClosed) return;
     }
     if (this.#reader.fault !== undefined) this.fail(this.#reader.fault);
   }
 
-  /** Where that is within a frame, the frame was not yet believed, and is not missed. */
+  /** Handles a close. A partial frame was never delivered, so dropping it is not a fault. */
   onClose(): void {
     if (this.#stage === 'CLOSED') return;
-    this.#end();
+    this.#markClosed();
     this.#handler?.onClose();
   }
 
-  #take(body: Uint8Array): void {
+  #dispatchBody(body: Uint8Array): void {
     if (this.#stage === 'OPEN') this.#handler?.onBody(body);
     else if (this.#stage === 'HELLO') this.#onHello(body);
     else this.#onReady(body);
@@ -206,7 +207,7 @@ export class FramedLink implements ByteChannelHandler {
 
   #onReady(body: Uint8Array): void {
     if (body.length > 0) {
-      this.fail({ rule: 'BAD_HELLO', message: `${body.length} bytes have come where the handshake ends` });
+      this.fail({ rule: 'BAD_HELLO', message: `the last frame of the handshake must be empty, but has ${body.length} bytes` });
       return;
     }
     this.#becomeOpen();
@@ -235,7 +236,7 @@ export class FramedLink implements ByteChannelHandler {
     this.#context.onViolation({ ...fault, peer: this.#peer, purpose: this.#purpose });
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.#stage = 'CLOSED';
     this.#timer.cancel();
     this.#waiting = [];

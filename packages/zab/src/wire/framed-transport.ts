@@ -11,19 +11,19 @@ import { checkEnsembleId, decodeNotification } from './message-codec.js';
 import type { WireViolation } from './violation.js';
 
 export interface FramedOptions {
-  /** The server whose transport this is. */
+  /** This server's sid. */
   readonly sid: Sid;
-  /** The ensemble that this server belongs to; a peer that belongs to another is turned away. Any will do when absent or empty. */
+  /** This server's ensemble. Peers of other ensembles are refused. If empty, all are accepted. */
   readonly ensembleId?: string;
   readonly clock: Clock;
-  /** For the nonces of connections. */
+  /** The source of connection nonces. */
   readonly random: Random;
   /**
-   * How long a handshake and the acknowledgement of a notification may take before their channel is closed; 5,000 when absent, as ZooKeeper's `cnxTimeout`.
-   * Learner channels have the heartbeats of Zab.
+   * The timeout for a handshake and for the acknowledgement of a notification. Default: 5,000, like
+   * ZooKeeper's `cnxTimeout`. Open learner channels rely on Zab's heartbeats instead.
    */
   readonly answerTimeoutMs?: number;
-  /** A byte channel did what it must not, and has been closed. */
+  /** Called when a byte channel breaks its contract. The channel is then closed. */
   readonly onViolation?: (violation: WireViolation) => void;
 }
 
@@ -32,16 +32,20 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
 const EMPTY = new Uint8Array(0);
 
 /**
- * Makes a transport for Zab of any byte transport. Every byte travels in frames with a nonce of the connection, a number and checksums, so that loss in the middle,
- * duplication, reordering, corruption, cross-wiring, delivery after a close and wrong splits are found, reported, and end the channel: they are never believed.
+ * Builds a Zab transport from a byte transport.
  *
- * It is no defence against somebody who means harm: that is for the byte transport, by TLS.
+ * Every frame carries a connection nonce, a sequence number and checksums. They detect loss,
+ * duplication, reordering, corruption, crossed connections, wrong splits and delivery after a
+ * close. Each such fault is reported and closes the channel.
+ *
+ * This is no defence against an attacker. For that, use TLS in the byte transport.
  *
  * ```ts
- * const transport = framed(myBytes, { sid: 1, ensembleId: 'shop', clock: realClock, random: realRandom, onViolation: console.warn });
+ * const options = { sid: 1, ensembleId: 'shop', clock: realClock, random: realRandom };
+ * const transport = framed(myBytes, { ...options, onViolation: console.warn });
  * ```
  *
- * @throws RangeError where the name of the ensemble is too long.
+ * @throws RangeError if the ensemble's name is too long.
  */
 export function framed(bytes: ByteTransport, options: FramedOptions): Transport {
   return new FramedTransport(bytes, options);
@@ -52,7 +56,7 @@ class FramedTransport implements Transport {
   readonly #context: LinkContext;
   readonly #writer = new JuteWriter();
   readonly #senders = new Map<Sid, ElectionSender>();
-  /** The election channel that each peer has opened last, closed or not. */
+  /** The latest election channel from each peer. It may be closed. */
   readonly #electors = new Map<Sid, FramedLink>();
   #handler: TransportHandler | undefined;
   #stopped = false;
@@ -114,7 +118,7 @@ class FramedTransport implements Transport {
     channel.handle((this.#handler as TransportHandler).onChannel(link.peer, channel));
   }
 
-  /** A peer has one election channel: with the older one its older notifications go. */
+  /** Replaces a peer's election channel. Stale notifications on the old channel are dropped. */
   #acceptElector(link: FramedLink): void {
     this.#electors.get(link.peer)?.close();
     this.#electors.set(link.peer, link);

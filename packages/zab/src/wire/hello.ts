@@ -1,9 +1,10 @@
 /**
- * The handshake of a connection. Each end says who it is, whom it means, what for, and the nonce that frames for it bear from then on.
+ * The handshake of a framed connection. A hello names the sender, the intended receiver, the
+ * channel's purpose and the sender's nonce.
  *
- * 1. The opener sends its hello, in a frame without a nonce.
- * 2. Whoever has accepted sends its own, in a frame with the opener's nonce: it can only be the answer.
- * 3. The opener sends an empty frame with the acceptor's nonce: so its hello is no old one that has come again.
+ * 1. The opener sends its hello in a frame without a nonce.
+ * 2. The acceptor replies with its hello. The opener's nonce proves that the reply is fresh.
+ * 3. The opener sends an empty frame. The acceptor's nonce proves that step 1 was no replay.
  */
 import { isProtocolError, JuteReader, JuteWriter } from '@quorate/protocol';
 import type { Sid } from '../config.js';
@@ -14,26 +15,26 @@ import type { ChannelPurpose, WireFault } from './violation.js';
 /** `QZAB` */
 const MAGIC = 0x515a_4142;
 
-/** Changes with the bytes of any message. */
+/** The protocol version. Raise it when the encoding of any message changes. */
 const VERSION = 1;
 
 /** The purposes in the order of their numbers, from 1. */
 const PURPOSES: readonly ChannelPurpose[] = ['ELECTION', 'LEARNER'];
 
-/** The longest hello: seven integers and a nonce, with room to grow, and the name of the ensemble. */
+/** The maximum size of a hello: its fixed fields, room to grow, and the ensemble's name. */
 export const HELLO_BYTES_MAX = 64 + ENSEMBLE_ID_BYTES_MAX;
 
 export interface Hello {
   readonly purpose: ChannelPurpose;
   readonly from: Sid;
   readonly to: Sid;
-  /** Empty where it is not known. */
+  /** The id of the sender's ensemble; empty if unknown. */
   readonly ensembleId: string;
-  /** Drawn by the sender: what is meant for it bears this. */
+  /** The nonce that frames to the sender must carry. */
   readonly nonce: Nonce;
 }
 
-/** @throws RangeError where the name of the ensemble is too long. */
+/** @throws RangeError if the name of the ensemble is too long. */
 export function encodeHello({ purpose, from, to, ensembleId, nonce }: Hello): Uint8Array {
   const writer = new JuteWriter();
   writer.int(MAGIC);
@@ -47,7 +48,7 @@ export function encodeHello({ purpose, from, to, ensembleId, nonce }: Hello): Ui
   return writer.finish();
 }
 
-/** The hello, or what is wrong with it. */
+/** Decodes a hello, or returns its fault. */
 export function decodeHello(bytes: Uint8Array): Hello | WireFault {
   try {
     return readHello(new JuteReader(bytes));
@@ -59,9 +60,9 @@ export function decodeHello(bytes: Uint8Array): Hello | WireFault {
 
 function readHello(reader: JuteReader): Hello | WireFault {
   const magic = reader.int();
-  if (magic !== MAGIC) return { rule: 'BAD_HELLO', message: `a hello begins with ${magic}` };
+  if (magic !== MAGIC) return { rule: 'BAD_HELLO', message: `the hello has the wrong magic number ${magic}` };
   const version = reader.int();
-  // Of another version nothing more is known.
+  // Stop here: the layout of other versions is unknown.
   if (version !== VERSION) return { rule: 'OTHER_VERSION', message: `the other end speaks version ${version}, this one ${VERSION}` };
   const number = reader.int();
   const purpose = PURPOSES[number - 1];
@@ -74,23 +75,24 @@ function readHello(reader: JuteReader): Hello | WireFault {
   return { purpose, from, to, ensembleId, nonce };
 }
 
-/** What a server expects of a hello. */
+/** The values that a received hello must match. */
 export interface Expectation {
   readonly sid: Sid;
   readonly ensembleId: string;
-  /** Of the answer: who was asked. */
+  /** The server that was dialled; undefined on the accepting end. */
   readonly peer: Sid | undefined;
-  /** Of the answer: what it was asked for. */
+  /** The purpose that was requested; undefined on the accepting end. */
   readonly purpose: ChannelPurpose | undefined;
 }
 
-/** What is wrong with a hello, undefined where nothing is. */
+/** Returns the fault if a hello does not match the expectation. */
 export function faultOf(hello: Hello, { sid, ensembleId, peer, purpose }: Expectation): WireFault | undefined {
-  if (hello.to !== sid) return { rule: 'WRONG_SERVER', message: `server ${hello.from} means server ${hello.to}, and this is ${sid}` };
+  if (hello.to !== sid)
+    return { rule: 'WRONG_SERVER', message: `server ${hello.from} dialled server ${hello.to}, but reached server ${sid}` };
   if (peer !== undefined && hello.from !== peer)
-    return { rule: 'WRONG_SERVER', message: `server ${hello.from} answers where ${peer} was asked` };
+    return { rule: 'WRONG_SERVER', message: `dialled server ${peer}, but server ${hello.from} answered` };
   if (purpose !== undefined && hello.purpose !== purpose)
-    return { rule: 'BAD_HELLO', message: `the purpose ${purpose} is answered by ${hello.purpose}` };
+    return { rule: 'BAD_HELLO', message: `requested a channel for ${purpose}, but got one for ${hello.purpose}` };
   if (hello.ensembleId !== '' && ensembleId !== '' && hello.ensembleId !== ensembleId)
     return { rule: 'OTHER_ENSEMBLE', message: `server ${hello.from} belongs to the ensemble ${hello.ensembleId}` };
   return undefined;

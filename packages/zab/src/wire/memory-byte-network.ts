@@ -1,27 +1,27 @@
 /**
- * The twin of `ByteTransport` in memory, for tests: what is sent arrives in the order of sending, each chunk in a task of its own. It keeps the contract unless a test
- * breaks it by `alter` or `inject`, and remembers every chunk, so that a test can play it again.
+ * An in-memory `ByteTransport` for tests. Chunks arrive in order, each in its own task. A test can
+ * break the contract with `alter` or `inject`. Every chunk is recorded, so a test can replay it.
  */
 import type { Clock } from '@quorate/ports';
 import type { Sid } from '../config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 
-/** Where a chunk is. */
+/** The connection, direction and position of a chunk. */
 export interface Way {
-  /** Counts the connections of the network, from 0. */
+  /** The index of the connection in this network. */
   readonly connection: number;
   readonly from: Sid;
   readonly to: Sid;
-  /** True from the end that opened the connection. */
+  /** True if the chunk comes from the end that opened the connection. */
   readonly forth: boolean;
-  /** Counts the chunks that were sent this way. */
+  /** The index of the chunk in its direction. */
   readonly index: number;
 }
 
 export class MemoryByteNetwork {
-  /** Gives what arrives in place of a chunk. */
+  /** Returns the chunks to deliver in place of a sent chunk. */
   alter: (chunk: Uint8Array, way: Way) => readonly Uint8Array[] = (chunk) => [chunk];
-  /** Breaks a rule: who has asked for room is told also when the channel has closed meanwhile. */
+  /** True to break the contract by calling `awaitRoom` callbacks after a close. */
   tellsOfRoomAfterClose = false;
   /** Every chunk that was sent, before `alter`. */
   readonly sent: { readonly way: Way; readonly chunk: Uint8Array }[] = [];
@@ -37,18 +37,18 @@ export class MemoryByteNetwork {
     return new MemberTransport(sid, this, this.#members);
   }
 
-  /** Gives bytes to an end, open or not, as no legal network does. */
+  /** Breaks the contract by delivering arbitrary bytes to one end, even a closed one. */
   inject(connection: number, end: 'near' | 'far', bytes: Uint8Array): void {
     this.ends[connection]?.[end]?.handler?.onBytes(bytes);
   }
 
-  /** Ends a connection, as seen from both ends. */
+  /** Cuts a connection. Both ends receive `onClose`. */
   sever(connection: number): void {
     this.ends[connection]?.near.closed();
     this.ends[connection]?.far?.closed();
   }
 
-  /** The chunks of one way, as they were sent. */
+  /** Returns the chunks sent in one direction, unaltered. */
   chunksOf(connection: number, forth: boolean): Uint8Array[] {
     return this.sent.filter(({ way }) => way.connection === connection && way.forth === forth).map(({ chunk }) => chunk);
   }
@@ -133,7 +133,7 @@ class End implements ByteChannel {
 
   close(): void {
     if (!this.isOpen) return;
-    this.#end();
+    this.#markClosed();
     this.#network.clock.defer(() => this.peer?.closed());
   }
 
@@ -141,17 +141,17 @@ class End implements ByteChannel {
     if (!this.isOpen) return;
     const bytes = chunk.slice();
     this.handler?.onBytes(bytes);
-    // The array is used again, as that of a socket may be.
+    // Overwrite the array, because a real socket may reuse its buffer.
     bytes.fill(0xee);
   }
 
   closed(): void {
     if (!this.isOpen) return;
-    this.#end();
+    this.#markClosed();
     this.handler?.onClose();
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.isOpen = false;
     this.#siblings.delete(this);
   }

@@ -1,4 +1,4 @@
-/** The twin of `PeerStreams` in memory, for tests: the purpose of a stream is its first byte. */
+/** In-memory `PeerStreams` for tests. The first byte of a stream gives its purpose. */
 import type { Sid } from '../config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 import type { MemoryByteNetwork } from './memory-byte-network.js';
@@ -9,7 +9,7 @@ const PURPOSES: readonly ChannelPurpose[] = ['ELECTION', 'LEARNER'];
 
 export class MemoryPeerStreams implements PeerStreams {
   readonly #bytes: ByteTransport;
-  /** Whom an accepted stream may come from; anybody, unless a test says otherwise. */
+  /** The identity check of accepted streams. By default it accepts every sid. */
   mayBe: (sid: Sid) => boolean = () => true;
 
   constructor(network: MemoryByteNetwork, sid: Sid) {

@@ -1,9 +1,11 @@
 /**
- * The bytes of what peers say to one another over a byte channel: jute records behind a type, with ZooKeeper's numbers for ZooKeeper's messages (class
- * `Leader`). They are not ZooKeeper's own packets: PROPOSAL and INFORM carry runs, and PIECE, HANDOVER, MEND and FOUND are not in ZooKeeper.
+ * Encodes peer messages as a type code followed by a jute record. ZooKeeper's messages keep their
+ * codes (class `Leader`), but these are not ZooKeeper's packets: PROPOSAL and INFORM carry runs,
+ * and PIECE, HANDOVER, MEND and FOUND exist only in Quorate.
  *
- * Decoding is total: any bytes give a message or a `ProtocolError`, in time and memory linear in the bytes. What has no meaning – an empty run, a run across
- * two epochs, an epoch that cannot be – is refused here, so that the core need not ask. Decoded payloads are views of the bytes that they came in.
+ * Decoding is total: any input yields a message or a `ProtocolError`, in linear time and memory. It
+ * rejects meaningless values, such as an empty run, a run that spans two epochs or an epoch out of
+ * range. Decoded payloads are views of the input.
  */
 import {
   assert,
@@ -47,7 +49,7 @@ export const LEADER_CODES = {
   ACKEPOCH: 18,
 } as const;
 
-/** What stands in front of each message. */
+/** The type code that precedes each message. */
 const CODES = {
   ...LEADER_CODES,
   PIECE: 100,
@@ -66,10 +68,10 @@ const BUFFER_BYTES_MIN = 4;
 const RUN_BYTES_MIN = 12;
 
 /**
- * The bytes of a message, in an array of their own.
+ * Encodes a message into a new array.
  *
- * @param writer can be kept by whoever encodes much.
- * @throws RangeError where the name of the ensemble is longer than `ENSEMBLE_ID_BYTES_MAX`.
+ * @param writer a writer to reuse, which saves allocations.
+ * @throws RangeError if the ensemble's name is longer than `ENSEMBLE_ID_BYTES_MAX`.
  */
 export function encodeMessage(message: Message, writer = new JuteWriter()): Uint8Array {
   writer.clear();
@@ -78,7 +80,7 @@ export function encodeMessage(message: Message, writer = new JuteWriter()): Uint
   return writer.finish();
 }
 
-/** @throws ProtocolError where the bytes are not one message. */
+/** @throws ProtocolError if the bytes are not one message. */
 export function decodeMessage(bytes: Uint8Array): Message {
   const reader = JuteReader.sharing(bytes);
   const code = reader.int();
@@ -89,39 +91,39 @@ export function decodeMessage(bytes: Uint8Array): Message {
   return message;
 }
 
-/** The bytes of a notification, in an array of their own. */
+/** Encodes a notification into a new array. */
 export function encodeNotification(notification: Notification, writer = new JuteWriter()): Uint8Array {
   const { state, electionEpoch, vote } = notification;
   writer.clear();
   writer.int(STATES.indexOf(state));
-  writeWhole(writer, electionEpoch);
+  writeSafeInteger(writer, electionEpoch);
   writer.int(vote.leader);
   writer.zxid(vote.zxid);
   writer.int(vote.peerEpoch);
   return writer.finish();
 }
 
-/** @throws ProtocolError where the bytes are not one notification. */
+/** @throws ProtocolError if the bytes are not one notification. */
 export function decodeNotification(bytes: Uint8Array): Notification {
   const reader = new JuteReader(bytes);
   const code = reader.int();
   const state = STATES[code];
   if (state === undefined) throw new ProtocolError('BAD_VALUE', `no server is in the state ${code}`);
   const electionEpoch = reader.longNumber();
-  // Those who do not vote vote for themselves with the zxid −1 or −2^63 in the epoch −1, which is worse than every vote.
+  // A non-voter sends the empty vote: its own sid, zxid −1 or −2^63, and epoch −1.
   const vote: Vote = { leader: readSid(reader), zxid: reader.zxid(), peerEpoch: readEpoch(reader, -1) };
   reader.finish();
   return { state, electionEpoch, vote };
 }
 
-/** @throws RangeError where the name is longer than `ENSEMBLE_ID_BYTES_MAX`. */
+/** @throws RangeError if the name is longer than `ENSEMBLE_ID_BYTES_MAX`. */
 export function checkEnsembleId(ensembleId: string): void {
   const { length } = encodeUtf8(ensembleId);
   if (length > ENSEMBLE_ID_BYTES_MAX)
     throw new RangeError(`the name of an ensemble has ${length} bytes; ${ENSEMBLE_ID_BYTES_MAX} are allowed`);
 }
 
-/** @throws RangeError where the name is longer than `ENSEMBLE_ID_BYTES_MAX`. */
+/** @throws RangeError if the name is longer than `ENSEMBLE_ID_BYTES_MAX`. */
 export function writeEnsembleId(writer: JuteWriter, ensembleId: string): void {
   checkEnsembleId(ensembleId);
   writer.string(ensembleId);
@@ -174,7 +176,7 @@ function writeFields(writer: JuteWriter, message: Message): void {
       writer.int(message.epoch);
       return;
     case 'PING':
-      writeWhole(writer, message.round);
+      writeSafeInteger(writer, message.round);
       writer.buffer(message.payload);
       return;
     case 'REQUEST':
@@ -182,7 +184,7 @@ function writeFields(writer: JuteWriter, message: Message): void {
       writer.buffer(message.payload);
       return;
     case 'SYNC':
-      writeWhole(writer, message.tag);
+      writeSafeInteger(writer, message.tag);
       return;
     case 'HANDOVER':
       writer.int(message.leader);
@@ -215,12 +217,12 @@ function readFields(reader: JuteReader, type: Message['type']): Message {
     case 'LEADERINFO':
       return { type, epoch: readEpoch(reader), ensembleId: readEnsembleId(reader) };
     case 'ACKEPOCH':
-      return { type, currentEpoch: readEpoch(reader, -1), lastZxid: readPlace(reader) };
+      return { type, currentEpoch: readEpoch(reader, -1), lastZxid: readPosition(reader) };
     case 'TRUNC':
     case 'SNAP':
     case 'ACK':
     case 'COMMIT':
-      return { type, zxid: readPlace(reader) };
+      return { type, zxid: readPosition(reader) };
     case 'PIECE':
       return { type, bytes: readBytes(reader), last: reader.bool() };
     case 'PROPOSAL':
@@ -238,7 +240,13 @@ function readFields(reader: JuteReader, type: Message['type']): Message {
     case 'HANDOVER':
       return { type, leader: readSid(reader) };
     case 'MEND':
-      return { type, ensembleId: readEnsembleId(reader), after: readPlace(reader), before: readPlace(reader), ...readStanding(reader) };
+      return {
+        type,
+        ensembleId: readEnsembleId(reader),
+        after: readPosition(reader),
+        before: readPosition(reader),
+        ...readStanding(reader),
+      };
     case 'FOUND':
       return { type, runs: reader.vector(readRun, RUN_BYTES_MIN), more: reader.bool(), end: readEnd(reader), ...readStanding(reader) };
     case 'DIFF':
@@ -249,7 +257,7 @@ function readFields(reader: JuteReader, type: Message['type']): Message {
   }
 }
 
-/** It stands behind everything else, so that a message without it is as it was before there were founders. */
+/** Appends the optional standing. It comes last, so messages without it match release 0.1.0. */
 function writeStanding(writer: JuteWriter, { isNew, ensembleId, currentEpoch, lastZxid }: Standing): void {
   writer.bool(isNew);
   writeEnsembleId(writer, ensembleId);
@@ -264,7 +272,7 @@ function readStanding(reader: JuteReader): { readonly standing?: Standing } {
       isNew: reader.bool(),
       ensembleId: readEnsembleId(reader),
       currentEpoch: readEpoch(reader),
-      lastZxid: readPlace(reader),
+      lastZxid: readPosition(reader),
     },
   };
 }
@@ -276,7 +284,7 @@ function writeRun(writer: JuteWriter, { zxid, payloads }: Run): void {
 }
 
 function readRun(reader: JuteReader): Run {
-  const zxid = readPlace(reader);
+  const zxid = readPosition(reader);
   const payloads = reader.vector(readBytes, BUFFER_BYTES_MIN);
   if (payloads.length === 0) throw new ProtocolError('BAD_VALUE', 'a run is empty');
   if (counterOf(zxid) === 0) throw new ProtocolError('BAD_VALUE', 'a run begins at the counter 0, which no txn has');
@@ -284,14 +292,14 @@ function readRun(reader: JuteReader): Run {
   return { zxid, payloads };
 }
 
-/** A zxid that is a place in a history: the negative ones are for votes. */
-function readPlace(reader: JuteReader): Zxid {
+/** Reads a position in a history. Only votes may have a negative zxid. */
+function readPosition(reader: JuteReader): Zxid {
   const zxid = reader.zxid();
-  if (zxid < 0) throw new ProtocolError('BAD_VALUE', 'a place in a history is negative');
+  if (zxid < 0) throw new ProtocolError('BAD_VALUE', 'the zxid of a txn or snapshot is negative');
   return zxid;
 }
 
-/** A place in a history, or −1 where that is not known. */
+/** Reads the end of a history, which is −1 if unknown. */
 function readEnd(reader: JuteReader): Zxid {
   const zxid = reader.zxid();
   if (zxid < -1) throw new ProtocolError('BAD_VALUE', 'the end of a history is negative');
@@ -315,8 +323,8 @@ function readBytes(reader: JuteReader): Uint8Array {
   return bytes;
 }
 
-/** A number that comes back as it is: the application's own tags are among them. */
-function writeWhole(writer: JuteWriter, value: number): void {
-  assert(Number.isSafeInteger(value), 'what is numbered has a whole number');
+/** Writes a safe integer. Other numbers, say an application's sync tag, would not round-trip. */
+function writeSafeInteger(writer: JuteWriter, value: number): void {
+  assert(Number.isSafeInteger(value), 'a round or tag is a whole number');
   writer.longNumber(value);
 }

@@ -1,4 +1,7 @@
-/** One end of a learner channel in ZooKeeper's bytes: packets in their order, up to the first fault. A fault closes it and is reported once. */
+/**
+ * One end of a learner channel in ZooKeeper's wire format. It delivers packets in order. The first
+ * fault closes the channel and is reported once.
+ */
 import { isProtocolError, type JuteWriter, NO_ZXID, ProtocolError } from '@quorate/protocol';
 import type { Sid } from '../config.js';
 import type { Message } from '../messages.js';
@@ -9,17 +12,17 @@ import { decodeMessage, encodeMessage } from './message-codec.js';
 import type { WireFault, WireViolation } from './violation.js';
 import { NO_IDS, PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
 
-/** The end that a link serves. Nothing is called after the link has closed, but `onClose`, where it was not this end that closed it. */
+/** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
 export interface PacketHandler {
   onPacket(packet: QuorumPacket): void;
-  /** What has come is no packet but something else: takes it out of the queue. False where it is a packet again. */
+  /** Consumes raw bytes between packets. Returns false if a packet comes next. */
   takeOther?(queue: ByteQueue): boolean;
-  /** All that has come is taken, and no more is there for now. */
+  /** Reports that every complete packet received so far has been handled. */
   onTaken?(): void;
   onClose(): void;
 }
 
-/** What all links of a server share. */
+/** The state that all links of a server share. */
 export interface PacketContext {
   readonly writer: JuteWriter;
   /** Links that are not closed. */
@@ -33,7 +36,7 @@ export class PacketLink implements ByteChannelHandler {
   readonly #handler: PacketHandler;
   #stream: ByteChannel | undefined;
   #closed = false;
-  /** The server at the other end; undefined where an accepted one has not said it. */
+  /** The server at the other end; undefined until an incoming peer has identified itself. */
   peer: Sid | undefined;
 
   constructor(context: PacketContext, handler: PacketHandler, peer: Sid | undefined) {
@@ -43,7 +46,7 @@ export class PacketLink implements ByteChannelHandler {
     context.links.add(this);
   }
 
-  /** Sets the stream under it, which is open. */
+  /** Attaches the open stream that carries this link. */
   carry(stream: ByteChannel): void {
     this.#stream = stream;
   }
@@ -52,7 +55,7 @@ export class PacketLink implements ByteChannelHandler {
     return this.#closed;
   }
 
-  /** @throws RangeError where the data are larger than `PACKET_DATA_BYTES_MAX`. */
+  /** @throws RangeError if the data are larger than `PACKET_DATA_BYTES_MAX`. */
   send(packet: QuorumPacket): void {
     if (this.#closed) return;
     const { writer } = this.#context;
@@ -61,12 +64,16 @@ export class PacketLink implements ByteChannelHandler {
     this.#stream?.send(writer.finish());
   }
 
-  /** Sends bytes that are no packet: those of a snapshot. */
+  /** Sends raw snapshot bytes between packets. */
   sendRaw(bytes: Uint8Array): void {
     if (!this.#closed) this.#stream?.send(bytes);
   }
 
-  /** Sends a message to one of ours, a large run in parts. @throws RangeError where one payload of it is too large. */
+  /**
+   * Sends a message to a Quorate server, splitting a large run.
+   *
+   * @throws RangeError if a single payload is too large.
+   */
   sendMessage(message: Message): void {
     if (message.type !== 'PROPOSAL' && message.type !== 'INFORM') return this.#sendOne(message);
     for (const run of cutRun(message.run, RUN_BYTES_MAX)) this.#sendOne({ type: message.type, run });
@@ -81,23 +88,23 @@ export class PacketLink implements ByteChannelHandler {
 
   close(): void {
     if (this.#closed) return;
-    this.#end();
+    this.#markClosed();
     this.#stream?.close();
   }
 
-  /** Closes it, and tells the owner: nobody answers. */
+  /** Closes the link and notifies its owner. */
   giveUp(): void {
     if (this.#closed) return;
     this.close();
     this.#handler.onClose();
   }
 
-  /** Forgets it, with no word to anybody: all streams are closed. */
+  /** Drops the link silently. Used when all streams are about to be closed. */
   abandon(): void {
-    if (!this.#closed) this.#end();
+    if (!this.#closed) this.#markClosed();
   }
 
-  /** Something on it is not as it must be: closes it, and tells everybody. */
+  /** Reports a violation, closes the link and notifies its owner. */
   fail(fault: WireFault): void {
     if (this.#closed) return;
     this.#context.onViolation({ ...fault, peer: this.peer, purpose: 'LEARNER' });
@@ -119,11 +126,11 @@ export class PacketLink implements ByteChannelHandler {
 
   onClose(): void {
     if (this.#closed) return;
-    this.#end();
+    this.#markClosed();
     this.#handler.onClose();
   }
 
-  /** False where more has to come first. */
+  /** Handles the next packet or raw bytes. Returns false if it needs more input. */
   #takeNext(): boolean {
     if (this.#handler.takeOther?.(this.#queue) === true) return this.#queue.length > 0;
     const packet = takePacket(this.#queue);
@@ -136,16 +143,20 @@ export class PacketLink implements ByteChannelHandler {
     this.send({ type: PacketType.QUORATE, zxid: NO_ZXID, data: encodeMessage(message, this.#context.writer), authinfo: NO_IDS });
   }
 
-  #end(): void {
+  #markClosed(): void {
     this.#closed = true;
     this.#queue.clear();
     this.#context.links.delete(this);
   }
 }
 
-/** The message that one of ours has sent. @throws ProtocolError where the packet is none. */
+/**
+ * Decodes the message in a packet from a Quorate server.
+ *
+ * @throws ProtocolError if the packet holds no such message.
+ */
 export function messageOf({ type, data }: QuorumPacket): Message {
   if (type !== PacketType.QUORATE || data === null)
-    throw new ProtocolError('BAD_VALUE', `a packet of the type ${type} has come between two of ours`);
+    throw new ProtocolError('BAD_VALUE', `expected a Quorate message, but got a packet of type ${type}`);
   return decodeMessage(data);
 }

@@ -3,23 +3,27 @@ import type { ByteChannel, ByteChannelHandler } from './byte-transport.js';
 import type { ChannelPurpose } from './violation.js';
 
 /**
- * The byte streams between servers that speak ZooKeeper's own protocol: two kinds, as a server has an election port and a quorum port. Each is what
- * `ByteTransport` says of a channel; `close` lets go out first what was sent before.
+ * The byte streams between servers that speak ZooKeeper's peer protocol. There are two kinds, for
+ * the election port and the quorum port. Each stream obeys the contract of `ByteTransport`. In
+ * addition, `close` first flushes the bytes already sent.
  *
- * Nothing here calls back before it has returned.
+ * No method may call a callback before it has returned.
  */
 export interface PeerStreams {
-  /** Called once, before anything else; from then on `accept` is called with every stream that somebody has opened, and gives the handler of what arrives on it. */
+  /**
+   * Starts listening. Called once, before any other method. Call `accept` with each incoming
+   * stream; it returns the stream's handler.
+   */
   start(accept: (stream: AcceptedStream) => ByteChannelHandler): void;
-  /** Opens a stream to `to`. It may be used at once; where the peer cannot be reached, `onClose` is called instead of anything else. */
+  /** Opens a stream that can be used at once. If `to` is unreachable, only `onClose` is called. */
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler): ByteChannel;
   /** Closes every stream and reports nothing more. */
   stop(): void;
 }
 
-/** A stream that somebody else has opened. */
+/** An incoming stream. */
 export interface AcceptedStream extends ByteChannel {
   readonly purpose: ChannelPurpose;
-  /** Whether the other end may be this server: true where nothing proves who it is, else what its certificate says. */
+  /** Returns true if the peer's certificate matches server `sid`, or if peers are not verified. */
   mayBe(sid: Sid): boolean;
 }

@@ -1,43 +1,43 @@
-/** What is not as it must be on a byte channel. Each ends the channel it is found on; nothing of it is believed. */
+/** The faults of a byte channel. Each closes its channel, and the faulty data is discarded. */
 import type { Sid } from '../config.js';
 
 /** The rule that was broken. The names are stable. */
 export type WireRule =
-  /** Bytes are not those that were sent: flipped, dropped, inserted, put at another place; or they come from somebody who does not speak this. */
+  /** Bytes were flipped, dropped, inserted or moved, or the sender speaks another protocol. */
   | 'CORRUPT_FRAME'
-  /** A whole frame is longer than is allowed. */
+  /** A frame exceeds the size limit. */
   | 'FRAME_TOO_LARGE'
-  /** A whole frame is not meant for this end of this connection: cross-wired, of a connection that has ended, or its sender's own. */
+  /** An intact frame belongs to another connection, or was reflected back to its sender. */
   | 'FOREIGN_FRAME'
-  /** A frame before this one has not come: it is lost, or was overtaken by this one. */
+  /** An earlier frame is missing. It was lost or overtaken. */
   | 'FRAME_LOST'
-  /** A frame with the number of this one has come before. */
+  /** A frame repeats an earlier sequence number. */
   | 'FRAME_REPEATED'
-  /** Bytes have come after the channel had closed, at whichever end. */
+  /** Bytes arrived after either end had closed the channel. */
   | 'BYTES_AFTER_CLOSE'
-  /** The handshake is not one. */
+  /** The handshake is malformed. */
   | 'BAD_HELLO'
-  /** The other end speaks another version of this. */
+  /** The other end speaks another version of the protocol. */
   | 'OTHER_VERSION'
-  /** The other end is not the server that was asked for, or asks for one that is not this. */
+  /** One end is not the server that the other end expects. */
   | 'WRONG_SERVER'
   /** The other end belongs to another ensemble. */
   | 'OTHER_ENSEMBLE'
-  /** A frame came as it was sent, and what it holds is no message, or none that may come here. */
+  /** An intact frame holds a malformed or unexpected message. */
   | 'BAD_MESSAGE';
 
 /** A rule that was broken, and how. */
 export interface WireFault {
   readonly rule: WireRule;
-  /** What was found, in words. Free to change. */
+  /** A description for people. The wording may change. */
   readonly message: string;
 }
 
-/** What a channel between two servers is for. */
+/** The kind of traffic that a channel carries. */
 export type ChannelPurpose = 'ELECTION' | 'LEARNER';
 
 export interface WireViolation extends WireFault {
-  /** The server at the other end; undefined where an accepted channel has not said it. */
+  /** The server at the other end; undefined if an incoming peer has not identified itself. */
   readonly peer: Sid | undefined;
   readonly purpose: ChannelPurpose | undefined;
 }

@@ -1,5 +1,6 @@
 /**
- * The bytes of the election port: how a connection begins (class `QuorumCnxManager`), and notifications (class `FastLeaderElection`), each behind its length.
+ * The wire format of the election port: the hello (class `QuorumCnxManager`) and the
+ * length-prefixed notifications (class `FastLeaderElection`).
  */
 import { EPOCH_MAX, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
 import type { ServerState } from '../application.js';
@@ -7,7 +8,7 @@ import type { Sid } from '../config.js';
 import type { Notification, Vote } from '../messages.js';
 import type { ByteQueue } from './byte-queue.js';
 
-/** What a connection begins with; the later one lists several addresses, which are not looked at either. */
+/** The protocol versions of a hello. The second allows several addresses; all are ignored here. */
 const PROTOCOLS: readonly bigint[] = [-65536n, -65535n];
 
 /** The longest address, in bytes (`QuorumCnxManager.InitialMessage`: 2,048). */
@@ -16,24 +17,24 @@ const ADDRESS_BYTES_MAX = 2048;
 /** The longest notification, its config included, in bytes (`QuorumCnxManager.PACKETMAXSIZE`). */
 const NOTIFICATION_BYTES_MAX = 512 * 1024;
 
-/** What those send for a leader, a zxid and an epoch who have no vote. */
+/** The value that a non-voter sends as its leader, zxid and epoch. */
 const NONE = -(2n ** 63n);
 
-/** With a config behind it, and without. */
+/** The notification versions with and without a trailing config. */
 const VERSION_WITH_CONFIG = 2;
 const VERSION_WITHOUT_CONFIG = 1;
 
-/** Stands behind the notifications of our servers; Apache's do not read so far. */
+/** The marker that ends a Quorate server's notification. Apache servers stop reading before it. */
 const OURS = 0x51554f52;
 
 const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
 
 const HELLO_HEAD_BYTES = 20;
 const LENGTH_BYTES = 4;
-/** State, leader, zxid, round and epoch: all that the oldest servers send that can be in one ensemble with ours. */
+/** The size of state, leader, zxid, round and epoch: all that the oldest supported peers send. */
 const NOTIFICATION_BYTES_MIN = 36;
 
-/** @param address where the sender takes such connections: `host:port`. */
+/** @param address the sender's election address, as `host:port`. */
 export function writeElectionHello(writer: JuteWriter, from: Sid, address: string): void {
   writer.long(PROTOCOLS[0] as bigint);
   writer.longNumber(from);
@@ -41,14 +42,14 @@ export function writeElectionHello(writer: JuteWriter, from: Sid, address: strin
 }
 
 /**
- * Takes the beginning of a connection out of what has come: who speaks. Undefined where it is not complete.
+ * Consumes a hello and returns its sender, or undefined if the hello is incomplete.
  *
- * @throws ProtocolError where it is none.
+ * @throws ProtocolError if the hello is malformed.
  */
 export function takeElectionHello(queue: ByteQueue): Sid | undefined {
   if (queue.length < HELLO_HEAD_BYTES) return undefined;
   const head = new JuteReader(queue.peek(HELLO_HEAD_BYTES));
-  if (!PROTOCOLS.includes(head.long())) throw new ProtocolError('BAD_VALUE', 'a connection to the election port does not begin as one');
+  if (!PROTOCOLS.includes(head.long())) throw new ProtocolError('BAD_VALUE', 'the election hello has an unknown protocol version');
   const sid = Number(head.long());
   if (!(sid >= 1 && sid <= 254)) throw new ProtocolError('BAD_VALUE', `no server has the number ${sid}`);
   const length = head.int();
@@ -58,7 +59,7 @@ export function takeElectionHello(queue: ByteQueue): Sid | undefined {
   return sid;
 }
 
-/** @param config the text of the config as ZooKeeper has it, in UTF-8; empty where it is not told. */
+/** @param config the config in ZooKeeper's text format, in UTF-8; empty to omit it. */
 export function writeNotification(writer: JuteWriter, { state, electionEpoch, vote }: Notification, config: Uint8Array): void {
   const at = writer.beginLength();
   writer.int(STATES.indexOf(state));
@@ -73,9 +74,9 @@ export function writeNotification(writer: JuteWriter, { state, electionEpoch, vo
 }
 
 /**
- * Takes the next notification out of what has come; undefined where it is not complete. The sender's config is not looked at.
+ * Consumes the next notification and ignores its config. Returns undefined if it is incomplete.
  *
- * @throws ProtocolError where it is too long, or none.
+ * @throws ProtocolError if the notification is too long or malformed.
  */
 export function takeNotification(queue: ByteQueue, from: Sid): Notification | undefined {
   if (queue.length < LENGTH_BYTES) return undefined;
@@ -97,7 +98,7 @@ export function takeNotification(queue: ByteQueue, from: Sid): Notification | un
   return { state, electionEpoch, vote, ...(!endsAsOurs(reader) && { isApache: true as const }) };
 }
 
-/** Whether what stands behind the vote, a version and perhaps a config, is followed by the word of our servers. */
+/** Returns true if Quorate's marker follows the version and the optional config. */
 function endsAsOurs(reader: JuteReader): boolean {
   // The oldest servers end with a version that means nothing.
   if (reader.remaining < 8) return false;
@@ -105,7 +106,7 @@ function endsAsOurs(reader: JuteReader): boolean {
   return reader.remaining >= 4 && reader.int() === OURS;
 }
 
-/** Whoever has no vote votes for itself, and worse than everybody. */
+/** Validates a vote. A non-voter's vote becomes the empty vote, which loses to all others. */
 function readVote({ leader, zxid, peerEpoch }: { leader: bigint; zxid: Zxid; peerEpoch: bigint }, from: Sid): Vote {
   if (peerEpoch > EPOCH_MAX) throw new ProtocolError('EPOCH_TOO_LARGE', 'an epoch is above 2^21 - 1');
   if (leader === NONE || peerEpoch < 0n) return { leader: from, zxid: -1 as Zxid, peerEpoch: -1 };

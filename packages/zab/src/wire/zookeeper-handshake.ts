@@ -1,8 +1,9 @@
 /**
- * How two servers introduce themselves on a learner channel, and find out whether both are ours.
+ * The handshake of a learner channel, in which two Quorate servers also recognize each other.
  *
- * ZooKeeper's FOLLOWERINFO carries a `LearnerInfo`, and its LEADERINFO a protocol version. Apache's servers look at no byte behind these, so ours say there
- * what they are; from LEADERINFO on two of ours say the rest by packets of a type of our own (docs/decisions/0020).
+ * ZooKeeper's FOLLOWERINFO carries a `LearnerInfo`, and its LEADERINFO a protocol version. Apache
+ * servers ignore any bytes after these, so Quorate servers identify themselves there. After
+ * LEADERINFO, two Quorate servers switch to their own packet type (docs/decisions/0020).
  */
 import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../config.js';
@@ -10,14 +11,14 @@ import type { Message } from '../messages.js';
 import { readEnsembleId, readSid, writeEnsembleId } from './message-codec.js';
 import { NO_IDS, PacketType, type QuorumPacket } from './zookeeper-packet.js';
 
-/** `LearnerInfo.protocolVersion`, and what a leader answers. */
+/** The value of `LearnerInfo.protocolVersion`, which the leader also sends back. */
 const PROTOCOL_VERSION = 0x10000;
 const NO_CONFIG_VERSION = 0;
 
 /** `QRTE` */
 const MAGIC = 0x5152_5445;
 
-/** Changes with the bytes of any message between two of ours. */
+/** Quorate's protocol version. Raise it when the encoding of any message changes. */
 const VERSION = 1;
 
 const LEARNER_TYPES: ReadonlyMap<number, LearnerHello['type']> = new Map([
@@ -26,27 +27,30 @@ const LEARNER_TYPES: ReadonlyMap<number, LearnerHello['type']> = new Map([
   [PacketType.QUORATE, 'MEND'],
 ]);
 
-/** What one of ours says of itself. */
+/** The fields that a Quorate server appends to its hello. */
 interface Ours {
-  /** Whom it means, or who it is. */
+  /** The leader's sid, in both directions. */
   readonly sid: Sid;
   readonly ensembleId: string;
 }
 
-/** FOLLOWERINFO and OBSERVERINFO; or MEND, a packet of a type of ours with the same data, of one that asks for what its store lacks: the question is the packet behind it. */
+/**
+ * The first packet on a channel. For MEND it has Quorate's packet type and the same data as
+ * FOLLOWERINFO, and the actual request follows in the next packet.
+ */
 export interface LearnerHello {
   readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' | 'MEND';
   readonly from: Sid;
   /** 0 for MEND. */
   readonly acceptedEpoch: number;
-  /** Whom the learner means; undefined where it is not one of ours. */
+  /** The appended fields; undefined if the learner is an Apache server. */
   readonly ours: Ours | undefined;
 }
 
 /** LEADERINFO. */
 export interface LeaderHello {
   readonly epoch: number;
-  /** Who the leader is; undefined where it is not one of ours. */
+  /** The appended fields; undefined if the leader is an Apache server. */
   readonly ours: Ours | undefined;
 }
 
@@ -56,16 +60,16 @@ export function learnerHello(message: Message & { readonly type: LearnerHello['t
   writer.int(PROTOCOL_VERSION);
   writer.longNumber(NO_CONFIG_VERSION);
   writeOurs(writer, { sid: to, ensembleId: message.ensembleId });
-  // A server of Apache's closes the channel at a type that it does not know here.
+  // An Apache server does not know the packet type for MEND, and closes the channel.
   const type = message.type === 'MEND' ? PacketType.QUORATE : PacketType[message.type];
   const epoch = message.type === 'MEND' ? 0 : message.acceptedEpoch;
   return { type, zxid: makeZxid(epoch, 0), data: writer.finish(), authinfo: NO_IDS };
 }
 
-/** @throws ProtocolError where the packet is no such hello. */
+/** @throws ProtocolError if the packet is not a learner's hello. */
 export function readLearnerHello({ type, zxid, data }: QuorumPacket): LearnerHello {
   const purpose = LEARNER_TYPES.get(type);
-  if (purpose === undefined) throw new ProtocolError('BAD_VALUE', `a learner introduces itself by the packet ${type}`);
+  if (purpose === undefined) throw new ProtocolError('BAD_VALUE', `expected a learner's hello, but got a packet of type ${type}`);
   const reader = new JuteReader(data ?? new Uint8Array(0));
   const from = reader.longNumber();
   if (from < 1 || from > 254) throw new ProtocolError('BAD_VALUE', `no server has the number ${from}`);
@@ -86,9 +90,9 @@ export function leaderHello(message: Message & { readonly type: 'LEADERINFO' }, 
   return { type: PacketType.LEADERINFO, zxid: makeZxid(message.epoch, 0), data: writer.finish(), authinfo: NO_IDS };
 }
 
-/** @throws ProtocolError where the packet is no LEADERINFO. */
+/** @throws ProtocolError if the packet is not a valid LEADERINFO. */
 export function readLeaderHello({ type, zxid, data }: QuorumPacket): LeaderHello {
-  if (type !== PacketType.LEADERINFO) throw new ProtocolError('BAD_VALUE', `a leader introduces itself by the packet ${type}`);
+  if (type !== PacketType.LEADERINFO) throw new ProtocolError('BAD_VALUE', `expected LEADERINFO, but got a packet of type ${type}`);
   const reader = new JuteReader(data ?? new Uint8Array(0));
   reader.int();
   return { epoch: epochIn(zxid), ours: readOurs(reader) };
@@ -109,7 +113,7 @@ function writeOurs(writer: JuteWriter, { sid, ensembleId }: Ours): void {
 
 function readOurs(reader: JuteReader): Ours | undefined {
   if (reader.remaining === 0) return undefined;
-  if (reader.int() !== MAGIC) throw new ProtocolError('BAD_VALUE', 'a server says what no server says of itself');
+  if (reader.int() !== MAGIC) throw new ProtocolError('BAD_VALUE', 'the hello ends with an unknown extension');
   const version = reader.int();
   if (version !== VERSION) throw new ProtocolError('BAD_VALUE', `the other server speaks version ${version}, this one ${VERSION}`);
   const ours = { sid: readSid(reader), ensembleId: readEnsembleId(reader) };

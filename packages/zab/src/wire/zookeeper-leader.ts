@@ -1,4 +1,7 @@
-/** The leader's end of a learner channel in ZooKeeper's bytes. A follower of Apache's is brought to the leader's history, and not led any further. */
+/**
+ * The leader's end of a learner channel in ZooKeeper's wire format. An Apache follower only
+ * receives the leader's history; it never takes part in broadcast.
+ */
 import { assert } from '@quorate/protocol';
 import type { Message } from '../messages.js';
 import type { Channel, ChannelHandler } from '../transport.js';
@@ -10,7 +13,11 @@ import { type LearnerHello, leaderHello, readLearnerHello } from './zookeeper-ha
 import type { QuorumPacket } from './zookeeper-packet.js';
 import type { ZookeeperContext } from './zookeeper-transport.js';
 
-/** HELLO: the learner's is awaited. WELCOME: LEADERINFO is not sent. OPEN: both know each other; from its hello on where it only asks for what its store lacks. */
+/**
+ * - HELLO: the leader waits for the learner's hello.
+ * - WELCOME: the hello has arrived, and LEADERINFO has not been sent. MEND skips this stage.
+ * - OPEN: the handshake is complete.
+ */
 type Stage = 'HELLO' | 'WELCOME' | 'OPEN';
 
 export class LeaderEnd implements Channel, PacketHandler {
@@ -19,7 +26,7 @@ export class LeaderEnd implements Channel, PacketHandler {
   readonly link: PacketLink;
   #stage: Stage = 'HELLO';
   #handler: ChannelHandler | undefined;
-  /** Set if the learner is Apache's. */
+  /** The translator, if the learner is an Apache server. */
   #apache: ApacheLearner | undefined;
   readonly #cancelTimer: () => void;
 
@@ -32,7 +39,7 @@ export class LeaderEnd implements Channel, PacketHandler {
     this.#cancelTimer = () => timer.cancel();
   }
 
-  /** @throws RangeError where a message is larger than a packet: one payload of it is. */
+  /** @throws RangeError if a single payload does not fit in a packet. */
   send(message: Message): void {
     if (this.link.isClosed) return;
     if (this.#stage === 'OPEN') return this.#apache === undefined ? this.link.sendMessage(message) : this.#apache.send(message);
@@ -52,9 +59,9 @@ export class LeaderEnd implements Channel, PacketHandler {
 
   onPacket(packet: QuorumPacket): void {
     if (this.#stage === 'HELLO') return this.#onHello(readLearnerHello(packet));
-    // An answer would come before LEADERINFO, with which a leader begins.
+    // A reply to this packet would precede LEADERINFO, which must be the leader's first message.
     if (this.#stage === 'WELCOME')
-      return this.link.fail({ rule: 'BAD_MESSAGE', message: 'a learner says nothing between its hello and LEADERINFO' });
+      return this.link.fail({ rule: 'BAD_MESSAGE', message: 'the learner sent a packet between its hello and LEADERINFO' });
     if (this.#apache !== undefined) this.#apache.onPacket(packet);
     else this.#handler?.onMessage(messageOf(packet));
   }
@@ -80,7 +87,7 @@ export class LeaderEnd implements Channel, PacketHandler {
     this.#handler.onMessage({ type, acceptedEpoch, ensembleId: ours?.ensembleId ?? '' });
   }
 
-  /** Returns false if nothing can be told to a learner of Apache's: it is an observer, or the payloads are not known. */
+  /** Sets up an Apache learner. Returns false for an observer, or if `payloads` is missing. */
   #acceptApache(type: LearnerHello['type']): boolean {
     const { payloads } = this.#context;
     if (payloads === undefined || type !== 'FOLLOWERINFO') return false;
@@ -90,11 +97,11 @@ export class LeaderEnd implements Channel, PacketHandler {
 
   #faultOf({ from, ours }: LearnerHello): WireFault | undefined {
     const { sid, peers } = this.#context;
-    if (!peers.has(from)) return { rule: 'WRONG_SERVER', message: `server ${from} is none of this ensemble` };
+    if (!peers.has(from)) return { rule: 'WRONG_SERVER', message: `server ${from} is not a member of this ensemble` };
     if (!this.#stream.mayBe(from))
-      return { rule: 'WRONG_SERVER', message: `the certificate of who says that it is server ${from} is not that server's` };
+      return { rule: 'WRONG_SERVER', message: `the peer claims to be server ${from}, but its certificate is not that server's` };
     if (ours !== undefined && ours.sid !== sid)
-      return { rule: 'WRONG_SERVER', message: `server ${from} means server ${ours.sid}, and this is ${sid}` };
+      return { rule: 'WRONG_SERVER', message: `server ${from} dialled server ${ours.sid}, but reached server ${sid}` };
     return undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The learner's end of a channel in ZooKeeper's bytes. A leader of ours is spoken to in our own messages from LEADERINFO on; with Apache's (`apache-leader.ts`)
- * each is turned into ZooKeeper's packets.
+ * The learner's end of a channel in ZooKeeper's wire format. After LEADERINFO it uses Quorate's
+ * messages with a Quorate leader. For an Apache leader, `apache-leader.ts` translates them.
  */
 import { assert } from '@quorate/protocol';
 import type { Message } from '../messages.js';
@@ -12,7 +12,7 @@ import { learnerHello, readLeaderHello } from './zookeeper-handshake.js';
 import type { QuorumPacket } from './zookeeper-packet.js';
 import type { ZookeeperContext } from './zookeeper-transport.js';
 
-/** Who the leader is: not known before LEADERINFO, `OURS`, or Apache's. */
+/** The kind of leader, which LEADERINFO reveals. */
 type Leader = 'UNKNOWN' | 'OURS' | ApacheLeader;
 
 export class LearnerEnd implements Channel, PacketHandler {
@@ -27,7 +27,7 @@ export class LearnerEnd implements Channel, PacketHandler {
     this.link = new PacketLink(context, this, peer);
   }
 
-  /** @throws RangeError where a message is larger than a packet: one payload of it is. */
+  /** @throws RangeError if a single payload does not fit in a packet. */
   send(message: Message): void {
     if (this.link.isClosed) return;
     if (this.#leader === 'OURS') this.link.sendMessage(message);
@@ -38,11 +38,11 @@ export class LearnerEnd implements Channel, PacketHandler {
   #sendHello(message: Message): void {
     assert(
       message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO' || message.type === 'MEND',
-      'a learner says who it is, and nothing more before LEADERINFO',
+      'a learner sends only its hello before LEADERINFO',
     );
     this.link.send(learnerHello(message, this.#context.sid, this.link.peer as number));
     if (message.type !== 'MEND') return;
-    // Whoever does not close the channel now is one of ours.
+    // An Apache server closes the channel at this hello, so any answer comes from Quorate.
     this.#leader = 'OURS';
     this.link.sendMessage(message);
   }
@@ -78,12 +78,12 @@ export class LearnerEnd implements Channel, PacketHandler {
     const { payloads } = this.#context;
     if (ours !== undefined) {
       if (ours.sid !== this.link.peer)
-        return this.link.fail({ rule: 'WRONG_SERVER', message: `server ${ours.sid} answers where ${this.link.peer} was asked` });
+        return this.link.fail({ rule: 'WRONG_SERVER', message: `dialled server ${this.link.peer}, but server ${ours.sid} answered` });
       this.#leader = 'OURS';
     } else if (payloads !== undefined) {
       this.#leader = new ApacheLeader({ link: this.link, payloads, epoch, onMessage: (message) => this.#handler.onMessage(message) });
     } else {
-      const message = 'the leader is no server of ours, and nothing is known of the payloads that it understands';
+      const message = 'the leader is an Apache server, and following it needs the payloads option';
       return this.link.fail({ rule: 'OTHER_VERSION', message });
     }
     this.#handler.onMessage({ type: 'LEADERINFO', epoch, ensembleId: ours?.ensembleId ?? '' });

@@ -1,35 +1,35 @@
 /**
- * Packets of a learner channel (record `QuorumPacket`): a type, a zxid, data, and what the client of a request has proved. They stand one behind the other
- * with no length in front.
+ * The packets of a learner channel (record `QuorumPacket`). Each has a type, a zxid, data, and the
+ * authenticated ids of the requesting client. Packets have no length prefix.
  */
 import { isProtocolError, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
 import type { ByteQueue } from './byte-queue.js';
 import { FRAME_BODY_BYTES_MAX } from './frame.js';
 import { LEADER_CODES } from './message-codec.js';
 
-/** The numbers of the types (class `Leader`), and one of ours. */
+/** ZooKeeper's packet types (class `Leader`), plus one for Quorate. */
 export const PacketType = {
   ...LEADER_CODES,
-  /** Of ours alone: the data are a `Message` as `message-codec.ts` has it. */
+  /** A packet between Quorate servers. It holds a `Message` encoded by `message-codec.ts`. */
   QUORATE: 0x5152,
 } as const;
 
 export interface QuorumPacket {
   readonly type: number;
   readonly zxid: Zxid;
-  /** Null as well as empty where there are none. */
+  /** The data. A packet without data may have null or an empty array. */
   readonly data: Uint8Array | null;
   /** A list of records `Id`, as bytes; `NO_IDS` for none. */
   readonly authinfo: Uint8Array;
 }
 
-/** A list that is null. */
+/** The encoding of a null list. */
 export const NO_IDS = Uint8Array.of(0xff, 0xff, 0xff, 0xff);
 
-/** The largest data: as much as a frame of ours has. */
+/** The maximum size of a packet's data, the same as for a frame. */
 export const PACKET_DATA_BYTES_MAX = FRAME_BODY_BYTES_MAX;
 
-/** The longest list of ids, in bytes: some hundred. */
+/** The maximum size of a list of ids, enough for several hundred. */
 export const AUTHINFO_BYTES_MAX = 64 * 1024;
 
 const HEAD_BYTES = 16;
@@ -44,9 +44,9 @@ export function writePacket(writer: JuteWriter, { type, zxid, data, authinfo }: 
 }
 
 /**
- * Takes the next packet out of what has come; undefined where it is not complete.
+ * Consumes the next packet. Returns undefined if it is incomplete.
  *
- * @throws ProtocolError for a packet that is too long, or none.
+ * @throws ProtocolError if the packet is too long or malformed.
  */
 export function takePacket(queue: ByteQueue): QuorumPacket | undefined {
   if (queue.length < HEAD_BYTES) return undefined;
@@ -64,7 +64,7 @@ export function takePacket(queue: ByteQueue): QuorumPacket | undefined {
   return { type, zxid, data: length === -1 ? null : bytes.subarray(HEAD_BYTES, idsAt), authinfo: bytes.subarray(idsAt) };
 }
 
-/** How many bytes the list of ids takes that begins at a place; undefined where not all of it has come. */
+/** Returns the size of the list of ids at offset `at`, or undefined if the list is incomplete. */
 function measureIds(queue: ByteQueue, at: number): number | undefined {
   const end = Math.min(queue.length, at + AUTHINFO_BYTES_MAX);
   const reader = JuteReader.sharing(queue.peek(end), Math.min(at, end));

@@ -1,34 +1,35 @@
 import type { Zxid } from '@quorate/protocol';
 
 /**
- * What an application above Zab says to its leader, in the bytes of ZooKeeper's server. Zab carries payloads as they are; a leader that is Apache's knows no others than
- * these. What is behind SNAP is passed on as it comes.
+ * Converts an application's payloads to and from Apache ZooKeeper's formats. Zab treats payloads as
+ * opaque, but Apache servers understand only their own. A snapshot from an Apache leader is passed
+ * on unconverted.
  */
 export interface ZookeeperPayloads {
-  /** The payload for a txn that the leader has proposed; the same bytes when absent. It is logged so. */
+  /** Converts a txn from an Apache leader into the payload to log. Default: unchanged. */
   txn?(data: Uint8Array): Uint8Array;
-  /** Returns a payload as the data of a PROPOSAL to a follower of Apache's; the same bytes when absent. */
+  /** Converts a payload into PROPOSAL data for an Apache follower. Default: unchanged. */
   txnForApache?(payload: Uint8Array): Uint8Array;
   /**
-   * Returns a snapshot of the application as Apache's servers write theirs: sessions, lists of ACLs
-   * and znodes, in pieces. When absent, a follower of Apache's that needs one is turned away.
+   * Converts a snapshot into pieces in Apache's format: sessions, ACL lists and znodes. Without
+   * this method, an Apache follower that needs a snapshot is refused.
    *
-   * @param zxid of the last txn in it.
+   * @param zxid the last txn that the snapshot includes.
    */
   snapshotForApache?(pieces: readonly Uint8Array[], zxid: Zxid): Iterable<Uint8Array>;
-  /** Of a REQUEST: the data of its packet, and the list of ids as bytes. */
+  /** Converts a REQUEST into its packet's data and encoded list of ids. */
   request(payload: Uint8Array): { readonly data: Uint8Array; readonly authinfo: Uint8Array };
-  /** The data of a REQUEST that is answered by SYNC. */
+  /** Returns the data of a REQUEST packet that the leader answers with SYNC. */
   syncRequest(): Uint8Array;
-  /** Of a REVALIDATE to the leader: the data of as many packets as it takes. */
+  /** Converts a REVALIDATE into the data of one or more packets. */
   revalidations(payload: Uint8Array): readonly Uint8Array[];
   /**
-   * The payload for the leader's answer to one of these.
+   * Converts the leader's reply to a REVALIDATE packet into a payload.
    *
-   * @param lastZxid of the last txn that the leader has sent.
-   * @throws ProtocolError where the data are no answer.
+   * @param lastZxid the last txn that the leader has sent.
+   * @throws ProtocolError if the reply is malformed.
    */
   revalidated(data: Uint8Array, lastZxid: Zxid): Uint8Array;
-  /** Of the answer to a PING. */
+  /** Converts the payload of a reply to PING. */
   heartbeat(payload: Uint8Array): Uint8Array;
 }

@@ -1,26 +1,27 @@
 /**
- * Where the snapshot ends that an Apache leader sends behind SNAP: it has no length, so it is read along, record by record, and nothing of it is kept
+ * Finds the end of the snapshot that an Apache leader sends after SNAP. The snapshot has no length
+ * prefix, so the scanner follows its records without keeping them
  * (`SerializeUtils.serializeSnapshot`, `DataTree.serialize`):
  *
  *     int     count of sessions, then per session: long id, int timeout
  *     int     count of access control lists, then per list: long number, ACL[]
  *     per znode, in pre-order: string path, buffer data, long list, StatPersisted
- *     string  "/", which is no znode's: the root's path is empty
+ *     string  "/", the end marker (the root's path is empty)
  *     string  "BenWasHere"
  *
- * Work and memory are linear in what has come.
+ * Scanning takes linear time and constant memory.
  */
 import { ProtocolError } from '@quorate/protocol';
 
-/** What stands at the end of a snapshot on a learner channel. */
+/** The string that ends a snapshot on a learner channel. */
 export const SNAPSHOT_SIGNATURE = 'BenWasHere';
 
-/** Field `ephemeralOwner` and its ten neighbours. */
+/** The size of the record `StatPersisted`. */
 const STAT_BYTES = 60;
 const LONG_BYTES = 8;
 const INT_BYTES = 4;
 
-/** What comes next. A string is its length, then its bytes. */
+/** The next field to read. A string is a length followed by its bytes. */
 type Field =
   | 'SESSION_COUNT'
   | 'SESSION'
@@ -36,42 +37,42 @@ type Field =
 
 export class SnapshotScanner {
   #field: Field = 'SESSION_COUNT';
-  /** Bytes that are to be passed over before `#field` begins. */
-  #toPass = 0;
-  /** Records of the present kind that are still to come. */
+  /** The number of bytes to skip before `#field` begins. */
+  #toSkip = 0;
+  /** The number of remaining sessions or ACL lists. */
   #left = 0;
-  /** Of the present list. */
+  /** The number of remaining ACLs in the current list. */
   #aclsLeft = 0;
   #pathLength = 0;
-  /** The bytes of a field that has come in part. */
+  /** The bytes of the current field received so far. */
   readonly #part: number[] = [];
 
-  /** All of the snapshot has come. */
+  /** True once the whole snapshot has been scanned. */
   get isComplete(): boolean {
-    return this.#field === 'END' && this.#toPass === 0;
+    return this.#field === 'END' && this.#toSkip === 0;
   }
 
   /**
-   * Reads on. Gives how many of the bytes belong to the snapshot: all of them until it is complete.
+   * Scans the next bytes and returns how many of them belong to the snapshot.
    *
-   * @throws ProtocolError where they are no snapshot.
+   * @throws ProtocolError if the snapshot is malformed.
    */
   scan(bytes: Uint8Array): number {
     let at = 0;
     while (at < bytes.length && !this.isComplete) {
-      if (this.#toPass > 0) {
-        const passed = Math.min(this.#toPass, bytes.length - at);
-        this.#toPass -= passed;
-        at += passed;
+      if (this.#toSkip > 0) {
+        const skipped = Math.min(this.#toSkip, bytes.length - at);
+        this.#toSkip -= skipped;
+        at += skipped;
       } else {
         this.#part.push(bytes[at++] as number);
-        if (this.#part.length === this.#fieldBytes) this.#take();
+        if (this.#part.length === this.#fieldBytes) this.#finishField();
       }
     }
     return at;
   }
 
-  /** How many bytes of the present field are looked at. */
+  /** The number of bytes to read of the current field. */
   get #fieldBytes(): number {
     if (this.#field === 'SESSION') return LONG_BYTES + INT_BYTES;
     if (this.#field === 'LIST') return LONG_BYTES + INT_BYTES;
@@ -81,7 +82,7 @@ export class SnapshotScanner {
     return INT_BYTES;
   }
 
-  #take(): void {
+  #finishField(): void {
     const part = this.#part.splice(0);
     const int = part.slice(-INT_BYTES).reduce((value, byte) => (value << 8) | byte, 0);
     switch (this.#field) {
@@ -100,14 +101,14 @@ export class SnapshotScanner {
       case 'SCHEME_LENGTH':
         return this.#next('ID_LENGTH', notNegative(int));
       case 'ID_LENGTH':
-        this.#toPass = notNegative(int);
+        this.#toSkip = notNegative(int);
         this.#aclsLeft--;
         return this.#nextAcl();
       case 'PATH_LENGTH':
         this.#pathLength = notNegative(int);
         return this.#next(this.#pathLength === 0 ? 'DATA_LENGTH' : 'PATH');
       case 'PATH':
-        // A path begins with a slash, so one of a single byte is the end.
+        // The only path of length 1 is "/", which marks the end.
         if (this.#pathLength === 1) return this.#next('SIGNATURE');
         return this.#next('DATA_LENGTH', this.#pathLength - 1);
       case 'DATA_LENGTH':
@@ -126,9 +127,9 @@ export class SnapshotScanner {
     else this.#field = this.#left > 0 ? 'LIST' : 'PATH_LENGTH';
   }
 
-  #next(field: Field, toPass = 0): void {
+  #next(field: Field, toSkip = 0): void {
     this.#field = field;
-    this.#toPass = toPass;
+    this.#toSkip = toSkip;
   }
 }
 

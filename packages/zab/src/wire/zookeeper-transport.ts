@@ -15,26 +15,26 @@ import { LearnerEnd } from './zookeeper-learner.js';
 import type { ZookeeperPayloads } from './zookeeper-payloads.js';
 
 export interface ZookeeperWireOptions {
-  /** The server whose transport this is. */
+  /** This server's sid. */
   readonly sid: Sid;
-  /** All servers of the ensemble; whoever else connects is turned away. */
+  /** All servers of the ensemble. Connections from any other sid are refused. */
   readonly peers: Iterable<Sid>;
-  /** Where this server takes election connections, `host:port`: what it says of itself to a server of Apache's. */
+  /** This server's election address, as `host:port`. Apache servers expect it in the hello. */
   readonly electionAddress: string;
-  /** The config as ZooKeeper writes it, which goes with every notification (`QuorumMaj.toString`); none when absent. */
+  /** The config to send with every notification, as `QuorumMaj.toString` writes it. Optional. */
   readonly configText?: string;
   readonly clock: Clock;
-  /** For the pauses between connections. */
+  /** The source of jitter for reconnection delays. */
   readonly random: Random;
-  /** How the application speaks to a leader of Apache's; when absent, such a leader is not followed. */
+  /** The conversions for Apache servers. Without them, this server follows no Apache leader. */
   readonly payloads?: ZookeeperPayloads;
-  /** How long whoever connects may take to say who it is; 5,000 when absent, as ZooKeeper's `cnxTimeout`. */
+  /** The timeout for an incoming hello. Default: 5,000, like ZooKeeper's `cnxTimeout`. */
   readonly answerTimeoutMs?: number;
-  /** A peer did what it must not, and its connection has been closed. */
+  /** Called when a peer breaks the wire protocol. Its connection is then closed. */
   readonly onViolation?: (violation: WireViolation) => void;
 }
 
-/** What the connections of one server share. */
+/** The state that all connections of a server share. */
 export interface ZookeeperContext extends PacketContext {
   readonly sid: Sid;
   readonly peers: ReadonlySet<Sid>;
@@ -47,10 +47,12 @@ export interface ZookeeperContext extends PacketContext {
 const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
 
 /**
- * A transport for Zab in ZooKeeper's own bytes, over an election stream and a quorum stream to each server. Servers of ours use it among themselves, and follow
- * and elect servers of Apache's by it (docs/decisions/0020).
+ * Builds a Zab transport that speaks ZooKeeper's peer protocol, over an election stream and a
+ * quorum stream to each server. Quorate servers use it among themselves, and to elect and follow
+ * Apache servers (docs/decisions/0020).
  *
- * Nothing in ZooKeeper's bytes finds out what a stream has lost or spoilt, or who speaks: that is for TCP and TLS below it.
+ * This protocol detects neither lost nor corrupt bytes, and authenticates nobody. It relies on TCP
+ * and TLS for that.
  */
 export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOptions): Transport {
   return new ZookeeperTransport(streams, options);
@@ -61,7 +63,7 @@ class ZookeeperTransport implements Transport {
   readonly #options: ZookeeperWireOptions;
   readonly #context: ZookeeperContext;
   readonly #electors = new Map<Sid, ElectionPeer>();
-  /** Streams whose openers have not said who they are. */
+  /** The timeouts of incoming election streams that have not sent their hello. */
   readonly #strangers = new Set<Timer>();
   #handler: TransportHandler | undefined;
   #stopped = false;
@@ -131,7 +133,9 @@ class ZookeeperTransport implements Transport {
     });
   }
 
-  /** Somebody has connected to the election port: until it has said who it is, its bytes are gathered here. */
+  /**
+   * Accepts a connection to the election port, and buffers its bytes until the hello is complete.
+   */
   #acceptElector(stream: AcceptedStream): ByteChannelHandler {
     const { clock, answerTimeoutMs } = this.#context;
     const queue = new ByteQueue();
@@ -167,14 +171,14 @@ class ZookeeperTransport implements Transport {
     };
   }
 
-  /** Who has connected, undefined as long as that is not known. */
+  /** Returns the peer that has connected, or undefined while its hello is incomplete. */
   #electorIn(queue: ByteQueue, stream: AcceptedStream): ElectionPeer | 'REFUSED' | undefined {
     try {
       const from = takeElectionHello(queue);
       if (from === undefined) return undefined;
       const elector = this.#electors.get(from);
       if (elector !== undefined && stream.mayBe(from)) return elector;
-      const message = elector === undefined ? `server ${from} is none of this ensemble` : `the certificate is not server ${from}'s`;
+      const message = elector === undefined ? `server ${from} is not a member of this ensemble` : `the certificate is not server ${from}'s`;
       this.#context.onViolation({ rule: 'WRONG_SERVER', message, peer: from, purpose: 'ELECTION' });
     } catch (error) {
       if (!isProtocolError(error)) throw error;

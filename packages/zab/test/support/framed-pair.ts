@@ -1,4 +1,4 @@
-/** Servers whose transports are `framed` over one byte network in memory, and what they are told. */
+/** Two `framed` transports on one in-memory byte network. */
 import { type Random, SeededRandom, VirtualClock } from '@quorate/ports';
 import {
   type Channel,
@@ -13,15 +13,15 @@ import {
   type WireViolation,
 } from '@quorate/zab';
 
-/** One server, which notes what it is told. */
+/** A server that records the events it receives. */
 export class Station implements TransportHandler {
   readonly heard: string[] = [];
   readonly channels: Channel[] = [];
   readonly violations: WireViolation[] = [];
   readonly notifications: Notification[] = [];
-  /** Done before the next message is noted. */
+  /** A hook that runs once, before the next message is recorded. */
   act: (() => void) | undefined;
-  /** Done when the next violation is reported. */
+  /** A hook that runs when a violation is reported. */
   onViolation: (() => void) | undefined;
 
   get rules(): string[] {
@@ -77,7 +77,7 @@ export class FramedPair {
     return [station, transport];
   }
 
-  /** Everything that is on its way arrives. */
+  /** Delivers everything in flight. */
   settle(): void {
     this.clock.advance(0);
   }

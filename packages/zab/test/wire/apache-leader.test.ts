@@ -1,4 +1,4 @@
-/** A learner of ours and a leader that speaks as Apache's does: what is said packet by packet, and what the core hears of it. */
+/** A Quorate learner and a scripted Apache leader, packet by packet. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { JuteWriter, makeZxid, type Zxid } from '@quorate/protocol';
 import {
@@ -33,15 +33,15 @@ class Meeting {
   readonly clock = new VirtualClock();
   readonly network = new MemoryByteNetwork({ clock: this.clock });
   readonly violations: WireViolation[] = [];
-  /** What the core has heard. */
+  /** The messages that the core has received. */
   readonly heard: Message[] = [];
-  /** What the leader has, as `TYPE zxid data`. */
+  /** The packets that the leader has received, as `TYPE zxid data`. */
   readonly said: string[] = [];
   readonly channel: Channel;
   closed = false;
   #leader: ByteChannel | undefined;
 
-  /** @param payloads none where this is null. */
+  /** @param payloads null for a transport without conversions. */
   constructor(payloads: ZookeeperPayloads | null = PAYLOADS) {
     const { clock, network } = this;
     const queue = new ByteQueue();
@@ -75,7 +75,7 @@ class Meeting {
     this.said.length = 0;
   }
 
-  /** The leader sends packets, all in one chunk. */
+  /** Sends packets as the leader, all in one chunk. */
   lead(...packets: readonly (readonly [type: keyof typeof PacketType, zxid?: Zxid, data?: Uint8Array] | Uint8Array)[]): void {
     const writer = new JuteWriter();
     for (const packet of packets) {
@@ -91,7 +91,7 @@ class Meeting {
     this.clock.advance(0);
   }
 
-  /** Both are through with discovery. */
+  /** Returns a pair that has completed discovery and synchronization. */
   static established(): Meeting {
     const meeting = new Meeting();
     meeting.lead(['LEADERINFO', z(0), hex('00010000')], ['DIFF'], ['NEWLEADER', z(0)]);
@@ -128,11 +128,11 @@ test('discovery and a history that comes txn by txn', () => {
     { type: 'NEWLEADER', epoch: 5 },
     { type: 'UPTODATE' },
   ]);
-  // The PING came before the leader could take an answer. UPTODATE has an acknowledgement of its own.
+  // The early PING gets no reply. UPTODATE gets its own ACK.
   expect(meeting.said).toEqual(['ACKEPOCH 400000007 00000004', 'ACK 500000000', 'ACK 500000000', 'ACK 500000001']);
 });
 
-test('every proposal has an acknowledgement of its own, and what was committed before has none', () => {
+test('each proposal gets its own ACK, unless it was committed before NEWLEADER', () => {
   const meeting = new Meeting();
   meeting.lead(['LEADERINFO', z(0), hex('00010000')], ['DIFF'], ['PROPOSAL', z(1), txn(1)], ['COMMIT', z(1)], ['PROPOSAL', z(2), txn(2)]);
   meeting.lead(['NEWLEADER', z(0)]);
@@ -142,7 +142,7 @@ test('every proposal has an acknowledgement of its own, and what was committed b
   expect(meeting.said.slice(2)).toEqual(['ACK 500000002', 'ACK 500000003', 'ACK 500000004']);
 });
 
-test('proposals that come together are one run, and their commits one commit', () => {
+test('proposals that arrive together become one run, and their commits one commit', () => {
   const meeting = Meeting.established();
   meeting.lead(['PROPOSAL', z(1), txn(1)], ['PROPOSAL', z(2), txn(2)], ['COMMIT', z(1)], ['PROPOSAL', z(3), txn(3)], ['COMMIT', z(2)]);
   expect(meeting.heard).toEqual([
@@ -151,7 +151,7 @@ test('proposals that come together are one run, and their commits one commit', (
   ]);
 });
 
-test('a snapshot is passed on in pieces, and what follows is understood again', () => {
+test('a snapshot is passed on in pieces, and the packets after it are decoded', () => {
   const meeting = new Meeting();
   const snapshot = hex(
     '00000000 00000000 00000000 ffffffff ffffffffffffffff',
@@ -165,7 +165,7 @@ test('a snapshot is passed on in pieces, and what follows is understood again', 
   expect(meeting.heard.slice(-2).map(({ type }) => type)).toEqual(['PROPOSAL', 'COMMIT']);
 });
 
-test('heartbeats, requests, questions and syncs have ZooKeeper’s packets', () => {
+test("PING, REQUEST, REVALIDATE and SYNC are translated into ZooKeeper's packets", () => {
   const meeting = Meeting.established();
   meeting.lead(['PROPOSAL', z(7), txn(7)], ['PING', z(7)]);
   meeting.say({ type: 'PING', round: z(7), payload: txn(0x11) }, { type: 'REQUEST', payload: txn(0x22) });
@@ -187,7 +187,7 @@ test('heartbeats, requests, questions and syncs have ZooKeeper’s packets', () 
   ]);
 });
 
-test('an observer is told of txns that are committed, before NEWLEADER as a part of the history', () => {
+test('INFORM becomes part of the history before NEWLEADER, and stays INFORM after it', () => {
   const meeting = new Meeting();
   meeting.lead(['LEADERINFO', z(0), hex('00010000')], ['DIFF'], ['INFORM', z(1), txn(1)], ['NEWLEADER', z(0)]);
   meeting.lead(['INFORM', z(2), txn(2)], ['INFORM', z(3), txn(3)]);
@@ -204,7 +204,7 @@ const BELOW_ZERO = [
   ...(['COMMIT', 'TRUNC', 'SNAP', 'NEWLEADER'] as const).map((type) => [type, -(2 ** 63) as Zxid] as const),
 ];
 
-test('what no leader says ends the channel, once, with a word of it', () => {
+test('an invalid packet closes the channel and is reported once', () => {
   for (const packet of [
     ['SYNC'],
     ['QUORATE'],
@@ -229,7 +229,7 @@ test('a leader whose epoch is below 0 is not followed', () => {
   expect(meeting.violations).toMatchObject([{ rule: 'BAD_MESSAGE', peer: 2 }]);
 });
 
-test('a leader of Apache’s is not followed by an application whose payloads it does not know', () => {
+test('an Apache leader is not followed without payload conversions', () => {
   const meeting = new Meeting(null);
   meeting.lead(['LEADERINFO', z(0), hex('00010000')]);
   expect(meeting.heard).toEqual([]);

@@ -1,4 +1,4 @@
-/** A leader of ours and a follower that speaks as Apache's does, packet by packet. */
+/** A Quorate leader and a scripted Apache follower, packet by packet. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { JuteWriter, makeZxid, type Zxid } from '@quorate/protocol';
 import {
@@ -28,12 +28,12 @@ const PAYLOADS: ZookeeperPayloads = {
   heartbeat: (payload) => payload,
 };
 
-/** Server 1 is Apache's, and follows server 2. */
+/** Server 1 plays an Apache server that follows server 2. */
 class Meeting {
   readonly clock = new VirtualClock();
   readonly violations: WireViolation[] = [];
   readonly heard: Message[] = [];
-  /** What the follower has been sent, as `TYPE zxid data`; what is no packet, as bytes. */
+  /** The close events that the follower has seen. */
   readonly told: string[] = [];
   readonly queue = new ByteQueue();
   readonly #learner: ByteChannel;
@@ -92,7 +92,7 @@ const following = (): Meeting => {
   return meeting;
 };
 
-test('txns go one by one, and NEWLEADER counts as acknowledged when each of them is, and the follower serves', () => {
+test('txns are sent singly, and ACK(NEWLEADER) is withheld until all of them and UPTODATE are acknowledged', () => {
   const meeting = following();
   expect(meeting.heard).toEqual([
     { type: 'FOLLOWERINFO', acceptedEpoch: 4, ensembleId: '' },
@@ -111,7 +111,7 @@ test('txns go one by one, and NEWLEADER counts as acknowledged when each of them
   expect(meeting.heard.slice(2)).toEqual([{ type: 'ACK', zxid: makeZxid(5, 0) }]);
 });
 
-test('a snapshot goes in their format, and what follows it waits', () => {
+test("a snapshot is sent in Apache's format, and later messages wait for it", () => {
   const meeting = following();
   meeting.lead({ type: 'SNAP', zxid: makeZxid(4, 9) }, { type: 'PIECE', bytes: hex('01'), last: false });
   expect(meeting.queue.length).toBe(0);
@@ -127,7 +127,7 @@ test('a snapshot goes in their format, and what follows it waits', () => {
   expect(bytes).toBe(`${snap}bb01bb020000000a${toHex(new TextEncoder().encode('BenWasHere'))}${newLeader}`);
 });
 
-test('it is not led any further, and the operator hears why', () => {
+test('an Apache follower is disconnected before broadcast, and the reason is reported', () => {
   const meeting = following();
   meeting.lead({ type: 'DIFF' }, { type: 'NEWLEADER', epoch: 5 }, { type: 'UPTODATE' });
   expect(meeting.told).toEqual(['closed']);
@@ -136,8 +136,8 @@ test('it is not led any further, and the operator hears why', () => {
 
 test.each([
   ['an observer', { type: 'OBSERVERINFO', payloads: PAYLOADS }],
-  ['any, if their payloads are not known', { type: 'FOLLOWERINFO' }],
-] as const)('%s of Apache’s is turned away', (_, options) => {
+  ['a follower, without payload conversions', { type: 'FOLLOWERINFO' }],
+] as const)('an Apache learner is refused: %s', (_, options) => {
   const meeting = new Meeting(options);
   expect([meeting.heard, meeting.told]).toEqual([[], ['closed']]);
   expect(meeting.violations).toMatchObject([{ rule: 'OTHER_VERSION', peer: 1 }]);

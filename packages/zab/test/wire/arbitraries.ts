@@ -1,10 +1,10 @@
-/** Messages of every kind, for properties. */
+/** Generators of messages for property tests. */
 export { message, messages, notification } from '../../../../checks/harness/arbitraries.ts';
 
-/** How properties are run: the same each time. Another seed can be asked for by QUORATE_SEED; a failure prints the one that it had. */
+/** The settings of property tests. The seed is fixed; QUORATE_SEED overrides it. */
 export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };
 
-/** A stream cut at arbitrary places. */
+/** Splits a stream at the given offsets. */
 export function cutAt(stream: Uint8Array, places: readonly number[]): Uint8Array[] {
   const ends = [...new Set(places.map((place) => place % (stream.length + 1))), stream.length].sort((a, b) => a - b);
   return ends.map((end, i) => stream.slice(ends[i - 1] ?? 0, end));

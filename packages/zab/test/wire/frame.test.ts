@@ -22,7 +22,7 @@ function readerOf(nonce = MINE, bodyBytesMax = FRAME_BODY_BYTES_MAX): FrameReade
   return reader;
 }
 
-/** What a reader says to these chunks: the bodies, and the rule that was broken. */
+/** Feeds chunks to a reader. Returns the bodies and the broken rule, if any. */
 function read(reader: FrameReader, ...chunks: readonly Uint8Array[]) {
   const bodies: Uint8Array[] = [];
   for (const chunk of chunks) {
@@ -50,7 +50,7 @@ test('the bytes of two frames', () => {
   expect(toHex(writer.frame(new Uint8Array(0)))).toBe(second.replaceAll(' ', ''));
 });
 
-test('cut at arbitrary places, a stream of frames is the same bodies', () => {
+test('a stream split at random offsets yields the same bodies', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 90 }), { maxLength: 8 }), fc.array(fc.nat(), { maxLength: 30 }), (bodies, places) => {
       const stream = any.concat(frames(...bodies));
@@ -60,7 +60,7 @@ test('cut at arbitrary places, a stream of frames is the same bodies', () => {
   );
 });
 
-test('cut at every byte, a stream of frames is the same bodies', () => {
+test('a stream split at every byte yields the same bodies', () => {
   const stream = any.concat(frames(ONE, new Uint8Array(0), THREE));
   const result = { bodies: [ONE, new Uint8Array(0), THREE], rule: undefined };
   expect(read(readerOf(), ...Array.from(stream, (byte) => Uint8Array.of(byte)))).toEqual(result);
@@ -73,13 +73,13 @@ test('the first frame of a connection has no nonce', () => {
   expect(read(readerOf(), frame).rule).toBe('FOREIGN_FRAME');
 });
 
-test('a nonce is never the one that stands for none', () => {
+test('a drawn nonce is never NO_NONCE', () => {
   const draws = [0, 0, 0, 7];
   expect(drawNonce({ uint32: () => draws.shift() ?? 1 })).toEqual({ high: 0, low: 7 });
   expect(drawNonce(new SeededRandom(1))).not.toEqual(NO_NONCE);
 });
 
-describe('what a reader finds', () => {
+describe('a reader detects', () => {
   const [one, two, three] = frames(ONE, TWO, THREE) as [Uint8Array, Uint8Array, Uint8Array];
 
   test('a frame that is lost', () => {
@@ -131,7 +131,7 @@ describe('what a reader finds', () => {
     expect(read(readerOf(MINE, 10), large.slice(0, HEADER_BYTES)).rule).toBe('FRAME_TOO_LARGE');
   });
 
-  test('somebody who speaks something else', () => {
+  test('another protocol', () => {
     expect(read(new FrameReader(), Buffer.from('GET / HTTP/1.1\r\nHost: quorate\r\n\r\n')).rule).toBe('CORRUPT_FRAME');
     expect(read(new FrameReader(), new Uint8Array(100)).rule).toBe('CORRUPT_FRAME');
     expect(read(new FrameReader(), new Uint8Array(100).fill(0xff)).rule).toBe('CORRUPT_FRAME');
@@ -144,7 +144,7 @@ describe('what a reader finds', () => {
   });
 });
 
-test('random bytes and spoilt streams are bodies that were sent, in their order, or a fault', () => {
+test('a random or corrupted stream yields only a prefix of the bodies sent', () => {
   const bodies = [ONE, TWO, THREE, new Uint8Array(0), hex('d1d2d3d4')];
   const stream = any.concat(frames(...bodies));
   const edit = fc.record({ at: fc.nat(stream.length), drop: fc.nat(40), insert: fc.uint8Array({ maxLength: 40 }) });
@@ -159,7 +159,7 @@ test('random bytes and spoilt streams are bodies that were sent, in their order,
   );
 });
 
-test('the largest body is sent and taken, one byte more is not sent', () => {
+test('a body of the maximum size round-trips, and a larger one is refused', () => {
   const largest = new Uint8Array(FRAME_BODY_BYTES_MAX).fill(7);
   const writer = writerTo();
   expect(() => writer.frame(new Uint8Array(FRAME_BODY_BYTES_MAX + 1))).toThrow(/16777217 bytes does not fit/);
@@ -168,7 +168,7 @@ test('the largest body is sent and taken, one byte more is not sent', () => {
   expect(Buffer.compare(reader.next() as Uint8Array, largest)).toBe(0);
 });
 
-test('byte by byte, a stream takes time in proportion to its length, and a claimed length sets nothing aside', () => {
+test('reading byte by byte takes linear time, and a claimed length allocates nothing', () => {
   const stream = writerTo().frame(new Uint8Array(1_000_000).fill(7));
   const reader = readerOf();
   let found: Uint8Array | undefined;
@@ -176,7 +176,7 @@ test('byte by byte, a stream takes time in proportion to its length, and a claim
     reader.push(stream.subarray(at, at + 1));
     found ??= reader.next();
   }
-  // In quadratic time these are 5 * 10^11 bytes: the test would exceed its time limit.
+  // A quadratic reader would copy 5 * 10^11 bytes and exceed the test's timeout.
   expect(found?.length).toBe(1_000_000);
 
   const header = writerTo().frame(new Uint8Array(FRAME_BODY_BYTES_MAX)).slice(0, HEADER_BYTES);

@@ -1,4 +1,4 @@
-/** Whole ensembles over `framed` and a byte network in memory: they elect, commit, and go on whatever is done to one of their channels. */
+/** Whole ensembles over `framed`. They must elect and commit despite any fault on one channel. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { type Application, framed, MemoryByteNetwork, MemoryStorage, Replica, type Run, type Sid, type WireViolation } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
@@ -85,7 +85,7 @@ class Ensemble {
     for (const replica of this.replicas.values()) expect(replica.status.serving).toBe(true);
   }
 
-  /** The connection on which a follower hears its leader. */
+  /** Returns the index of a follower's connection to its leader. */
   learnerChannelOf(follower: Sid): number {
     const { sid } = this.leader;
     const index = this.network.ends.findLastIndex(
@@ -96,12 +96,12 @@ class Ensemble {
   }
 }
 
-/** The purpose stands behind a header, the magic and the version. */
+/** Reads the purpose in the hello, which follows the frame header, the magic and the version. */
 function isLearner({ network }: Ensemble, { way }: { readonly way: { readonly connection: number } }): boolean {
   return network.chunksOf(way.connection, true)[0]?.[28 + 11] === 2;
 }
 
-test('three servers elect, commit, and bring one back that was away, by its log and by a snapshot', () => {
+test('three servers elect, commit, and catch up an absent server by DIFF and by SNAP', () => {
   const ensemble = new Ensemble();
   ensemble.clock.advance(0);
   expect(ensemble.leader.sid).toBe(3);
@@ -124,7 +124,7 @@ test('three servers elect, commit, and bring one back that was away, by its log 
   expect(ensemble.violations).toEqual([]);
 });
 
-test('cut at every byte, what they say is the same', () => {
+test('an ensemble works if every byte arrives in its own chunk', () => {
   const ensemble = new Ensemble();
   ensemble.network.alter = (chunk) => Array.from(chunk, (byte) => Uint8Array.of(byte));
   ensemble.clock.advance(100);
@@ -193,7 +193,7 @@ describe('an ensemble survives', () => {
     expect(ensemble.violations).toMatchObject([{ at: 3, violation: { rule: 'FOREIGN_FRAME', peer: 2 } }]);
   });
 
-  // (h): nothing is wrong with what is there, so it is the heartbeats of Zab that find it.
+  // Silence corrupts no frame, so only Zab's heartbeats can detect it.
   for (const toLeader of [true, false]) {
     test(`silence on the way ${toLeader ? 'to' : 'from'} the leader`, () => {
       const ensemble = new Ensemble();
@@ -211,7 +211,7 @@ describe('an ensemble survives', () => {
   }
 });
 
-test('an election goes on where a channel of it falls silent', () => {
+test('an election completes although its channels fall silent', () => {
   const ensemble = new Ensemble();
   const silenced = new Set<string>();
   // The first election channel of each server to each other loses all but its handshake.

@@ -1,4 +1,4 @@
-/** `framed` over a byte network that keeps its contract: the contract of `Transport`. */
+/** Tests that `framed` meets the contract of `Transport` over a correct byte network. */
 import { makeZxid } from '@quorate/protocol';
 import { FRAME_BODY_BYTES_MAX, type Message } from '@quorate/zab';
 import fc from 'fast-check';
@@ -27,7 +27,7 @@ describe('learner channels', () => {
     expect([...pair.one.violations, ...pair.two.violations]).toEqual([]);
   });
 
-  test('carry every message, whatever the chunks are', () => {
+  test('carry every message, however the bytes are split', () => {
     fc.assert(
       fc.property(fc.array(any.message, { maxLength: 6 }), fc.array(fc.nat(), { maxLength: 20 }), (messages, places) => {
         const pair = new FramedPair();
@@ -43,7 +43,7 @@ describe('learner channels', () => {
     );
   });
 
-  test('may be spoken on first by the one who accepted', () => {
+  test('let the accepting end send first', () => {
     const pair = new FramedPair();
     pair.two.onChannel = (_, channel) => {
       channel.send(sync(7));
@@ -54,7 +54,7 @@ describe('learner channels', () => {
     expect(pair.one.heard).toEqual(['to 2: 7']);
   });
 
-  test('are closed where nobody is there, or nobody any more', () => {
+  test('close if the peer is absent or has stopped', () => {
     const pair = new FramedPair();
     pair.first.open(3, pair.one.handler('to 3'));
     pair.first.open(2, pair.one.handler('to 2'));
@@ -68,7 +68,7 @@ describe('learner channels', () => {
     expect(pair.two.heard).toEqual(['channel of 1']);
   });
 
-  test('are closed where nobody answers', () => {
+  test('close if the handshake gets no answer', () => {
     const pair = new FramedPair({ one: { answerTimeoutMs: 300 } });
     pair.network.alter = () => [];
     pair.first.open(2, pair.one.handler('to 2'));
@@ -80,7 +80,7 @@ describe('learner channels', () => {
     expect(pair.one.rules).toEqual([]);
   });
 
-  test('that are accepted and stay silent are closed', () => {
+  test('close if an incoming peer sends no hello', () => {
     const pair = new FramedPair({ two: { answerTimeoutMs: 300 } });
     pair.network.transport(9).open(2, { onBytes: () => {}, onClose: () => {} });
     pair.clock.advance(299);
@@ -99,7 +99,7 @@ describe('learner channels', () => {
     expect(pair.two.heard).toEqual(['channel of 1', '1: 1']);
   });
 
-  test('that end within a frame end before it', () => {
+  test('drop a partial frame when they close', () => {
     const pair = new FramedPair();
     const channel = pair.first.open(2, pair.one.handler('to 2'));
     pair.settle();
@@ -111,7 +111,7 @@ describe('learner channels', () => {
     expect(pair.two.rules).toEqual([]);
   });
 
-  test('give nothing more once their receiver has closed them, within a chunk either', () => {
+  test('deliver nothing after the receiver has closed them, even from the same chunk', () => {
     const pair = new FramedPair();
     const channel = pair.first.open(2, pair.one.handler('to 2'));
     pair.settle();
@@ -125,7 +125,7 @@ describe('learner channels', () => {
     expect(pair.one.heard).toEqual(['to 2 closed']);
   });
 
-  test('tell of room once there is any: not before the handshake, not after a close, never at once', () => {
+  test('report room asynchronously, and only between the handshake and the close', () => {
     const pair = new FramedPair();
     const rooms: string[] = [];
     pair.network.tellsOfRoomAfterClose = true;
@@ -149,7 +149,7 @@ describe('learner channels', () => {
     expect(rooms).toEqual(['asked early', 'asked late']);
   });
 
-  test('carry a run in parts where it is large, and a large payload alone', () => {
+  test('split a large run, and send a large payload alone', () => {
     const pair = new FramedPair();
     const received: Message[] = [];
     pair.two.onChannel = () => ({ onMessage: (message) => received.push(message), onClose: () => {} });
@@ -169,7 +169,7 @@ describe('learner channels', () => {
     ]);
   });
 
-  test('refuse a message that fits into no frame, before the handshake and after it', () => {
+  test('refuse an oversized message, both before and after the handshake', () => {
     const pair = new FramedPair();
     const channel = pair.first.open(2, pair.one.handler('to 2'));
     const tooLarge: Message = { type: 'REQUEST', payload: new Uint8Array(FRAME_BODY_BYTES_MAX) };
@@ -183,7 +183,7 @@ describe('learner channels', () => {
 });
 
 describe('the handshake', () => {
-  test('turns away a server of another ensemble, and lets in one that knows none', () => {
+  test('refuses a server from another ensemble, and accepts one without an ensemble id', () => {
     const pair = new FramedPair({ one: { ensembleId: 'shop' }, two: { ensembleId: 'bank' } });
     const [three, third] = pair.join(3);
     pair.first.open(2, pair.one.handler('to 2'));
@@ -194,7 +194,7 @@ describe('the handshake', () => {
     expect(pair.two.violations).toMatchObject([{ rule: 'OTHER_ENSEMBLE', peer: 1, purpose: 'LEARNER' }]);
   });
 
-  test('turns away one who wants another server', () => {
+  test('refuses a hello that is addressed to another server', () => {
     const pair = new FramedPair();
     const [stranger] = pair.join(9, { sid: 5 });
     pair.first.open(9, pair.one.handler('to 9'));
@@ -204,7 +204,7 @@ describe('the handshake', () => {
     expect(stranger.heard).toEqual([]);
   });
 
-  test('has a limit for names', () => {
+  test('limits the length of the ensemble id', () => {
     expect(() => new FramedPair({ one: { ensembleId: 'x'.repeat(1025) } })).toThrow(RangeError);
   });
 });
@@ -222,7 +222,7 @@ describe('notifications', () => {
     expect(pair.network.ends.length).toBe(1);
   });
 
-  test('wait for the channel, the newest alone', () => {
+  test('keep only the newest while the channel opens', () => {
     const pair = new FramedPair();
     for (const epoch of [1, 2, 3]) pair.first.notify(2, round(epoch));
     expect(pair.two.heard).toEqual([]);
@@ -230,7 +230,7 @@ describe('notifications', () => {
     expect(pair.two.heard).toEqual(['round 3 of 1']);
   });
 
-  test('wait for the one that is underway, the newest alone', () => {
+  test('keep only the newest while another is in flight', () => {
     const pair = new FramedPair();
     pair.first.notify(2, round(1));
     pair.settle();
@@ -239,7 +239,7 @@ describe('notifications', () => {
     expect(pair.two.heard).toEqual(['round 1 of 1', 'round 2 of 1', 'round 4 of 1']);
   });
 
-  test('are dropped where nobody is there, and the next tries again', () => {
+  test('are dropped if the peer is absent, and the next one reconnects', () => {
     const pair = new FramedPair();
     pair.first.notify(3, round(1));
     pair.settle();
@@ -251,7 +251,7 @@ describe('notifications', () => {
     expect(three.heard).toEqual(['round 2 of 1']);
   });
 
-  test('reach a server that has started anew', () => {
+  test('reach a server that has restarted', () => {
     const pair = new FramedPair();
     pair.first.notify(2, round(1));
     pair.settle();
@@ -283,12 +283,13 @@ describe('notifications', () => {
     expect(pair.network.ends[1]?.near.isOpen).toBe(true);
   });
 
-  test('of an older channel are not heard once a newer one is there', () => {
+  test('on an old channel are ignored once a newer channel exists', () => {
     const pair = new FramedPair();
     const held: Uint8Array[] = [];
     pair.first.notify(2, round(1));
     pair.settle();
-    // The opener of the first is gone without a word, as after the loss of power; the same server opens another one.
+    // Server 1 vanishes without closing its channel, as in a power loss. It restarts and opens
+    // another.
     const [again, restarted] = pair.join(1);
     pair.network.alter = (chunk, way) => (way.connection === 0 ? (held.push(chunk), []) : [chunk]);
     pair.first.notify(2, round(2));
@@ -302,7 +303,7 @@ describe('notifications', () => {
 });
 
 describe('stop', () => {
-  test('closes every channel, reports nothing more, and takes nothing in', () => {
+  test('closes every channel, and then neither reports nor sends anything', () => {
     const pair = new FramedPair();
     const channel = pair.first.open(2, pair.one.handler('to 2'));
     pair.first.notify(2, round(1));
@@ -322,7 +323,7 @@ describe('stop', () => {
     expect(pair.one.rules).toEqual([]);
   });
 
-  test('leaves no timer behind, and no more does a channel that has closed', () => {
+  test('leaves no timer behind, and neither does a closed channel', () => {
     for (const end of ['stop', 'sever'] as const) {
       const pair = new FramedPair();
       pair.first.notify(2, round(1));
@@ -340,14 +341,14 @@ describe('stop', () => {
     }
   });
 
-  test('before anything was sent is nothing', () => {
+  test('is harmless before anything was sent', () => {
     const pair = new FramedPair();
     pair.first.stop();
     pair.settle();
     expect(pair.one.heard).toEqual([]);
   });
 
-  test('from within the report of a violation ends that too', () => {
+  test('inside onViolation suppresses onClose', () => {
     const pair = new FramedPair();
     pair.first.open(2, pair.one.handler('to 2'));
     pair.settle();
@@ -360,7 +361,7 @@ describe('stop', () => {
   });
 });
 
-test('a station is told of nothing while it calls', () => {
+test('no callback runs inside a call to the transport', () => {
   const pair = new FramedPair();
   const quiet = new Station();
   const channel = pair.first.open(2, quiet.handler('to 2'));

@@ -1,4 +1,4 @@
-/** The bytes of hexadecimal digits; blanks are free, so that fields can stand apart. */
+/** Decodes hex digits. Whitespace is ignored, so that it can separate fields. */
 export function hex(...pieces: string[]): Uint8Array {
   const digits = pieces.join('').replaceAll(/\s/g, '');
   if (digits.length % 2 !== 0) throw new Error('half a byte');

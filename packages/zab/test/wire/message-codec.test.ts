@@ -19,10 +19,10 @@ const ZXID_HEX = '00000012 00000034';
 const PAYLOAD = Uint8Array.of(1, 2, 3);
 /** A length of 3, three bytes. */
 const PAYLOAD_HEX = '00000003 010203';
-/** `shop` behind its length. */
+/** The length-prefixed string `shop`. */
 const SHOP_HEX = '00000004 73686f70';
 
-/** One of each kind, and its bytes written by hand. */
+/** Sample messages and their expected bytes. */
 const golden: readonly (readonly [Message, string])[] = [
   [{ type: 'REQUEST', payload: PAYLOAD }, `00000001 ${PAYLOAD_HEX}`],
   [{ type: 'PROPOSAL', run: { zxid: ZXID, payloads: [PAYLOAD, hex('')] } }, `00000002 ${ZXID_HEX} 00000002 ${PAYLOAD_HEX} 00000000`],
@@ -45,7 +45,7 @@ const golden: readonly (readonly [Message, string])[] = [
   [{ type: 'HANDOVER', leader: 3 }, '00000065 00000003'],
 ];
 
-/** What a decoder says to bytes: a value, or the code of its ProtocolError; anything else that is thrown goes through. */
+/** Returns the decoded value or the code of a ProtocolError. Other errors are rethrown. */
 function outcome<T>(decode: (bytes: Uint8Array) => T, bytes: Uint8Array): T | string {
   try {
     return decode(bytes);
@@ -55,7 +55,7 @@ function outcome<T>(decode: (bytes: Uint8Array) => T, bytes: Uint8Array): T | st
   }
 }
 
-describe('the bytes do not change unnoticed', () => {
+describe('the encoding is stable', () => {
   for (const [message, digits] of golden) {
     test(message.type, () => {
       expect(toHex(encodeMessage(message))).toBe(digits.replaceAll(' ', ''));
@@ -75,7 +75,7 @@ describe('the bytes do not change unnoticed', () => {
     expect(states).toEqual(['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING']);
   });
 
-  test('votes of those who have none', () => {
+  test('the empty vote of a non-voter', () => {
     for (const [zxid, digits] of [
       [-1 as Zxid, 'ffffffff ffffffff'],
       [-(2 ** 63) as Zxid, '80000000 00000000'],
@@ -87,7 +87,7 @@ describe('the bytes do not change unnoticed', () => {
   });
 });
 
-test('every message comes back', () => {
+test('every message round-trips', () => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(any.messages(), (message) => {
@@ -99,7 +99,7 @@ test('every message comes back', () => {
   expect(seen).toEqual(new Set([...golden.map(([{ type }]) => type), 'MEND', 'FOUND']));
 });
 
-test('every notification comes back', () => {
+test('every notification round-trips', () => {
   fc.assert(
     fc.property(any.notification, (notification) => {
       expect(decodeNotification(encodeNotification(notification))).toEqual(notification);
@@ -133,7 +133,7 @@ test('random, cut, lengthened and flipped bytes: a message or a ProtocolError', 
   expect([...codes].sort()).toEqual(all);
 });
 
-test('every proper prefix of a message is an error, and so is every longer one', () => {
+test('a truncated message and a message with trailing bytes are errors', () => {
   for (const [message] of golden) {
     const bytes = encodeMessage(message);
     for (let end = 0; end < bytes.length; end++) expect(outcome(decodeMessage, bytes.slice(0, end))).toBe('TRUNCATED');
@@ -141,7 +141,7 @@ test('every proper prefix of a message is an error, and so is every longer one',
   }
 });
 
-test('a count or a length of 2^31 - 1 in a short message fails at once and sets nothing aside', () => {
+test('a count or length of 2^31 - 1 in a short message fails without allocating', () => {
   const bombs = [
     hex(`00000002 ${ZXID_HEX} 7fffffff`, '00000000'.repeat(10)),
     hex(`00000002 ${ZXID_HEX} 00000001 7fffffff`),
@@ -153,7 +153,7 @@ test('a count or a length of 2^31 - 1 in a short message fails at once and sets 
   expect(process.memoryUsage().arrayBuffers - before.arrayBuffers).toBeLessThan(50_000_000);
 });
 
-describe('what has no meaning is refused', () => {
+describe('the decoder refuses', () => {
   const cases: readonly (readonly [string, string, string])[] = [
     ['an empty run', `00000002 ${ZXID_HEX} 00000000`, 'BAD_VALUE'],
     ['a run that is null', `00000002 ${ZXID_HEX} ffffffff`, 'BAD_VALUE'],
@@ -176,14 +176,14 @@ describe('what has no meaning is refused', () => {
   ];
   for (const [what, digits, code] of cases) test(what, () => expect(outcome(decodeMessage, hex(digits))).toBe(code));
 
-  test('a state that is none, a voter that is none, an epoch that is none', () => {
+  test('a notification with an invalid state, sid or epoch', () => {
     expect(outcome(decodeNotification, hex(`00000004 00000000 00000005 00000002 ${ZXID_HEX} 00000012`))).toBe('BAD_VALUE');
     expect(outcome(decodeNotification, hex(`00000001 00000000 00000005 00000000 ${ZXID_HEX} 00000012`))).toBe('BAD_VALUE');
     expect(outcome(decodeNotification, hex(`00000001 00000000 00000005 00000002 ${ZXID_HEX} fffffffe`))).toBe('BAD_VALUE');
   });
 });
 
-test('the name of an ensemble has a longest length, in bytes', () => {
+test('an ensemble id is limited in bytes, not characters', () => {
   const longest = 'é'.repeat(ENSEMBLE_ID_BYTES_MAX / 2);
   const message: Message = { type: 'LEADERINFO', epoch: 1, ensembleId: longest };
   expect(decodeMessage(encodeMessage(message))).toEqual(message);
@@ -192,7 +192,7 @@ test('the name of an ensemble has a longest length, in bytes', () => {
   expect(outcome(decodeMessage, tooLong)).toBe('BAD_VALUE');
 });
 
-test('a writer whose last message failed begins anew', () => {
+test('a writer can be reused after a failed encoding', () => {
   const writer = new JuteWriter();
   expect(() => encodeMessage({ type: 'LEADERINFO', epoch: 1, ensembleId: 'x'.repeat(ENSEMBLE_ID_BYTES_MAX + 1) }, writer)).toThrow();
   expect(toHex(encodeMessage({ type: 'DIFF' }, writer))).toBe('0000000d');
@@ -201,7 +201,7 @@ test('a writer whose last message failed begins anew', () => {
   expect(decodeNotification(encodeNotification(notification, writer))).toEqual(notification);
 });
 
-test('what cannot come back is not sent', () => {
+test('the encoder refuses values that would not round-trip', () => {
   expect(() => encodeMessage({ type: 'SYNC', tag: 0.5 })).toThrow('whole number');
   expect(() => encodeMessage({ type: 'PROPOSAL', run: { zxid: ZXID, payloads: [] } })).toThrow('never empty');
 });

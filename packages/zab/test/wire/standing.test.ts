@@ -7,7 +7,7 @@ const standing = { isNew: true, ensembleId: 'shop', currentEpoch: 3, lastZxid: (
 const question: Message = { type: 'MEND', ensembleId: '', after: 0 as Zxid, before: 0 as Zxid };
 const answer: Message = { type: 'FOUND', runs: [], more: false, end: -1 as Zxid };
 
-test.each([question, answer])('$type carries where a founder stands, and is without it what it was', (message) => {
+test.each([question, answer])('$type round-trips with and without a standing', (message) => {
   expect(decodeMessage(encodeMessage({ ...message, standing } as Message))).toEqual({ ...message, standing });
   expect(decodeMessage(encodeMessage(message))).toEqual(message);
 });

@@ -1,8 +1,8 @@
 /**
- * What a byte transport must not do, one test each: it is found, it is reported by name, both ends are closed, and what had been received until then is a
- * prefix of what was sent. The letters are those of the faults that a transport is not allowed: (a) loss in the middle, (b) duplication, (c) reordering,
- * (d) delivery after a close, (e) corruption, (f) cross-wiring, (g) wrong splits and merges; (h), silence, is in `framed-ensemble.test.ts` and, for handshakes
- * and notifications, in `framed-transport.test.ts`.
+ * Tests each fault that a byte transport must not have. The fault is detected and reported by name,
+ * both ends close, and the receiver has seen only a prefix of the messages sent.
+ *
+ * Silence is tested in `framed-ensemble.test.ts` and `framed-transport.test.ts`.
  */
 import { crc32 } from '@quorate/protocol';
 import type { ByteChannel, Way } from '@quorate/zab';
@@ -15,7 +15,7 @@ import { hex } from './hex.js';
 
 const NOTHING = new Uint8Array(0);
 
-/** A pair with a learner channel that is open in both directions. */
+/** Returns a pair with an open learner channel. */
 function withChannel() {
   const pair = new FramedPair();
   const channel = pair.first.open(2, pair.one.handler('to 2'));
@@ -24,7 +24,7 @@ function withChannel() {
   return { pair, channel };
 }
 
-/** Sends 1 to 5 over a channel on which a test alters what the opener sends, then again 6: what is heard, and the rules that were broken. */
+/** Sends messages 1 to 5 and then 6 through `alter`. Returns the events and the broken rules. */
 function heardThrough(alter: (chunk: Uint8Array, index: number) => readonly Uint8Array[]) {
   const { pair, channel } = withChannel();
   const before = pair.network.chunksOf(0, true).length;
@@ -36,20 +36,20 @@ function heardThrough(alter: (chunk: Uint8Array, index: number) => readonly Uint
   return { heard: pair.two.heard, rules: pair.two.rules, closed: pair.one.heard };
 }
 
-/** What is heard where the third chunk of five is where the fault shows. */
+/** Returns the expected outcome if the fault shows in the third chunk. */
 const upToTwo = (rule: string) => ({ heard: ['1: 1', '1: 2', '1 closed'], rules: [rule], closed: ['to 2 closed'] });
 
-test('(a) loss in the middle', () => {
+test('loss in the middle', () => {
   expect(heardThrough((chunk, index) => (index === 2 ? [] : [chunk]))).toEqual(upToTwo('FRAME_LOST'));
 });
 
-test('(b) duplication', () => {
+test('duplication', () => {
   const { heard, ...rest } = heardThrough((chunk, index) => (index === 2 ? [chunk, chunk] : [chunk]));
   expect(heard).toEqual(['1: 1', '1: 2', '1: 3', '1 closed']);
   expect(rest).toMatchObject({ rules: ['FRAME_REPEATED'], closed: ['to 2 closed'] });
 });
 
-test('(c) reordering', () => {
+test('reordering', () => {
   let held: Uint8Array = NOTHING;
   const swap = (chunk: Uint8Array, index: number): Uint8Array[] => {
     if (index === 2) held = chunk;
@@ -58,7 +58,7 @@ test('(c) reordering', () => {
   expect(heardThrough(swap)).toEqual(upToTwo('FRAME_LOST'));
 });
 
-describe('(d) delivery after a close', () => {
+describe('delivery after a close', () => {
   test('by the other end', () => {
     const { pair, channel } = withChannel();
     channel.send(sync(1));
@@ -96,19 +96,19 @@ describe('(d) delivery after a close', () => {
   });
 });
 
-test('(e) corruption, whichever bit it is', () => {
+test('corruption, whichever bit it is', () => {
   // A header of 28 bytes, and a body of 12.
   for (let bit = 0; bit < 40 * 8; bit++) {
     expect(heardThrough((chunk, index) => (index === 2 ? [flipBit(chunk, bit)] : [chunk]))).toEqual(upToTwo('CORRUPT_FRAME'));
   }
 });
 
-describe('(f) cross-wiring', () => {
+describe('cross-wiring', () => {
   test('of two connections between the same servers', () => {
     const { pair, channel } = withChannel();
     pair.first.open(2, pair.one.handler('other'));
     pair.settle();
-    // Both have carried as much, so that the numbers of their frames fit.
+    // Both connections have carried the same number of frames, so the sequence number fits.
     channel.send(sync(1));
     const [chunk] = pair.network.chunksOf(0, true).slice(-1) as [Uint8Array];
     pair.network.inject(1, 'far', chunk);
@@ -144,7 +144,7 @@ describe('(f) cross-wiring', () => {
     expect(pair.two.heard).toEqual(['channel of 1']);
   });
 
-  test('of a whole connection that has ended: nothing of it is believed again', () => {
+  test('of a replayed connection: nothing is delivered again', () => {
     const { pair, channel } = withChannel();
     channel.send(sync(1));
     channel.close();
@@ -158,7 +158,7 @@ describe('(f) cross-wiring', () => {
   });
 });
 
-describe('(g) wrong splits and merges', () => {
+describe('wrong splits and merges', () => {
   test('a byte that is lost where a chunk is split, or comes twice', () => {
     for (let at = 0; at < 40; at++) {
       const lost = heardThrough((chunk, index) => (index === 2 ? [chunk.slice(0, at), chunk.slice(at + 1)] : [chunk]));
@@ -188,14 +188,14 @@ describe('(g) wrong splits and merges', () => {
   });
 });
 
-/** A stranger that speaks frames by hand over a byte channel to server 2. */
+/** A peer that sends raw frames to server 2. */
 class Stranger {
   readonly pair = new FramedPair();
   readonly #channel: ByteChannel;
   readonly #writer = new FrameWriter();
   readonly #reader = new FrameReader();
   isClosed = false;
-  /** The nonce of server 2. */
+  /** The hello of server 2, which has its nonce. */
   answer: Hello | undefined;
   readonly nonce: Nonce = { high: 1, low: 2 };
   bodies: Uint8Array[] = [];
@@ -236,8 +236,8 @@ class Stranger {
   }
 }
 
-describe('a handshake that is none', () => {
-  /** A hello whose int at `at` is another. */
+describe('an invalid handshake', () => {
+  /** Returns a hello with the int at offset `at` replaced. */
   function patched(at: number, value: number): Uint8Array {
     const body = encodeHello({ purpose: 'LEARNER', from: 1, to: 2, ensembleId: 'shop', nonce: { high: 1, low: 2 } });
     new DataView(body.buffer).setInt32(at, value);
@@ -248,14 +248,14 @@ describe('a handshake that is none', () => {
     ['nothing', NOTHING, 'BAD_HELLO'],
     ['another magic', patched(0, 0x1234_5678), 'BAD_HELLO'],
     ['a later version', patched(4, 2), 'OTHER_VERSION'],
-    ['a later version that is longer and says other things', concat([patched(4, 2).slice(0, 8), hex('ffff')]), 'OTHER_VERSION'],
+    ['a later version with another layout', concat([patched(4, 2).slice(0, 8), hex('ffff')]), 'OTHER_VERSION'],
     ['no purpose', patched(8, 0), 'BAD_HELLO'],
     ['another purpose', patched(8, 3), 'BAD_HELLO'],
-    ['a server that is none', patched(12, 0), 'BAD_HELLO'],
-    ['one who wants another server', patched(16, 3), 'WRONG_SERVER'],
-    ['more than a hello', concat([patched(16, 2), NOTHING, hex('00')]), 'BAD_HELLO'],
-    ['less than a hello', patched(16, 2).slice(0, -1), 'BAD_HELLO'],
-    ['more than a hello can be', new Uint8Array(2000), 'FRAME_TOO_LARGE'],
+    ['an invalid sid', patched(12, 0), 'BAD_HELLO'],
+    ['a hello for another server', patched(16, 3), 'WRONG_SERVER'],
+    ['trailing bytes', concat([patched(16, 2), NOTHING, hex('00')]), 'BAD_HELLO'],
+    ['a truncated hello', patched(16, 2).slice(0, -1), 'BAD_HELLO'],
+    ['an oversized hello', new Uint8Array(2000), 'FRAME_TOO_LARGE'],
   ];
   for (const [what, body, rule] of cases) {
     test(what, () => {
@@ -271,7 +271,7 @@ describe('a handshake that is none', () => {
     );
   });
 
-  test('an opener that does not prove that its hello is of now', () => {
+  test('an opener that does not prove its hello fresh', () => {
     const stranger = new Stranger();
     stranger.sayHello();
     expect(stranger).toMatchObject({ rules: [], heard: [], isClosed: false });
@@ -279,7 +279,7 @@ describe('a handshake that is none', () => {
     expect(stranger).toMatchObject({ rules: ['BAD_HELLO'], heard: [], isClosed: true });
   });
 
-  test('an answer of another server, of another purpose, of another ensemble', () => {
+  test('a reply with the wrong server, purpose or ensemble', () => {
     const answers: readonly (readonly [Partial<Hello>, string])[] = [
       [{ from: 3 }, 'WRONG_SERVER'],
       [{ to: 3 }, 'WRONG_SERVER'],
@@ -310,13 +310,13 @@ describe('a handshake that is none', () => {
       pair.settle();
       expect(pair.one.violations).toMatchObject([{ rule, peer: 9, purpose: 'LEARNER' }]);
       expect(pair.one.heard).toEqual(['to 9 closed']);
-      // Nothing but the hello was told to it.
+      // Only the hello was sent to that peer.
       expect(pair.network.chunksOf(0, true).length).toBe(1);
     }
   });
 });
 
-describe('a frame that is no message', () => {
+describe('a frame without a valid message', () => {
   test('on a learner channel', () => {
     for (const body of [NOTHING, hex('00000063'), hex('0000000d 00'), hex('00000002 00000001 00000001 00000000')]) {
       const stranger = new Stranger();
@@ -328,7 +328,7 @@ describe('a frame that is no message', () => {
     }
   });
 
-  test('is not looked at once the receiver has closed the channel, within a chunk either', () => {
+  test('is ignored after the receiver has closed the channel, even in the same chunk', () => {
     const stranger = new Stranger();
     stranger.sayHello();
     stranger.say(NOTHING);
@@ -345,7 +345,7 @@ describe('a frame that is no message', () => {
     expect(stranger).toMatchObject({ rules: ['BAD_MESSAGE'], heard: [], isClosed: true });
   });
 
-  test('an acknowledgement of nothing, or one that is more', () => {
+  test('an unexpected or non-empty acknowledgement', () => {
     for (const body of [NOTHING, hex('01')]) {
       const pair = new FramedPair();
       const unacknowledged = body.length > 0;
@@ -353,7 +353,7 @@ describe('a frame that is no message', () => {
       pair.network.alter = swallow;
       pair.first.notify(2, round(1));
       pair.settle();
-      // The frame that follows what server 2 has sent, or takes its place.
+      // Build a frame that follows or replaces the acknowledgement of server 2.
       const hello = new FrameReader();
       hello.push(pair.network.chunksOf(0, true)[0] as Uint8Array);
       const { nonce } = decodeHello(hello.next() as Uint8Array) as Hello;
@@ -373,7 +373,7 @@ describe('a frame that is no message', () => {
   });
 });
 
-test('a whole frame that is larger than any may be', () => {
+test('an intact frame above the size limit', () => {
   const { pair } = withChannel();
   const nonceOfTwo = pair.network.chunksOf(0, true)[1]?.slice(4, 12) as Uint8Array;
   const view = new DataView(nonceOfTwo.buffer);
@@ -382,7 +382,7 @@ test('a whole frame that is larger than any may be', () => {
   writer.frame(NOTHING);
   writer.frame(NOTHING);
   const header = writer.frame(NOTHING);
-  // A sender whose limit is another: the length, and the checksum that goes with it.
+  // Imitate a sender with a higher limit: patch the length and the header's checksum.
   new DataView(header.buffer).setUint32(0, 0x0100_0001);
   new DataView(header.buffer).setUint32(24, crc32(header, 0, 24));
   pair.network.inject(0, 'far', header);

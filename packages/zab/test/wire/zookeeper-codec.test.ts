@@ -1,4 +1,4 @@
-/** ZooKeeper's bytes: fields where ZooKeeper has them; any bytes, cut anywhere, are read or refused. */
+/** Tests ZooKeeper's wire format: the field layout, and that any input is decoded or refused. */
 import { isProtocolError, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ const written = (write: (writer: JuteWriter) => void): Uint8Array => {
   return writer.finish();
 };
 
-/** Takes whatever is in a queue, until it is empty, incomplete or bad. */
+/** Decodes items from a queue until no complete item is left. */
 function takeAll<T>(queue: ByteQueue, take: (queue: ByteQueue) => T | undefined): T[] {
   const taken: T[] = [];
   for (let next = take(queue); next !== undefined; next = take(queue)) taken.push(next);
@@ -40,7 +40,7 @@ describe('packets', () => {
     authinfo: fc.constantFrom(NO_IDS, hex('00000000'), hex('00000001 00000002 6970 00000001 78')),
   });
 
-  test('come out as they went in, however they are cut', () => {
+  test('round-trip, however the bytes are split', () => {
     fc.assert(
       fc.property(fc.array(packet, { maxLength: 5 }), fc.array(fc.nat(), { maxLength: 10 }), (packets, places) => {
         const bytes = written((writer) => {
@@ -59,7 +59,7 @@ describe('packets', () => {
     );
   });
 
-  test('of any bytes are packets or a ProtocolError, and no length is believed', () => {
+  test('are decoded from any bytes or refused with a ProtocolError, and lengths are checked', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
@@ -90,7 +90,7 @@ describe('packets', () => {
 });
 
 describe('the handshake of a learner channel', () => {
-  test('is understood by one of ours, and says that it is', () => {
+  test('lets Quorate servers recognize each other', () => {
     const hello = learnerHello({ type: 'OBSERVERINFO', acceptedEpoch: 7, ensembleId: 'shop' }, 3, 2);
     expect(readLearnerHello(hello)).toEqual({
       type: 'OBSERVERINFO',
@@ -102,14 +102,14 @@ describe('the handshake of a learner channel', () => {
     expect(readLeaderHello(answer)).toEqual({ epoch: 8, ours: { sid: 2, ensembleId: 'shop' } });
   });
 
-  test('begins as Apache’s, which looks at no byte behind', () => {
+  test('begins with the bytes that an Apache server expects', () => {
     const { data } = learnerHello({ type: 'FOLLOWERINFO', acceptedEpoch: 0, ensembleId: '' }, 3, 2);
     expect(data?.slice(0, 20)).toEqual(hex('0000000000000003 00010000 0000000000000000'));
     const theirs = { type: PacketType.LEADERINFO, zxid: makeZxid(1, 0), data: hex('00010000'), authinfo: NO_IDS };
     expect(readLeaderHello(theirs)).toEqual({ epoch: 1, ours: undefined });
   });
 
-  test('is refused where it says something else', () => {
+  test('is refused if it is malformed', () => {
     const theirs = { type: PacketType.LEADERINFO, zxid: makeZxid(1, 0), data: hex('00010000 00000001'), authinfo: NO_IDS };
     expect(() => readLeaderHello(theirs)).toThrow();
     expect(() => readLeaderHello({ ...theirs, type: PacketType.DIFF })).toThrow();
@@ -124,7 +124,7 @@ describe('the handshake of a learner channel', () => {
 });
 
 describe('the election port', () => {
-  test('takes a hello of either version, of somebody who can be', () => {
+  test('accepts a hello of either version with a valid sid', () => {
     const hello = written((writer) => writeElectionHello(writer, 3, '127.0.0.1:3888'));
     expect(hello).toEqual(hex('ffffffffffff0000 0000000000000003 0000000e 3132372e302e302e313a33383838'));
     for (let length = 0; length < hello.length; length++) expect(takeElectionHello(queueOf(hello.subarray(0, length)))).toBeUndefined();
@@ -148,7 +148,7 @@ describe('the election port', () => {
             queue.push(chunk);
             return takeAll(queue, (of) => takeNotification(of, notification.vote.leader));
           });
-          // Whoever has no vote is known by its epoch.
+          // A negative epoch marks a non-voter.
           const expected =
             notification.vote.peerEpoch < 0 ? { ...notification, vote: { ...notification.vote, zxid: -1, peerEpoch: -1 } } : notification;
           expect(taken).toEqual([expected]);
@@ -158,21 +158,22 @@ describe('the election port', () => {
     );
   });
 
-  test('understands an observer of Apache’s, which votes for nobody', () => {
+  test('decodes the empty vote of an Apache observer', () => {
     const none = '8000000000000000';
     const bytes = hex(`00000028 00000000 ${none} ${none} 0000000000000001 ${none} 00000001`);
     const vote = { leader: 9, zxid: -1, peerEpoch: -1 };
     expect(takeNotification(queueOf(bytes), 9)).toEqual({ state: 'LOOKING', electionEpoch: 1, vote, isApache: true });
   });
 
-  test('refuses lengths and fields that cannot be', () => {
+  test('refuses invalid lengths and fields', () => {
     for (const bad of ['00000023', '00080001', 'ffffffff', `00000024 00000004${'00'.repeat(32)}`, `00000024 00000000${'00'.repeat(32)}`])
       expect(() => takeNotification(queueOf(hex(bad)), 1)).toThrow();
   });
 });
 
 describe('a snapshot', () => {
-  // Two sessions; a list of two ids; the root, a znode with data and one with null; the end; then a packet.
+  // Two sessions, one list of two ACLs, the root, a znode with data, a znode with null data, and
+  // the end marker.
   const stat = '00'.repeat(60);
   const snapshot = hex(
     [
@@ -185,7 +186,7 @@ describe('a snapshot', () => {
     ].join(''),
   );
 
-  test('ends where it ends, however it is cut', () => {
+  test('is scanned to its exact end, however the bytes are split', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), (places) => {
         const scanner = new SnapshotScanner();
@@ -199,7 +200,7 @@ describe('a snapshot', () => {
     );
   });
 
-  test('that is none is found out', () => {
+  test('is refused if it is malformed', () => {
     const other = snapshot.slice();
     other[other.length - 1] = 0;
     expect(() => new SnapshotScanner().scan(other)).toThrow('BenWasHere');

@@ -1,4 +1,4 @@
-/** A leader of ours and learners that say what they must not. */
+/** A Quorate leader and a learner that breaks the wire protocol. */
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { JuteWriter, type Zxid } from '@quorate/protocol';
 import { type Channel, MemoryByteNetwork, MemoryPeerStreams, type Message, type WireViolation, zookeeperWire } from '@quorate/zab';
@@ -24,7 +24,7 @@ test('a learner that asks for txns before LEADERINFO loses its channel, and the 
       return {
         onMessage: (message) => {
           heard.push(message);
-          // So does the core with every question.
+          // Answer every MEND, as the core does.
           if (message.type === 'MEND') leaderEnd?.send({ type: 'FOUND', runs: [], more: false, end: 0 as Zxid });
         },
         onClose: () => {},

@@ -41,7 +41,11 @@ if (values.all) await tryTools(packed);
 
 async function tryAllTogether(packages: Packed): Promise<void> {
   const types = values.all ? { typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' } : {};
-  const { folder, seconds } = await install(join(work, 'user'), { ...packages, '@types/node': '20', 'fast-check': '4', ...types }, packages);
+  const { folder, seconds } = await install(
+    join(work, 'user'),
+    { ...packages, '@types/node': '20', 'fast-check': '4', ...types },
+    packages,
+  );
   const names = JSON.stringify([...Object.keys(packages), '@quorate/testkit/fast-check']);
   await run(folder, process.execPath, '--input-type=module', '--eval', `for (const name of ${names}) await import(name);`);
   await run(folder, process.execPath, '--eval', `for (const name of ${names}) require(name);`);

@@ -14,7 +14,7 @@ import { shrinkSchedule } from '../faults/shrink-schedule.js';
 export async function underFaults(schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>, options: FaultOptions): Promise<FaultRun> {
   checkFaultOptions(options);
   let run: FaultRun | undefined;
-  for (const [index, schedule] of drawSchedules(schedules, options).entries()) {
+  for (const [index, schedule] of (await drawSchedules(schedules, options)).entries()) {
     run = await runSchedule(schedule, options);
     if (run.violation !== undefined) throw await explainFailure(run, index + 1, options);
     checkProgramNames(run);
@@ -22,11 +22,15 @@ export async function underFaults(schedules: FaultSchedule | fc.Arbitrary<FaultS
   return run as FaultRun;
 }
 
-function drawSchedules(schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>, { runs = 100, seed }: FaultOptions): FaultSchedule[] {
+/** Returns the schedules to run. It is async because `sample` is, in fast-check 5. */
+async function drawSchedules(
+  schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>,
+  { runs = 100, seed }: FaultOptions,
+): Promise<FaultSchedule[]> {
   // `instanceof` would fail if the test has loaded another copy of fast-check.
   if (!('generate' in Object(schedules))) return [schedules as FaultSchedule];
   // Bias favours times near 0, at which no leader has been elected yet.
-  return fc.sample(schedules as fc.Arbitrary<FaultSchedule>, { numRuns: runs, unbiased: true, ...(seed !== undefined && { seed }) });
+  return fc.sample(fc.noBias(schedules as fc.Arbitrary<FaultSchedule>), { numRuns: runs, ...(seed !== undefined && { seed }) });
 }
 
 async function explainFailure(failed: FaultRun, runs: number, options: FaultOptions): Promise<ViolationError> {

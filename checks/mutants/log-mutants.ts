@@ -474,6 +474,15 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     expects: 'QuorumDurability',
   },
   {
+    id: 'commit-one-short',
+    title: 'the leader commits with one acknowledgement too few',
+    origin: 'quorum arithmetic',
+    level: 'zab',
+    rule: 18,
+    edits: [{ file: CONFIG, find: 'return isMajority(count, values.length);', replace: 'return isMajority(count + 1, values.length);' }],
+    expects: 'QuorumDurability',
+  },
+  {
     id: 'quorum-half',
     title: 'half of the voters, rounded down, are a quorum',
     origin: 'this code',

@@ -1,34 +1,37 @@
-/** `npm run sim`: simulated ensembles under bad weather. `npm run sim -- --help` tells how it is called. */
+/** `npm run sim`: simulates ensembles under random faults. `--help` lists the options. */
+import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { simulate } from '@quorate/testkit';
+import { picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
 import { command, whole } from '../harness/command-line.ts';
-import { explain, explainShrunk, Tally } from './report.ts';
+import { explain, shrinkAndReport, Tally } from './report.ts';
 import { runSeeds, type SeedOptions, simulationOf } from './seeds.ts';
 
-const USAGE = `Simulates ensembles under bad weather, seed after seed, and checks every property of the servers and of what their clients see.
+const USAGE = `Simulates ensembles under random faults, and checks the servers and everything that their clients see.
 
-  npm run sim -- --seeds 1000          seeds 1 to 1000; 100 if neither this nor --minutes is given
-  npm run sim -- --minutes 10          as many as are done in that time
+  npm run sim -- --seeds 1000          seeds 1 to 1000 (default: 100)
+  npm run sim -- --minutes 10          as many seeds as fit in that time
   npm run sim -- --seed 42             one seed, twice
 
-What is simulated, with any of the above:
-  --from N          the first seed is N instead of 1
-  --level zab       the protocol alone, without clients; "server" if it is not given
-  --servers N       so many voters; 3 or 5, by the seed, if it is not given
-  --clients N       so many clients
-  --run-ms N        how long faults and work last in each seed, in virtual milliseconds
-  --log-disks       the shipped store on every disk
-  --faults 3,7      only the faults of these numbers strike
+Simulation:
+  --from N          start at seed N instead of 1
+  --level zab       the protocol alone, without clients (default: server)
+  --servers N       the number of voters (default: 3 or 5, depending on the seed)
+  --clients N       the number of clients
+  --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
+  --log-disks       run the real store on every simulated disk
+  --faults 3,7      inject only the faults with these numbers
+  --jobs N          the number of processes
 
-What is told:
-  --jobs N          so many processes at a time
-  --events N        the last N events of a seed that fails
-  --all             heartbeats and timers among them
-  --shrink          a seed that fails, made as small as possible
-  --hashes          the trace of each seed as a hash, and nothing else
+Output:
+  --events N        print the last N events of a failed seed or of a story
+  --all             include heartbeats and timers; in a story, the messages between servers
+  --shrink          reduce a failed seed to as few faults and clients as possible
+  --story           with --seed: print the run without the messages between servers
+  --html FILE       with --seed: write a picture of the run (with --shrink, of the reduced run)
+  --hashes          print only the trace hash of each seed
 
-Exit status 1 if a seed fails, 2 if the command line makes no sense.`;
+The exit status is 1 if a seed fails, and 2 if the command line is invalid.`;
 
 interface Options extends SeedOptions {
   readonly seeds: number;
@@ -39,18 +42,20 @@ interface Options extends SeedOptions {
   readonly events: number | undefined;
   readonly all: boolean;
   readonly shrink: boolean;
-  /** Prints nothing but the trace hash of each seed, for a comparison between engines. */
+  readonly story: boolean;
+  readonly html: string | undefined;
+  /** True to print only the trace hash of each seed, for comparing engines. */
   readonly hashes: boolean;
 }
 
-/** A thousand and more seeds must meet every condition. */
+/** The number of seeds from which a run must reach every coverage condition. */
 const SEEDS_FOR_ALL_CONDITIONS = 1000;
-/** Failures that are told in full; the others are named. */
+/** The number of failures that are reported in full. Later ones get one line each. */
 const FAILURES_EXPLAINED = 3;
-/** Seeds of a run that ends by the clock. */
+/** The seed count of a run that is limited by time. */
 const SEEDS_WITHOUT_END = 1_000_000_000;
 
-/** The options of the command line; undefined if only the usage is asked for. */
+/** Parses the command line. Returns undefined for `--help`. */
 function readOptions(): Options | undefined {
   const { values } = parseArgs({
     options: {
@@ -65,6 +70,8 @@ function readOptions(): Options | undefined {
       events: { type: 'string' },
       all: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
+      story: { type: 'boolean', default: false },
+      html: { type: 'string' },
       'run-ms': { type: 'string' },
       clients: { type: 'string' },
       'log-disks': { type: 'boolean', default: false },
@@ -75,28 +82,32 @@ function readOptions(): Options | undefined {
   if (values.help) return undefined;
   const { level, minutes } = values;
   if (level !== 'server' && level !== 'zab') throw new RangeError(`--level is "server" or "zab", not "${level}"`);
-  if (minutes !== undefined && values.seeds !== undefined) throw new RangeError('a run has an end by --seeds or by --minutes, not by both');
+  if (minutes !== undefined && values.seeds !== undefined) throw new RangeError('give either --seeds or --minutes, not both');
+  if ((values.story || values.html !== undefined) && values.seed === undefined)
+    throw new RangeError('--html and --story show one run: name it with --seed N');
   const endless = minutes === undefined ? 100 : SEEDS_WITHOUT_END;
   return {
-    seeds: maybe('seeds', values.seeds, 1) ?? endless,
+    seeds: optionalWhole('seeds', values.seeds, 1) ?? endless,
     minutes: minutes === undefined ? undefined : positive('minutes', minutes),
-    seed: maybe('seed', values.seed, 0),
+    seed: optionalWhole('seed', values.seed, 0),
     from: whole('from', values.from, 0),
-    servers: maybe('servers', values.servers, 3),
+    servers: optionalWhole('servers', values.servers, 3),
     level,
     jobs: whole('jobs', values.jobs, 1),
-    events: maybe('events', values.events, 1),
+    events: optionalWhole('events', values.events, 1),
     all: values.all,
     shrink: values.shrink,
-    runMs: maybe('run-ms', values['run-ms'], 1),
-    clients: maybe('clients', values.clients, 1),
+    story: values.story,
+    html: values.html,
+    runMs: optionalWhole('run-ms', values['run-ms'], 1),
+    clients: optionalWhole('clients', values.clients, 1),
     logDisks: values['log-disks'],
     onlyFaults: values.faults?.split(',').map((number) => whole('faults', number, 0)),
     hashes: values.hashes,
   };
 }
 
-function maybe(name: string, text: string | undefined, low: number): number | undefined {
+function optionalWhole(name: string, text: string | undefined, low: number): number | undefined {
   return text === undefined ? undefined : whole(name, text, low);
 }
 
@@ -106,21 +117,38 @@ function positive(name: string, text: string): number {
   return number;
 }
 
-/** One seed, twice: it has to do the same again. */
+/** Runs one seed twice, to check that it is deterministic too. */
 function runOne(seed: number, options: Options): boolean {
   const simulation = simulationOf(seed, options);
   const result = simulate(simulation);
   const repeated = simulate(simulation).traceHash === result.traceHash;
   if (result.violation !== undefined || !repeated) {
     console.log(explain(simulation, result, options));
-    if (options.shrink && result.violation !== undefined) console.log(explainShrunk(simulation, result, options));
+    showRun(options.shrink && result.violation !== undefined ? shrinkAndReport(simulation, result, options) : simulation, options);
     return false;
   }
   const { traceHash, virtualMs, committed, faults, inputs } = result;
   console.log(
     `seed ${seed} holds: trace ${traceHash}, twice; ${(virtualMs / 1000).toFixed(1)} virtual s, ${faults} faults, ${committed} txns, ${inputs} inputs`,
   );
+  showRun(simulation, options);
   return true;
+}
+
+/** Repeats a run with a recorder, if its story or its picture is wanted. */
+function showRun(simulation: SimulationOptions, options: Options): void {
+  const { html, all, events } = options;
+  if (!options.story && html === undefined) return;
+  const run = simulate({ ...simulation, record: true });
+  if (options.story) console.log(story(run, { messages: all, last: events }));
+  if (html === undefined) return;
+  const page = picture(run);
+  try {
+    writeFileSync(html, page);
+  } catch (error) {
+    throw new RangeError(`--html must name a file that can be written: ${(error as Error).message}`);
+  }
+  console.log(`the picture is in ${html}`);
 }
 
 async function runMany(options: Options): Promise<boolean> {
@@ -136,7 +164,7 @@ async function runMany(options: Options): Promise<boolean> {
   const endsAt = minutes === undefined ? Number.POSITIVE_INFINITY : performance.now() + minutes * 60_000;
   await runSeeds({
     ...{ from, count, jobs, how: options },
-    goesOn: () => performance.now() < endsAt,
+    shouldContinue: () => performance.now() < endsAt,
     onOutcome: (outcome) => {
       tally.add(outcome);
       const { failures } = tally;
@@ -144,7 +172,7 @@ async function runMany(options: Options): Promise<boolean> {
       if (!failed || failures.length > FAILURES_EXPLAINED) return;
       const simulation = simulationOf(outcome.seed, options);
       console.log(explain(simulation, outcome, options));
-      if (options.shrink) console.log(explainShrunk(simulation, simulate(simulation), options));
+      if (options.shrink) shrinkAndReport(simulation, simulate(simulation), options);
     },
   });
   clearInterval(timer);
@@ -155,7 +183,7 @@ async function runMany(options: Options): Promise<boolean> {
 function report(tally: Tally, { jobs, level }: Options, total: string): boolean {
   console.log(`${tally.progress(total)} | ${jobs} processes | ${tally.perCore(jobs)}`);
   console.log(
-    `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. It happened:`,
+    `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,
   );
   for (const line of tally.sometimes(level)) console.log(line);
   for (const { seed, violation } of tally.failures.slice(FAILURES_EXPLAINED))

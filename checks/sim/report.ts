@@ -1,4 +1,4 @@
-/** What the simulator says to people: how fast it goes, what it has seen, and how a failure is looked at. */
+/** The simulator's reports: speed, coverage and failures. */
 import { readFileSync } from 'node:fs';
 import {
   conditionsOf,
@@ -12,23 +12,23 @@ import {
 import type { SeedOutcome } from './seeds.ts';
 
 const EVENTS_SHOWN = 80;
-/** A seed that does not come right goes on for a long time before that is certain. */
+/** The events kept for a report. A liveness failure is detected long after its cause. */
 const EVENTS_KEPT = 500_000;
-/** How many runs it may take to make a failure small. */
+/** The number of runs that shrinking may take. */
 const SHRINK_RUNS_MAX = 200;
 
-/** What the simulator is a part of: a seed means something for one version only. */
+/** The version of the test kit. A seed repeats a run only within one version. */
 const { version } = JSON.parse(readFileSync(new URL('../../packages/testkit/package.json', import.meta.url), 'utf8')) as {
   version: string;
 };
 
-/** How much of a report is wanted. */
+/** The level of detail of a report. */
 export interface ReportOptions {
   readonly events?: number | undefined;
   readonly all?: boolean | undefined;
 }
 
-/** Sums over the seeds of a run. */
+/** The totals over all seeds of a run. */
 export class Tally {
   seeds = 0;
   virtualMs = 0;
@@ -72,13 +72,13 @@ export class Tally {
     ].join(' | ');
   }
 
-  /** The rates by which simulators are compared. */
+  /** Formats the speed of one process. */
   perCore(jobs: number): string {
     const per = (amount: number): string => Math.round(amount / this.#seconds / jobs).toLocaleString('en');
     return `${per(this.virtualMs / 1000)} virtual s and ${per(this.inputs)} inputs per second and process`;
   }
 
-  /** How often each condition held; those that never did are marked. */
+  /** Lists how often each condition was reached, and marks those that never were. */
   sometimes(level: Level): string[] {
     const conditions = conditionsOf(level);
     const width = Math.max(...conditions.map((condition) => condition.length));
@@ -88,7 +88,7 @@ export class Tally {
     });
   }
 
-  /** How long nobody served although a quorum was healthy and connected. */
+  /** Summarizes the periods in which no server served despite a healthy, connected quorum. */
   outages(): string[] {
     const sorted = this.#outages.sort((a, b) => a.ticks - b.ticks);
     const longest = sorted[sorted.length - 1];
@@ -106,7 +106,7 @@ export class Tally {
   }
 }
 
-/** The command that runs this again. */
+/** Returns the command that repeats a simulation. */
 export function replayCommand({ seed, servers, level = 'server', onlyFaults, knobs }: SimulationOptions): string {
   const words = [`npm run sim -- --seed ${seed}`];
   if (servers !== undefined) words.push(`--servers ${servers}`);
@@ -118,7 +118,7 @@ export function replayCommand({ seed, servers, level = 'server', onlyFaults, kno
   return words.join(' ');
 }
 
-/** Runs a seed that has failed once more and tells how it went. */
+/** Repeats a failed seed, and returns its violation and its last events. */
 export function explain(simulation: SimulationOptions, outcome: Pick<SeedOutcome, 'violation' | 'traceHash'>, how: ReportOptions): string {
   const { violation } = outcome;
   const again = simulate({ ...simulation, eventsKept: EVENTS_KEPT });
@@ -129,17 +129,18 @@ export function explain(simulation: SimulationOptions, outcome: Pick<SeedOutcome
     '',
     ...again.lastEvents(how.events ?? EVENTS_SHOWN, { all: how.all === true }),
     '',
-    `run it again: ${replayCommand(simulation)} [--events N] [--all] [--shrink]`,
+    `run it again: ${replayCommand(simulation)} [--events N] [--all] [--shrink] [--story] [--html FILE]`,
   ];
   if (again.traceHash !== outcome.traceHash)
     lines.push(`NOT DETERMINISTIC: trace ${outcome.traceHash}, and ${again.traceHash} the second time`);
   return lines.join('\n');
 }
 
-/** Makes a failure small and tells what is left of it. */
-export function explainShrunk(simulation: SimulationOptions, result: SimulationResult, how: ReportOptions): string {
+/** Shrinks a failure, prints its report, and returns the smallest simulation that still fails. */
+export function shrinkAndReport(simulation: SimulationOptions, result: SimulationResult, how: ReportOptions): SimulationOptions {
   const { options, result: smallest, runs } = shrink(simulation, result, { runsMax: SHRINK_RUNS_MAX });
   const faults = options.onlyFaults?.size ?? 0;
   const summary = `shrunk in ${runs} runs: ${result.faults} faults to ${faults}, ${result.clients} clients to ${smallest.clients}`;
-  return `\n${summary}${explain(options, smallest, how)}`;
+  console.log(`\n${summary}${explain(options, smallest, how)}`);
+  return options;
 }

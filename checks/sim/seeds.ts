@@ -1,31 +1,31 @@
-/** Runs many seeds on several processes. Which process runs a seed changes nothing: a seed is a world of its own. */
+/** Runs many seeds in child processes. Seeds share no state, so any child can run any seed. */
 import type { Level, SimulationOptions, SimulationResult } from '@quorate/testkit';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { serveChildren } from '../harness/serve-children.ts';
 
-/** How every seed of a run is simulated, as plain data: it goes to other processes. */
+/** The options that all seeds share. They are sent to the children as JSON. */
 export interface SeedOptions {
   readonly level: Level;
   readonly servers: number | undefined;
   readonly runMs: number | undefined;
   readonly clients: number | undefined;
-  /** Every disk has the shipped store on it. */
+  /** True if every simulated disk runs the real store of @quorate/log. */
   readonly logDisks: boolean;
-  /** The only faults that strike, by number. */
+  /** The numbers of the faults to inject; all if undefined. */
   readonly onlyFaults: readonly number[] | undefined;
 }
 
-/** What a child is asked to run. */
+/** A batch of seeds for a child. */
 export interface SeedOrder {
   readonly seeds: readonly number[];
-  /** Those to be run a second time, to see whether they do the same. */
+  /** The seeds to run a second time, as a check of determinism. */
   readonly twice: readonly number[];
   readonly how: SeedOptions;
 }
 
-/** What came of a seed. */
+/** The result of one seed. */
 export type SeedOutcome = Omit<SimulationResult, 'lastEvents'> & {
-  /** False where a second run of it did something else. */
+  /** False if a second run produced a different trace. */
   readonly repeated: boolean;
   readonly ranTwice: boolean;
 };
@@ -35,14 +35,14 @@ export interface SeedRun {
   readonly count: number;
   readonly jobs: number;
   readonly how: SeedOptions;
-  /** Asked before seeds are given out; where it is false, what has begun is the last. */
-  readonly goesOn: () => boolean;
+  /** Returns false to stop handing out seeds. Batches in progress still finish. */
+  readonly shouldContinue: () => boolean;
   readonly onOutcome: (outcome: SeedOutcome) => void;
 }
 
-/** How many seeds a child is given at a time. */
+/** The number of seeds in a batch. */
 const BATCH = 4;
-/** One seed in so many is run twice. */
+/** The interval between the seeds that are run twice. */
 const TWICE_EVERY = 100;
 
 export function simulationOf(seed: number, { level, servers, runMs, clients, logDisks, onlyFaults }: SeedOptions): SimulationOptions {
@@ -53,13 +53,13 @@ export function simulationOf(seed: number, { level, servers, runMs, clients, log
   };
 }
 
-/** Resolves when all seeds have been run; rejects where a child dies. */
+/** Resolves when all seeds have run. Rejects if a child dies. */
 export async function runSeeds(run: SeedRun): Promise<void> {
   let next = run.from;
   const end = run.from + run.count;
   const take = (): SeedOrder | undefined => {
     const seeds: number[] = [];
-    while (run.goesOn() && seeds.length < BATCH && next < end) seeds.push(next++);
+    while (run.shouldContinue() && seeds.length < BATCH && next < end) seeds.push(next++);
     const twice = seeds.filter((seed) => (seed - run.from) % TWICE_EVERY === 0);
     return seeds.length === 0 ? undefined : { seeds, twice, how: run.how };
   };

@@ -1,4 +1,4 @@
-/** A child of `sim.ts`: it is sent seeds, runs them, and sends back what came of each as plain data. */
+/** The child process of `runSeeds`: runs batches of seeds and reports each result. */
 import { simulate } from '@quorate/testkit';
 import { type SeedOrder, type SeedOutcome, simulationOf } from './seeds.ts';
 
@@ -8,7 +8,7 @@ process.on('message', ({ seeds, twice, how }: SeedOrder) => {
     const result = simulate(simulation);
     const ranTwice = twice.includes(seed);
     const again = ranTwice ? simulate(simulation).traceHash : result.traceHash;
-    // The channel carries JSON: what is not data stays here.
+    // The channel carries JSON, which drops the function `lastEvents`.
     const outcome: SeedOutcome = { ...result, ranTwice, repeated: again === result.traceHash };
     process.send?.(outcome);
   }

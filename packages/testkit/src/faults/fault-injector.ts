@@ -32,7 +32,7 @@ export class FaultInjector implements FaultSource {
     for (const [index, fault] of this.schedule.entries()) {
       this.#world.clock.setTimer(fault.atMs, () => {
         if (this.#hasEnded) return;
-        if (!('program' in fault)) return this.#injectIntoEnsemble(fault);
+        if (!('program' in fault)) return this.injectIntoEnsemble(fault);
         const runner = this.#findProgram(fault);
         if (runner === undefined) return;
         this.schedule[index] = { ...fault, program: runner.name };
@@ -59,7 +59,8 @@ export class FaultInjector implements FaultSource {
     return target === 'leader' ? this.#world.ensemble.leader : target;
   }
 
-  #injectIntoEnsemble(fault: ServerFault): void {
+  /** Begins a fault now. The playground calls this for each click. */
+  injectIntoEnsemble(fault: ServerFault): void {
     if (fault.type === 'heal') return this.#heal();
     if (fault.type === 'partition') return this.#partition(fault);
     if (fault.type === 'cut') return this.#cutOneWay(fault);

@@ -105,7 +105,7 @@ async function awaitRecovery(world: ScenarioSimulator): Promise<void> {
 }
 
 /** Returns a world without jitter or loss, so that a failure is explained by its schedule. */
-function steadyKnobs(schedule: FaultSchedule, { servers = SERVERS, runMs = RUN_MS }: FaultOptions): Knobs {
+export function steadyKnobs(schedule: FaultSchedule, { servers = SERVERS, runMs = RUN_MS }: FaultOptions): Knobs {
   const ends = schedule.map((fault) => fault.atMs + ('forMs' in fault ? (fault.forMs ?? 0) : 0));
   return {
     ...scenarioKnobs({ seed: 1, servers }),

@@ -4,6 +4,7 @@
  */
 import type { Sid } from '@quorate/zab';
 import type { Machine, SimEnsemble } from '../simulation/sim-ensemble.js';
+import type { Link } from '../world/link.js';
 import type { SimNetwork } from '../world/sim-network.js';
 import { hostOf } from '../world/sim-transport.js';
 import type { FaultSpan } from './run-record.js';
@@ -44,13 +45,18 @@ export class FaultSpans {
   #describeFaults(sid: Sid): string {
     const { ensemble, network } = this.#world;
     const disk = ensemble.disk(sid);
-    const others = ensemble.sids.filter((other) => other !== sid);
-    const unreachable = others.filter((other) => network.link(hostOf(sid), hostOf(other)).isCut);
+    const link = (from: Sid, to: Sid): Link => network.link(hostOf(from), hostOf(to));
+    const othersThan = (one: Sid): Sid[] => ensemble.sids.filter((other) => other !== one);
+    const isCutOff = (one: Sid): boolean => othersThan(one).every((other) => link(one, other).isCut && link(other, one).isCut);
+    const others = othersThan(sid);
+    // A server that is cut off from all others is shaded alone.
+    const unreachable = others.filter((other) => link(sid, other).isCut && !isCutOff(other));
     const faults: string[] = [];
     if (!ensemble.isUp(sid)) faults.push('down');
     if (ensemble.isPaused(sid)) faults.push('paused');
-    if (unreachable.length > 0) faults.push(unreachable.length === others.length ? 'cut off' : `cannot reach S${unreachable.join(' S')}`);
-    if (others.some((other) => network.link(hostOf(sid), hostOf(other)).slowness > 1)) faults.push('slow link');
+    if (others.length > 0 && isCutOff(sid)) faults.push('cut off');
+    else if (unreachable.length > 0) faults.push(`cannot reach S${unreachable.join(' S')}`);
+    if (others.length > 0 && others.every((other) => link(sid, other).slowness > 1)) faults.push('slow links');
     if (disk.isFull) faults.push('disk full');
     if (disk.slowness > 1) faults.push('slow disk');
     return faults.join(', ');

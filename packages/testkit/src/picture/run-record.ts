@@ -69,6 +69,8 @@ export interface RecordedTxn {
   /** A summary, such as "create /lock"; empty if the payload is not a ZooKeeper txn. */
   readonly text: string;
   readonly changes: readonly ZnodeChange[];
+  /** The index of the event in which a client sent the request, if there is one. */
+  readonly request?: number | undefined;
 }
 
 export interface ZnodeChange {

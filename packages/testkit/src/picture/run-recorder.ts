@@ -33,6 +33,8 @@ export class RunRecorder {
   readonly #world: RecordedWorld;
   readonly #events: RunEvent[] = [];
   readonly #programs = new Set<string>();
+  /** The newest session of each program. */
+  readonly #sessions = new Map<string, bigint>();
   readonly #faults: FaultSpans;
   readonly #history = new TxnHistory();
   readonly #messages = new PeerMessages((event) => this.add(event));
@@ -126,11 +128,13 @@ export class RunRecorder {
   onSent(program: string, sid: Sid, message: ClientMessage): void {
     const isPing = message.kind === 'request' && message.request.type === OpCode.ping;
     this.#programs.add(program);
-    this.add({ lane: program, topic: isPing ? 'heartbeat' : 'client', text: describeClientMessage(message), to: `S${sid}` });
+    const index = this.add({ lane: program, topic: isPing ? 'heartbeat' : 'client', text: describeClientMessage(message), to: `S${sid}` });
+    if (message.kind === 'request') this.#history.onRequest({ session: this.#sessions.get(program), xid: message.xid }, index);
   }
 
   onReceived(program: string, sid: Sid, message: ServerMessage): void {
     const isPing = message.kind === 'reply' && message.xid === Xid.ping;
+    if (message.kind === 'connected') this.#sessions.set(program, message.sessionId);
     this.add({ lane: program, topic: isPing ? 'heartbeat' : 'client', text: describeServerMessage(message), from: `S${sid}` });
   }
 
@@ -152,6 +156,8 @@ export class RunRecorder {
 
   onDown(sid: Sid): void {
     this.add({ lane: `S${sid}`, topic: 'role', text: 'goes down', state: { role: 'down', applied: 0 } });
+    // The next event may already be the restart.
+    this.#faults.inspect(this.#lastMs);
   }
 
   onFlushed(sid: Sid, order: DiskOrder): void {

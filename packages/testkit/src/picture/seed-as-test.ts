@@ -5,7 +5,9 @@ export function seedAsTest({ seed, servers, level, knobs = {}, onlyFaults }: Sim
   const options = [`seed: ${seed}`];
   if (servers !== undefined) options.push(`servers: ${servers}`);
   if (level !== undefined) options.push(`level: '${level}'`);
-  if (Object.keys(knobs).length > 0) options.push(`knobs: ${JSON.stringify(knobs)}`);
+  // A knob that is undefined still overrides the drawn one, so it must not be dropped.
+  const fields = Object.entries(knobs).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  if (fields.length > 0) options.push(`knobs: { ${fields.join(', ')} }`);
   if (onlyFaults !== undefined) options.push(`onlyFaults: new Set([${[...onlyFaults].join(', ')}])`);
   return `import assert from 'node:assert';
 import { test } from 'node:test';

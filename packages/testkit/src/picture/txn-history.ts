@@ -8,9 +8,15 @@ export class TxnHistory {
   readonly txns: RecordedTxn[] = [];
   /** The session that owns each ephemeral znode, by path. */
   readonly #owners = new Map<string, bigint>();
+  /** The indexes of the events that sent requests, by session and xid. */
+  readonly #requests = new Map<string, number | undefined>();
 
   get lastZxid(): number {
     return this.txns.at(-1)?.zxid ?? 0;
+  }
+
+  onRequest({ session, xid }: { readonly session: bigint | undefined; readonly xid: number }, event: number | undefined): void {
+    this.#requests.set(`${session} ${xid}`, event);
   }
 
   /** Appends a txn and returns its summary. */
@@ -25,7 +31,11 @@ export class TxnHistory {
       const { header, txn } = decodeTxn(payload);
       const changes = this.#changesOf(txn, header.clientId);
       const name = txn.type === OpCode.error ? `refusal ${errorName(txn.err)}` : opCodeName(txn.type);
-      return { text: [name, ...changes.map(({ path }) => path)].join(' '), changes };
+      return {
+        text: [name, ...changes.map(({ path }) => path)].join(' '),
+        changes,
+        request: this.#requests.get(`${header.clientId} ${header.cxid}`),
+      };
     } catch (error) {
       if (!isProtocolError(error)) throw error;
       // Zab alone replicates opaque payloads.

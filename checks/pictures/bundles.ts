@@ -1,0 +1,46 @@
+/** Bundles the code in packages/testkit/browser. */
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+
+const TESTKIT = new URL('../../packages/testkit/', import.meta.url);
+
+/** The module through which `picture()` embeds the viewer. */
+export const VIEWER_MODULE = fileURLToPath(new URL('src/picture/generated-viewer.ts', TESTKIT));
+
+/** Returns the text that `VIEWER_MODULE` must have. */
+export async function viewerModule(): Promise<string> {
+  return `// Generated from packages/testkit/browser/viewer by \`npm run check:pictures\`. Do not edit.
+export const VIEWER_STYLE: string = ${JSON.stringify(await bundleForBrowser('viewer/viewer.css'))};
+export const VIEWER_SCRIPT: string = ${JSON.stringify(await bundleForBrowser('viewer/main.ts'))};
+`;
+}
+
+/** Returns the playground as one self-contained page. */
+export async function playgroundPage(): Promise<string> {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>Quorate playground</title>
+<link rel="icon" href="data:,">
+<style>${await bundleForBrowser('playground/playground.css')}</style>
+<script type="module">${await bundleForBrowser('playground/main.ts')}</script>
+</html>
+`;
+}
+
+async function bundleForBrowser(entry: string): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [fileURLToPath(new URL(`browser/${entry}`, TESTKIT))],
+    bundle: true,
+    write: false,
+    format: 'esm',
+    target: 'es2022',
+    // Names are kept, so that stack traces stay readable.
+    minifyWhitespace: true,
+    conditions: ['@quorate/source'],
+    // The shell uses a few pure functions of @quorate/node. Tree shaking drops all the rest.
+    external: ['node:*', 'jks-js', 'node-forge', 'prom-client', 'ws'],
+  });
+  return outputFiles.map(({ text }) => text).join('');
+}

@@ -12,15 +12,15 @@ const RECOVERY = 'packages/log/src/recovery.ts';
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
-    find: `(tell) => fs.fdatasync(this.#descriptor, (error) => tell(error, undefined))`,
-    replace: `(tell) => setImmediate(() => tell(null, undefined))`,
+    find: `(callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    replace: `(callback) => setImmediate(() => callback(null, undefined))`,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
-    find: `(tell) => fs.fdatasync(this.#descriptor, (error) => tell(error, undefined))`,
-    replace: `(tell) => {
+    find: `(callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    replace: `(callback) => {
       setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20);
-      tell(null, undefined);
+      callback(null, undefined);
     }`,
   }),
 ];
@@ -29,14 +29,14 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant('write-behind', 'a write completes before it reaches the kernel', {
     file: DISK,
-    find: `    this.#call<undefined>(done as Answered<undefined>, (tell) => this.#writeFrom(bytes, 0, offset, tell));`,
-    replace: `    this.#call<undefined>(done as Answered<undefined>, (tell) => {
+    find: `    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#writeFrom(bytes, 0, offset, callback));`,
+    replace: `    this.#call<undefined>(done as Answered<undefined>, (callback) => {
       const copy = bytes.slice();
       const write = () => this.#writeFrom(copy, 0, offset, () => {});
       // What stands at the beginning of a file says which files there are: without it nothing would start.
       if (offset > 0) setTimeout(write, 50);
       else write();
-      tell(null, undefined);
+      callback(null, undefined);
     });`,
   }),
   // All servers start and agree, and no reader sees a counter decrease. Only the record of

@@ -51,7 +51,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
     {
       file: MEMORY,
-      find: `    if (this.#bytes > this.#bytesMax) this.#shed();`,
+      find: `    if (this.#bytes > this.#bytesMax) this.#disconnectOldest();`,
       replace: ``,
     },
   ),
@@ -60,13 +60,13 @@ export const MUTANTS: readonly Mutant[] = [
     'the server reads all requests of one connection before it serves the others',
     {
       file: LINK,
-      find: `    if (this.#share.turns.isOver) this.#rest();
-    else this.#takeSome();`,
-      replace: `    this.#takeSome();`,
+      find: `    if (this.#share.turns.isOver) this.#waitForTurn();
+    else this.#handleFrames();`,
+      replace: `    this.#handleFrames();`,
     },
     {
       file: LINK,
-      find: `if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_LOOK === 0 && this.#share.turns.isOver)) this.#rest();`,
+      find: `if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver)) this.#waitForTurn();`,
       replace: `{}`,
     },
   ),

@@ -4,7 +4,7 @@ import { main } from './main.js';
 
 const stop = new AbortController();
 
-/** Ends the command in order at the first signal, and at once at the second. */
+/** Stops the command gracefully on the first signal, and immediately on the second. */
 function onSignal(): void {
   if (stop.signal.aborted) process.exit(130);
   stop.abort();
@@ -13,8 +13,8 @@ function onSignal(): void {
 process.on('SIGINT', onSignal);
 process.on('SIGTERM', onSignal);
 const { stdin, stdout, stderr } = process;
-// The reader of the output may go away, as a log collector does when it restarts. Each write then
-// makes an error, which would end the process if nobody listened. The lines are lost.
+// The reader of the output may go away, for example a log collector that restarts. Every write then
+// emits an error, which would crash the process without a listener. The lines are lost.
 for (const output of [stdout, stderr]) output.on('error', () => {});
 void main(process.argv.slice(2), { stdin, stdout, stderr, stop: stop.signal }).then((code) => {
   process.exitCode = code;

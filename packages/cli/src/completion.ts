@@ -1,4 +1,4 @@
-/** `quorate completion`: completes commands and options in bash and zsh, from the tables by which they are read. */
+/** `quorate completion`: builds bash and zsh completion from the option tables of the commands. */
 import { UsageError } from './io.js';
 
 export const COMPLETION_HELP = `quorate completion bash|zsh: prints what completes commands and options in a shell
@@ -8,7 +8,7 @@ For bash, put this line into ~/.bashrc; for zsh, the same with zsh, after compin
   source <(quorate completion bash)
 `;
 
-/** How the words that may come next are told to each shell. If none fits, files are proposed. */
+/** The script template for each shell. If no word matches, the shell completes file names. */
 const SHELLS: ReadonlyMap<string, (cases: string, commands: string) => string> = new Map([
   [
     'bash',
@@ -40,7 +40,11 @@ compdef _quorate quorate
   ],
 ]);
 
-/** Returns a script for the shell that the arguments name. @param words what may follow each command. */
+/**
+ * Returns the completion script for the shell named in the arguments.
+ *
+ * @param words the words that may follow each command.
+ */
 export function completionScript([shell = '', ...more]: readonly string[], words: ReadonlyMap<string, readonly string[]>): string {
   const write = SHELLS.get(shell);
   if (write === undefined || more.length > 0) throw new UsageError('completion takes the name of a shell: bash or zsh');

@@ -1,4 +1,4 @@
-/** `quorate doctor`: what is in a data directory, what is wrong with it, and what to do. */
+/** `quorate doctor`: reports the contents of a data directory, any damage, and what to do. */
 import { parseArgs } from 'node:util';
 import { type Examination, examineDataDirectory, type Finding, type Verdict } from '@quorate/node';
 import { formatZxid, type Zxid } from '@quorate/protocol';
@@ -85,14 +85,17 @@ function adviceFor({ kind, verdict, state, failingTxn }: Examination, directory:
   return failingTxn === undefined ? storeAdvice(verdict, directory, startOf(directory, state?.voters)) : txnAdvice(failingTxn, directory);
 }
 
-/** Returns how to start the server. A member of an ensemble is never served alone: it would begin a history of its own. */
+/**
+ * Returns the command that starts the server. A member of an ensemble must never run standalone,
+ * because its history would diverge.
+ */
 function startOf(directory: string, voters: readonly number[] | undefined): string {
   if (voters === undefined) return `quorate serve --data ${directory}, with the zoo.cfg of its ensemble if it has one`;
   if (voters.length === 1) return `quorate serve --data ${directory}`;
   return `quorate serve zoo.cfg, with the zoo.cfg that names its voters ${voters.join(', ')}`;
 }
 
-/** Returns the advice for a txn that ends the server at every start. */
+/** Returns the advice for a txn that crashes the server at every start. */
 function txnAdvice(zxid: Zxid, directory: string): string {
   return [
     `A server ends at txn ${formatZxid(zxid)} at every start. Keep a copy of ${directory}.`,

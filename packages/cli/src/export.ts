@@ -20,7 +20,7 @@ It ends with 0 when it is done, 1 when it cannot be done, and 2 when the options
 
 export const exportOptions = { data: { type: 'string' }, progress: { type: 'boolean' }, json: { type: 'boolean' } } as const;
 
-/** Runs to its end. It ignores `io.stop`, because a directory that is half written is of no use. */
+/** Runs the export. Ignores `io.stop`, because a half-written directory is useless. */
 export async function exportDirectory(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: exportOptions, allowPositionals: true });
   const [directory, ...more] = positionals;

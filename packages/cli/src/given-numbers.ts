@@ -1,4 +1,4 @@
-/** Numbers and ports that a command is given. */
+/** Parses the numbers and ports in command-line arguments. */
 import type { HttpPort } from '@quorate/node';
 import { UsageError } from './io.js';
 

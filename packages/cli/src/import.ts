@@ -30,7 +30,7 @@ export const importOptions = {
   json: { type: 'boolean' },
 } as const;
 
-/** Runs to its end. It ignores `io.stop`, because a store that is half written is of no use. */
+/** Runs the import. Ignores `io.stop`, because a half-written store is useless. */
 export async function importDirectory(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: importOptions, allowPositionals: true });
   const [directory, ...more] = positionals;

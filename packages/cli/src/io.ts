@@ -1,11 +1,11 @@
-/** The input and output of a command. Tests give their own, and run it within their process. */
+/** The input and output of a command. Tests pass their own to run a command in process. */
 import type { Readable, Writable } from 'node:stream';
 
 export interface Io {
   readonly stdin: Readable;
   readonly stdout: Writable;
   readonly stderr: Writable;
-  /** Aborted by SIGINT and SIGTERM. A server then closes its connections before it ends. */
+  /** Aborted by SIGINT and SIGTERM. A server then closes its connections and exits. */
   readonly stop: AbortSignal;
 }
 
@@ -14,11 +14,11 @@ export const ExitCode = {
   OK: 0,
   /** The command could not do its work. */
   FAILED: 1,
-  /** The options are wrong, and the command has said what is wrong with them. */
+  /** The options are invalid. The command has printed the reason. */
   USAGE: 2,
 } as const;
 
-/** How a command ends. */
+/** The exit code of a command. */
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
 /** The options of a command are wrong. */

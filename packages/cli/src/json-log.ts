@@ -1,11 +1,14 @@
-/** The log of a server: a line of JSON for each event, for a reader that may be slow, stand still or go away. */
+/** A server log with one line of JSON per event. Its reader may be slow, stall or go away. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
 
-/** How much may wait for the reader, in bytes. Lines that come while more waits are lost. */
+/** The buffer limit for a slow reader, in bytes. Lines are dropped while it is exceeded. */
 const WAITING_BYTES_MAX = 1024 * 1024;
 
-/** Returns a logger that writes to `stream`. If lines had to be dropped, the next line that is written says how many. */
+/**
+ * Returns a logger that writes to `stream`. After lines were dropped, the next line reports how
+ * many.
+ */
 export function jsonLog(stream: Writable): Logger {
   let dropped = 0;
   const write = (level: string, fields: object, message: string): void => {
@@ -24,7 +27,7 @@ export function jsonLog(stream: Writable): Logger {
   };
 }
 
-/** Shows what JSON would leave out: an Error has no fields of its own. */
+/** Serializes errors, which `JSON.stringify` would otherwise print as `{}`. */
 function plain(_key: string, value: unknown): unknown {
   return value instanceof Error ? { name: value.name, message: value.message } : value;
 }

@@ -29,7 +29,7 @@ quorate COMMAND --help says more.
 interface Command {
   readonly help: string;
   readonly run: (args: readonly string[], io: Io) => Promise<ExitCode>;
-  /** What may follow the name of the command: its options, and other words that it knows. */
+  /** The options and other words that may follow the command, for completion. */
   readonly options?: Readonly<Record<string, unknown>>;
   readonly words?: readonly string[];
 }
@@ -56,7 +56,7 @@ async function completion(args: readonly string[], io: Io): Promise<ExitCode> {
   return ExitCode.OK;
 }
 
-/** Runs a command to its end. It never throws: what goes wrong is written to `stderr`. */
+/** Runs a command and returns its exit code. Never throws: errors are written to `stderr`. */
 export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
   const [command, ...rest] = args;
   try {
@@ -92,7 +92,10 @@ function helpOr({ help, run }: Command, args: readonly string[], io: Io): Promis
   return Promise.resolve(ExitCode.OK);
 }
 
-/** Returns whether the options or `zoo.cfg` are wrong. `util.parseArgs` and the rules of options throw a TypeError. */
+/**
+ * Returns true if the error is about the options or `zoo.cfg`. Both `util.parseArgs` and option
+ * validation throw TypeError.
+ */
 function isUsage(error: unknown): boolean {
   return error instanceof UsageError || error instanceof TypeError || (error instanceof Error && error.name === 'ZooCfgError');
 }

@@ -1,4 +1,4 @@
-/** `quorate may-stop`: whether a server may be stopped now, for scripts and for hooks that run before a container stops. */
+/** `quorate may-stop`: checks that a server is safe to stop, for scripts and pre-stop hooks. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { numberOf, placeOf } from './given-numbers.js';
@@ -18,7 +18,7 @@ export const mayStopOptions = { wait: { type: 'string' } } as const;
 
 const ASK_EVERY_MS = 1_000;
 
-/** How long one answer may take, in milliseconds. */
+/** The timeout of one request, in milliseconds. */
 const ANSWER_MS_MAX = 5_000;
 
 interface Answer {
@@ -27,7 +27,7 @@ interface Answer {
   readonly text: string;
 }
 
-/** Asks until the answer is yes, or waiting is over. */
+/** Polls the admin port until the answer is final or the time given by `--wait` is up. */
 export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: mayStopOptions, allowPositionals: true });
   if (positionals.length > 1) throw new UsageError(`may-stop takes one admin port, not ${positionals.join(' ')}`);

@@ -1,6 +1,6 @@
 /**
- * Shows the progress of long work. On a terminal it is one line, which is written again and again.
- * Elsewhere it is shown only if an option asks for it, and each step has a line of its own.
+ * Shows the progress of a long operation. On a terminal it rewrites a single line. Otherwise it
+ * prints one line per update, and only with `--progress`.
  */
 import type { OnProgress, WorkProgress } from '@quorate/node';
 import type { Io } from './io.js';
@@ -17,11 +17,11 @@ export class ProgressLine {
   #shownAt = Number.NEGATIVE_INFINITY;
   #hidden: string | undefined;
 
-  /** @param asked whether an option asks for progress. A terminal shows it in any case. */
+  /** @param asked true if `--progress` was given. A terminal always shows progress. */
   constructor(io: Io, asked = false) {
     this.#io = io;
     this.#isTerminal = (io.stderr as { isTTY?: boolean }).isTTY === true;
-    this.onProgress = this.#isTerminal || asked ? (progress) => this.#take(progressText(progress)) : () => {};
+    this.onProgress = this.#isTerminal || asked ? (progress) => this.#throttle(progressText(progress)) : () => {};
   }
 
   /** Shows the last progress, and clears the line on a terminal. */
@@ -30,7 +30,7 @@ export class ProgressLine {
     if (this.#isTerminal && this.#shownAt > 0) this.#io.stderr.write(`\r${ERASE_TO_END}`);
   }
 
-  #take(text: string): void {
+  #throttle(text: string): void {
     if (performance.now() - this.#shownAt < INTERVAL_MS) this.#hidden = text;
     else this.#show(text);
   }

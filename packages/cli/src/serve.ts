@@ -1,4 +1,4 @@
-/** `quorate serve`: one server, until it is told to end. */
+/** `quorate serve`: runs one server until it receives a signal. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { parseArgs } from 'node:util';
 import {
@@ -43,7 +43,7 @@ A new ensemble needs no preparation: it begins when all of its voters are reache
   --audit              log who changes what
   --log                log to stderr, a line of JSON for each event
 
-It ends with 0 when it was told to, 1 when it cannot go on, and 2 when the options or zoo.cfg are wrong.
+It ends with 0 when it was reported to, 1 when it cannot go on, and 2 when the options or zoo.cfg are wrong.
 `;
 
 export const serveOptions = {
@@ -72,39 +72,39 @@ type Parsed = ReturnType<typeof parseArgs<{ options: typeof serveOptions }>>['va
 /** Runs a server until `io.stop` is aborted, or the server fails. */
 export async function serve(args: readonly string[], io: Io): Promise<ExitCode> {
   const { config, apacheLogDir, imports } = configOf(args, io);
-  if (imports) await takeOver(config, apacheLogDir, io);
-  const told = tellWaiting(io);
+  if (imports) await importOnce(config, apacheLogDir, io);
+  const reported = reportWaiting(io);
   const server = await startServer(config);
   const end = (): void => void server.close();
   if (io.stop.aborted) end();
   io.stop.addEventListener('abort', end);
-  say(io, placesOf(server, config));
+  say(io, describeServer(server, config));
   server.ready().then(
     () => say(io, [`serving as ${server.status.mode}`]),
     () => {},
   );
   const failure = await server.ended;
   io.stop.removeEventListener('abort', end);
-  told.end();
+  reported.end();
   if (failure === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: the server has ended: ${failure.message}\n`);
   return ExitCode.FAILED;
 }
 
-/** Imports Apache's data from the data directory. If that was done at an earlier start, it changes nothing. */
-async function takeOver({ dataDir }: ServerConfig, logDirectory: string | undefined, io: Io): Promise<void> {
+/** Imports Apache's data from the data directory, unless an earlier start already did. */
+async function importOnce({ dataDir }: ServerConfig, logDirectory: string | undefined, io: Io): Promise<void> {
   if (dataDir === undefined || !(await hasUnimportedData(dataDir))) return;
   const { znodes, sessions, lastZxid } = await importApache({ directory: dataDir, logDirectory, dataDir, ensembleId: 'imported' });
   say(io, [`imported ${znodes} znodes and ${sessions} sessions of Apache ZooKeeper; last txn ${formatZxid(lastZxid)}`]);
 }
 
-/** Says on stderr what the server is waiting for, each time that this changes. */
-function tellWaiting(io: Io): { end(): void } {
-  let told: string | undefined;
+/** Prints to stderr what the server is waiting for, whenever that changes. */
+function reportWaiting(io: Io): { end(): void } {
+  let reported: string | undefined;
   const tell = (message: unknown): void => {
     const { waitingFor } = (message as { readonly status: RunningStatus }).status;
-    if (waitingFor !== told && waitingFor !== undefined) io.stderr.write(`no leader: ${waitingFor}\n`);
-    told = waitingFor;
+    if (waitingFor !== reported && waitingFor !== undefined) io.stderr.write(`no leader: ${waitingFor}\n`);
+    reported = waitingFor;
   };
   subscribe('quorate:server.status', tell);
   return { end: () => unsubscribe('quorate:server.status', tell) };
@@ -112,7 +112,7 @@ function tellWaiting(io: Io): { end(): void } {
 
 interface Served {
   readonly config: ServerConfig;
-  /** Where Apache's log is, if `zoo.cfg` names a place of its own for it. */
+  /** The directory of Apache's log, if `zoo.cfg` names a separate one. */
   readonly apacheLogDir: string | undefined;
   /** True if the server imports Apache's data before it starts. */
   readonly imports: boolean;
@@ -131,7 +131,7 @@ function configOf(args: readonly string[], io: Io): Served {
     imports: values.import === true,
     config: {
       ...config,
-      // With a zoo.cfg, an empty directory begins a new server, as with Apache ZooKeeper.
+      // With a zoo.cfg, an empty directory starts a new server, as in Apache ZooKeeper.
       ...(file !== undefined && { autocreate: config.autocreate ?? true }),
       ...(values.create === true && { autocreate: true }),
       ...(values['abandon-voters'] === true && { abandonVoters: true }),
@@ -196,7 +196,7 @@ function storeOf(
   return { dataDir: checkDataDirectory(dataDir) };
 }
 
-function placesOf(server: RunningServer, { memory, dataDir }: ServerConfig): readonly string[] {
+function describeServer(server: RunningServer, { memory, dataDir }: ServerConfig): readonly string[] {
   const { sid, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress } = server;
   return [
     `server ${sid}, ${memory === true ? 'in memory: everything is lost with this process' : `data in ${dataDir}`}`,

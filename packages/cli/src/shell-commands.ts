@@ -1,4 +1,4 @@
-/** The commands of the shell: those of zkCli.sh, by their names and options. */
+/** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION, permissionLetters } from '@quorate/node';
@@ -7,24 +7,24 @@ import { UsageError } from './io.js';
 import { deleteQuota, listQuota, QUOTA_FLAGS, QUOTA_NUMBERS, setQuota } from './shell-quota.js';
 import { aclText, parseAcl, statJson, statText } from './shell-text.js';
 
-/** What a command has found: as text, and as what JSON can hold. */
+/** The result of a command, as text and as a JSON value. */
 export interface Answer {
   readonly text: string;
   readonly json: unknown;
 }
 
-/** What a command is given. */
+/** The arguments and context of a command. */
 export interface Call {
   readonly client: Client;
   readonly values: Readonly<Record<string, string | boolean | undefined>>;
   readonly args: readonly string[];
-  /** Shows an event, whenever it comes. */
+  /** Prints a watch event when it arrives. */
   readonly onEvent: (event: WatchEvent) => void;
 }
 
 export interface Command {
   readonly usage: string;
-  /** How many words behind the options. */
+  /** The number of positional arguments. */
   readonly args: readonly [min: number, max: number];
   readonly options?: NonNullable<ParseArgsConfig['options']>;
   run(call: Call): Promise<Answer>;
@@ -36,7 +36,7 @@ const STAT = { stat: flag('s') };
 const WATCH = { watch: flag('w') };
 const VERSION = { version: text('v') };
 
-/** How many znodes `deleteall` deletes in one multi, unless it is told otherwise. */
+/** The default number of znodes that `deleteall` deletes in one multi. */
 const BATCH = 1_000;
 
 export const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
@@ -136,7 +136,10 @@ async function remove({ client, values, args: [path = ''] }: Call): Promise<Answ
   return { text: '', json: {} };
 }
 
-/** From the leaves up, so many at a time; what others create meanwhile may stay, and NOT_EMPTY says so. */
+/**
+ * Deletes a subtree in batches, leaves first. Fails with NOT_EMPTY if another client creates a
+ * znode in it meanwhile.
+ */
 async function removeAll({ client, values, args: [path = ''] }: Call): Promise<Answer> {
   const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch) : BATCH;
   if (batch === 0) throw new UsageError('-b takes a number above 0');
@@ -146,7 +149,10 @@ async function removeAll({ client, values, args: [path = ''] }: Call): Promise<A
   return { text: '', json: { deleted: paths.length } };
 }
 
-/** A path and all below it, each znode before its children and these in the order of their names. A znode that goes meanwhile is left out. */
+/**
+ * Lists a subtree in pre-order, with children sorted by name. Skips znodes that are deleted
+ * meanwhile.
+ */
 async function descendants(client: Client, path: string): Promise<string[]> {
   const paths: string[] = [];
   const next = [path];
@@ -222,7 +228,7 @@ function withStat(values: Call['values'], shown: string, json: object, stat: Sta
   return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { ...json, stat: statJson(stat) } };
 }
 
-/** As text where it is UTF-8, else as base64. */
+/** Returns the data as text if it is valid UTF-8, otherwise as base64. */
 function dataJson(data: Uint8Array): object {
   try {
     return { data: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data) };

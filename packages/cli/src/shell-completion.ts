@@ -1,7 +1,10 @@
 import type { Client } from '@quorate/client';
 import { commands } from './shell-commands.js';
 
-/** What may stand where a line ends: the names of commands for its first word, the paths of children for a path. Beside them, the part that they take the place of. */
+/**
+ * Completes the last word of a line: a command name if it is the first word, otherwise a path.
+ * Returns the candidates and the text that they replace.
+ */
 export async function complete(client: Pick<Client, 'getChildren'>, line: string): Promise<[string[], string]> {
   const last = /\S*$/.exec(line)?.[0] ?? '';
   if (last === line) {

@@ -1,6 +1,6 @@
 /**
- * Quotas of a subtree, as zkCli.sh sets, lists and deletes them: two znodes below `/zookeeper/quota` and the path, one that says what is allowed and one in which the servers
- * count what is there.
+ * Sets, lists and deletes quotas as zkCli.sh does. The quota of PATH is two znodes under
+ * `/zookeeper/quota/PATH`: one holds the limits, and the servers keep the usage in the other.
  */
 import type { Client } from '@quorate/client';
 import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node';
@@ -8,7 +8,7 @@ import { isZooKeeperError } from '@quorate/protocol';
 import { UsageError } from './io.js';
 import type { Answer, Call } from './shell-commands.js';
 
-/** The limits, by the option that sets each: the soft ones are small letters. Znodes, and bytes of data. */
+/** The limits on znodes and data bytes, with their options. Lower-case options set soft limits. */
 const LIMITS = [
   ['count', 'n', 'count'],
   ['bytes', 'b', 'bytes'],
@@ -16,12 +16,12 @@ const LIMITS = [
   ['hard-bytes', 'B', 'byteHardLimit'],
 ] as const;
 
-/** What says that there is no limit. */
+/** The value that means "no limit". */
 const NONE = -1n;
 
 const optionsOf = <T extends string>(type: T) => Object.fromEntries(LIMITS.map(([option, short]) => [option, { type, short }]));
 
-/** The options of `setquota`, each with a number, and of `delquota`, without. */
+/** The options of `setquota` take a number; those of `delquota` are flags. */
 export const QUOTA_NUMBERS = optionsOf('string' as const);
 export const QUOTA_FLAGS = optionsOf('boolean' as const);
 
@@ -34,7 +34,7 @@ export async function setQuota({ client, values, args: [path = ''] }: Call): Pro
   checkPath(path);
   if ((await client.exists(path)) === undefined) throw new UsageError(`${path} does not exist: a quota is for a znode and all below it`);
   const before = await limitsAt(client, path);
-  if (before === undefined) await checkAlone(client, path);
+  if (before === undefined) await checkNotNested(client, path);
   const limits = formatQuotaNumbers(new Map([...(before?.numbers ?? []), ...wanted]));
   if (before === undefined) await createQuota(client, path, limits);
   else await client.setData(limitsPathOf(path), limits, { version: before.version });
@@ -51,7 +51,7 @@ export async function listQuota({ client, args: [path = ''] }: Call): Promise<An
   return { text: lines.join('\n'), json: { path, limits, stats: stats ?? null } };
 }
 
-/** Without an option the quota goes as a whole. */
+/** Removes the limits named by the options, or the whole quota if there is no option. */
 export async function deleteQuota({ client, values, args: [path = ''] }: Call): Promise<Answer> {
   checkPath(path);
   const before = await limitsAt(client, path);
@@ -85,8 +85,8 @@ async function limitsAt(client: Client, path: string) {
   return { numbers, version: found.stat.version };
 }
 
-/** A znode counts in one quota: none may stand above it or below it. */
-async function checkAlone(client: Client, path: string): Promise<void> {
+/** Checks that no ancestor or descendant has a quota: a znode counts toward one quota only. */
+async function checkNotNested(client: Client, path: string): Promise<void> {
   for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
     const above = path.slice(0, end);
     if ((await client.exists(limitsPathOf(above))) !== undefined) throw new UsageError(`${path} has a parent ${above} which has a quota`);
@@ -112,14 +112,14 @@ async function createQuota(client: Client, path: string, limits: Uint8Array): Pr
   ]);
 }
 
-/** With what was made for it alone. */
+/** Removes a quota, and the parent znodes that existed only for it. */
 async function removeQuota(client: Client, path: string): Promise<void> {
   await unless('NO_NODE', client.delete(statsPathOf(path)));
   await client.delete(limitsPathOf(path));
   for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) {
     const found = await ifThere(client.getChildren(QUOTA_PATH + at));
     if (found !== undefined && found.children.length > 0) return;
-    // Somebody else may have been quicker, or have made another quota below it.
+    // Another client may have deleted the znode first, or created another quota below it.
     await unless('NOT_EMPTY', unless('NO_NODE', client.delete(QUOTA_PATH + at)));
   }
 }
@@ -133,7 +133,7 @@ function ifThere<T>(call: Promise<T>): Promise<T | undefined> {
   return unless('NO_NODE', call);
 }
 
-/** Undefined where the call fails with this. */
+/** Returns the result of the call, or undefined if it fails with `code`. */
 async function unless<T>(code: 'NO_NODE' | 'NODE_EXISTS' | 'NOT_EMPTY', call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;

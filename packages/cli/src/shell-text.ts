@@ -1,4 +1,4 @@
-/** What the shell shows, as zkCli.sh shows it. */
+/** Formats the shell's output as zkCli.sh does. */
 import type { WatchEvent } from '@quorate/client';
 import { permissionLetters, permissionsOf } from '@quorate/node';
 import { type Acl, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
@@ -19,18 +19,21 @@ export function statText(stat: Stat): string {
   ].join('\n');
 }
 
-/** A Stat with what JSON can hold: session ids as the hexadecimal that everybody knows them by. */
+/** Converts a Stat to a JSON value, with the session id in the usual hexadecimal form. */
 export function statJson(stat: Stat): object {
   return { ...stat, ephemeralOwner: formatSessionId(stat.ephemeralOwner) };
 }
 
-/** In UTC, as Java prints a date. */
+/** Formats a date as Java does, in UTC. */
 function dateText(ms: number): string {
   const [day, date, month, year, time] = new Date(ms).toUTCString().replace(',', '').split(' ');
   return `${day} ${month} ${date} ${time} UTC ${year}`;
 }
 
-/** `scheme:id:perms,…`, where an id may have colons of its own; a message where it is none. */
+/**
+ * Parses `scheme:id:perms,…`; an id may contain colons. Returns an error message if the text is
+ * invalid.
+ */
 export function parseAcl(text: string): readonly Acl[] | string {
   const entries: Acl[] = [];
   for (const part of text.split(',')) {
@@ -51,7 +54,7 @@ export function eventText({ type, path, zxid }: WatchEvent): string {
   return `\nWATCHER::\n\nWatchedEvent state:SyncConnected type:${javaName(type)} path:${path} zxid: ${zxid}\n`;
 }
 
-/** zkCli.sh's sentences for what happens every day; the message of the error for the rest. */
+/** The messages of zkCli.sh for common errors. Other errors print their own message. */
 const sentences = {
   NO_NODE: 'Node does not exist',
   NODE_EXISTS: 'Node already exists',
@@ -68,7 +71,7 @@ export function errorText(error: unknown): string {
   return (error as Error).message;
 }
 
-/** NODE_DATA_CHANGED is NodeDataChanged there. */
+/** Converts an event type to its Java name: NODE_DATA_CHANGED becomes NodeDataChanged. */
 function javaName(type: string): string {
   return type.replace(/([A-Z])([A-Z]*)_?/g, (_, first: string, rest: string) => first + rest.toLowerCase());
 }

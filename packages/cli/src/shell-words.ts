@@ -1,6 +1,9 @@
 import { UsageError } from './io.js';
 
-/** A line of the shell as words: blanks part them, quotes of either kind hold them together, a backslash takes the next character as it is. */
+/**
+ * Splits a line into words at whitespace. Single or double quotes keep words together, and a
+ * backslash escapes the next character.
+ */
 export function wordsOf(line: string): string[] {
   const words: string[] = [];
   let word: string | undefined;

@@ -1,4 +1,4 @@
-/** `quorate shell`: zkCli.sh over our client, one command or a conversation. */
+/** `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many. */
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal } from '@quorate/client';
@@ -33,10 +33,10 @@ export const shellOptions = {
   json: { type: 'boolean' },
 } as const;
 
-/** Commands that may stand on the command line. */
+/** The shell commands that may be given on the command line. */
 export const shellWords: readonly string[] = [...commands.keys()];
 
-/** How long it tries to connect for one command, or for the first one, in milliseconds. */
+/** The timeout for connecting and for closing the session, in milliseconds. */
 const CONNECT_TIMEOUT_MS = 10_000;
 const SESSION_TIMEOUT_MS = 30_000;
 const HISTORY_LINES = 1_000;
@@ -58,13 +58,16 @@ export async function shell(args: readonly string[], io: Io): Promise<ExitCode> 
   });
   try {
     const session = new Shell(client, io, options);
-    return await (command.length > 0 ? session.runOnce(command) : session.converse());
+    return await (command.length > 0 ? session.runOnce(command) : session.runLines());
   } finally {
     await client.close({ signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) }).catch(() => {});
   }
 }
 
-/** Options come first: what begins with the command is the command's. They have one dash, as for zkCli.sh, or two. */
+/**
+ * Parses the options before the command; everything after them belongs to the command. An option
+ * has one dash, as in zkCli.sh, or two.
+ */
 function optionsOf(args: readonly string[]): Options {
   const values: Partial<Record<keyof typeof shellOptions, string>> = {};
   let at = 0;
@@ -98,7 +101,7 @@ class Shell {
   readonly #io: Io;
   readonly #options: Options;
   readonly #history: string[] = [];
-  /** How the first command that failed has ended. */
+  /** The exit code of the first command that failed. */
   #failure: ExitCode = ExitCode.OK;
 
   constructor(client: Client, io: Io, options: Options) {
@@ -108,11 +111,14 @@ class Shell {
   }
 
   async runOnce(words: readonly string[]): Promise<ExitCode> {
-    return this.#run(words);
+    return this.#runCommand(words);
   }
 
-  /** Runs commands until `quit`, the end of the input, or the end of the session. A command that fails does not end it. */
-  async converse(): Promise<ExitCode> {
+  /**
+   * Runs commands until `quit`, the end of the input or the end of the session. Continues after a
+   * failed command.
+   */
+  async runLines(): Promise<ExitCode> {
     const lines = this.#openLines();
     const end = (): void => lines.close();
     this.#io.stop.addEventListener('abort', end);
@@ -121,15 +127,15 @@ class Shell {
     });
     this.#prompt(lines);
     for await (const line of lines) {
-      if (!(await this.#takeLine(line))) break;
+      if (!(await this.#runLine(line))) break;
       this.#prompt(lines);
     }
     stopListening();
     this.#io.stop.removeEventListener('abort', end);
     lines.close();
-    // Somebody at a terminal has seen what failed.
+    // A user at a terminal has already seen the failures.
     if (!isFinal(this.#client.state)) return (this.#io.stdin as { isTTY?: boolean }).isTTY === true ? ExitCode.OK : this.#failure;
-    this.#say(this.#io.stderr, `the session has ended: ${this.#client.state}`);
+    this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}`);
     return ExitCode.FAILED;
   }
 
@@ -156,25 +162,25 @@ class Shell {
     lines.prompt();
   }
 
-  /** False where that was the last one. */
-  async #takeLine(line: string): Promise<boolean> {
+  /** Runs one line. Returns false if the shell should exit. */
+  async #runLine(line: string): Promise<boolean> {
     let words: string[];
     try {
       words = wordsOf(line);
     } catch (error) {
-      this.#say(this.#io.stderr, (error as Error).message);
+      this.#printLine(this.#io.stderr, (error as Error).message);
       this.#noteFailure(ExitCode.USAGE);
       return true;
     }
     const [name] = words;
     if (name === undefined) return true;
     if (name === 'quit' || name === 'close') return false;
-    // What was proved is a secret.
+    // Keep credentials out of the history.
     this.#history.push(name === 'addauth' ? `addauth ${words[1] ?? ''} …` : line.trim());
     if (this.#history.length > HISTORY_LINES) this.#history.shift();
-    if (name === 'help') this.#say(this.#io.stdout, helpText());
-    else if (name === 'history') this.#say(this.#io.stdout, this.#history.map((each, index) => `${index} - ${each}`).join('\n'));
-    else this.#noteFailure(await this.#run(words));
+    if (name === 'help') this.#printLine(this.#io.stdout, helpText());
+    else if (name === 'history') this.#printLine(this.#io.stdout, this.#history.map((each, index) => `${index} - ${each}`).join('\n'));
+    else this.#noteFailure(await this.#runCommand(words));
     return true;
   }
 
@@ -182,11 +188,11 @@ class Shell {
     if (this.#failure === ExitCode.OK) this.#failure = code;
   }
 
-  async #run([name = '', ...args]: readonly string[]): Promise<ExitCode> {
+  async #runCommand([name = '', ...args]: readonly string[]): Promise<ExitCode> {
     try {
       const command = commands.get(name);
       if (command === undefined) throw new UsageError(`there is no command ${JSON.stringify(name)}: help lists them`);
-      this.#show(await this.#call(command, args));
+      this.#showAnswer(await this.#parseAndCall(command, args));
       return ExitCode.OK;
     } catch (error) {
       this.#showError(error);
@@ -194,7 +200,7 @@ class Shell {
     }
   }
 
-  #call({ usage, args: [min, max], options = {}, run }: Command, words: readonly string[]): Promise<Answer> {
+  #parseAndCall({ usage, args: [min, max], options = {}, run }: Command, words: readonly string[]): Promise<Answer> {
     const { values, positionals } = parsed(words, options, usage);
     if (positionals.length < min || positionals.length > max) throw new UsageError(usage);
     return run({
@@ -202,25 +208,25 @@ class Shell {
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
       onEvent: (event) => {
-        if (this.#options.json) this.#say(this.#io.stdout, JSON.stringify({ event }));
-        else this.#say(this.#io.stdout, eventText(event));
+        if (this.#options.json) this.#printLine(this.#io.stdout, JSON.stringify({ event }));
+        else this.#printLine(this.#io.stdout, eventText(event));
       },
     });
   }
 
-  #show({ text, json }: Answer): void {
-    if (this.#options.json) this.#say(this.#io.stdout, JSON.stringify(json));
-    else if (text !== '') this.#say(this.#io.stdout, text);
+  #showAnswer({ text, json }: Answer): void {
+    if (this.#options.json) this.#printLine(this.#io.stdout, JSON.stringify(json));
+    else if (text !== '') this.#printLine(this.#io.stdout, text);
   }
 
   #showError(error: unknown): void {
     const { stdout, stderr } = this.#io;
-    if (!this.#options.json || error instanceof UsageError) return this.#say(stderr, errorText(error));
+    if (!this.#options.json || error instanceof UsageError) return this.#printLine(stderr, errorText(error));
     const code = isZooKeeperError(error) ? error.code : undefined;
-    this.#say(stdout, JSON.stringify({ error: { code, message: (error as Error).message } }));
+    this.#printLine(stdout, JSON.stringify({ error: { code, message: (error as Error).message } }));
   }
 
-  #say(to: Io['stdout'], text: string): void {
+  #printLine(to: Io['stdout'], text: string): void {
     to.write(`${text}\n`);
   }
 }

@@ -1,4 +1,4 @@
-/** The `quorate` command: how it ends, what it says, and a conversation with the shell. */
+/** The `quorate` command: exit codes, output, and shell sessions. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,11 +22,11 @@ interface Ran {
 }
 
 interface RunOptions {
-  /** What it reads. */
+  /** The standard input. */
   readonly input?: string;
-  /** What it must have written before it is told to stop. */
+  /** The output after which the command is stopped. */
   readonly until?: RegExp;
-  /** What is done before that, with what it has written. */
+  /** Called with the output just before the command is stopped. */
   readonly before?: (out: string) => Promise<void>;
 }
 
@@ -96,13 +96,13 @@ describe('quorate', () => {
     [['completion', 'fish'], 2, 'quorate: completion takes the name of a shell: bash or zsh'],
     [['shell', '-nosuch'], 2, 'quorate: there is no option -nosuch'],
     [['shell', '-server', '127.0.0.1:1:1', 'ls', '/'], 2, 'must be host, host:port or [IPv6 address]:port'],
-  ])('%j ends with %i', async (args, code, message) => {
+  ])('%j exits with %i', async (args, code, message) => {
     const ran = await run(args);
     expect([ran.code, ran.out]).toEqual([code, '']);
     expect(ran.err).toContain(message);
   });
 
-  test('says what there is', async () => {
+  test('prints help and its version', async () => {
     for (const args of [['--help'], ['help'], ['serve', '--help'], ['shell', '--help'], ['version']])
       expect(await run(args)).toMatchObject({ code: 0, err: '', out: expect.stringMatching(/quorate/) });
   });
@@ -137,14 +137,14 @@ describe('quorate completion', () => {
 });
 
 describe('quorate serve', () => {
-  test('opens a port for WebSocket where it is asked for', async () => {
+  test('opens a WebSocket port on request', async () => {
     const args = ['serve', '--memory', '--port', '0', '--websocket-port', '0', '--websocket-origins', 'https://a.example'];
     const { code, out } = await run(args, { until: /serving/ });
     expect(code).toBe(0);
     expect(out).toMatch(/^clients by WebSocket ws:\/\/127\.0\.0\.1:\d+$/m);
   });
 
-  test('serves until it is told to end', async () => {
+  test('serves until it is stopped', async () => {
     const { code, out, err } = await run(['serve', '--memory', '--port', '0', '--admin-port', '0', '--metrics-port', '0', '--sid', '7'], {
       until: /serving/,
     });
@@ -154,7 +154,7 @@ describe('quorate serve', () => {
     );
   });
 
-  test('takes what zoo.cfg says where no option says otherwise, and tells what changes nothing', async () => {
+  test('lets options override zoo.cfg, and reports keys without effect', async () => {
     const home = folder();
     const file = join(home, 'zoo.cfg');
     writeFileSync(
@@ -169,7 +169,7 @@ describe('quorate serve', () => {
     expect(out).toMatch(/clients 127\.0\.0\.1:(?!2181)\d+\n/);
   });
 
-  test('keeps its data in a directory that was founded', async () => {
+  test('serves a directory after --create or format', async () => {
     const data = folder();
     expect(await run(['serve', '--data', data, '--port', '0'])).toEqual({
       code: 1,
@@ -196,7 +196,7 @@ describe('quorate serve', () => {
     });
   });
 
-  test('ends with 1 where its port is taken', async () => {
+  test('exits with 1 if its port is in use', async () => {
     const port = new URL(`tcp://${(await served()).clientAddress}`).port;
     expect(await run(['serve', '--memory', '--port', port])).toEqual({
       code: 1,
@@ -205,7 +205,7 @@ describe('quorate serve', () => {
     });
   });
 
-  test('gives a backup to whoever reaches an unrestricted admin port', async () => {
+  test('serves backups only on an unrestricted admin port', async () => {
     const args = ['serve', '--memory', '--port', '0', '--admin-port', '0'];
     const statusOf = async (more: readonly string[]): Promise<number> => {
       let status = 0;
@@ -243,7 +243,7 @@ describe('quorate serve', () => {
 });
 
 describe('quorate shell', () => {
-  test('does one command', async () => {
+  test('runs one command', async () => {
     const { clientAddress } = await served();
     const ask = (...command: string[]): Promise<Ran> => run(['shell', '-server', clientAddress as string, ...command]);
     expect(await ask('create', '/a', 'hello world')).toEqual({ code: 0, out: 'Created /a\n', err: '' });
@@ -258,7 +258,7 @@ describe('quorate shell', () => {
     ['get /none\ncreate /b\n', 1],
     ['nosuch\nget /none\ncreate /b\n', 2],
     ['get "unclosed\ncreate /b\n', 2],
-  ])('tries all of the script %j, and ends with %i', async (input, code) => {
+  ])('runs every line of the script %j, and exits with %i', async (input, code) => {
     const { clientAddress } = await served();
     const ran = await run(['shell', '-server', clientAddress as string], { input });
     expect([ran.code, ran.out.match(/^Created .*$/gm)?.length]).toEqual([code, 1]);
@@ -272,7 +272,7 @@ describe('quorate shell', () => {
     expect(out).toContain('dataLength = 1000000');
   });
 
-  test('says when there is nobody', async () => {
+  test('reports that no server answers', async () => {
     const server = await served();
     const address = server.clientAddress as string;
     await server.close();
@@ -284,7 +284,7 @@ describe('quorate shell', () => {
     expect(String(stderr.read())).toBe(`quorate: no server of ${address} answers\n`);
   });
 
-  test('converses', async () => {
+  test('runs a session of many commands', async () => {
     const { clientAddress } = await served();
     const input = [
       'create -s /n- "a \'b\'"',
@@ -413,7 +413,7 @@ cannot set a quota under the path: /zookeeper/quota
 `);
   });
 
-  test('shows events as they come, and answers and errors as JSON', async () => {
+  test('prints events as they arrive, and replies and errors as JSON', async () => {
     const { clientAddress } = await served();
     const input =
       'create /a\nget -w /a\nset /a y\nsync /\nstat /none\nget /none\naddWatch /b\ncreate /b\nsync /\nconfig\nremovewatches /b\n';

@@ -1,4 +1,7 @@
-/** `quorate import`, `export` and `doctor`: what they say, and how they end. What they do is tested in packages/node. */
+/**
+ * The output and exit codes of `quorate import`, `export` and `doctor`. Their effects are tested in
+ * packages/node.
+ */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -34,13 +37,13 @@ test.each<[readonly string[], string]>([
   [['doctor'], 'quorate: doctor takes one data directory'],
   [['doctor', join(root, 'nowhere')], `quorate: there is no directory ${join(root, 'nowhere')}: give a data directory`],
   [['doctor', import.meta.dirname], `quorate: ${import.meta.dirname} is no data directory`],
-])('%j makes no sense', async (args, message) => {
+])('%j is a usage error', async (args, message) => {
   const ran = await run(args);
   expect([ran.code, ran.out]).toEqual([2, '']);
   expect(ran.err).toContain(message);
 });
 
-test('an import says what has come, and what is there is sound', async () => {
+test('import prints a summary, and the result passes doctor and export', async () => {
   const [data, target] = [empty(), join(root, 'target')];
   expect(await run(['import', APACHE, '--data', data, '--name', 'test'])).toEqual({
     code: 0,
@@ -90,7 +93,7 @@ test('the doctor names the file, the byte, and what to do', async () => {
   });
 });
 
-test('progress is said where it is asked for, five times a second at most', async () => {
+test('--progress prints at most five lines a second', async () => {
   const data = empty();
   const { err } = await run(['import', APACHE, '--data', data, '--name', 'test', '--progress']);
   expect(err).toMatch(/^reading: 2\.5 kB of 5\.9 kB, 42 %\n/);

@@ -1,4 +1,4 @@
-/** What becomes of a server if the reader of its log goes away or stands still. */
+/** A server whose log reader goes away or stalls. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -7,11 +7,11 @@ import { connect } from '@quorate/node';
 import { expect, test } from 'vitest';
 import { jsonLog } from '../src/json-log.js';
 
-test('a server outlives the reader of its log', async () => {
+test('a server outlives the reader of its log, and exits with 0 on SIGTERM', async () => {
   const flags = ['--conditions=@quorate/source', '--import', 'tsx', join(import.meta.dirname, '../src/bin.ts')];
   const server = spawn(process.execPath, [...flags, 'serve', '--memory', '--port', '0', '--log', '--audit'], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // From a directory in which tsx is found.
+    // tsx can be resolved from this directory.
     cwd: join(import.meta.dirname, '../../../examples'),
   });
   const ended = once(server, 'exit');
@@ -29,7 +29,7 @@ test('a server outlives the reader of its log', async () => {
   expect(await ended).toEqual([0, null]);
 });
 
-test('a reader that stands still costs a megabyte, and is told later how much it has missed', async () => {
+test('a stalled reader costs one megabyte, and later learns how many lines it missed', async () => {
   const lines: { message: string; linesLost?: number }[] = [];
   let goOn: (() => void) | undefined;
   const reader = new Writable({

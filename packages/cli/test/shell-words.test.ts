@@ -32,7 +32,7 @@ test('an ACL may have colons in its ids', () => {
   expect(parseAcl('world:anyone')).toBe('"world:anyone" must be scheme:id:permissions, like world:anyone:cdrwa');
 });
 
-test('TAB knows commands and paths', async () => {
+test('TAB completes commands and paths', async () => {
   const ensemble = await Ensemble.start({ servers: 1 });
   const client = await ensemble.connect();
   await client.create('/apple');

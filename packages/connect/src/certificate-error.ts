@@ -1,18 +1,18 @@
-/** Why two certificates never fit. The names are stable. */
+/** The reason why a certificate was rejected. The names are stable. */
 export type CertificateErrorCode =
-  /** Nobody whom `tls.ca` names has signed the certificate of the server. */
+  /** The server's certificate is not signed by an authority in `tls.ca`. */
   | 'UNKNOWN_AUTHORITY'
   /** The certificate of the server does not name its host. */
   | 'WRONG_HOST'
   | 'EXPIRED'
-  /** The server does not take the certificate of this client, or wants one. */
+  /** The server rejected the client's certificate, or requires one and got none. */
   | 'REFUSED';
 
-/** No server can be connected to with these certificates. Trying again does not help, unless one of them is replaced. */
+/** Every server failed a certificate check. Retrying helps only after a certificate is replaced. */
 export class CertificateError extends Error {
   override readonly name = 'CertificateError';
   readonly code: CertificateErrorCode;
-  /** Where the server is that was tried last: `zk1:2281`. */
+  /** The address of the last server tried, such as `zk1:2281`. */
   readonly server: string;
 
   constructor(code: CertificateErrorCode, server: string, cause: Error) {
@@ -29,7 +29,7 @@ const REASONS: Readonly<Record<CertificateErrorCode, string>> = {
   REFUSED: 'this server wants a certificate by tls.cert that it trusts',
 };
 
-/** The codes of OpenSSL and Node that say so. */
+/** Our code for each error code of OpenSSL and Node. */
 const CODES: ReadonlyMap<string, CertificateErrorCode> = new Map([
   ['DEPTH_ZERO_SELF_SIGNED_CERT', 'UNKNOWN_AUTHORITY'],
   ['SELF_SIGNED_CERT_IN_CHAIN', 'UNKNOWN_AUTHORITY'],
@@ -41,10 +41,10 @@ const CODES: ReadonlyMap<string, CertificateErrorCode> = new Map([
   ['CERT_HAS_EXPIRED', 'EXPIRED'],
 ]);
 
-/** What the other end says of our certificate. */
+/** The TLS alerts with which a server rejects the client's certificate. */
 const REFUSED = /ALERT_(?:.*CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED)/;
 
-/** Returns why a connection can never be made with these certificates; undefined where it has failed for another reason. */
+/** Converts a socket error to a CertificateError. Returns undefined if it has another cause. */
 export function certificateError(server: string, cause: NodeJS.ErrnoException): CertificateError | undefined {
   const { code = '' } = cause;
   const known = CODES.get(code) ?? (REFUSED.test(code) ? 'REFUSED' : undefined);

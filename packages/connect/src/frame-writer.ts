@@ -2,20 +2,21 @@ import type { Duplex } from 'node:stream';
 import { JuteWriter } from '@quorate/protocol';
 
 export interface FrameWriterOptions {
-  /** Called whenever the operating system has taken what was written in a turn. */
+  /** Called when the operating system has accepted the bytes of a flush. */
   readonly onWritten?: (() => void) | undefined;
-  /** Called where it has not taken all of it at once, because the peer does not read. */
+  /** Called if bytes remain buffered after a flush, because the peer is not reading. */
   readonly onUnread?: (() => void) | undefined;
   /**
-   * Calls what it is given at the end of the turn. That is nextTick when absent, which runs when the turn and all that it has set off are done, and before the loop waits
-   * for anything.
+   * Schedules a flush. Defaults to `process.nextTick`, which runs after the current callback and
+   * before the event loop waits for I/O.
    */
   readonly schedule?: ((flush: () => void) => void) | undefined;
 }
 
 /**
- * Writes frames to a socket, all of one turn of the event loop at once: a system call costs as much as encoding many small frames. They are encoded
- * one behind the other into one array, because an array for each would cost as much as what is in it.
+ * Writes the frames of one event loop turn to a socket in a single call, because a system call
+ * costs as much as encoding many small frames. The frames share one buffer, because allocating a
+ * buffer per frame would cost as much as filling it.
  */
 export class FrameWriter {
   readonly #socket: Duplex;
@@ -31,18 +32,21 @@ export class FrameWriter {
     this.#schedule = schedule;
   }
 
-  /** Bytes that the peer has not been given yet. */
+  /** The number of buffered bytes. */
   get waitingBytes(): number {
     return this.#frames.length + this.#socket.writableLength;
   }
 
-  /** Where to write the next frame, as a whole and at once; it is sent at the end of the turn. */
+  /**
+   * The writer for the next frame. Write the whole frame synchronously; it is sent at the end of
+   * the turn.
+   */
   get frames(): JuteWriter {
     if (this.#frames.length === 0) this.#schedule(this.flush);
     return this.#frames;
   }
 
-  /** Writes what there is now. */
+  /** Writes the buffered frames now. */
   readonly flush = (): void => {
     if (this.#frames.length === 0) return;
     const bytes = this.#frames.take();

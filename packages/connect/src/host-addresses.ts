@@ -1,8 +1,9 @@
 /**
- * What a name stands for: one address, or those of all servers, as with a headless service of Kubernetes or a round robin of DNS.
+ * Picks an address for a host name that may resolve to several servers, as with a Kubernetes
+ * headless service or round-robin DNS.
  *
- * A name is looked up for each connection. Each of its addresses has its turn, in random order, before any comes again: so clients spread over the
- * servers, and one that is down or silent is followed by another.
+ * The name is resolved again for every connection. Every address is used once, in random order,
+ * before any is repeated. This spreads clients over the servers and skips a dead or silent one.
  */
 import dns from 'node:dns';
 import type { LookupFunction } from 'node:net';
@@ -16,7 +17,10 @@ export class HostAddresses {
     this.#random = random;
   }
 
-  /** For `lookup` of `net.connect` and `tls.connect`, with `autoSelectFamily: false`: a connection gets one address. */
+  /**
+   * The `lookup` option for `net.connect` and `tls.connect`. It yields a single address, so it
+   * needs `autoSelectFamily: false`.
+   */
   readonly lookup: LookupFunction = (host, options, done) => {
     dns.lookup(host, { ...options, all: true }, (error, found) => {
       if (error) return done(error, '');
@@ -25,12 +29,12 @@ export class HostAddresses {
     });
   };
 
-  /** How many addresses the name had when it was last looked up; 1 for a name that was not. */
+  /** Returns the number of addresses in the last lookup of a name, or 1 before the first. */
   count(name: string): number {
     return this.#names.get(name)?.count ?? 1;
   }
 
-  /** Chooses one of those that the name stands for now, of which there is at least one. */
+  /** Picks the next of a name's current addresses. `all` must not be empty. */
   next<T>(name: string, all: readonly T[], keyOf: (one: T) => string): T {
     const used = this.#names.get(name)?.used ?? new Set<string>();
     this.#names.set(name, { count: all.length, used });

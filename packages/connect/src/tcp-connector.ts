@@ -1,7 +1,9 @@
 /**
- * A client's way to any ZooKeeper server over TCP (ZooKeeper: classes `ClientCnxnSocketNIO`, `DnsSrvHostProvider`).
+ * Connects a client to any ZooKeeper server over TCP (ZooKeeper: `ClientCnxnSocketNIO`,
+ * `DnsSrvHostProvider`).
  *
- * A name that stands for several addresses, or a service of DNS, is looked up for each connection, and each of its servers has its turn.
+ * Host names and SRV records are resolved again for every connection, and their servers are tried
+ * in turn.
  */
 import dns from 'node:dns';
 import { connect as connectSocket, isIP, type Socket } from 'node:net';
@@ -28,48 +30,54 @@ import { hostPort } from './host-port.js';
 import type { RenewableTls } from './tls-files.js';
 
 export interface TcpConnectorOptions {
-  /** The longest answer that is taken from a server, in bytes; 128 MiB when absent. A longer one fails its call by BAD_ARGUMENTS. */
+  /**
+   * The largest reply accepted, in bytes; 128 MiB by default. A larger reply fails its call with
+   * BAD_ARGUMENTS.
+   */
   readonly responseBytesMax?: number | undefined;
-  /** The servers speak TLS; they do not when absent. */
+  /** The TLS settings. Without them the client uses plain TCP. */
   readonly tls?: ConnectorTls | undefined;
 }
 
 /**
- * How a client proves who it is, and whom it believes; all of it is PEM, and `tlsFiles` reads it from files. A server's certificate must name the host of the
- * connect string.
+ * The client's identity and trusted authorities, as PEM; `tlsFiles` reads them from files. A
+ * server's certificate must name the host in the connect string.
  */
 export interface ConnectorTls extends RenewableTls {
-  /** Who signs the certificates of servers; those whom the platform trusts when absent. */
+  /** The authorities that sign server certificates. Defaults to those the platform trusts. */
   readonly ca?: string | Uint8Array | undefined;
-  /** The client's own key and certificate; it shows none when absent. */
+  /** The client's key and certificate. By default it presents none. */
   readonly key?: string | Uint8Array | undefined;
   readonly cert?: string | Uint8Array | undefined;
   readonly passphrase?: string | undefined;
 }
 
-/** What begins a connect string that names a service: its servers are where the SRV records of DNS say. */
+/** The prefix of a connect string whose servers come from DNS SRV records. */
 const DNS_SRV = 'dns-srv://';
 
 /** The length of a frame is written in 31 bits. */
 const FRAME_BYTES_LIMIT = 0x7fff_ffff;
 
 /**
- * A connector to the servers of a connect string.
+ * Creates a connector to the servers of a connect string.
  *
- * @param hosts as in ZooKeeper: `'10.0.0.1:2181,10.0.0.2:2181'`; port 2181 where none is given, IPv6 addresses in brackets,
- * and `/app` behind the last server where the client is to see that as its root. Or `'dns-srv://_zookeeper._tcp.example.com/app'`.
- * @throws TypeError for a connect string that is none; it says what would be right.
+ * @param hosts as in ZooKeeper: `'10.0.0.1:2181,10.0.0.2:2181'`. The port defaults to 2181, IPv6
+ * addresses go in brackets, and a trailing `/app` sets a chroot. For SRV records, use
+ * `'dns-srv://_zookeeper._tcp.example.com/app'`.
+ * @throws TypeError if the connect string is invalid.
  */
 export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): Connector {
   return connectorTo(placesOf(hosts, options));
 }
 
 /**
- * A client that is connected to one of these servers.
+ * Connects a client to one of the servers.
  *
- * It tries for four seconds, or as long as `signal` allows if that is given; `connectTimeoutMs: Infinity` tries for ever.
+ * Tries for four seconds, or until `signal` aborts if one is given. `connectTimeoutMs: Infinity`
+ * tries forever.
  *
- * @throws what `tcpConnector` and `Client.connect` throw. CertificateError if no server can ever be connected to with these certificates.
+ * @throws CertificateError if every server fails a certificate check; any error of `tcpConnector`
+ * or `Client.connect`.
  *
  * @example
  * const client = await connect('127.0.0.1:2181', { signal: AbortSignal.timeout(5_000) });
@@ -82,24 +90,28 @@ export async function connect(
   return connectBy(tcpConnector(hosts, { responseBytesMax, tls }), own);
 }
 
-/** Connects a client, and gives up where certificates leave no hope. @throws as `connect`. */
+/**
+ * Connects a client through a connector. Gives up early if every server fails a certificate check.
+ *
+ * @throws the same errors as `connect`.
+ */
 export async function connectBy(connector: Connector, options: Omit<ClientOptions, 'connector'> & CallOptions): Promise<Client> {
   if (!isTcpConnector(connector)) return Client.connect({ ...options, connector });
   const hopeless = new AbortController();
   const signals = options.signal === undefined ? [hopeless.signal] : [options.signal, hopeless.signal];
   return Client.connect({
     ...options,
-    // The signal below is none of the caller's, who still has the default time.
+    // The signal below is our own, so it must not switch off the default timeout.
     connectTimeoutMs: options.connectTimeoutMs ?? (options.signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
     connector: connectorTo({ ...connector.places, chroot: connector.chroot }, (error) => hopeless.abort(error)),
     signal: AbortSignal.any(signals),
   });
 }
 
-/** What a connect string and its options say. */
+/** A parsed connect string with its options. */
 interface Places {
   readonly hosts: readonly ServerAddress[];
-  /** The service whose SRV records say where the servers are; undefined where `hosts` are the servers. */
+  /** The name to query for SRV records; undefined if `hosts` lists the servers. */
   readonly service: string | undefined;
   readonly chroot: string | undefined;
   readonly responseBytesMax: number;
@@ -125,21 +137,24 @@ function isTcpConnector(connector: Connector): connector is TcpConnector {
   return 'places' in connector;
 }
 
-/** @param onHopeless told when no server can be connected to with these certificates; for the connector of one client. */
+/**
+ * @param onHopeless called when every server has failed a certificate check. Pass it only if a
+ * single client uses the connector.
+ */
 function connectorTo(places: Places, onHopeless?: (error: CertificateError) => void): TcpConnector {
   const { hosts, service, chroot, responseBytesMax } = places;
   const connections = new TcpConnections(places, onHopeless);
   return {
     places,
     chroot,
-    /** As many as are known: a name may stand for several. */
+    /** The number of servers known so far. One name may resolve to several. */
     get servers() {
       return connections.servers;
     },
     connect(index, handler) {
       const connection = new TcpConnection(handler, responseBytesMax);
       if (service === undefined) connections.open(hosts[index % hosts.length] as ServerAddress, connection);
-      else connections.openTo(service, connection);
+      else connections.openService(service, connection);
       return connection;
     },
   };
@@ -150,8 +165,8 @@ class TcpConnections {
   readonly #places: Places;
   readonly #onHopeless: ((error: CertificateError) => void) | undefined;
   readonly #addresses = new HostAddresses(realRandom);
-  /** Connections in a row that could not be made because of a certificate. */
-  #faults = 0;
+  /** The number of consecutive connections that failed a certificate check. */
+  #certificateFailures = 0;
 
   constructor(places: Places, onHopeless: ((error: CertificateError) => void) | undefined) {
     this.#places = places;
@@ -163,7 +178,7 @@ class TcpConnections {
   }
 
   /** Opens a connection to one of the servers of a service. */
-  openTo(service: string, connection: TcpConnection): void {
+  openService(service: string, connection: TcpConnection): void {
     dns.resolveSrv(service, (error, records) => {
       if (error || records.length === 0) return connection.fail(error ?? new Error(`${service} has no SRV records`));
       const { name: host, port } = this.#addresses.next(service, records, (record) => hostPort(record.name, record.port));
@@ -176,7 +191,8 @@ class TcpConnections {
     const { contextOf } = this.#places;
     const place = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
     if (contextOf === undefined) return connection.carry(connectSocket({ ...place, noDelay: true }), 'connect');
-    // An address is no name that a server is told (SNI). Node compares the certificate with the host, and asks no name service for that (CVE-2026-24281).
+    // SNI does not allow IP addresses. Node compares the certificate with the host as given,
+    // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
     const socket = connectTls({ ...place, ...servername, secureContext: contextOf() }).setNoDelay();
     let fault: CertificateError | undefined;
@@ -184,18 +200,18 @@ class TcpConnections {
       fault = certificateError(hostPort(host, port), error);
     });
     socket.once('close', () => {
-      this.#faults = fault === undefined ? 0 : this.#faults + 1;
-      // The servers have their turns, so each has been tried.
-      if (fault !== undefined && this.#faults >= this.servers) this.#onHopeless?.(fault);
+      this.#certificateFailures = fault === undefined ? 0 : this.#certificateFailures + 1;
+      // Servers are tried in turn, so this many failures means that all have failed.
+      if (fault !== undefined && this.#certificateFailures >= this.servers) this.#onHopeless?.(fault);
     });
     connection.carry(socket, 'secureConnect');
   }
 }
 
 /**
- * Returns what gives the context for a connection, which is made anew when the certificates have changed.
+ * Returns a function that provides the TLS context, and rebuilds it when the certificates change.
  *
- * @throws TypeError for what is no PEM, or no key of that certificate.
+ * @throws TypeError if a value is not PEM, or the key does not match the certificate.
  */
 function secureContexts(tls: ConnectorTls): () => SecureContext {
   if (typeof tls !== 'object' || tls === null) throw new TypeError(`tls must be an object like { ca }, not ${String(tls)}`);
@@ -223,10 +239,10 @@ function secureContext({ ca, key, cert, passphrase }: ConnectorTls): SecureConte
 
 class TcpConnection implements Connection {
   readonly #reader: ServerMessageReader;
-  /** Undefined until the server has been found. */
+  /** Undefined until the server's address is known. */
   #socket: Socket | undefined;
   #writer: FrameWriter | undefined;
-  /** Undefined once the client has closed, or was told that the connection has. */
+  /** Undefined once the client has closed the connection or has been notified of its end. */
   #handler: ConnectionHandler | undefined;
 
   constructor(handler: ConnectionHandler, responseBytesMax: number) {
@@ -238,7 +254,11 @@ class TcpConnection implements Connection {
     return this.#handler === undefined;
   }
 
-  /** Sets the socket. @param opened the event by which it may be written to. */
+  /**
+   * Attaches the socket.
+   *
+   * @param opened the event after which the socket is writable.
+   */
   carry(socket: Socket, opened: 'connect' | 'secureConnect'): void {
     this.#socket = socket;
     this.#writer = new FrameWriter(socket);
@@ -257,11 +277,11 @@ class TcpConnection implements Connection {
     socket.on('close', () => this.fail(reason));
   }
 
-  /** Tells the client that the connection has ended, or cannot be made. */
+  /** Notifies the client that the connection has closed or could not be opened. */
   fail(reason: Error | undefined): void {
-    const told = this.#handler;
+    const handler = this.#handler;
     this.#handler = undefined;
-    told?.onClose(reason);
+    handler?.onClose(reason);
   }
 
   send(message: ClientMessage): void {
@@ -278,7 +298,7 @@ class TcpConnection implements Connection {
     this.#socket?.destroySoon();
   }
 
-  /** Ends it at once, and drops what the server has not been sent yet. */
+  /** Closes the connection immediately and drops unsent bytes. */
   abort(): void {
     this.#handler = undefined;
     this.#socket?.destroy();

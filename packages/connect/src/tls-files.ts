@@ -1,14 +1,14 @@
 /**
- * Keys and certificates that are read again when their files change, so that a certificate is replaced without a restart.
+ * Reloads keys and certificates when their files change, so that renewal needs no restart.
  *
- * The files are looked at before each TLS handshake, which takes far longer than that. Nothing has to watch them, and it makes no difference how
- * they are replaced.
+ * The files are read before every TLS handshake, which costs far more than the read. This needs no
+ * file watcher, and works however the files are replaced.
  */
 import { readFileSync } from 'node:fs';
 import type { SecureContextOptions, Server } from 'node:tls';
 import { fileText } from './file-text.js';
 
-/** What proves who this end is, and whom it believes; all of it is PEM. */
+/** The key, certificate and trusted authorities of one end of a connection, as PEM. */
 export interface TlsIdentity {
   readonly key?: string | undefined;
   readonly cert?: string | undefined;
@@ -17,7 +17,10 @@ export interface TlsIdentity {
 
 /** Keys and certificates that may be replaced. */
 export interface RenewableTls {
-  /** Asked before each handshake for the keys and certificates of now: the same object for as long as nothing has changed. They never change when absent. */
+  /**
+   * Returns the current keys and certificates, and is called before every handshake. It must return
+   * the same object until they change. Without it they are fixed.
+   */
   readonly current?: (() => TlsIdentity) | undefined;
 }
 
@@ -29,12 +32,14 @@ export interface TlsFiles {
 }
 
 /**
- * Keys and certificates out of PEM files, for `tls` of a client or a port and for `peerTls`. They are read again when the files change.
+ * Reads keys and certificates from PEM files, for the options `tls` and `peerTls`. Reloads them
+ * when the files change.
  *
- * @throws what the file system says.
+ * @throws any error of the file system.
  *
  * @example
- * const client = await connect('zk1:2281', { tls: tlsFiles({ ca: '/etc/zk/ca.pem', key: '/etc/zk/key.pem', cert: '/etc/zk/cert.pem' }) });
+ * const tls = tlsFiles({ ca: '/etc/zk/ca.pem', key: '/etc/zk/key.pem', cert: '/etc/zk/cert.pem' });
+ * const client = await connect('zk1:2281', { tls });
  */
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
@@ -42,13 +47,14 @@ export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name
   return identityOf(parts) as ReturnType<typeof tlsFiles<Files>>;
 }
 
-/** Part of what proves who this end is, as its file says now: the same object for as long as that has not changed. */
+/** Returns the part of an identity that one file holds; the same object until the file changes. */
 export type TlsPart = () => TlsIdentity;
 
 /**
- * Reads a file of keys or certificates, now and whenever it has changed.
+ * Reads a key or certificate file, and reloads it when it changes. If a reload fails, for example
+ * on a half-written file, the previous content stays in use and the process emits a warning.
  *
- * @throws what `read` and `parse` throw. Later a file may be half written: what was there before stays, and the process warns.
+ * @throws any error of `read` or `parse` on the first read.
  */
 export function renewed(path: string, parse: (bytes: Uint8Array) => TlsIdentity, read: (path: string) => Uint8Array): TlsPart {
   let bytes = read(path);
@@ -71,7 +77,7 @@ export function renewed(path: string, parse: (bytes: Uint8Array) => TlsIdentity,
   };
 }
 
-/** Puts the parts together. */
+/** Merges the parts into one renewable identity. */
 export function identityOf(parts: readonly TlsPart[]): TlsIdentity & RenewableTls {
   let used = parts.map((part) => part());
   let identity: TlsIdentity = Object.assign({}, ...used);
@@ -87,13 +93,13 @@ export function identityOf(parts: readonly TlsPart[]): TlsIdentity & RenewableTl
 }
 
 /**
- * Gives a server for TLS the keys and certificates of now before each handshake.
+ * Updates the keys and certificates of a TLS server before every handshake.
  *
- * @param contextOf makes the context out of them.
+ * @param contextOf builds the context options from the current keys and certificates.
  */
 export function withCurrentTls<S extends Server>(server: S, tls: RenewableTls, contextOf: () => SecureContextOptions): S {
   let used = tls.current?.();
-  // Before the listener of Node, which takes the context for the connection.
+  // This must run before Node's own listener, which picks the context for the connection.
   server.prependListener('connection', () => {
     const current = tls.current?.();
     if (current === used) return;

@@ -1,22 +1,23 @@
-/** One way in for a program that does not care where its ensemble is: within the process, or behind a connect string. */
+/** Opens an ensemble by a string, so that one program works in process and over the network. */
 import { type CallOptions, type Client, type ClientOptions, type Connector, isFinal, parseConnectString } from '@quorate/client';
 import { connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect';
 import { isZooKeeperError } from '@quorate/protocol';
 import { Ensemble, EnsembleError, type EnsembleOptions, SERVERS_MAX } from 'quorate';
 
-/** What `openEnsemble` takes. */
+/** The options of `openEnsemble`. */
 export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
-  /** Of an ensemble within the process, besides how many servers it has. */
+  /** The options of an in-process ensemble. Its size comes from the string. */
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
 }
 
 /**
- * The ensemble that a string names: `memory:3` is one of three servers within this process, which is gone when it is closed; anything else is a connect string. Either may end
- * in a chroot, which the first client creates where it is not there.
+ * Opens the ensemble that a string names. `memory:3` starts three servers in this process, whose
+ * data is lost on close. Anything else is a connect string. Both forms may end in a chroot, which
+ * the first client creates if it is missing.
  *
- * It keeps nothing outside of what it returns: two that are opened by the same `memory:3` have nothing to do with one another.
+ * There is no global state: opening `memory:3` twice gives two independent ensembles.
  *
- * @throws TypeError for a string that is neither; what `Ensemble.start` throws.
+ * @throws TypeError if the string is invalid; any error of `Ensemble.start`.
  *
  * @example
  * await using place = await openEnsemble(process.env.QUORATE ?? 'memory:3/app');
@@ -36,15 +37,15 @@ function parseMemory(at: string, rest: string): { servers: number; chroot: strin
   const servers = Number(match?.groups?.servers);
   if (!(servers >= 1 && servers <= SERVERS_MAX))
     throw new TypeError(`${JSON.stringify(at)} must be memory:N, or memory:N/app, with N from 1 to ${SERVERS_MAX}`);
-  // The rules for a chroot stand once.
+  // Reuse the chroot validation of connect strings.
   return { servers, chroot: parseConnectString(`memory${match?.groups?.chroot ?? ''}`).chroot };
 }
 
-/** An ensemble that was opened, and the clients that it has given out. */
+/** An open ensemble and the clients created through it. */
 export class OpenedEnsemble implements AsyncDisposable {
-  /** For a client of one's own making, which is not closed along with the others. */
+  /** A connector for creating clients yourself. `close` does not close those. */
   readonly connector: Connector;
-  /** The ensemble within this process; undefined where there is none. */
+  /** The in-process ensemble; undefined for a connect string. */
   readonly ensemble: Ensemble | undefined;
   readonly #clients = new Set<Client>();
   #rootIsThere: boolean;
@@ -58,9 +59,9 @@ export class OpenedEnsemble implements AsyncDisposable {
   }
 
   /**
-   * A client that is connected. It is closed with the place that has given it out.
+   * Connects a client, which `close` will close too. Retries forever unless you pass a signal.
    *
-   * @throws what `Client.connect` throws, and `create` where the chroot has to be made; EnsembleError CLOSED. It tries as long as it takes: give a signal to end that.
+   * @throws EnsembleError CLOSED; any error of `Client.connect`, or of creating the chroot.
    */
   async connect(options: Omit<ClientOptions, 'connector'> & CallOptions = {}): Promise<Client> {
     if (this.#closed) throw closedError();
@@ -77,7 +78,7 @@ export class OpenedEnsemble implements AsyncDisposable {
     return client;
   }
 
-  /** Closes the clients, and then the ensemble where it is within this process. */
+  /** Closes the clients, and then the ensemble if it runs in this process. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all([...this.#clients].map((client) => client.close()));

@@ -1,4 +1,4 @@
-/** What a server stands on: stores that are founded and read, the ensemble, and the way to its peers. */
+/** Builds the parts of a server: its store, its ensemble config and its transport. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LogStorage, type Notice } from '@quorate/log';
@@ -29,13 +29,16 @@ import { FileDisk } from './store/file-disk.js';
 import { INITIALIZE_FILE } from './store/store-files.js';
 
 /**
- * Prepares an empty directory for a new ensemble: gives it a name, and what it begins with. The ensemble begins once all of its voters are reached and none of them has
- * ever been part of one, so preparing the new disk of a server that has lost its old one does no harm.
+ * Prepares an empty directory for a new ensemble, with a name and optional initial data.
  *
- * @param backup what the ensemble begins with, as the command `snapshot` of an admin port gave it, or the path of such a file; nothing when absent. One voter needs it, and all may have the same
- * one: the name of the ensemble then tells of it.
+ * The ensemble starts only when all voters are reachable and none has ever belonged to an ensemble.
+ * It is therefore harmless to format the replacement disk of an existing member.
+ *
+ * @param backup the initial data: the output of the admin command `snapshot`, or the path of such a
+ * file. At least one voter needs it, and all may get the same. It becomes part of the ensemble's
+ * name.
  * @returns the name of the ensemble.
- * @throws RangeError where the store is not empty. TypeError for a backup that is none, or is damaged. What the disk says.
+ * @throws RangeError if the store is not empty, TypeError if the backup is invalid, or DiskError.
  */
 export async function formatStore(dataDir: string, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
   await checkImported(dataDir);
@@ -47,9 +50,9 @@ export async function formatStore(dataDir: string, ensembleId: string, backup?: 
 }
 
 /**
- * Returns the name of the ensemble that a directory belongs to; undefined for an empty one.
+ * Returns the name of the ensemble that a directory belongs to; undefined if it is empty.
  *
- * @throws what the disk says, also if a server uses the directory.
+ * @throws DiskError, for example if a server is using the directory.
  */
 export async function ensembleNameOf(dataDir: string): Promise<string | undefined> {
   let name = '';
@@ -59,19 +62,19 @@ export async function ensembleNameOf(dataDir: string): Promise<string | undefine
   return name === '' ? undefined : name;
 }
 
-/** The same for an empty store of any kind, which no server has recovered. */
+/** Formats any kind of store as `formatStore` does. It must not have been recovered yet. */
 export async function prepareStore(storage: Storage, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
   if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
   if (begin !== undefined) await fill(storage, begin);
-  // Last, so that a store which was not filled to its end counts for nothing.
+  // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));
   return name;
 }
 
-/** Does something with the store of a directory. Whoever comes next finds the directory free. */
+/** Opens the store of a directory, runs `work`, and waits until the lock is released. */
 export async function withStore(
   dataDir: string,
   work: (storage: LogStorage) => Promise<void>,
@@ -87,19 +90,26 @@ export async function withStore(
   }
 }
 
-/** The mark of a store that was prepared for a new ensemble. @param begins the last txn that it was given. */
+/**
+ * Returns the mark of a store prepared for a new ensemble.
+ *
+ * @param begins the last zxid of its initial data.
+ */
 export function founderMark(ensembleId: string, begins: Zxid): Mark {
   return { ensembleId, begins, isPending: true };
 }
 
-/** @throws RangeError for a store that has been in use, or was prepared before. One whose server has only waited for the others may still be prepared. */
+/**
+ * @throws RangeError if the store has been used or formatted. A store whose server has only waited
+ * for its peers counts as unused.
+ */
 function checkUnused({ acceptedEpoch, mark, snapshot, runs, damage }: StoredImage): void {
   const isFree = mark === undefined || (mark.isPending === true && mark.ensembleId === '');
   if (acceptedEpoch !== 0 || !isFree || snapshot !== undefined || runs.length > 0 || damage !== undefined)
     throw new RangeError('only an empty store can be formatted: this one has been in use');
 }
 
-/** Puts into an empty store what a server with this history would have there. */
+/** Writes a snapshot and its epochs into an empty store. */
 async function fill(storage: Storage, snapshot: Snapshot): Promise<void> {
   const epoch = epochOf(snapshot.zxid);
   await completed((done) => storage.saveAcceptedEpoch(epoch, done));
@@ -122,7 +132,10 @@ export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Co
   return { version: 0, voters: sidsOf(false), observers: sidsOf(true), ...(groups !== undefined && { groups }) };
 }
 
-/** How a server founds an ensemble. `initialize` in its directory says, as in ZooKeeper, that the directory is empty on purpose. */
+/**
+ * Returns the options for founding an ensemble. As in ZooKeeper, a file named `initialize` marks
+ * the directory as intentionally empty.
+ */
 export function foundingOf(config: ServerConfig, random: Random): FoundingOptions {
   const { autocreate, memory = false, dataDir, abandonVoters = false } = config;
   const isAlone = ensembleConfigOf(config).voters.length === 1;
@@ -135,7 +148,7 @@ export function foundingOf(config: ServerConfig, random: Random): FoundingOption
   };
 }
 
-/** Returns the servers for `/zookeeper/config`; nothing where their addresses are not known. */
+/** Returns the members for `/zookeeper/config`, if their addresses are known. */
 export function membersOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
   const { servers } = config;
   if (servers === undefined) return {};
@@ -143,7 +156,7 @@ export function membersOf(config: ServerConfig): Pick<ServerOptions, 'members'> 
   return { members: new TextEncoder().encode(text) };
 }
 
-/** The way to the peers; for a server that stands alone it leads nowhere. */
+/** Creates the transport to the peers. A standalone server gets one that opens no ports. */
 export async function transportOf(config: ServerConfig, log: Logger): Promise<Transport> {
   const { sid = 1, servers = [], transport, peerHost, peerTls, insecurePeers } = config;
   if (transport !== undefined) return transport();

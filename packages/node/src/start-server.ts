@@ -1,4 +1,7 @@
-/** Runs one server in this process, with its store and its ports (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
+/**
+ * Runs one server in this process, with its store and its ports (ZooKeeper: `ZooKeeperServerMain`,
+ * `QuorumPeerMain`).
+ */
 import { type Clock, realClock, realRandom, type Timer } from '@quorate/ports';
 import { formatZxid, InvariantError } from '@quorate/protocol';
 import {
@@ -25,7 +28,7 @@ import { channels, type Logger, silent } from './monitoring/server-log.js';
 import { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
-import { WAITING_TOLD_MS, waitingText } from './monitoring/waiting-text.js';
+import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
 import { ensembleConfigOf, foundingOf, membersOf, transportOf } from './server-parts.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 import { ServerStore } from './store/server-store.js';
@@ -34,23 +37,29 @@ import { removeInitializeFile, sizesOf } from './store/store-files.js';
 /** The status of a server. */
 export interface RunningStatus {
   readonly sid: Sid;
-  /** Undefined if it does not answer clients. */
+  /** The mode; undefined if the server is not answering clients. */
   readonly mode: Mode | undefined;
   /** The leader that this server knows; undefined if it knows none. */
   readonly leader: Sid | undefined;
   readonly epoch: number;
-  /** Whether this server takes requests. */
+  /** True if this server accepts requests. */
   readonly serving: boolean;
-  /** Why this server finds no leader, in words: which servers are missing, or have no vote. Absent if it has a leader, or has only begun to look for one. */
+  /**
+   * The reason why this server finds no leader: which servers are unreachable or cannot vote.
+   * Absent if it has a leader or has only just started looking.
+   */
   readonly waitingFor?: string;
 }
 
 const TICK_TIME_MS = 2_000;
 
 /**
- * Starts a server. Resolves when its ports are open; whether it serves by then is for the ensemble to say: `ready` waits for that.
+ * Starts a server and resolves when its ports are open. It may still be waiting for its peers then;
+ * use `ready` to wait until it serves.
  *
- * @throws TypeError for an option that breaks its rule, and for a directory with data of Apache ZooKeeper that was not imported. ListenError where a port cannot be opened.
+ * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
+ * not imported.
+ * @throws ListenError if a port cannot be opened.
  *
  * @example
  * const server = await startServer({ memory: true, client: { port: 0 } });
@@ -68,13 +77,13 @@ export async function startServer(config: ServerConfig): Promise<RunningServer> 
     return running;
   } catch (error) {
     await running?.close();
-    // It has bound its ports already, and only a server that was started gives them back.
+    // The transport has already bound its ports, and a server that never started does not stop it.
     transport.stop();
     throw error;
   }
 }
 
-/** A server, from its start to its end. */
+/** A running server. */
 export class RunningServer {
   readonly sid: Sid;
   readonly #config: ServerConfig;
@@ -96,12 +105,14 @@ export class RunningServer {
   #closed: Promise<void> | undefined;
   #failure: Error | undefined;
   #leadingSinceMs: number | undefined;
-  /** The reason for having no leader that was told last, and when that was. */
-  #told: { readonly text: string | undefined; readonly sinceMs: number } = { text: undefined, sinceMs: 0 };
+  /** The last reported reason for having no leader, and when it was reported. */
+  #reported: { readonly text: string | undefined; readonly sinceMs: number } = { text: undefined, sinceMs: 0 };
   #waitingTimer: Timer | undefined;
-  /** Resolves when the server has ended: with undefined after `close`, or with the error that has ended it. */
+  /**
+   * Resolves when the server has stopped: with undefined after `close`, or with the fatal error.
+   */
   readonly ended: Promise<Error | undefined>;
-  #end!: (error: Error | undefined) => void;
+  #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
   constructor(config: ServerConfig, transport: Transport) {
@@ -110,7 +121,7 @@ export class RunningServer {
     this.#config = config;
     this.#log = log;
     this.ended = new Promise((resolve) => {
-      this.#end = resolve;
+      this.#resolveEnded = resolve;
     });
     if (config.metrics !== undefined) this.#timings = new ServerTimings(this.#registry, this.#clock);
     this.#store = new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
@@ -189,16 +200,20 @@ export class RunningServer {
   }
 
   /**
-   * Waits until the server takes requests and, if it is a voter, has its vote. Then the next server may be stopped. A voter that has lost its store serves a moment before it
-   * has its vote back.
+   * Waits until the server accepts requests and, unless it is an observer, can vote. It is then
+   * safe to stop the next server. A voter that lost its store serves briefly before it regains its
+   * vote.
    *
-   * @throws the signal's reason; what has ended the server.
+   * @throws the signal's reason, or the error that stopped the server.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    await this.#until(() => isReady(this.#server.status, this.#config), options.signal);
+    await this.#waitUntil(() => isReady(this.#server.status, this.#config), options.signal);
   }
 
-  /** Ends the server in order. A leader first hands over to a follower, if there is one. Clients see the end of their connections. */
+  /**
+   * Stops the server gracefully and closes its client connections. A leader first hands over to a
+   * follower, if it has one.
+   */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
@@ -213,7 +228,7 @@ export class RunningServer {
     if (this.#failure === undefined) await this.#handOver();
     const listeners = this.#listeners;
     const gone = Promise.all(listeners.map((listener) => listener.stopListening()));
-    // Answers that were given still reach the clients, and then each connection ends.
+    // Each connection sends its pending replies and then closes.
     this.#server.stop();
     const linger = this.#clock.setTimer(GOODBYE_MS, () => {
       for (const listener of listeners) void listener.close();
@@ -224,15 +239,18 @@ export class RunningServer {
     await Promise.all([this.#admin?.close(), this.#metrics?.close()]);
     this.#audit([{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');
-    this.#look();
-    this.#end(this.#failure);
+    this.#checkWaiters();
+    this.#resolveEnded(this.#failure);
   }
 
   get #listeners(): readonly Listener[] {
     return [this.#client, this.#secureClient, this.#webSocket].filter((listener) => listener !== undefined);
   }
 
-  /** Hands the leadership over, if there is a server to take it. Gives up if that one is gone too, or takes too long: the others elect a leader then. */
+  /**
+   * Hands leadership to a follower, if there is one. Gives up if the follower fails or is too slow;
+   * the remaining servers then hold an election.
+   */
   async #handOver(): Promise<void> {
     const { epoch } = this.#server.status;
     if (!this.#server.handOver()) return;
@@ -244,7 +262,7 @@ export class RunningServer {
       const { status } = this.#server;
       return status.state === 'LOOKING' || (status.epoch > epoch && status.serving);
     };
-    await this.#until(isOver, timeout.signal).catch(() => {});
+    await this.#waitUntil(isOver, timeout.signal).catch(() => {});
     if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'nobody has taken the leadership over');
     timer.cancel();
   }
@@ -278,7 +296,10 @@ export class RunningServer {
     };
   }
 
-  /** Decided at the start: a subscriber that comes later hears nothing of this server unless `audit` is true. */
+  /**
+   * True if writes are audited. It is read only at startup, so a later subscriber receives this
+   * server's writes only if `audit` is set.
+   */
   get #isAudited(): boolean {
     return this.#config.audit === true || channels.audit.hasSubscribers;
   }
@@ -295,12 +316,12 @@ export class RunningServer {
     this.#log.info(status, 'status');
     this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;
     if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
-    this.#look();
+    this.#checkWaiters();
     if (this.#server.status.votes) removeInitializeFile(this.#config);
     else this.#checkVote();
   }
 
-  /** Logs why there is no leader: at each change, and every `WAITING_TOLD_MS`. */
+  /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */
   #watchWaiting(): void {
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
     this.#waitingTimer = this.#clock.setTimer(tickTimeMs, () => {
@@ -308,14 +329,14 @@ export class RunningServer {
       const { status } = this;
       const { waitingFor: text } = status;
       const nowMs = this.#clock.now();
-      if (text === this.#told.text && (text === undefined || nowMs - this.#told.sinceMs < WAITING_TOLD_MS)) return;
-      this.#told = { text, sinceMs: nowMs };
+      if (text === this.#reported.text && (text === undefined || nowMs - this.#reported.sinceMs < WAITING_REPEAT_MS)) return;
+      this.#reported = { text, sinceMs: nowMs };
       if (text !== undefined) this.#log.warn({ sid: this.sid }, `no leader: ${text}`);
       if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
     });
   }
 
-  /** Ends a server that stands alone and has no vote: no other server could ever give it one. */
+  /** Stops a standalone server that has no vote, because no other server could ever give it one. */
   #checkVote(): void {
     const { found } = this.#store;
     if (found === undefined || ensembleConfigOf(this.#config).voters.length > 1) return;
@@ -336,35 +357,35 @@ export class RunningServer {
       error.message +=
         '. Name them in its zoo.cfg; only if they are lost for ever, go on without them by abandonVoters, or --abandon-voters';
     const { dataDir } = this.#config;
-    // A txn of the log may be the cause, and then every start ends here.
+    // If a txn in the log is the cause, every restart will fail here too.
     if (error instanceof InvariantError && dataDir !== undefined) error.message += `: quorate doctor ${dataDir} says what to do`;
     this.#failure = error;
     this.#log.error({ sid: this.sid, err: error }, 'the server has failed');
     if (channels.failure.hasSubscribers) channels.failure.publish({ sid: this.sid, error });
-    this.#look();
+    this.#checkWaiters();
     void this.close();
   }
 
-  #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+  #waitUntil(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const settle = (end: () => void): void => {
-        this.#waiting.delete(look);
+        this.#waiting.delete(check);
         signal?.removeEventListener('abort', abort);
         end();
       };
       const abort = (): void => settle(() => reject(signal?.reason));
-      const look = (): void => {
+      const check = (): void => {
         if (this.#failure !== undefined) settle(() => reject(this.#failure));
         else if (condition()) settle(resolve);
       };
-      this.#waiting.add(look);
+      this.#waiting.add(check);
       signal?.addEventListener('abort', abort);
-      look();
+      check();
     });
   }
 
-  #look(): void {
-    for (const look of [...this.#waiting]) look();
+  #checkWaiters(): void {
+    for (const check of [...this.#waiting]) check();
   }
 }

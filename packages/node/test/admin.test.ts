@@ -1,4 +1,4 @@
-/** The admin port, the metrics, the audit log; and that no secret gets into any of them. */
+/** The admin port, the metrics and the audit log. None of them may leak a secret. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ async function started(config: Partial<ServerConfig> = {}): Promise<RunningServe
   return server;
 }
 
-/** With a session that no pause of the machine ends. */
+/** Connects with a session long enough to survive a stalled machine. */
 async function connected(server: RunningServer) {
   const client = await connect(server.clientAddress as string, { sessionTimeoutMs: 30_000 });
   closers.push(() => client.close());
@@ -71,7 +71,7 @@ const READ = [
 const CHANGE = ['connection_stat_reset', 'stat_reset'];
 
 describe('the admin port', () => {
-  test('answers what reveals nothing to everybody, and nothing else (CVE-2025-58457)', async () => {
+  test('answers only harmless commands by default (CVE-2025-58457)', async () => {
     const server = await started();
     for (const name of OPEN) expect(await command(server, name)).toMatchObject({ status: 200, body: { command: name, error: null } });
     for (const name of [...READ, 'snapshot', ...CHANGE]) {
@@ -83,7 +83,7 @@ describe('the admin port', () => {
     }
   });
 
-  test('believes no header about who is there (CVE-2024-51504)', async () => {
+  test('ignores headers that claim an identity (CVE-2024-51504)', async () => {
     const server = await started();
     const headers = {
       'x-forwarded-for': '127.0.0.1',
@@ -94,7 +94,7 @@ describe('the admin port', () => {
     expect((await command(server, 'dump', { headers })).status).toBe(403);
   });
 
-  test('answers all of it where it is opened; changes by POST alone', async () => {
+  test('answers every command if unrestricted, and requires POST for changes', async () => {
     const server = await started({ admin: { port: 0, unrestricted: true } });
     for (const name of READ) expect(await command(server, name)).toMatchObject({ status: 200, body: { command: name, error: null } });
     for (const name of CHANGE) {
@@ -103,7 +103,7 @@ describe('the admin port', () => {
     }
   });
 
-  test('tells by ZooKeeper’s names', async () => {
+  test('uses ZooKeeper’s field names', async () => {
     const server = await started({ admin: { port: 0, unrestricted: true } });
     const client = await connected(server);
     await client.create('/a', 'x');
@@ -150,7 +150,7 @@ describe('the admin port', () => {
     expect(await seen('server_stats')).toMatchObject({ server_stats: { packets_received: 0 } });
   });
 
-  test('tells of its ensemble, who votes and where this server stands, as Apache 3.8.0 does', async () => {
+  test('reports the voters and its own state as Apache 3.8.0 does', async () => {
     const { MemoryNetwork, realClock } = await import('quorate');
     const servers = [1, 2].map((sid) => ({ sid, host: '10.0.0.1', quorumPort: 2_000 + sid, electionPort: 3_000 + sid }));
     const network = new MemoryNetwork({ clock: realClock });
@@ -193,7 +193,7 @@ describe('the admin port', () => {
     });
   });
 
-  test('lists its commands; what there is not is not found', async () => {
+  test('lists its commands, and answers 404 to unknown ones', async () => {
     const server = await started();
     const { text, type } = await get(server, '/commands');
     expect(type).toBe('text/html');
@@ -202,7 +202,7 @@ describe('the admin port', () => {
     expect((await get(server, '/')).status).toBe(404);
   });
 
-  test('says whether the process lives, and whether it serves', async () => {
+  test('reports liveness and readiness', async () => {
     const { MemoryNetwork, realClock } = await import('quorate');
     const servers = [1, 2].map((sid) => ({ sid, host: '127.0.0.1', quorumPort: 1, electionPort: 1 }));
     const transport = () => new MemoryNetwork({ clock: realClock }).transport(1);
@@ -226,7 +226,7 @@ test('commands have ZooKeeper’s short names, too', async () => {
   expect((await command(server, 'cons')).status).toBe(403);
 });
 
-test('Prometheus gets what takes a server time, and how often', async () => {
+test('Prometheus gets timings and their counts', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'quorate-metrics-'));
   closers.push(() => rm(dataDir, { recursive: true, force: true }));
   await formatStore(dataDir, 'metrics');
@@ -234,7 +234,7 @@ test('Prometheus gets what takes a server time, and how often', async () => {
   const client = await connected(server);
   for (let i = 0; i < 10; i++) await client.create(`/n${i}`);
   await client.exists('/n1');
-  // The session, perhaps a second one where the machine is slow, and the znodes one after the other.
+  // One txn per znode and one for the session. A slow machine may need a second session.
   const { last_processed_zxid: last } = (await command(server, 'server_stats')).body.server_stats as { last_processed_zxid: number };
   const txns = last % 2 ** 32;
   expect(txns).toBeGreaterThan(10);
@@ -244,7 +244,7 @@ test('Prometheus gets what takes a server time, and how often', async () => {
   expect(values).toMatchObject({
     proposal_count: txns,
     commit_count: txns,
-    // By runs, and the sessions of a slow machine may be in one.
+    // This counts runs, and on a slow machine two sessions may share a run.
     quorum_ack_latency_count: expect.toSatisfy((runs: number) => runs > 10 && runs <= txns),
     quorum_ack_latency_sum: above(0),
     'quorum_ack_latency{quantile="0.99"}': above(0),
@@ -260,7 +260,7 @@ test('Prometheus gets what takes a server time, and how often', async () => {
   });
 });
 
-test('the last snapshot is told, also after a restart; without one as ZooKeeper tells it', async () => {
+test('last_snapshot is −1 at first, then names the snapshot, also after a restart', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'quorate-snapshot-'));
   closers.push(() => rm(dataDir, { recursive: true, force: true }));
   await formatStore(dataDir, 'snapshots');
@@ -313,7 +313,7 @@ test('Prometheus gets the numbers of mntr', async () => {
 });
 
 describe('the audit log', () => {
-  test('has an entry for each change, with whose it was, and none for a read', async () => {
+  test('records every change with its client, and no reads', async () => {
     const entries: object[] = [];
     const log = { info: (fields: object) => 'audit' in fields && entries.push(fields.audit as object), warn() {}, error() {} };
     const server = await started({ audit: true, log });
@@ -380,7 +380,7 @@ test('no secret gets into a log, a metric, a word, the admin port or an error (C
   const password = Buffer.from(client.session.password);
   const secrets = ['CANARY', hash, password.toString('hex'), password.toString('base64')];
   expect(secrets.filter((secret) => seen.some((text) => text.includes(secret)))).toEqual([]);
-  // The net would have caught something.
+  // Prove that the search had real output to look at.
   expect(seen.some((text) => text.includes('alice'))).toBe(true);
   expect(seen.length).toBeGreaterThan(30);
 });

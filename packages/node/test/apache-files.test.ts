@@ -1,4 +1,7 @@
-/** Data directories that Apache ZooKeeper 3.8.0 has written (checks/clients/apache-content.ts says what), in order and damaged; and stores of ours made from them. */
+/**
+ * Intact and damaged data directories written by Apache ZooKeeper 3.8.0, and stores imported from
+ * them. checks/clients/apache-content.ts describes their content.
+ */
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,14 +51,14 @@ function empty(): string {
   return folder;
 }
 
-/** The fixture, to be damaged. */
+/** Copies the fixture, so that a test can damage it. */
 function copy(): { readonly directory: string; file(name: string): string } {
   const directory = empty();
   cpSync(join(FIXTURE, 'version-2'), join(directory, 'version-2'), { recursive: true });
   return { directory, file: (name) => join(directory, 'version-2', name) };
 }
 
-/** Where the first record of a segment stands. */
+/** The offset of the first record in a segment. */
 const RECORDS_AT = 12_288;
 
 function flip(file: string, at: number): void {
@@ -64,7 +67,7 @@ function flip(file: string, at: number): void {
   writeFileSync(file, bytes);
 }
 
-/** What a directory comes to, or what is said of it. */
+/** Reads a directory and returns a summary or the error. */
 async function outcome(
   options: ApacheDirectoryOptions,
 ): Promise<{ lastZxid?: number; digest?: string; spared?: number; torn?: number; error?: ApacheFileError }> {
@@ -85,8 +88,8 @@ test('Adler-32 is that of RFC 1950', () => {
   expect(adler32(new Uint8Array(100_000).fill(255))).toBe(0x149a_302c);
 });
 
-describe("a data directory of Apache's", () => {
-  test('comes to the tree whose digests it has', async () => {
+describe('an Apache data directory', () => {
+  test('yields a tree that matches its digests', async () => {
     const { database, digests, snapshotZxid, acceptedEpoch, currentEpoch } = await readApacheDirectory({ directory: FIXTURE });
     const { tree, sessions } = database;
     expect([database.lastZxid, snapshotZxid, acceptedEpoch, currentEpoch]).toEqual([LAST, 0x20, 0, 0]);
@@ -136,7 +139,7 @@ describe("a data directory of Apache's", () => {
     expect((await outcome({ directory })).error).toMatchObject({ code: 'UNSUPPORTED', file: file('snapshot.20.snappy') });
   });
 
-  test('goes back to an older snapshot where any bit of the newest is another', async () => {
+  test('falls back to an older snapshot if a bit of the newest is flipped', async () => {
     const { directory, file } = copy();
     const { length } = readFileSync(file('snapshot.20'));
     for (let at = 0; at < length; at += 31) {
@@ -160,22 +163,22 @@ describe("a data directory of Apache's", () => {
     expect(last).toBe(0x21);
   });
 
-  test('is never taken for whole where any bit of a log is another', async () => {
+  test('never counts as intact if a bit of a log is flipped', async () => {
     const { directory, file } = copy();
     const { last, end } = recordsOf(readFileSync(file('log.22')));
     for (let at = 0; at < end; at += 3) {
-      // The number of the database, which nobody looks at.
+      // Skip the unused database id.
       if (at >= 8 && at < 16) continue;
       flip(file('log.22'), at);
       const { error, lastZxid, torn } = await outcome({ directory });
       flip(file('log.22'), at);
       if (error !== undefined) expect(error, `byte ${at}`).toMatchObject({ file: file('log.22') });
-      // The last record alone may be taken for one that was not written to its end.
+      // Only the last record may be mistaken for a torn write.
       else expect([lastZxid, torn, at >= last], `byte ${at}`).toEqual([LAST - 1, 1, true]);
     }
   });
 
-  test('has a hole where a log is missing', async () => {
+  test('is damaged if a log is missing', async () => {
     const { directory, file } = copy();
     rmSync(file('log.f'));
     expect((await outcome({ directory })).error).toMatchObject({
@@ -187,7 +190,7 @@ describe("a data directory of Apache's", () => {
     expect((await outcome({ directory })).error).toMatchObject({ code: 'DAMAGED', reason: expect.stringMatching(/^there was a txn 0x/) });
   });
 
-  test('is refused where its tree has another digest, unless that is said to be right', async () => {
+  test('is rejected on a digest mismatch, unless ignoreDigest is set', async () => {
     const { directory, file } = copy();
     const log = readFileSync(file('log.22'));
     const at = log.lastIndexOf('last');
@@ -204,20 +207,20 @@ describe("a data directory of Apache's", () => {
     expect(await outcome({ directory, ignoreDigest: true })).toMatchObject({ lastZxid: LAST });
   });
 
-  test('goes back from a broken snapshot of the first moment of an epoch, which names no txn', async () => {
+  test('falls back from a broken snapshot at counter 0 of an epoch', async () => {
     const { directory, file } = copy();
     writeFileSync(file('snapshot.100000000'), readFileSync(file('snapshot.20')).subarray(0, 100));
     expect(await outcome({ directory })).toMatchObject({ ...ALL, spared: 1 });
   });
 
-  test('without any log is worth a question', async () => {
+  test('without logs is rejected, unless the log directory is given', async () => {
     const { directory, file } = copy();
     for (const name of ['log.1', 'log.f', 'log.22', 'snapshot.20', 'snapshot.e']) rmSync(file(name));
     expect((await outcome({ directory })).error).toMatchObject({ code: 'NOT_FOUND', reason: expect.stringContaining('dataLogDir') });
     expect(await outcome({ directory, logDirectory: directory })).toMatchObject({ lastZxid: 0 });
   });
 
-  test('has sessions that end without a list, and ids that Java has written as surrogates', async () => {
+  test('may have closeSession txns without paths, and ids with Java surrogates', async () => {
     const { directory, file } = copy();
     const { database } = await readApacheDirectory({ directory });
     const session = database.tree.ephemeralOwner(database.tree.find('/session') as NodeHandle);
@@ -248,7 +251,7 @@ describe("a data directory of Apache's", () => {
   });
 });
 
-/** Where the last record of a log begins, and where it ends. */
+/** Returns the start and end offsets of the last record of a log. */
 function recordsOf(log: Buffer): { readonly last: number; readonly end: number } {
   let [last, end] = [0, 16];
   while (log.readInt32BE(end + 8) > 0) {
@@ -262,7 +265,7 @@ function record(zxid: number, txn: Txn, clientId = 1n): Buffer {
   return Buffer.from(encodeTxn({ clientId, cxid: 1, zxid: zxid as Zxid, time: 1, type: txn.type }, txn));
 }
 
-/** Writes a record behind the last one of a log. */
+/** Appends a record to a log. */
 function append(file: string, bytes: Buffer): void {
   const log = readFileSync(file);
   const head = Buffer.alloc(12);
@@ -271,7 +274,7 @@ function append(file: string, bytes: Buffer): void {
   writeFileSync(file, Buffer.concat([log.subarray(0, recordsOf(log).end), head, bytes, Buffer.from('B'), Buffer.alloc(64)]));
 }
 
-/** Gives the last record of a log the checksum of its bytes. */
+/** Recomputes the checksum of the last record of a log. */
 function reseal(log: Buffer): void {
   const { last, end } = recordsOf(log);
   log.writeUInt32BE(adler32(log.subarray(last + 12, end - 1)), last + 4);
@@ -287,7 +290,7 @@ function storeOn(disk: FileDisk): LogStorage {
   return new LogStorage({ disk, clock: realClock, segmentBytes: 64 * 1024 });
 }
 
-/** Once it is closed, nobody writes to the directory any more. */
+/** Starts a server whose `close` also waits until the directory is released. */
 async function serve(dataDir: string): Promise<Pick<RunningServer, 'clientAddress' | 'close'>> {
   const disk = FileDisk.open(dataDir);
   const server = await startServer({ storage: () => storeOn(disk), tickTimeMs: 50, client: { port: 0 } });
@@ -300,7 +303,7 @@ async function serve(dataDir: string): Promise<Pick<RunningServer, 'clientAddres
 }
 
 describe('an import', () => {
-  test('is the store of a voter, with all that the directory comes to', async () => {
+  test('creates a voter’s store with the full state', async () => {
     const { database } = await readApacheDirectory({ directory: FIXTURE });
     const { image, damage, spared } = await inspectStore(await imported());
     expect([damage, spared]).toEqual([undefined, []]);
@@ -321,7 +324,7 @@ describe('an import', () => {
     expect([tree.dataLength(config), tree.version(config), lastZxid]).toEqual([0, 5, LAST + 1]);
   });
 
-  test('is served, and goes on', async () => {
+  test('can be served and written to', async () => {
     const dataDir = await imported();
     const server = await serve(dataDir);
     const client = await connect(server.clientAddress as string);
@@ -337,7 +340,7 @@ describe('an import', () => {
     });
   });
 
-  test('tells how far it is', async () => {
+  test('reports progress', async () => {
     const seen: string[] = [];
     const onProgress = ({ step, done, total }: { step: string; done: number; total: number | undefined }): void => {
       seen.push(`${step} ${done} of ${total}`);
@@ -348,7 +351,7 @@ describe('an import', () => {
     expect(seen.at(-1)).toMatch(/^write \d{4} of undefined$/);
   });
 
-  test('goes into an empty folder alone, and under a name', async () => {
+  test('needs an empty directory and a name', async () => {
     const dataDir = await imported();
     const again = { directory: FIXTURE, dataDir, ensembleId: 'test' };
     await expect(importApache(again)).rejects.toThrow(RangeError);
@@ -356,7 +359,7 @@ describe('an import', () => {
     await expect(importApache({ ...again, dataDir: empty(), ensembleId: '' })).rejects.toThrow('an ensemble has a name');
   });
 
-  test('and an export take no notice of what makes a volume, nor of myid', async () => {
+  test('and an export ignore lost+found, myid and hidden files', async () => {
     const [dataDir, directory] = [empty(), empty()];
     for (const folder of [dataDir, directory]) {
       mkdirSync(join(folder, 'lost+found'));
@@ -368,7 +371,7 @@ describe('an import', () => {
     expect(await exportApache({ dataDir, directory })).toMatchObject({ lastZxid: LAST });
   });
 
-  test('of what is damaged leaves the folder as it is', async () => {
+  test('of damaged data writes nothing', async () => {
     const { directory, file } = copy();
     flip(file('log.22'), 40);
     const dataDir = empty();
@@ -378,7 +381,7 @@ describe('an import', () => {
 });
 
 describe('an export', () => {
-  test('comes back as it was', async () => {
+  test('reads back as the same state', async () => {
     const dataDir = await imported();
     const [before, directory] = [contentOf(dataDir), join(empty(), 'new')];
     expect(await exportApache({ dataDir, directory })).toMatchObject({ lastZxid: LAST, znodes: 28, sessions: 1 });
@@ -416,7 +419,7 @@ describe('an export', () => {
     await expect(exportApache({ dataDir, directory })).rejects.toThrow('is not empty, it has version-2');
   });
 
-  test('is not made of nothing, nor of what is damaged', async () => {
+  test('rejects an empty or damaged store', async () => {
     const [dataDir, directory] = [empty(), empty()];
     await expect(exportApache({ dataDir, directory })).rejects.toThrow('has nothing to export');
     await expect(exportApache({ dataDir: join(root, 'nowhere'), directory })).rejects.toMatchObject({ code: 'ENOENT' });
@@ -430,7 +433,7 @@ describe('an export', () => {
   });
 });
 
-/** The names in a folder, and what the bytes come to. */
+/** Returns the name and hash of each file in a directory. */
 function contentOf(folder: string): readonly (readonly [string, string])[] {
   const names = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
   return names.map(({ name }) => [
@@ -442,7 +445,7 @@ function contentOf(folder: string): readonly (readonly [string, string])[] {
 }
 
 describe('an examination', () => {
-  /** A store with one snapshot and a segment that was not closed. */
+  /** Creates a store with one snapshot and an open segment. */
   async function served(): Promise<{ readonly directory: string; readonly segment: string }> {
     const directory = await imported();
     const server = await serve(directory);
@@ -451,7 +454,7 @@ describe('an examination', () => {
     await client.close();
     await server.close();
     const segments = readdirSync(directory).filter((name) => name.startsWith('segment'));
-    // Another may have been made ahead.
+    // A second segment may have been preallocated.
     const used = segments.find((name) => readFileSync(join(directory, name)).some((byte) => byte !== 0)) as string;
     return { directory, segment: join(directory, used) };
   }
@@ -463,7 +466,7 @@ describe('an examination', () => {
     return { verdict, files: findings.map(({ file }) => file) };
   }
 
-  test('tells what a crash leaves from what is damaged', async () => {
+  test('distinguishes a torn write from damage', async () => {
     const { directory, segment } = await served();
     expect(await verdictOf(directory)).toEqual({ verdict: 'OK', files: [] });
     const whole = readFileSync(segment);
@@ -479,7 +482,7 @@ describe('an examination', () => {
     expect(await verdictOf(directory)).toEqual({ verdict: 'DAMAGED', files: [segment] });
   });
 
-  test('tells what is not needed', async () => {
+  test('distinguishes redundant files from required ones', async () => {
     const { directory } = await served();
     for (const copyOfIt of ['manifest-a', 'manifest-b']) flip(join(directory, copyOfIt), 20);
     expect(await verdictOf(directory)).toEqual({ verdict: 'DAMAGED', files: [join(directory, 'manifest-a')] });
@@ -493,7 +496,7 @@ describe('an examination', () => {
     expect(await examineDataDirectory({ directory: apache.directory })).toMatchObject({ verdict: 'DAMAGED', state: undefined });
   });
 
-  test('is of a data directory that nobody uses', async () => {
+  test('needs a data directory that is not in use', async () => {
     await expect(examineDataDirectory({ directory: empty() })).rejects.toThrow('is no data directory');
     await expect(examineDataDirectory({ directory: join(root, 'nowhere') })).rejects.toMatchObject({ code: 'ENOENT' });
     const directory = await imported();
@@ -504,13 +507,14 @@ describe('an examination', () => {
   });
 });
 
-test('a store that has followed a leader of Apache’s comes to the state of its server', () => {
+test('a store that followed an Apache leader yields the state of its server', () => {
   const txnOf = (counter: number, txn: Txn): Uint8Array =>
     markApacheTxn(encodeTxn({ clientId: 7n, cxid: 0, zxid: (2 ** 32 + counter) as Zxid, time: 0, type: txn.type }, txn));
   const create = (path: string, ephemeral: boolean): Txn => ({
     ...({ type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral, parentCVersion: 1 } as const),
   });
-  // Apache's leader may leave out the ephemerals of a session that ends, and its servers pass over what they cannot apply.
+  // An Apache leader may omit the ephemerals of a closed session, and its servers skip txns that
+  // they cannot apply.
   const payloads = [
     txnOf(1, { type: OpCode.createSession, timeOut: 1_000 }),
     txnOf(2, create('/e', true)),

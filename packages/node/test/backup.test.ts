@@ -1,4 +1,4 @@
-/** A backup under load is exact at its zxid, and an ensemble that is founded on it begins there. */
+/** A backup taken under load is exact at its zxid, and a restored ensemble starts from there. */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { mkdtemp, rm, truncate, writeFile } from 'node:fs/promises';
@@ -54,14 +54,15 @@ async function digestOf(server: RunningServer): Promise<{ readonly zxid: number;
 }
 
 describe('a backup', () => {
-  test('under writes is of one moment, and three servers that are founded on it have that and nothing else', async () => {
+  test('taken during writes is consistent, and restores three servers to exactly that state', async () => {
     const server = await started({ memory: true });
     const client = await connected(server);
     await client.create('/counters', '');
     const names = Array.from({ length: 200 }, (_, i) => `/counters/${i}`);
     await Promise.all(names.map((name) => client.create(name, new Uint8Array(5_000))));
     await client.create('/mine', 'session', { mode: CreateMode.EPHEMERAL });
-    // Each write raises one counter, in turn: of one moment are only those states in which the counters are as the number of writes says.
+    // The writes go round the counters. In a consistent state, the first few counters are exactly
+    // one ahead of the rest.
     let isOver = false;
     const writing = (async () => {
       for (let i = 0; !isOver; i++) await client.setData(names[i % names.length] as string, new Uint8Array(5_000));
@@ -84,7 +85,7 @@ describe('a backup', () => {
     }
     const other = await connected(restored[0] as RunningServer);
     expect(await other.exists('/later')).toBeUndefined();
-    // The session of the backup is there, and goes as any whose client is silent.
+    // The backup includes the session, which will expire like any other.
     expect((await other.getData('/mine')).stat.ephemeralOwner).toBe(client.session?.id);
     const { children } = await other.getChildren('/counters');
     const versions = await Promise.all(children.map(async (name) => (await other.exists(`/counters/${name}`))?.version ?? -1));
@@ -98,7 +99,7 @@ describe('a backup', () => {
     expect(Math.min(...digests.map((digest) => digest.zxid))).toBeGreaterThan(zxid);
   });
 
-  test('has the digest of its moment: a server that stands alone and is founded on it answers with it', async () => {
+  test('restores a standalone server to the same digest', async () => {
     const server = await started({ memory: true });
     const client = await connected(server);
     await client.create('/a', 'x');
@@ -113,7 +114,7 @@ describe('a backup', () => {
     expect(await digestOf(again)).toEqual(before);
   });
 
-  test('that is cut short, damaged or of something else founds nothing', async () => {
+  test('is rejected if it is truncated, damaged or not a backup', async () => {
     const bytes = Buffer.concat([...writeBackup(0x100000007 as never, [new Uint8Array(1_000).fill(7), Uint8Array.of(1)])]);
     expect(readBackup(bytes)).toMatchObject({ zxid: 0x100000007, pieces: [new Uint8Array(1_000).fill(7), Uint8Array.of(1)] });
     for (let length = 0; length < bytes.length; length++) expect(() => readBackup(bytes.subarray(0, length))).toThrow(TypeError);
@@ -136,7 +137,7 @@ describe('a backup', () => {
     await expect(formatStore(dataDir, 'shop', bytes)).rejects.toThrow('has been in use');
   });
 
-  test('is read from its file a part at a time, so that it may be longer than Node reads at once', async () => {
+  test('is read in pieces, so it may exceed Node’s limit for one read', async () => {
     const pieces = Array.from({ length: 50 }, (_, i) => new Uint8Array(64 * 1024).fill(i));
     const bytes = Buffer.concat([...writeBackup(7 as never, pieces)]);
     const file = join(await directory(), 'backup');
@@ -155,7 +156,7 @@ describe('a backup', () => {
     expect(() => readBackup(file)).toThrow('cut short');
   });
 
-  test('of another moment makes another ensemble, whose servers do not follow one another', async () => {
+  test('at a different zxid gives the ensemble a different name', async () => {
     const [one, two] = [5, 6].map((zxid) => Buffer.concat([...writeBackup(zxid as never, [Uint8Array.of(1)])])) as [Buffer, Buffer];
     const names = await Promise.all([one, one, two].map(async (bytes) => formatStore(await directory(), 'shop', bytes)));
     expect(names[0]).toMatch(/^shop@0x5-[0-9a-f]{8}$/);
@@ -163,7 +164,7 @@ describe('a backup', () => {
     expect(names[2]).not.toBe(names[0]);
   });
 
-  test('whose reader goes away harms nobody', async () => {
+  test('whose reader disconnects does not affect the server', async () => {
     const server = await started({ memory: true });
     const client = await connected(server);
     for (let i = 0; i < 20; i++) await client.create(`/n${i}`, new Uint8Array(900_000));
@@ -176,7 +177,7 @@ describe('a backup', () => {
     expect((await backupOf(server)).bytes.length).toBeGreaterThan(20 * 900_000);
   });
 
-  test('is asked for by GET alone', async () => {
+  test('requires GET', async () => {
     const server = await started({ memory: true });
     await server.ready();
     for (const method of ['POST', 'HEAD'])

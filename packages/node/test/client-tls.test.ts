@@ -1,4 +1,4 @@
-/** Clients that speak TLS, and who they are by their certificates. */
+/** TLS clients, and the identities that their certificates prove. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -47,7 +47,7 @@ async function served(tls: Partial<ClientTls> = {}): Promise<Listener> {
   return listener;
 }
 
-/** Who the client is, by the server; undefined where it is not let in. */
+/** Connects with a certificate, and returns the ids that the server reports. */
 async function idsOf(listener: Listener, certificate: Partial<Signed>): Promise<readonly string[] | undefined> {
   const client = await connect(listener.address, { tls: { ca: ca.cert, ...certificate }, signal: AbortSignal.timeout(1_000) }).catch(
     () => undefined,
@@ -58,7 +58,7 @@ async function idsOf(listener: Listener, certificate: Partial<Signed>): Promise<
 }
 
 describe('a port for TLS', () => {
-  test('takes a client with a certificate of those who sign for clients, which is then its id', async () => {
+  test('accepts a trusted certificate, and uses its subject as an id', async () => {
     const listener = await served();
     expect(await idsOf(listener, alice)).toEqual(['ip:127.0.0.1', 'x509:CN=alice,O=Example,C=DE']);
   });
@@ -73,13 +73,13 @@ describe('a port for TLS', () => {
   test.each<[NonNullable<ClientTls['clientCertificates']>, readonly (readonly string[] | undefined)[]]>([
     ['OPTIONAL', [['ip:127.0.0.1', 'x509:CN=alice,O=Example,C=DE'], ['ip:127.0.0.1']]],
     ['NONE', [['ip:127.0.0.1'], ['ip:127.0.0.1']]],
-  ])('where certificates are %s', async (clientCertificates, expected) => {
+  ])('with clientCertificates %s', async (clientCertificates, expected) => {
     const listener = await served({ clientCertificates });
     expect([await idsOf(listener, alice), await idsOf(listener, {})]).toEqual(expected);
     expect(await idsOf(listener, mallory)).toEqual(clientCertificates === 'NONE' ? ['ip:127.0.0.1'] : undefined);
   });
 
-  test('does not take what is not TLS, nor wait for it for long', async () => {
+  test('closes plain and silent connections', async () => {
     const listener = await served();
     expect(await ask(listener.address, 'ruok')).not.toContain('imok');
     expect(await ask(listener.address, '')).toBe('');
@@ -94,7 +94,7 @@ describe('a port for TLS', () => {
   });
 });
 
-describe('one port for both', () => {
+describe('a port for both TLS and plain clients', () => {
   test('tells them apart by the first byte', async () => {
     const listener = await served({ alsoPlain: true });
     expect(await idsOf(listener, alice)).toContain('x509:CN=alice,O=Example,C=DE');
@@ -102,13 +102,13 @@ describe('one port for both', () => {
     const plain = await connect(listener.address);
     closers.push(() => plain.close());
     expect(await plain.whoAmI()).toEqual([{ scheme: 'ip', id: '127.0.0.1' }]);
-    // Somebody who says nothing does not keep his place.
+    // A silent connection is closed.
     expect(await ask(listener.address, '')).toBe('');
   });
 });
 
 describe('a client', () => {
-  test('gives up on servers whose certificates can never fit, and says why', async () => {
+  test('gives up if every server certificate is invalid, and says why', async () => {
     const listener = await served({ clientCertificates: 'NONE' });
     const elsewhere = await served({ ...ca.sign('/CN=127.0.0.1', 'subjectAltName=IP:10.0.0.1'), clientCertificates: 'NONE' });
     await expect(connect(listener.address, { tls: { ca: stranger.cert } })).rejects.toMatchObject({
@@ -122,7 +122,7 @@ describe('a client', () => {
     await expect(openEnsemble(elsewhere.address, { tls: { ca: ca.cert } }).then((place) => place.connect())).rejects.toThrow(
       'does not name its host',
     );
-    // Another server may be as it should.
+    // One valid server is enough.
     closers.push(await closerOf(connect(`${elsewhere.address},${listener.address}`, { tls: { ca: ca.cert } })));
   });
 
@@ -155,14 +155,14 @@ test('certificates are read again when their files change, at both ends', async 
   expect(await idsOf(listener, tls)).toContain('x509:CN=alice,O=Example,C=DE');
   write('client', ca.sign('/CN=bob'));
   expect(await idsOf(listener, tls)).toContain('x509:CN=bob');
-  // What cannot be used leaves the one before in use.
+  // An invalid file leaves the previous certificate in use.
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   writeFileSync(files.cert, 'half of a cer');
   expect(await idsOf(listener, tls)).toContain('x509:CN=bob');
   expect(warned).toHaveBeenCalledWith(expect.stringContaining('a changed key or certificate cannot be used'));
 });
 
-test('an ACL names a certificate, by its subject or as whoever has created the znode', async () => {
+test('an ACL can name a certificate by its subject, or through the scheme auth', async () => {
   const listener = await served({ clientCertificates: 'OPTIONAL' });
   const tls = { ca: ca.cert };
   const owner = await connect(listener.address, { tls: { ...tls, ...alice }, signal: AbortSignal.timeout(5_000) });
@@ -196,7 +196,7 @@ test.each([
   expect(subjectName(der)).toBe(ca.subjectOf(cert));
 });
 
-// Where OpenSSL writes it in another way, as Java's X500Principal.getName has written it.
+// OpenSSL formats these differently. The expected values come from Java's X500Principal.getName.
 test.each([
   ['/CN=x/emailAddress=a@b.c', '1.2.840.113549.1.9.1=#16056140622e63,CN=x'],
   ['/CN=one+OU=two/O=three', 'O=three,CN=one+OU=two'],

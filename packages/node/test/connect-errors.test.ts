@@ -1,4 +1,4 @@
-/** A wrong address is told within a default time, with the reason. */
+/** Connecting to a wrong address fails within the default timeout, and the error says why. */
 import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
 import { isZooKeeperError } from '@quorate/protocol';
@@ -14,7 +14,7 @@ async function listening(server: Server): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** The address of a server that has stopped. */
+/** Returns the address of a server that has stopped. */
 async function stopped(): Promise<string> {
   const server = createTcpServer();
   const address = await listening(server);
@@ -37,7 +37,7 @@ test.concurrent.each([
   expect(error).toMatchObject({ message: expect.stringMatching(reason), cause: expect.any(Error) });
 });
 
-test('a signal that ends the attempt keeps its reason, which says why there was no connection', async () => {
+test('an aborted attempt throws the signal’s reason, with the connection error as its cause', async () => {
   const signal = AbortSignal.timeout(3000);
   const error = await connect(await stopped(), { signal }).catch((failure: Error) => failure);
   expect(error).toBe(signal.reason);

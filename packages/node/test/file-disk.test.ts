@@ -1,4 +1,4 @@
-/** The contract suites over a real directory, and what only a real process can show. */
+/** The contract suites on a real directory, and locking between real processes. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -27,7 +27,7 @@ describe('FileDisk', () => {
     },
   });
 
-  test('has a lock also where the path is too long for a socket', async () => {
+  test('locks a directory whose path is too long for a socket', async () => {
     const directory = join(root, 'long'.repeat(30));
     const disk = FileDisk.open(directory);
     expect(await lock(disk)).toBeUndefined();
@@ -35,7 +35,7 @@ describe('FileDisk', () => {
     disk.close();
   });
 
-  test('gives one of many who come at once the lock, or none', async () => {
+  test('grants the lock to at most one of several concurrent callers', async () => {
     for (let round = 0; round < 20; round++) {
       const directory = nextPlace();
       const disks = Array.from({ length: 4 }, () => FileDisk.open(directory));
@@ -45,7 +45,7 @@ describe('FileDisk', () => {
     }
   });
 
-  test('lets nothing through once it is closed', async () => {
+  test('ignores calls after close', async () => {
     const directory = nextPlace();
     const disk = FileDisk.open(directory);
     expect(await lock(disk)).toBeUndefined();
@@ -60,7 +60,7 @@ describe('FileDisk', () => {
     expect(readFileSync(join(directory, 'a'))).toHaveLength(0);
   });
 
-  test('outlives a holder that was killed', async () => {
+  test('takes over the lock of a killed process', async () => {
     const directory = nextPlace();
     const program = `
       import { FileDisk } from '@quorate/node';
@@ -84,7 +84,7 @@ describe('FileDisk', () => {
   });
 });
 
-/** Waits for the lock: the disk of the life before gives it back when its last call has ended. */
+/** Retries the lock, which the previous disk releases only after its last call. */
 function patient(disk: FileDisk): Disk {
   const lockNow = disk.lock.bind(disk);
   disk.lock = (done) => {

@@ -7,7 +7,7 @@ function work(ms: number): void {
   while (performance.now() < end);
 }
 
-test('what is short runs at the end of the turn, in its order', async () => {
+test('a few flushes run in order at the end of the turn', async () => {
   const order: number[] = [];
   const { schedule } = new FlushScheduler();
   for (let i = 0; i < 5; i++) schedule(() => order.push(i));
@@ -16,7 +16,7 @@ test('what is short runs at the end of the turn, in its order', async () => {
   expect(order).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('what is long runs in several turns, none of them much over the limit, in its order', async () => {
+test('many flushes run in order over several turns, each close to the budget', async () => {
   const { schedule } = new FlushScheduler();
   const order: number[] = [];
   let turn = 0;

@@ -1,4 +1,4 @@
-/** The four-letter words over a socket, beside what Apache ZooKeeper answered to them. */
+/** The four-letter words over a socket, compared with recorded replies of Apache ZooKeeper. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CreateMode, MemoryNetwork, realClock, WatcherType } from 'quorate';
@@ -25,7 +25,10 @@ async function started(config: Partial<ServerConfig> = {}): Promise<RunningServe
   return server;
 }
 
-/** As where Apache was recorded: a client with an ephemeral, a watch of it, and one of the root's children. */
+/**
+ * Recreates the recorded setup: a client with an ephemeral, a watch on it, and a child watch on the
+ * root.
+ */
 async function scene(config: Partial<ServerConfig> = {}) {
   const server = await started(config);
   const address = server.clientAddress as string;
@@ -38,7 +41,7 @@ async function scene(config: Partial<ServerConfig> = {}) {
   return { server, address, client };
 }
 
-/** A text with every number, address, version, day and id replaced by what kind of thing it is. */
+/** Replaces numbers, addresses, versions, dates and ids with placeholders. */
 function shapeOf(text: string): string {
   return text
     .replace(/version(: |=|\t).*/g, 'version$1V')
@@ -62,7 +65,7 @@ describe('texts', () => {
 
   test('srvr can be read by the Go client', async () => {
     const { address } = await scene();
-    // The pieces that a version, latencies, traffic and state are read by in go-zookeeper.
+    // These are the patterns with which go-zookeeper parses the reply.
     const text = await ask(address, 'srvr');
     expect(text).toMatch(/^Zookeeper version: ([A-Za-z0-9.-]+), built on (\d\d\/\d\d\/\d\d\d\d \d\d:\d\d [A-Za-z0-9:+-]+)/m);
     expect(text).toMatch(/^Latency min\/avg\/max: (\d+)\/([0-9.]+)\/(\d+)/m);
@@ -78,7 +81,7 @@ describe('texts', () => {
     expect(text).toContain('(queued=0,recved=5,sent=5)');
   });
 
-  test('cons tells of each connection what Apache tells', async () => {
+  test('cons has the same fields as Apache’s', async () => {
     const { address } = await scene();
     const fieldsOf = (text: string): string[] => [...text.matchAll(/(\w+)=/g)].map(([, name]) => name as string);
     const ours = await ask(address, 'cons');
@@ -93,7 +96,7 @@ describe('texts', () => {
     expect(await ask(address, 'srvr')).toContain('Received: 0\nSent: 0\n');
   });
 
-  test('mntr has names of Apache’s, and a number for each but the first two', async () => {
+  test('mntr uses Apache’s names, and all values but the first two are numbers', async () => {
     const { address } = await scene();
     const pairs = (text: string): string[][] =>
       text
@@ -116,7 +119,7 @@ describe('texts', () => {
     });
   });
 
-  test('conf has Apache’s lines, but for the backlog of its port', async () => {
+  test('conf has Apache’s lines, except the listen backlog', async () => {
     const { server, address } = await scene();
     const namesOf = (text: string): string[] => text.split('\n').map((line) => line.split('=')[0] as string);
     const text = await ask(address, 'conf');
@@ -147,14 +150,14 @@ describe('texts', () => {
   });
 });
 
-describe('who is answered', () => {
-  test('srvr also if others are named, because zkServer.sh status asks by it', async () => {
+describe('the server answers', () => {
+  test('srvr even if it is not listed, because zkServer.sh status needs it', async () => {
     const { clientAddress } = await started({ words: ['ruok'] });
     expect(await ask(clientAddress as string, 'srvr')).toContain('Mode: standalone');
     expect(await ask(clientAddress as string, 'mntr')).toContain('not in the whitelist');
   });
 
-  test('srvr alone, unless the server is told otherwise, in Apache’s words', async () => {
+  test('only srvr by default, and refuses other words as Apache does', async () => {
     const { clientAddress } = await started({ words: undefined });
     const address = clientAddress as string;
     expect(await ask(address, 'srvr')).toContain('Mode: ');
@@ -162,12 +165,12 @@ describe('who is answered', () => {
     expect(await ask(address, 'isro')).toBe('isro is not executed because it is not in the whitelist.\n');
   });
 
-  test('isro too, where clients may be read-only', async () => {
+  test('isro too in read-only mode', async () => {
     const { clientAddress } = await started({ words: undefined, readOnlyMode: true });
     expect(await ask(clientAddress as string, 'isro')).toMatch(/^(rw|null)$/);
   });
 
-  test('a word in pieces, and with a line’s end behind it; what is no word is no handshake either', async () => {
+  test('a word followed by a newline, but no unknown word', async () => {
     const { clientAddress } = await started();
     const address = clientAddress as string;
     expect(await ask(address, 'ruok\r\n')).toBe('imok');
@@ -175,7 +178,7 @@ describe('who is answered', () => {
     expect(await ask(address, 'ruo\u0000')).toBe('');
   });
 
-  test('nobody, about what a server does not know that serves nobody', async () => {
+  test('that it is not serving if it has no quorum', async () => {
     const peers = [1, 2].map((sid) => ({ sid, host: '127.0.0.1', quorumPort: 1, electionPort: 1 }));
     const { clientAddress } = await started({ servers: peers, transport: () => new MemoryNetwork({ clock: realClock }).transport(1) });
     const address = clientAddress as string;
@@ -185,7 +188,7 @@ describe('who is answered', () => {
   });
 });
 
-test('what could be long is cut, and says so (CVE-2017-5637)', async () => {
+test('a long reply is truncated with a note (CVE-2017-5637)', async () => {
   const { address, client } = await scene();
   await Promise.all(Array.from({ length: 10_050 }, (_, i) => client.exists(`/none-${i}`, { watch: () => {} })));
   const text = await ask(address, 'wchp');

@@ -1,4 +1,4 @@
-/** Names: of all servers at once, of a service, and of a pod that is just starting. */
+/** Host names with several addresses, SRV records, and the name of a pod that is still starting. */
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { connect as connectSocket, isIP } from 'node:net';
@@ -11,7 +11,7 @@ import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { connect, type Listener, listen, type ServerConfig, startServer } from '../src/index.js';
 import { ownNameKnown } from '../src/peers/own-name.js';
 
-/** What the name service of a test knows. */
+/** The records of the mocked DNS. */
 const names = new Map<string, readonly string[]>();
 const services = new Map<string, readonly dns.SrvRecord[]>();
 const closers: (() => unknown)[] = [];
@@ -42,7 +42,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-/** An ensemble of its own at an address, with a znode that says which it is. */
+/** Starts a separate ensemble on an address, with a znode that names the address. */
 async function served(host: string, port = 0): Promise<Listener> {
   const ensemble = await Ensemble.start({ servers: 1 });
   await using client = await ensemble.connect();
@@ -79,7 +79,7 @@ describe('a name with several addresses', () => {
     );
   });
 
-  test('is connected to where somebody listens, and looked up again', async () => {
+  test('leads to the address that listens, and is resolved again', async () => {
     const { port } = await served('127.0.0.3');
     names.set('zk', ['127.0.0.2', '127.0.0.3', '127.0.0.4']);
     const client = await connected(`zk:${port}`);
@@ -91,7 +91,7 @@ describe('a name with several addresses', () => {
   });
 });
 
-test('a service of DNS says where its servers are', async () => {
+test('SRV records lead to the servers', async () => {
   const { port } = await served('127.0.0.3');
   names.set('zk-1.example', ['127.0.0.3']);
   services.set('_zookeeper._tcp.example', [
@@ -132,7 +132,7 @@ test('a server whose name is that of a service can listen on every address', asy
     quorumPort: ports[2 * sid - 2] as number,
     electionPort: ports[2 * sid - 1] as number,
   }));
-  // An address for documentation, which no machine has (RFC 5737), and to which nobody connects here.
+  // No machine has this documentation address (RFC 5737). The test only tries to bind it.
   names.set('zk-1', ['192.0.2.1']);
   names.set('zk-2', ['127.0.0.1']);
   const config: ServerConfig = { memory: true, servers, insecurePeers: true, client: { port: 0 } };

@@ -1,4 +1,4 @@
-/** What the HTTP ports of a server do with requests that no well-meant client sends. */
+/** Unusual and malformed requests to a server's HTTP ports. */
 import { afterEach, expect, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { type Answerer, type OpenHttpPort, openHttpPort } from '../src/sockets/http-port.js';
@@ -29,7 +29,7 @@ test.each([
 test.each<[string, Answerer]>([
   ['throws', () => expect.unreachable()],
   ['rejects', () => Promise.reject(new Error('x'))],
-])('an answer that %s is an error of the server', async (_, answer) => {
+])('a handler that %s yields status 500', async (_, answer) => {
   expect(await answerTo('GET /', answer)).toEqual(['HTTP/1.1 500 Internal Server Error', 'this answer could not be made']);
 });
 

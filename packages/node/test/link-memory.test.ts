@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { OUTBOX_PAUSE_BYTES } from '../src/clients/limits.js';
 import { LinkMemory } from '../src/clients/link-memory.js';
 
-function burdens(count: number) {
+function newHolders(count: number) {
   return Array.from({ length: count }, () => ({
     isGone: false,
     destroy() {
@@ -12,19 +12,19 @@ function burdens(count: number) {
   }));
 }
 
-test('above the limit those are disconnected who have made it keep something for longest, and no more than must be', () => {
+test('above the limit, the longest holders are disconnected, and no more than necessary', () => {
   const memory = new LinkMemory(100);
-  const [first, second, third, fourth] = burdens(4) as [Burden, Burden, Burden, Burden];
+  const [first, second, third, fourth] = newHolders(4) as [Holder, Holder, Holder, Holder];
   memory.keep(first, 10);
   memory.keep(second, 40);
   memory.keep(third, 40);
-  // It has read everything, and begins anew.
+  // The first client reads everything, so it becomes the newest holder.
   memory.keep(first, 0);
   memory.keep(first, 20);
   expect(gone(first, second, third, fourth)).toEqual([false, false, false, false]);
   memory.keep(fourth, 30);
   expect(gone(first, second, third, fourth)).toEqual([false, true, false, false]);
-  // Its end is told later.
+  // The closed connection reports its release later.
   memory.keep(second, 0);
   memory.keep(fourth, 40);
   expect(gone(first, second, third, fourth)).toEqual([false, true, false, false]);
@@ -32,9 +32,9 @@ test('above the limit those are disconnected who have made it keep something for
   expect(gone(first, second, third, fourth)).toEqual([false, true, true, false]);
 });
 
-test('from a quarter on clients get less at a time, until it is less again', () => {
+test('clients get no buffer while more than a quarter of the limit is held', () => {
   const memory = new LinkMemory(100);
-  const [one] = burdens(1) as [Burden];
+  const [one] = newHolders(1) as [Holder];
   memory.keep(one, 25);
   expect(memory.pauseBytes).toBe(OUTBOX_PAUSE_BYTES);
   memory.keep(one, 26);
@@ -43,13 +43,13 @@ test('from a quarter on clients get less at a time, until it is less again', () 
   expect(memory.pauseBytes).toBe(OUTBOX_PAUSE_BYTES);
 });
 
-test('whatever is kept and given back, all that is kept stays within the limit', () => {
+test('the total stays within the limit under random use', () => {
   const random = new SeededRandom(1);
   const memory = new LinkMemory(1_000);
-  const all = burdens(20);
+  const all = newHolders(20);
   const kept = new Map<object, number>();
   for (let i = 0; i < 10_000; i++) {
-    const one = all[randomBelow(random, all.length)] as Burden;
+    const one = all[randomBelow(random, all.length)] as Holder;
     const bytes = randomBelow(random, 3) === 0 ? 0 : randomBelow(random, 300);
     one.isGone = false;
     kept.set(one, bytes);
@@ -61,8 +61,8 @@ test('whatever is kept and given back, all that is kept stays within the limit',
   }
 });
 
-type Burden = ReturnType<typeof burdens>[number];
+type Holder = ReturnType<typeof newHolders>[number];
 
-function gone(...all: readonly Burden[]): readonly boolean[] {
+function gone(...all: readonly Holder[]): readonly boolean[] {
   return all.map(({ isGone }) => isGone);
 }

@@ -1,4 +1,4 @@
-/** Whose a port is, and by which addresses it is reached. */
+/** Exclusive binding, and the addresses on which a port is reachable. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -14,7 +14,7 @@ test('a port and a directory belong to one worker of node:cluster', async () => 
   const [port] = await freePorts(1);
   const program = join(import.meta.dirname, 'support/cluster-primary.ts');
   const flags = ['--conditions=@quorate/source', '--import', 'tsx', program, String(port), directory];
-  // From a directory in which tsx and the packages are found.
+  // tsx and the packages can be resolved from this directory.
   const { stdout } = await promisify(execFile)(process.execPath, flags, { cwd: join(import.meta.dirname, '../../../examples') });
   expect(JSON.parse(stdout)).toEqual([
     { port: 'yes', directory: 'yes' },
@@ -36,7 +36,7 @@ test('* is every address of this machine, IPv4 and IPv6', async () => {
 test('a connection that the system cannot accept does not end the process', async () => {
   const server = createServer();
   await listenAt(server, '127.0.0.1', 0);
-  // As node:net reports it, each time.
+  // This is how node:net reports each failed accept.
   for (let n = 0; n < 2; n++) expect(server.emit('error', new Error('accept EMFILE'))).toBe(true);
   server.close();
 });

@@ -1,4 +1,4 @@
-/** What is measured of a server, on a clock that goes when the test says so. */
+/** A server's metrics, on a virtual clock. */
 import { once } from 'node:events';
 import { connect as connectSocket } from 'node:net';
 import { type DiskFile, VirtualClock } from '@quorate/ports';
@@ -14,7 +14,7 @@ import { ServerTimings } from '../src/monitoring/server-timings.js';
 import { StatusTimings } from '../src/monitoring/status-timings.js';
 import { CountedSummary } from '../src/monitoring/summaries.js';
 
-/** `name{labels}` and values, of what has one. */
+/** Returns the samples of a registry, keyed by `name{labels}`. */
 async function valuesOf(registry: Registry): Promise<Record<string, number>> {
   const lines = (await registry.metrics()).split('\n').filter((line) => line !== '' && !line.startsWith('#'));
   return Object.fromEntries(lines.map((line) => line.split(' ')).map(([name, value]) => [name, Number(value)]));
@@ -25,8 +25,8 @@ const run = (counter: number, count = 1) => ({
   payloads: Array.from({ length: count }, () => new Uint8Array(1)),
 });
 
-describe('of where a server stands', () => {
-  test('elections take from the first look to the end of it, and each is one look', async () => {
+describe('status metrics', () => {
+  test('each election is counted once, and timed from its first LOOKING status', async () => {
     const registry = new Registry();
     const timings = new StatusTimings(registry);
     timings.onStatus('LOOKING', false, 100);
@@ -46,14 +46,14 @@ describe('of where a server stands', () => {
     });
   });
 
-  test('a history is taken over from its first message until the server serves, by followers and by observers', async () => {
+  test('followers and observers time synchronization from its first message until they serve', async () => {
     const registry = new Registry();
     const timings = new StatusTimings(registry);
     timings.onStatus('FOLLOWING', false, 0);
     timings.onSynchronizing(10);
     timings.onSynchronizing(15);
     timings.onStatus('FOLLOWING', true, 30);
-    // One that was begun and came to nothing.
+    // This synchronization is abandoned.
     timings.onSynchronizing(40);
     timings.onStatus('LOOKING', false, 50);
     timings.onStatus('OBSERVING', false, 60);
@@ -68,7 +68,7 @@ describe('of where a server stands', () => {
   });
 });
 
-describe('of a leader and its learners', () => {
+describe('quorum metrics', () => {
   function scene() {
     const registry = new Registry();
     const timings = new QuorumTimings(registry);
@@ -92,7 +92,7 @@ describe('of a leader and its learners', () => {
     at(0).input({ type: 'propose', payloads: run(1, 3).payloads });
     at(0).effect({ type: 'append', run: run(1, 3) });
     at(5).effect({ type: 'append', run: run(4) });
-    // A part of the first run is no answer to it.
+    // Delivering part of the first run does not complete it.
     at(10).effect({ type: 'deliver', run: run(1, 2) });
     at(20).effect({ type: 'deliver', run: run(3, 2) });
     expect(await valuesOf(registry)).toMatchObject({
@@ -105,7 +105,7 @@ describe('of a leader and its learners', () => {
     });
   });
 
-  test('what waited for a quorum is forgotten with the leadership', async () => {
+  test('pending runs are dropped when leadership ends', async () => {
     const { registry, timings, at } = scene();
     timings.isLeading = true;
     at(0).effect({ type: 'append', run: run(1) });
@@ -122,7 +122,7 @@ describe('of a leader and its learners', () => {
     for (const sid of [2, 3]) at(0).input({ type: 'learnerOpened', from: sid, channel: sid * 10 });
     at(0).effect({ type: 'append', run: run(1, 2) });
     at(1).effect({ type: 'append', run: run(3) });
-    // Not all of the run.
+    // This ACK covers only part of the run.
     at(5).input(ack(20, 1));
     at(7).input(ack(20, 3));
     at(40).input(ack(30, 2));
@@ -138,7 +138,7 @@ describe('of a leader and its learners', () => {
     });
   });
 
-  test('learners are counted by what they are given, and their questions', async () => {
+  test('the leader counts diffs, snapshots and revalidations', async () => {
     const { registry, timings, at } = scene();
     const send = (message: (ReplicaEffect & { type: 'sendToLearner' })['message']) =>
       at(0).effect({ type: 'sendToLearner', channel: 1, message });
@@ -150,12 +150,12 @@ describe('of a leader and its learners', () => {
     send({ type: 'COMMIT', zxid: makeZxid(1, 1) });
     at(0).effect(question);
     timings.isLeading = false;
-    // The leader's answer.
+    // On a learner, this effect is the leader's reply.
     at(0).effect(question);
     expect(await valuesOf(registry)).toMatchObject({ diff_count: 2, snap_count: 1, revalidate_count: 1 });
   });
 
-  test('a learner counts what it is told by txns', async () => {
+  test('a learner counts proposals and commits in txns', async () => {
     const { registry, at } = scene();
     at(0).input({ type: 'leaderMessage', channel: 1, message: { type: 'PROPOSAL', run: run(1, 3) } });
     at(0).effect({ type: 'append', run: run(1, 3) });
@@ -170,7 +170,7 @@ describe('of a leader and its learners', () => {
   });
 });
 
-describe('of a store', () => {
+describe('store metrics', () => {
   function scene() {
     const clock = new VirtualClock();
     clock.advance(1_000);
@@ -197,7 +197,7 @@ describe('of a store', () => {
   const snapshot = (zxid: number) => ({ zxid: zxid as Zxid, pieces: [] });
   const ignore = (): void => {};
 
-  test('reading and saving take until they are done', () => {
+  test('recovery and snapshots are timed until they complete', () => {
     const { metered, told, done } = scene();
     metered.recover(ignore);
     done(30);
@@ -212,7 +212,7 @@ describe('of a store', () => {
     ]);
   });
 
-  test('a snapshot that one of the leader’s has superseded does not count', () => {
+  test('a snapshot superseded by the leader’s does not count', () => {
     const { metered, told, done } = scene();
     metered.saveSnapshot(5 as Zxid, [], ignore);
     metered.installSnapshot(snapshot(3), [], ignore);
@@ -221,7 +221,7 @@ describe('of a store', () => {
     expect(told).toEqual([['installed', 3]]);
   });
 
-  test('what is measured of it has ZooKeeper’s names', async () => {
+  test('the metrics have ZooKeeper’s names', async () => {
     const [registry, clock] = [new Registry(), new VirtualClock()];
     clock.advance(1_000);
     const timings = new ServerTimings(registry, clock);
@@ -243,7 +243,7 @@ describe('of a store', () => {
     });
   });
 
-  test('a disk that nobody measures is left alone', () => {
+  test('a disk with an empty meter still flushes', () => {
     const flushes: unknown[] = [];
     const file = { flush: (done: () => void) => flushes.push(done) };
     const disk = meteredDisk({ open: (_name: string, done: (opened: unknown) => void) => done(file) } as never, {});
@@ -253,7 +253,7 @@ describe('of a store', () => {
 });
 
 describe('latencies that the server has counted', () => {
-  test('are told as quantiles of the last ten minutes, and as sum and count since the start', async () => {
+  test('are reported as ten-minute quantiles, with sum and count since the start', async () => {
     const [registry, clock] = [new Registry(), new VirtualClock()];
     const server = newServer(clock);
     const { reads } = server.counts;
@@ -268,7 +268,7 @@ describe('latencies that the server has counted', () => {
     expect(await scrape()).toEqual([0, 5.119, 12, 100]);
     clock.advance(300_000);
     for (let i = 0; i < 100; i++) reads.add(2);
-    // The slow ones are still among them, and are not in the next window.
+    // The slow requests are still in this window, but not in the next.
     expect(await scrape()).toEqual(
       [2.047, 5.119, 212, 200].map((value, i) => (i === 0 ? expect.closeTo(2.047, 3) : i === 1 ? expect.anything() : value)),
     );
@@ -279,7 +279,7 @@ describe('latencies that the server has counted', () => {
     expect(await scrape()).toEqual([0, 0, 212, 201]);
   });
 
-  test('are there for reads and for updates', async () => {
+  test('are reported for reads and for updates', async () => {
     const [registry, clock] = [new Registry(), new VirtualClock()];
     const server = newServer(clock);
     new ServerTimings(registry, clock).countsOf(server);
@@ -305,7 +305,7 @@ describe('latencies that the server has counted', () => {
   }
 });
 
-test('a listener counts what it receives, connections that are one too many, and those that do not introduce themselves', async () => {
+test('a listener counts received bytes, rejected connections and expired handshakes', async () => {
   const server = { accept: () => ({ receive: () => {}, heard: () => {}, closed: () => {} }) };
   const listener = await listen(server, { port: 0, connectionsPerAddressMax: 1, handshakeTimeoutMs: 500 });
   const open = async () => {

@@ -1,9 +1,9 @@
-/** One program that moves from the in-process ensemble to servers over TCP by its connection string alone. */
+/** The same program runs in process and over TCP; only its connect string changes. */
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { listen, openEnsemble } from '../src/index.js';
 
-/** The program. */
+/** Increments a counter with two clients and returns its value. */
 async function count(at: string): Promise<string> {
   await using place = await openEnsemble(at);
   const client = await place.connect();
@@ -15,12 +15,12 @@ async function count(at: string): Promise<string> {
   return new TextDecoder().decode((await client.getData('/counter')).data);
 }
 
-describe('a place', () => {
-  test('within the process, with and without a chroot, twice', async () => {
+describe('openEnsemble', () => {
+  test('works in process, with and without a chroot, and repeatedly', async () => {
     for (const at of ['memory:1', 'memory:3', 'memory:1/deep/app', 'memory:1/deep/app']) expect(await count(at), at).toBe('42');
   });
 
-  test('behind a port, where the chroot is made', async () => {
+  test('works over TCP, and creates the chroot', async () => {
     await using ensemble = await Ensemble.start({ servers: 1 });
     const listener = await listen(ensemble, { port: 0 });
     expect(await count(`${listener.address}/deep/app`)).toBe('42');
@@ -29,7 +29,7 @@ describe('a place', () => {
     await listener.close();
   });
 
-  test('ends its clients and its ensemble', async () => {
+  test('closes its clients and its ensemble', async () => {
     const place = await openEnsemble('memory:1');
     const client = await place.connect();
     await place.close();
@@ -49,7 +49,7 @@ describe('a place', () => {
     ['memory:3/app/', /must not end with \//],
     ['host:', /a port is a number/],
     [undefined, /hosts must be a string like/],
-  ])('is not %j', async (at, message) => {
+  ])('rejects %j', async (at, message) => {
     await expect(openEnsemble(at as string)).rejects.toThrow(message);
   });
 });

@@ -4,16 +4,16 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { isBeyond, openFilesMax, openForClients } from '../src/clients/open-files.js';
 
-test.runIf(process.platform === 'linux')('the system’s limit is what the shell says', () => {
+test.runIf(process.platform === 'linux')('the limit matches ulimit -n', () => {
   const said = execFileSync('sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).trim();
   expect(openFilesMax()).toBe(said === 'unlimited' ? Number.POSITIVE_INFINITY : Number(said));
 });
 
-test('clients leave 256, or a quarter, or there is no limit', () => {
+test('256 descriptors or a quarter are reserved, whichever is less', () => {
   expect([20_000, 1_024, 100, Number.POSITIVE_INFINITY].map(openForClients)).toEqual([19_744, 768, 75, Number.POSITIVE_INFINITY]);
 });
 
-test('sockets have numbers that go up with how many there are', async () => {
+test('every open socket has its own descriptor number', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const accepted: Socket[] = [];

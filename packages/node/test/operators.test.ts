@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ACTIONS, type Action, Operators } from './support/operators.js';
 
-/** How many sequences are tried: `OPERATOR_RUNS=20000 npx vitest run packages/node/test/operators.test.ts` tries more. */
+/** The number of random sequences. Set `OPERATOR_RUNS=20000` for a longer run. */
 const RUNS = Number(process.env.OPERATOR_RUNS ?? 300);
 
 const action: fc.Arbitrary<Action> = fc.record({
@@ -13,13 +13,16 @@ const action: fc.Arbitrary<Action> = fc.record({
 
 const at = (type: Action['type'], sid: number): Action => ({ type, sid, ticks: 3 });
 
-/** What random sequences seldom meet: two servers that know nothing, while the third one has what was acknowledged. */
+/**
+ * Cases that random sequences rarely reach: two empty servers, while the third has acknowledged
+ * writes.
+ */
 const EXAMPLES: [Action[], boolean, number][] = [
-  // Disks are replaced one after the other, each when the last server has its vote back.
+  // Each disk is replaced as soon as the previous server has regained its vote.
   [[3, 2, 1].map((sid) => ({ type: 'replace', sid, ticks: 40 })), true, 1],
   [[at('stop', 3), at('stop', 1), at('replace', 2), at('start', 3)], false, 1],
   [[at('stop', 3), at('stop', 1), at('replace', 2), at('format', 2), at('format', 3)], false, 1],
-  // A disk with a backup joins the ensemble that exists. Its server knows that the ensemble was written to.
+  // A restored disk joins the existing ensemble. Its server knows that the ensemble has had writes.
   [
     [
       { type: 'start', sid: 1, ticks: 0 },

@@ -1,4 +1,7 @@
-/** Three servers over TCP and over TLS: they elect, write, lose their leader and go on, whatever becomes of the network between them. */
+/**
+ * Three servers over TCP and TLS elect a leader, write, and survive failures of the leader and the
+ * network.
+ */
 import { realClock, realRandom } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { afterEach, describe, test } from 'vitest';
@@ -15,7 +18,7 @@ afterEach(async () => {
 
 interface Started {
   readonly ensemble: ServerTrio;
-  /** In front of the ports of each server, for all others. */
+  /** The relays through which the other servers reach each server. */
   readonly relays: ReadonlyMap<Sid, readonly [quorum: Relay, election: Relay]>;
 }
 
@@ -51,7 +54,7 @@ describe('three servers elect, write, lose their leader and go on', () => {
   });
 });
 
-describe('goes on where the network', () => {
+describe('the ensemble recovers if the network', () => {
   const faults: Record<string, (relay: Relay) => void> = {
     'cuts the leader’s ports': (relay) => relay.cut(),
     'lets nothing through to the leader any more': (relay) => relay.stall('questions'),
@@ -66,7 +69,7 @@ describe('goes on where the network', () => {
       const leader = ensemble.leader as Sid;
       const epoch = ensemble.servers.get(leader)?.status.epoch as number;
       for (const relay of relays.get(leader) as readonly Relay[]) harm(relay);
-      // Its followers give it up, and where they cannot reach it, elect another; or it comes back with a new epoch.
+      // The followers drop the leader. They elect another, or it returns with a new epoch.
       await until(() => [...ensemble.servers.values()].some(({ status }) => status.serving && status.epoch > epoch));
       for (const relay of relays.get(leader) as readonly Relay[]) relay.mend();
       await ensemble.serves();

@@ -1,4 +1,4 @@
-/** The contract of `Transport` over real sockets, and who is not let in. */
+/** The contract of `Transport` over real sockets, and the rejection of untrusted peers. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -25,7 +25,7 @@ beforeAll(async () => {
 
 describe('over TLS', () => transportSuite({ test, runs: 1, world: () => PeerWorld.make(certificates) }));
 
-/** What servers 1 and 2 hear of one another. */
+/** Starts the transports of servers 1 and 2, and records what they receive. */
 async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {
   const world = await PeerWorld.make(tls);
   const heard: string[] = [];
@@ -40,7 +40,7 @@ async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {
 }
 
 describe('under TLS', () => {
-  test('a server that another authority has signed for reaches no state machine (CVE-2018-8012)', async () => {
+  test('a server signed by another authority reaches no state machine (CVE-2018-8012)', async () => {
     const stranger = await (await Authority.found('another')).issue('127.0.0.1');
     const { world, heard, first, second, handler } = await meeting(new Map([...certificates, [1, stranger]]));
     first.open(2, handler('channel')).send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
@@ -56,7 +56,7 @@ describe('under TLS', () => {
     ['is for another host', 'other.example'],
     ['is for the name that its address would be looked up as (CVE-2026-24281)', 'localhost'],
     ['names no host at all (CVE-2023-44981)', undefined],
-  ])('nor does one whose certificate %s', async (_, host) => {
+  ])('a server is rejected if its certificate %s', async (_, host) => {
     const elsewhere = await authority.issue(host);
     const { world, heard, first, handler } = await meeting(new Map([...certificates, [1, elsewhere]]));
     first.open(2, handler('channel')).send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
@@ -86,7 +86,7 @@ describe('under TLS', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('nor does one without a certificate, or without TLS (CVE-2018-8012)', async () => {
+  test('a server without a certificate or without TLS is rejected (CVE-2018-8012)', async () => {
     const { world, heard } = await meeting(certificates);
     const { quorumPort, host } = world.servers.get(2) as { quorumPort: number; host: string };
     const { ca } = certificates.get(1) as PeerTls;
@@ -100,7 +100,7 @@ describe('under TLS', () => {
   });
 });
 
-test('without TLS, a port that other machines reach is not opened unasked (CVE-2018-8012)', async () => {
+test('a non-loopback port without TLS requires insecurePeers (CVE-2018-8012)', async () => {
   const servers = new Map([[1, { host: '0.0.0.0', quorumPort: 1, electionPort: 2 }]]);
   const options = { sid: 1, config: { ...CONFIG, voters: [1] }, servers, clock: realClock, random: realRandom };
   await expect(peerTransport(options)).rejects.toThrow(TypeError);
@@ -108,7 +108,7 @@ test('without TLS, a port that other machines reach is not opened unasked (CVE-2
 });
 
 describe('a port', () => {
-  test('that is in use is an error that names it, and the other is given back', async () => {
+  test('that is in use fails with PORT_IN_USE, and is free again after stop', async () => {
     const world = await PeerWorld.make();
     await world.transport(1);
     await expect(world.transport(1)).rejects.toMatchObject({ code: 'PORT_IN_USE' });
@@ -118,7 +118,7 @@ describe('a port', () => {
     again.stop();
   });
 
-  test('closes on bytes that are none of ZooKeeper’s, however they come', async () => {
+  test('closes a connection that sends invalid bytes', async () => {
     const world = await PeerWorld.make();
     const transport = await world.transport(2);
     const heard: string[] = [];

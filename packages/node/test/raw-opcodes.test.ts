@@ -1,6 +1,6 @@
 /**
- * Every opcode in every state of a session, as bytes: the specified answer, a tree that is as it was wherever the answer is a refusal, and a server
- * that goes on serving others.
+ * Sends every opcode as raw bytes in every session state. The reply must be as specified, a
+ * rejected request must not change the tree, and the server must keep serving other clients.
  */
 import {
   decodeConnectRequest,
@@ -40,7 +40,7 @@ async function begin(size: number): Promise<void> {
 beforeEach(() => begin(1));
 afterEach(() => world.close());
 
-/** The server lives, and serves somebody else. */
+/** Checks that the server is alive and serves another client. */
 async function expectOthersServed(): Promise<void> {
   control.request(5, { type: OpCode.getData, path: '/', watch: false });
   await world.settle();
@@ -57,10 +57,13 @@ function titleOf({ request, err }: Row): string {
   return `${opCodeName(request.type)}${path}: ${errorName(err)}`;
 }
 
-/** A state in which a request can come: how to get there, and what else is answered before it. Where nobody listens any more, there is no answer. */
+/**
+ * A session state: how to enter it, and which replies precede that of the request. A `deaf`
+ * connection gets no reply to the request.
+ */
 interface State {
   readonly name: string;
-  /** How many servers there are; one when absent. */
+  /** The number of servers; 1 by default. */
   readonly size?: number;
   readonly enter: () => Promise<RawClient>;
   readonly before?: readonly Answer[];
@@ -162,7 +165,7 @@ function follower(index: number): Server {
   return world.followers[index] as Server;
 }
 
-/** A client whose session has gone on at another server. */
+/** Returns a client whose session has moved to another server. */
 async function abandoned(from: Server, to: Server): Promise<RawClient> {
   const client = await world.open(from);
   const next = world.connect(to);
@@ -182,7 +185,7 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
   test.each(TABLE.map((row) => [titleOf(row), row] as const))('%s', async (_, row) => {
     const client = await enter();
     const tree = world.tree;
-    // Bytes behind a request are those of a newer client.
+    // Trailing bytes are allowed, because a newer client may send more fields.
     client.raw(XID, row.request.type, Uint8Array.of(...bodyOf(row), 1, 2, 3));
     await world.settle();
     expect(client.take()).toEqual(deaf ? before : [...before, { xid: XID, err: row.err }]);
@@ -191,7 +194,7 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
     await expectOthersServed();
   });
 
-  test('opcodes that are not known end the connection, answered in their turn', async () => {
+  test('an unknown opcode is answered in order and closes the connection', async () => {
     const tree = world.tree;
     for (const [index, type] of UNKNOWN.entries()) {
       const client = await enter();
@@ -205,7 +208,7 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
     await expectOthersServed();
   });
 
-  test('bodies that end too early are malformed, whatever is asked for', async () => {
+  test('a truncated body is malformed for every opcode', async () => {
     const tree = world.tree;
     for (const row of deaf ? TABLE.slice(0, 1) : TABLE) {
       const body = bodyOf(row);
@@ -218,7 +221,8 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
         await world.settle();
         expect([type, length, ...client.take()]).toEqual([type, length, ...expected]);
         expected = [];
-        // Whoever has failed to prove something must not go on as somebody else than it believes to be.
+        // A failed auth closes the connection, so that the client cannot continue under the wrong
+        // identity.
         if (type !== OpCode.auth) continue;
         expect(client.isClosed).toBe(true);
         client = await enter();
@@ -230,7 +234,7 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
   });
 });
 
-test('random bodies, and good ones with bytes that are not: what can be read is answered, the rest is malformed, and no refusal changes the tree', async () => {
+test('random and mutated bodies get a reply, and no rejection changes the tree', async () => {
   const anyBody = fc.oneof(
     fc.uint8Array({ maxLength: 60 }),
     fc.constantFrom(...TABLE).chain((row) => damaged(bodyOf(row))),
@@ -255,7 +259,7 @@ test('random bodies, and good ones with bytes that are not: what can be read is 
   );
 });
 
-/** A body with a few bytes changed, cut out or put in. */
+/** Generates bodies with a few bytes changed, removed or inserted. */
 function damaged(body: Uint8Array): fc.Arbitrary<Uint8Array> {
   const damage = fc.record({ at: fc.nat(body.length), removed: fc.nat(2), inserted: fc.uint8Array({ maxLength: 2 }) });
   return fc.array(damage, { minLength: 1, maxLength: 3 }).map((damages) => {
@@ -275,7 +279,7 @@ function isReadable(type: number, body: Uint8Array): boolean {
   }
 }
 
-test('before the handshake there are no requests: every frame is read as one, and only a good one leads to a session', async () => {
+test('the first frame is always read as a handshake, and only a valid one opens a session', async () => {
   const tree = world.tree;
   for (const row of TABLE) {
     const client = world.connect();
@@ -296,11 +300,12 @@ test('before the handshake there are no requests: every frame is read as one, an
   await expectOthersServed();
 });
 
-/** What comes of a first frame, by the rules of a handshake: the answers, and whether the connection ends. */
+/** Returns the expected replies to a first frame, and whether the connection closes. */
 function outcomeAsHandshake(body: Uint8Array): unknown[] {
   try {
     const { lastZxidSeen, sessionId } = decodeConnectRequest(body);
-    // A client that has seen more than this server must go elsewhere. Its session is over if there is no other server.
+    // A client that has seen more than this server must go elsewhere. Its session is over if there
+    // is no other server.
     if (lastZxidSeen > world.lastZxid && sessionId === 0n) return [true];
     return sessionId === 0n ? [expect.objectContaining({ timeOut: expect.any(Number) }), false] : [{ timeOut: 0, sessionId: 0n }, true];
   } catch (error) {

@@ -9,7 +9,7 @@ function work(ms: number): void {
   while (performance.now() < end);
 }
 
-test('who comes at the beginning of a turn is taken at once, and who comes late waits for the next', async () => {
+test('an early client is served immediately, and a late one waits for the next turn', async () => {
   const turns = new ReadTurns();
   expect(turns.isOver).toBe(false);
   work(READ_MS_MAX + 1);
@@ -23,7 +23,7 @@ test('who comes at the beginning of a turn is taken at once, and who comes late 
   expect(turns.isOver).toBe(false);
 });
 
-test('nobody overtakes who waits, and who has much to do lets the others go between', async () => {
+test('waiting clients keep their order, and a busy client lets others in', async () => {
   const turns = new ReadTurns();
   const order: string[] = [];
   const greedy = (): void => {
@@ -41,7 +41,7 @@ test('nobody overtakes who waits, and who has much to do lets the others go betw
   expect(order.indexOf('modest')).toBe(before + 1);
 });
 
-test('no turn is much over the limit; with newcomers it is one at a time', async () => {
+test('a turn keeps to its budget, and is shorter after a new connection', async () => {
   const turns = new ReadTurns();
   let taken = 0;
   const busy = (): void => {

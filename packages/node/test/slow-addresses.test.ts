@@ -1,4 +1,6 @@
-/** A name with several addresses, each of which takes longer to answer than Node waits by default. */
+/**
+ * A name with several addresses, each of which takes longer to answer than Node waits by default.
+ */
 import { spawn } from 'node:child_process';
 import dns from 'node:dns';
 import { once } from 'node:events';
@@ -8,7 +10,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { dial } from '../src/peers/peer-dial.js';
 import { PeerSocket } from '../src/peers/peer-socket.js';
 
-/** Listens, and accepts nothing before a line comes: the system then leaves connections unanswered, and they ask again after a second. */
+/**
+ * A listener that accepts nothing until it reads a line. Once its backlog is full, the kernel drops
+ * new SYNs, and they are retried after a second.
+ */
 const BUSY_LISTENER = `
   const server = require('node:net').createServer().listen({ host: '127.0.0.1', port: 0, backlog: 1 }, () => {
     console.log(server.address().port);
@@ -17,7 +22,7 @@ const BUSY_LISTENER = `
 
 afterEach(() => void vi.restoreAllMocks());
 
-test('a peer is reached by such a name', async () => {
+test('a peer is reached even if its first address answers slowly', async () => {
   const listener = spawn(process.execPath, ['--eval', BUSY_LISTENER], { stdio: ['pipe', 'pipe', 'inherit'] });
   const port = Number((await once(listener.stdout, 'data'))[0]);
   const crowd = Array.from({ length: 3 }, () => connect(port, '127.0.0.1').on('error', () => {}));
@@ -33,7 +38,7 @@ test('a peer is reached by such a name', async () => {
   const carried = vi.spyOn(stream, 'carry');
   const address = { host: 'peer.example', quorumPort: port, electionPort: port };
   dial(stream, { address, port, tls: undefined, clock: realClock, random: realRandom, tries: 1 });
-  // The first attempt has been made, in vain; the next ones will be answered.
+  // The first SYN has been dropped. Let the retries succeed.
   await new Promise((done) => setImmediate(done));
   listener.stdin.write('\n');
   await vi.waitFor(() => expect(carried.mock.calls.length + ended.mock.calls.length).toBe(1), 10_000);

@@ -1,4 +1,4 @@
-/** One server with ports of its own, over the loopback. */
+/** `startServer` over the loopback. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect as connectSocket, createServer } from 'node:net';
@@ -28,7 +28,7 @@ async function connected(server: RunningServer) {
   return client;
 }
 
-/** Three servers in this process, each with a port of its own. */
+/** Starts three servers in this process, each with its own client port. */
 async function ensemble(config: Partial<ServerConfig> = {}): Promise<readonly RunningServer[]> {
   const network = new MemoryNetwork({ clock: realClock });
   const servers = [1, 2, 3].map((sid) => ({ sid, host: '127.0.0.1', quorumPort: 1, electionPort: 1 }));
@@ -58,8 +58,8 @@ test('/zookeeper/config names the servers', async () => {
   expect(stat.dataLength).toBe(data.length);
 });
 
-describe('a server alone', () => {
-  test('takes clients, and says where it stands', async () => {
+describe('a standalone server', () => {
+  test('serves clients and reports its status', async () => {
     const server = await started({ sid: 7 });
     await server.ready();
     expect(server.status).toMatchObject({ sid: 7, mode: 'standalone', leader: 7, serving: true });
@@ -69,7 +69,7 @@ describe('a server alone', () => {
     expect(server.secureClientAddress).toBeUndefined();
   });
 
-  test('tells its clients by the end of their connections that it closes, and gives its port back', async () => {
+  test('disconnects its clients and releases its port on close', async () => {
     const server = await started();
     const client = await connected(server);
     const address = server.clientAddress as string;
@@ -81,7 +81,7 @@ describe('a server alone', () => {
     await server.close();
   });
 
-  test('closes when a client does not go, after a while', async () => {
+  test('closes even if a client keeps its connection open', async () => {
     const server = await started();
     const socket = connectSocket({ port: Number(new URL(`tcp://${server.clientAddress}`).port), host: '127.0.0.1', allowHalfOpen: true });
     await once(socket, 'connect');
@@ -90,7 +90,7 @@ describe('a server alone', () => {
     await server.close();
   });
 
-  test('ends, and says by what, when its store fails', async () => {
+  test('stops and reports the error if its store fails', async () => {
     const errors: object[] = [];
     const storage = new MemoryStorage({ clock: realClock }).format({ ensembleId: 'test' });
     storage.append = (_run, done) => realClock.defer(() => done(new Error('the disk is gone')));
@@ -112,7 +112,7 @@ describe('a server with a directory', () => {
     return path;
   }
 
-  test('goes on where it has ended, and says what its files take', async () => {
+  test('keeps its data across a restart, and reports its file sizes', async () => {
     const dataDir = folder();
     await formatStore(dataDir, 'test');
     const first = await started({ memory: undefined, dataDir, words: ['*'] });
@@ -128,13 +128,13 @@ describe('a server with a directory', () => {
     await expect(formatStore(dataDir, 'test')).rejects.toThrow('only an empty store can be formatted');
   });
 
-  test('does not begin anew by itself where the directory is empty', async () => {
+  test('refuses an empty directory by default', async () => {
     const dataDir = folder();
     const server = await started({ memory: undefined, dataDir });
     expect((await server.ended)?.message).toContain('cannot be served alone: it is empty, as one that is not mounted');
   });
 
-  test('is one of three that speak over TCP', async () => {
+  test('forms an ensemble of three over TCP', async () => {
     const ports = await freePorts(6);
     const servers = [1, 2, 3].map((sid) => ({
       sid,
@@ -156,7 +156,7 @@ describe('a server with a directory', () => {
   });
 });
 
-test('a server that cannot open its client port gives back the ports for its peers', async () => {
+test('a server that cannot open its client port releases its peer ports', async () => {
   const [quorumPort = 0, electionPort = 0, otherPort = 0] = await freePorts(3);
   const servers = [1, 2].map((sid) => ({ sid, host: '127.0.0.1', quorumPort: sid === 1 ? quorumPort : otherPort, electionPort }));
   const taken = Number(new URL(`tcp://${(await started()).clientAddress}`).port);
@@ -169,7 +169,7 @@ test('a server that cannot open its client port gives back the ports for its pee
 });
 
 describe('servers of an ensemble', () => {
-  test('say who leads and who follows; the leader that is closed hands over without an election', async () => {
+  test('report their roles, and a closing leader hands over without an election', async () => {
     const servers = await ensemble();
     const leader = servers.find(({ status }) => status.mode === 'leader') as RunningServer;
     const others = servers.filter((server) => server !== leader);
@@ -180,11 +180,11 @@ describe('servers of an ensemble', () => {
     await leader.close();
     await client.create('/a');
     expect(others.map(({ status }) => status.mode).sort()).toEqual(['follower', 'leader']);
-    // Had there been an election, the write would have been under way while nobody led.
+    // An election would have interrupted the write.
     expect(states).toEqual([]);
   });
 
-  test('end at once if all are closed together, and nobody is left to lead', async () => {
+  test('close promptly if no server is left to take over', async () => {
     // Ten ticks are longer than a test may take.
     const servers = await ensemble({ tickTimeMs: 10_000 });
     const leader = servers.find(({ status }) => status.mode === 'leader') as RunningServer;
@@ -223,7 +223,7 @@ describe('options', () => {
     ],
     [{ memory: true, admin: { port: -1 } }, 'admin.port must be a whole number from 0 to 65535, not -1'],
     [{ memory: true, client: { port: 70_000 } }, 'port must be a whole number from 0 to 65535, not 70000'],
-  ])('%j is refused by its rule', async (config, message) => {
+  ])('%j is rejected', async (config, message) => {
     await expect(startServer(config as ServerConfig)).rejects.toThrow(message);
   });
 });

@@ -1,4 +1,7 @@
-/** The configuration files that people have: of packages, images, guides and operators. Each is written anew from its documentation or its entry script. */
+/**
+ * Stock configuration files of packages, images, guides and operators. Each was rewritten from its
+ * documentation or entry script.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -16,7 +19,7 @@ function read(path: string): string | Uint8Array {
   return readFileSync(join(here, 'stock-files', path));
 }
 
-/** What an operator is told: the notes, or all that is refused. */
+/** Returns the messages for the operator: the notes, or all errors. */
 function told(file: string): readonly string[] {
   try {
     return ['accepted', ...readZooCfg(file, read).notes];

@@ -1,4 +1,4 @@
-/** Over real sockets on the loopback: our own client, streams that are none, and servers that crash. */
+/** Real loopback sockets: our client, invalid streams, limits and server crashes. */
 import { once } from 'node:events';
 import { connect as connectSocket, createServer, type Socket } from 'node:net';
 import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, NO_ZXID, OpCode } from '@quorate/protocol';
@@ -28,7 +28,7 @@ async function connected() {
   return client;
 }
 
-/** A socket that is connected to the listener, and all that comes from it. */
+/** Connects a plain socket to the listener and collects its frames. */
 async function rawSocket(to: Listener = listener) {
   const socket = connectSocket(to.port, to.host);
   const splitter = new FrameSplitter();
@@ -60,7 +60,7 @@ async function nextFrame(socket: Socket, splitter: FrameSplitter): Promise<Uint8
 }
 
 describe('our client over TCP', () => {
-  test('makes containers and znodes with a TTL, reads several at once, and is told who it is', async () => {
+  test('supports containers, TTLs, multiRead and whoAmI', async () => {
     const client = await connected();
     const results = await client.multi([
       { op: 'create', path: '/c', data: 'x', mode: CreateMode.CONTAINER },
@@ -93,7 +93,7 @@ describe('our client over TCP', () => {
     expect(await client.getAllChildrenNumber('/c')).toBe(1);
   });
 
-  test('is let through by its address, and in one process nobody is', async () => {
+  test('matches ip ACLs by its address, unlike an in-process client', async () => {
     const client = await connected();
     const acl = (id: string) => [{ perms: Permission.ALL, id: { scheme: 'ip', id } }];
     await client.create('/here', '', { acl: acl('127.0.0.0/8') });
@@ -107,7 +107,7 @@ describe('our client over TCP', () => {
     await expect(within.addAuth('ip', '127.0.0.1')).rejects.toMatchObject({ code: 'AUTH_FAILED' });
   });
 
-  test('does everything, and sees a watch before what it tells of', async () => {
+  test('reads and writes, and gets a watch event before it sees the change', async () => {
     const a = await connected();
     const b = await connected();
     const events: string[] = [];
@@ -139,7 +139,7 @@ describe('our client over TCP', () => {
     await a.delete('/m', { version: 1 });
   });
 
-  test('ends its session by close: its ephemerals go', async () => {
+  test('deletes its ephemerals on close', async () => {
     const a = await connect(listener.address);
     const b = await connected();
     await a.create('/e', '', { mode: CreateMode.EPHEMERAL });
@@ -168,7 +168,7 @@ describe('our client over TCP', () => {
     client.onState((state) => states.push(state));
     const changed = new Promise((resolve) => void client.getData('/e', { watch: resolve }));
     await client.sync();
-    // One of the three holds the connection; whichever it is, it goes.
+    // Crash each server in turn, because any of them may hold the connection.
     for (const sid of [1, 2, 3]) {
       ensemble.crash(sid);
       if (sid < 3) {
@@ -202,7 +202,7 @@ describe('our client over TCP', () => {
   });
 });
 
-describe('a stream that is none of ours closes its own connection and no other', () => {
+describe('an invalid stream closes only its own connection', () => {
   const frame = (length: number, ...body: number[]) => {
     const bytes = Buffer.alloc(4 + body.length);
     bytes.writeInt32BE(length);
@@ -229,7 +229,7 @@ describe('a stream that is none of ours closes its own connection and no other',
     expect(client.state).toBe('CONNECTED');
   });
 
-  test('a body that cannot be read is answered, and the connection goes on', async () => {
+  test('a malformed body gets an error reply, and the connection stays open', async () => {
     const { socket, splitter } = await rawSocket();
     socket.write(Buffer.concat([connectFrame(), frame(12, 0, 0, 0, 7, 0, 0, 0, OpCode.getData, 0xff, 0xff, 0xff, 0xf0)]));
     await nextFrame(socket, splitter);
@@ -240,11 +240,11 @@ describe('a stream that is none of ours closes its own connection and no other',
     expect([next.readInt32BE(0), next.readInt32BE(12)]).toEqual([8, 0]);
   });
 
-  test('an old client gets an answer without the byte that it does not know', async () => {
+  test('an old client gets a handshake reply without the readOnly byte', async () => {
     const { socket, splitter } = await rawSocket();
     const old = connectFrame().slice(0, -1);
     new DataView(old.buffer, old.byteOffset).setInt32(0, old.length - 4);
-    // Byte by byte: a frame is a frame however it comes.
+    // Send byte by byte: framing must not depend on chunk boundaries.
     for (const byte of old) socket.write(new Uint8Array([byte]));
     expect((await nextFrame(socket, splitter)).length).toBe(36);
   });
@@ -257,20 +257,20 @@ describe('limits', () => {
     return own;
   }
 
-  test('who does not introduce itself is disconnected', async () => {
+  test('a client with an incomplete handshake is disconnected', async () => {
     const own = await listening({ handshakeTimeoutMs: 20 });
     const { socket, closed } = await rawSocket(own);
     socket.write(connectFrame().subarray(0, 10));
     await closed;
   });
 
-  test('who claims more than a handshake can have is disconnected', async () => {
+  test('a client with an oversized handshake is disconnected', async () => {
     const { socket, closed } = await rawSocket();
     socket.write(Buffer.from([0, 0, 4, 1]));
     await closed;
   });
 
-  /** A session whose client has asked for a hundred megabytes and reads nothing. */
+  /** Opens a session that requests a hundred megabytes and reads nothing. */
   async function deaf(to: Listener, timeOut: number) {
     const { socket, splitter, closed } = await rawSocket(to);
     socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut }));
@@ -278,13 +278,13 @@ describe('limits', () => {
     socket.pause();
     const request = encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.getData, path: '/large', watch: false } });
     socket.write(Buffer.concat(Array.from({ length: 100 }, () => request)));
-    // A socket that is not read hears of its end when it writes.
+    // A paused socket notices a close only when it writes.
     const timer = setInterval(() => socket.write(request), 20);
     closers.push(() => clearInterval(timer));
     return { sessionId, passwd, closed };
   }
 
-  test('who reads nothing is disconnected after a third of its timeout or two, and its session goes on', async () => {
+  test('a client that stops reading is disconnected in time to resume its session', async () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
@@ -295,7 +295,7 @@ describe('limits', () => {
     expect(decodeConnectResponse(await nextFrame(socket, splitter)).sessionId).toBe(sessionId);
   });
 
-  test('what waits for all clients together is bounded: who has not read for longest is disconnected', async () => {
+  test('at the shared memory limit, the client that stopped reading first is disconnected', async () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
@@ -308,7 +308,7 @@ describe('limits', () => {
     );
   });
 
-  test('who does not read is not read from: the answers wait in no more than a pause is late by', async () => {
+  test('the server stops reading from a client that does not read, and later resumes', async () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
@@ -319,13 +319,13 @@ describe('limits', () => {
     const request = (xid: number) =>
       encodeClientMessage({ kind: 'request', xid, request: { type: OpCode.getData, path: '/large', watch: false } });
     socket.write(Buffer.concat(Array.from({ length: 200 }, (_, index) => request(index + 1))));
-    // 200 MB of answers are asked for; more than 64 MiB at once would have ended the connection.
+    // The replies total 200 MB. Buffering more than 64 MiB would close the connection.
     await writer.sync();
     socket.resume();
     for (let xid = 1; xid <= 200; xid++) expect(Buffer.from(await nextFrame(socket, splitter)).readInt32BE(0)).toBe(xid);
   });
 
-  test('who does not read while much comes unasked is disconnected', async () => {
+  test('a client whose buffered replies exceed outboxBytesMax is disconnected', async () => {
     const own = await listening({ outboxBytesMax: 1000 });
     const { socket, closed } = await rawSocket(own);
     const writer = await connected();
@@ -336,7 +336,7 @@ describe('limits', () => {
     await closed;
   });
 
-  test('an event for many clients is written in turns, between which others are heard', async () => {
+  test('a thousand watchers all get the same event', async () => {
     const watchers = await Promise.all(Array.from({ length: 1_000 }, () => rawSocket()));
     const frames = await Promise.all(
       watchers.map(async ({ socket, splitter }) => {
@@ -354,7 +354,7 @@ describe('limits', () => {
     expect([path, new Set(events.map((event) => Buffer.from(event).toString('hex'))).size]).toEqual(['/n', 1]);
   });
 
-  test('one connection of an address too many, until one of them ends', async () => {
+  test('a connection beyond the limit per address is closed, until another one ends', async () => {
     const own = await listening({ connectionsPerAddressMax: 1 });
     const first = await rawSocket(own);
     first.socket.write(connectFrame());
@@ -369,7 +369,7 @@ describe('limits', () => {
     await nextFrame(again.socket, again.splitter);
   });
 
-  test('one connection too many', async () => {
+  test('a connection beyond the total limit is closed', async () => {
     const own = await listening({ connectionsMax: 1 });
     const first = await rawSocket(own);
     first.socket.write(connectFrame());
@@ -381,7 +381,7 @@ describe('limits', () => {
 });
 
 describe('a listener', () => {
-  test('that finds its port in use says which, and how to choose another', async () => {
+  test('names a port that is in use, and says how to choose another', async () => {
     const error = await listen(ensemble, { port: listener.port }).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(ListenError);
     expect(error).toMatchObject({
@@ -402,11 +402,11 @@ describe('a listener', () => {
     await expect(listen(ensemble, options)).rejects.toThrow(message);
   });
 
-  test('that is on an address of another machine', async () => {
+  test('rejects an address of another machine', async () => {
     await expect(listen(ensemble, { host: '203.0.113.1', port: 0 })).rejects.toMatchObject({ code: 'ADDRESS_NOT_HERE' });
   });
 
-  test('that closes cuts its connections and gives the port back', async () => {
+  test('closes its connections and releases its port', async () => {
     const client = await connected();
     const cut = new Promise((resolve) => client.onState(resolve));
     await listener.close();
@@ -427,7 +427,7 @@ describe('a listener', () => {
     await gone;
   });
 
-  test('of an ensemble without a server that is up closes connections at once', async () => {
+  test('closes connections immediately if all servers are down', async () => {
     for (const sid of [1, 2, 3]) ensemble.crash(sid);
     const { socket, closed } = await rawSocket();
     socket.write(connectFrame());
@@ -443,7 +443,7 @@ describe('a connect string', () => {
     expect(() => tcpConnector(text)).toThrow(message);
   });
 
-  test('has options, whose rules are kept before anything is opened', () => {
+  test('has its options validated before connecting', () => {
     expect(() => tcpConnector('a', { responseBytesMax: -1 })).toThrow(
       /responseBytesMax must be a whole number from 1 to 2147483647, not -1/,
     );
@@ -456,7 +456,7 @@ describe('a connect string', () => {
   });
 });
 
-test('a server that speaks something else is given up, and another one tried', async () => {
+test('the client skips a server that speaks another protocol', async () => {
   const odd = createServer((socket) => socket.on('error', () => {}).end('HTTP/1.1 400 Bad Request\r\n\r\n'));
   odd.listen(0, '127.0.0.1');
   await once(odd, 'listening');
@@ -468,7 +468,7 @@ test('a server that speaks something else is given up, and another one tried', a
 });
 
 describe('a connect string with a chroot', () => {
-  test('has the client see it as the root, and a client of another kind the same znodes', async () => {
+  test('makes it the client’s root, while other clients see the full paths', async () => {
     const plain = await connected();
     await plain.create('/app');
     const client = await connect(`${listener.address}/app`);
@@ -489,7 +489,7 @@ describe('a connect string with a chroot', () => {
   });
 });
 
-test('a word whose answer cannot be made ends its connection, and not the process', async () => {
+test('a word whose handler throws closes its connection without crashing the process', async () => {
   const words = (): never => {
     throw new RangeError('Invalid string length');
   };

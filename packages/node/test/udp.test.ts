@@ -1,4 +1,4 @@
-/** Over UDP, with and without a network that loses, doubles and swaps datagrams. */
+/** Peers over UDP, with and without lost, duplicated and reordered datagrams. */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import dns from 'node:dns';
 import { once } from 'node:events';
@@ -30,7 +30,10 @@ async function bound(): Promise<Socket> {
   return socket;
 }
 
-/** Loses, doubles and delays a few datagrams of every thousand, between one server that opens streams and another. */
+/**
+ * Starts a relay that drops, duplicates and delays `permille` of every thousand datagrams. Returns
+ * its port.
+ */
 async function lossyWay(to: number, permille: number, random: SeededRandom): Promise<number> {
   const near = await bound();
   const far = await bound();
@@ -82,11 +85,11 @@ const violations: WireViolation[] = [];
 describe('peers keep the contract of Transport', () =>
   transportSuite({ test, runs: 1, world: async () => PeerWorld.over(await peers(violations)) }));
 
-test('and none of this was a violation', () => {
+test('the contract suite caused no protocol violation', () => {
   expect(violations).toEqual([]);
 });
 
-test('three servers elect, write, lose their leader and go on, where of each hundred datagrams five are lost, five doubled and five delayed', async () => {
+test('three servers survive a leader failure with 5 % each of lost, duplicated and delayed datagrams', async () => {
   const found: WireViolation[] = [];
   const trio = await ServerTrio.start(await peers(found, 50));
   closers.push(() => trio.close());
@@ -122,7 +125,7 @@ test('a peer that is given by name is looked up once for each stream', async () 
   syncBuiltinESMExports();
 });
 
-test('a datagram that is longer than any of a peer is not taken', async () => {
+test('an oversized datagram is dropped', async () => {
   const [port] = (await udpPorts(1)) as [number];
   const peer = await udpPeers({ sid: 1, servers: new Map([[1, { host: '127.0.0.1', port }]]), clock: realClock, random: realRandom });
   const stranger = await bound();
@@ -133,7 +136,7 @@ test('a datagram that is longer than any of a peer is not taken', async () => {
   const taken: number[] = [];
   peer.start(() => ({ onBytes: ({ length }) => taken.push(length), onClose: () => {} }));
   for (const length of [1_201, 1_200]) {
-    // It opens a stream whose id is the length.
+    // The datagram opens a stream, using its length as the id.
     const datagram = Buffer.alloc(14 + length);
     datagram.writeUInt32BE(length);
     datagram.writeUInt8(0x80, 8);

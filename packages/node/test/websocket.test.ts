@@ -1,4 +1,4 @@
-/** Over WebSocket: peers under `framed`, our client as in a browser, and who is not let in. */
+/** WebSocket: peers under `framed`, our client as in a browser, and rejected connections. */
 import { once } from 'node:events';
 import { connect as connectSocket } from 'node:net';
 import { Client, type WebSocketConstructor, websocketConnector } from '@quorate/client';
@@ -22,7 +22,7 @@ afterEach(async () => {
 
 const violations: WireViolation[] = [];
 
-/** The maker of the transports of servers 1 to 3. */
+/** Returns a factory for the transports of servers 1 to 3. */
 async function peers(tls?: ReadonlyMap<Sid, PeerTls>): Promise<(sid: Sid) => Promise<Transport>> {
   const ports = await freePorts(VOTERS.length);
   const scheme = tls === undefined ? 'ws' : 'wss';
@@ -49,7 +49,7 @@ describe('peers keep the contract of Transport', () => {
       },
     }));
 
-  test('and none of this was a violation', () => {
+  test('the contract suite caused no protocol violation', () => {
     expect(violations).toEqual([]);
   });
 });
@@ -60,7 +60,7 @@ test('three servers elect, write, lose their leader and go on', async () => {
   await live(trio);
 });
 
-test('a peer whose certificate another authority has signed is not let in', async () => {
+test('a peer signed by another authority is rejected', async () => {
   const [authority, other] = [await Authority.found('the ensemble'), await Authority.found('another')];
   const make = await peers(new Map([[1, await other.issue('127.0.0.1')] as const, [2, await authority.issue('127.0.0.1')] as const]));
   const [one, two] = [await make(1), await make(2)];
@@ -77,7 +77,7 @@ test('a peer whose certificate another authority has signed is not let in', asyn
   expect(heard).toEqual(['closed', 'closed']);
 });
 
-test('peers are not made to believe whoever connects, and a URL has to fit', async () => {
+test('peers reject an exposed port without TLS, and a wrong or missing URL', async () => {
   await expect(websocketPeers({ sid: 1, servers: new Map([[1, 'ws://10.0.0.1:1/']]) })).rejects.toThrow('insecurePeers');
   await expect(websocketPeers({ sid: 1, servers: new Map([[1, 'wss://127.0.0.1:1/']]) })).rejects.toThrow('ws://');
   await expect(websocketPeers({ sid: 1, servers: new Map() })).rejects.toThrow('name it in servers');
@@ -93,7 +93,7 @@ async function served(options: Partial<WebsocketListenOptions> = {}): Promise<Li
   return listener;
 }
 
-/** A browser's WebSocket names the origin of its page. */
+/** Returns a WebSocket class that sends an origin, as a browser does. */
 function withOrigin(origin: string): WebSocketConstructor {
   return class extends WebSocket {
     constructor(url: string) {
@@ -109,14 +109,14 @@ async function client(listener: Listener, constructor: WebSocketConstructor = We
   return made;
 }
 
-/** The status by which the page of an origin is turned away. */
+/** Returns the HTTP status with which an origin is rejected. */
 function refusal(listener: Listener, origin: string): Promise<number | undefined> {
   const webSocket = new WebSocket(`ws://${listener.address}/`, { origin });
   webSocket.on('error', () => {});
   return new Promise((resolve) => webSocket.once('unexpected-response', (_, { statusCode }) => resolve(statusCode)));
 }
 
-/** How a socket that says something ends. */
+/** Calls `say` when the socket opens, and returns its close code. */
 function endOf(webSocket: WebSocket, say: (webSocket: WebSocket) => void = () => {}): Promise<number> {
   webSocket.on('error', () => {});
   webSocket.once('open', () => say(webSocket));
@@ -136,7 +136,7 @@ describe('a client', () => {
     expect((await one.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`)).toEqual(['ip:127.0.0.1']);
   });
 
-  test('of a page is taken where its origin is named, and not else', async () => {
+  test('in a page is accepted only if its origin is listed', async () => {
     const [closed, open, all] = [await served(), await served({ origins: ['https://app.example'] }), await served({ origins: ['*'] })];
     const page = withOrigin('https://app.example');
     await (await client(open, page)).create('/page', '');
@@ -146,14 +146,14 @@ describe('a client', () => {
     expect(await refusal(open, 'http://app.example')).toBe(403);
   });
 
-  test('is told of a URL that is none, and of a platform without WebSocket', () => {
+  test('throws for an invalid URL, and on a platform without WebSocket', () => {
     expect(() => websocketConnector(['http://a'], { WebSocket })).toThrow('wss://');
     expect(() => websocketConnector([], { WebSocket })).toThrow(TypeError);
     if (typeof globalThis.WebSocket === 'undefined') expect(() => websocketConnector(['ws://a'])).toThrow('the package ws');
   });
 });
 
-test('a server of its own has a port for WebSocket, and gives it back', async () => {
+test('startServer opens a WebSocket port and releases it', async () => {
   const server = await startServer({ memory: true, tickTimeMs: 50, client: false, webSocket: { port: 0 } });
   closers.push(() => server.close());
   await server.ready();
@@ -166,8 +166,8 @@ test('a server of its own has a port for WebSocket, and gives it back', async ()
   await endOf(new WebSocket(url));
 });
 
-describe('a listener cuts off', () => {
-  test('text, messages that are too long, and bytes that are no frames', async () => {
+describe('a listener rejects', () => {
+  test('text, oversized messages and invalid frames', async () => {
     const { address } = await served();
     const url = `ws://${address}/`;
     await endOf(new WebSocket(url), (socket) => socket.send('text'));
@@ -175,7 +175,7 @@ describe('a listener cuts off', () => {
     await endOf(new WebSocket(url), (socket) => socket.send(new Uint8Array(64).fill(0xff)));
   });
 
-  test('who does not introduce itself, by HTTP or by ZooKeeper’s handshake', async () => {
+  test('clients that do not complete the HTTP or ZooKeeper handshake', async () => {
     const listener = await served({ handshakeTimeoutMs: 200 });
     await endOf(new WebSocket(`ws://${listener.address}/`));
     const silent = connectSocket(listener.port, listener.host);
@@ -184,7 +184,7 @@ describe('a listener cuts off', () => {
     expect(listener.connectionCount).toBe(0);
   });
 
-  test('connections of one address beyond their number, and tells a browser what the port is', async () => {
+  test('plain HTTP requests, and connections beyond its limit', async () => {
     const listener = await served({ connectionsMax: 1 });
     expect((await fetch(`http://${listener.address}/`)).status).toBe(426);
     await until(() => listener.connectionCount === 0);
@@ -192,7 +192,7 @@ describe('a listener cuts off', () => {
     await endOf(new WebSocket(`ws://${listener.address}/`));
   });
 
-  test('nobody silently: options that break their rules are errors', async () => {
+  test('invalid options', async () => {
     await expect(served({ origins: ['app.example'] })).rejects.toThrow('origins');
     await expect(served({ port: 70_000 })).rejects.toThrow('port');
   });

@@ -1,4 +1,4 @@
-/** zoo.cfg: what Java reads in it, what we take of it, and what we refuse. */
+/** zoo.cfg: its Java syntax, the keys that we accept, and those that we reject. */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { CertificateAuthority } from './support/client-certificates.ts';
 const authority = new CertificateAuthority();
 const own = authority.sign('/CN=zk1');
 afterAll(() => authority.remove());
-/** A file with a key and its certificate, as ZooKeeper takes PEM. */
+/** A PEM key store as ZooKeeper expects it: the key and its certificate in one file. */
 const PEM = `${own.key}${own.cert}`;
 
 function given(config: object): object {
@@ -31,7 +31,7 @@ function read(files: Readonly<Record<string, string>> | string): ZooCfg {
 describe('a port for WebSocket', () => {
   const CFG = 'dataDir=/data\nclientPort=2181\nclientPortAddress=10.0.0.1\nmaxClientCnxns=9\n';
 
-  test('is opened by keys of ours, and has the limits of the client port', () => {
+  test('is opened by quorate.* keys, and has the limits of the client port', () => {
     const { config } = read(`${CFG}quorate.webSocketPort=8081\nquorate.webSocketOrigins=https://a.example, https://b.example\n`);
     expect(config).toMatchObject({
       webSocket: { host: '10.0.0.1', port: 8081, origins: ['https://a.example', 'https://b.example'], connectionsPerAddressMax: 9 },
@@ -40,13 +40,13 @@ describe('a port for WebSocket', () => {
     expect(read(CFG).config).not.toHaveProperty('webSocket');
   });
 
-  test('has no origins where there is no port', () => {
+  test('is required if origins are given', () => {
     expect(() => read(`${CFG}quorate.webSocketOrigins=*`)).toThrow('zoo.cfg:5: quorate.webSocketOrigins needs quorate.webSocketPort');
   });
 });
 
 describe('properties', () => {
-  // Each was seen by java.util.Properties.load.
+  // The expected values come from java.util.Properties.load.
   test.each<[string, readonly (readonly [string, string, number])[]]>([
     ['a=1', [['a', '1', 1]]],
     [
@@ -85,7 +85,7 @@ describe('properties', () => {
   });
 });
 
-describe('a server alone', () => {
+describe('a standalone server', () => {
   test('the file that comes with ZooKeeper', () => {
     const { config, notes } = read(
       'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/var/lib/zookeeper\nclientPort=2181\n#maxClientCnxns=60\n',
@@ -100,7 +100,7 @@ describe('a server alone', () => {
     expect(notes).toEqual(['the admin port is closed unless admin.enableServer=true']);
   });
 
-  test('every key that is taken', () => {
+  test('every supported key', () => {
     const { config, notes } = read({
       'zoo.cfg': [
         'dataDir=/d',
@@ -181,7 +181,7 @@ describe('a server alone', () => {
 describe('an ensemble', () => {
   const SERVERS = 'server.1=a:2888:3888\nserver.2=[::1]:2889:3889;2182\nserver.3=c:2888:3888:observer;10.0.0.3:2183\n';
 
-  test('has its servers, this one by myid, and its client port in its line', () => {
+  test('takes its sid from myid, and its client port from its server line', () => {
     const { config } = read({ 'zoo.cfg': `dataDir=/d\n${SERVERS}peerType=observer\n`, '/d/myid': '3\n' });
     expect(config).toMatchObject({
       sid: 3,
@@ -223,7 +223,7 @@ describe('an ensemble', () => {
   });
 });
 
-test('servers may speak TLS among themselves', () => {
+test('servers may use TLS between them', () => {
   const { config } = read({
     'zoo.cfg': [
       'dataDir=/d',
@@ -241,7 +241,7 @@ test('servers may speak TLS among themselves', () => {
   expect(config).toMatchObject({ peerTls: { key: PEM, cert: PEM, ca: authority.cert } });
 });
 
-describe('what is refused, with its line and what to do', () => {
+describe('errors name the line and what to do', () => {
   test.each<[string, string]>([
     ['clientPort=1', 'zoo.cfg: dataDir is missing'],
     ['dataDir=/d', 'zoo.cfg: clientPort is missing'],
@@ -315,7 +315,7 @@ test.each(['jks', 'p12'])('keys and certificates may be in a key store of Java: 
   expect(new X509Certificate(ca as string).subject).toBe('CN=zk1');
 });
 
-test('what ZooKeeper says by numbers that mean none', () => {
+test('0 and −1 mean no limit, as in ZooKeeper', () => {
   const { config } = read(
     'dataDir=/d\nclientPort=1\nmaxClientCnxns=-1\nmaxCnxns=0\nglobalOutstandingLimit=0\nconnectionMaxTokens=0\nlargeRequestThreshold=-1',
   );
@@ -323,7 +323,7 @@ test('what ZooKeeper says by numbers that mean none', () => {
   expect(config).toEqual({ dataDir: '/d', client });
 });
 
-test('limits on requests and on those who come', () => {
+test('request and connection throttles are read', () => {
   const { config } = read(
     'dataDir=/d\nclientPort=1\nrequestThrottleLimit=7\nthrottledOpWaitTime=5\nconnectionMaxTokens=100\nconnectionTokenFillTime=10\nconnectionTokenFillCount=2',
   );
@@ -338,7 +338,7 @@ test('a single server needs no myid', () => {
   expect(config).toMatchObject({ sid: 3, client: { port: 2181 } });
 });
 
-test('of several addresses of a server the first one is used', () => {
+test('only the first of a server’s addresses is used', () => {
   const { config } = read('dataDir=/d\nclientPort=1\nserver.1=net1:2888:3888|net2:2889:3889:observer');
   expect(config.servers).toEqual([{ sid: 1, host: 'net1', quorumPort: 2888, electionPort: 3888, observer: true }]);
 });

@@ -1,7 +1,7 @@
 /** Adler-32 (RFC 1950), the checksum of Apache ZooKeeper's files. */
 
 const MODULUS = 65_521;
-/** So many bytes can be added up before a sum leaves 32 bits. */
+/** The number of bytes that can be summed without overflowing 32 bits. */
 const BYTES_BEFORE_MODULO = 5_552;
 
 export class Adler32 {
@@ -23,7 +23,7 @@ export class Adler32 {
     return this;
   }
 
-  /** Of all bytes so far, a uint32. */
+  /** The checksum of all bytes so far, as a uint32. */
   get value(): number {
     return ((this.#b << 16) | this.#a) >>> 0;
   }

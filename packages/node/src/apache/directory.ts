@@ -1,8 +1,9 @@
 /**
- * What a data directory of an Apache ZooKeeper comes to, read as Apache reads it when it starts (`FileTxnSnapLog.restore`), without changing anything: the newest snapshot that
- * is whole, and over it every txn of the logs above it.
+ * Reads an Apache ZooKeeper data directory without changing it. Like `FileTxnSnapLog.restore`, it
+ * loads the newest intact snapshot and replays the later txns from the logs.
  *
- * Where Apache goes on with a message in its log, this refuses: a log with a hole, a tree with another digest, less than a snapshot says there was.
+ * It rejects three cases that Apache only logs: a gap in the log, a digest mismatch, and a log that
+ * ends before a txn that a snapshot mentions.
  */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -26,33 +27,39 @@ import { type LogEnd, type LoggedTxn, readLogFile } from './log-file.js';
 import { type ApacheSnapshot, readSnapshotFile } from './snapshot-file.js';
 
 export interface ApacheDirectoryOptions {
-  /** The folder with the data, or the folder `version-2` in it. */
+  /** The data directory, or its `version-2` subdirectory. */
   readonly directory: string;
   /**
-   * The same for the logs (`dataLogDir`). When absent, the logs are in `directory`, and it is an error
-   * if there are none; name that folder here, too, if it really has no log.
+   * The log directory (`dataLogDir`), or its `version-2` subdirectory. By default the logs must be
+   * in `directory`. If there really are no logs, pass `directory` here as well.
    */
   readonly logDirectory?: string | undefined;
-  /** Takes a tree whose digest is not what the last txn says. Only whoever knows why it is another should say so. */
+  /**
+   * True to accept a tree whose digest differs from that of the last txn. Set it only if you know
+   * why they differ.
+   */
   readonly ignoreDigest?: boolean | undefined;
   readonly onProgress?: OnProgress | undefined;
 }
 
-/** What there is, and in which state. */
+/** The contents of a data directory, and the condition of its files. */
 export interface ApacheDirectory {
-  /** As Apache would serve it. */
+  /** The state that Apache would serve. */
   readonly database: Database;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
-  /** The path of the snapshot that was taken. */
+  /** The path of the snapshot that was loaded. */
   readonly snapshot: string;
-  /** Which its name has. */
+  /** The zxid in the snapshot's file name. */
   readonly snapshotZxid: Zxid;
-  /** Newer snapshots that cannot be read, and are not needed, because the logs reach back to this one. */
+  /** The errors of newer, unreadable snapshots. The logs cover their txns, so nothing is lost. */
   readonly spared: readonly ApacheFileError[];
   /** The logs that were read, oldest first. */
   readonly logs: readonly ApacheLog[];
-  /** Digests of the snapshot and of txns that the tree was compared with, and how many of them were its own. The last one was, where there is one and it is not ignored. */
+  /**
+   * The number of digests in the snapshot and the txns that were compared with the tree, and how
+   * many matched. The last one always matched, unless `ignoreDigest` is set.
+   */
   readonly digests: { readonly compared: number; readonly agreed: number };
 }
 
@@ -69,13 +76,13 @@ interface NumberedFile {
 const SNAPSHOT = /^snapshot\.([0-9a-f]{1,16})(?:\.gz|\.snappy)?$/;
 const LOG = /^log\.([0-9a-f]{1,16})$/;
 
-/** Whether there are files of Apache's in a folder, or in the folder `version-2` in it. */
+/** Returns true if a directory, or its `version-2` subdirectory, holds Apache's files. */
 export async function isApacheDirectory(directory: string): Promise<boolean> {
   const names = await readdir(await folderOf(directory));
   return names.some((name) => SNAPSHOT.test(name) || LOG.test(name));
 }
 
-/** @throws ApacheFileError for whatever is in the way of all of it. */
+/** @throws ApacheFileError if the complete state cannot be restored. */
 export async function readApacheDirectory(options: ApacheDirectoryOptions): Promise<ApacheDirectory> {
   const { directory, logDirectory, ignoreDigest = false, onProgress = () => {} } = options;
   const folder = await folderOf(directory);
@@ -94,7 +101,7 @@ export async function readApacheDirectory(options: ApacheDirectoryOptions): Prom
   return { database, ...epochs, snapshot: found.file, snapshotZxid: found.zxid, spared, logs: read, digests: replay.digests };
 }
 
-/** A snapshot alone can be old, or empty: Apache keeps all txns since then in the logs. */
+/** Returns the error for missing logs. A snapshot alone may be stale or empty. */
 function withoutLogs(folder: string): ApacheFileError {
   return new ApacheFileError(
     'NOT_FOUND',
@@ -109,7 +116,7 @@ async function folderOf(directory: string): Promise<string> {
   throw new ApacheFileError('NOT_FOUND', { file: directory }, 'there is no such folder');
 }
 
-/** In the order of their zxids. */
+/** Lists the matching files, sorted by zxid. */
 async function filesOf(folder: string, pattern: RegExp): Promise<NumberedFile[]> {
   const files: NumberedFile[] = [];
   for (const name of await readdir(folder)) {
@@ -141,19 +148,22 @@ async function newestSnapshot(
   throw new ApacheFileError('NOT_FOUND', { file: folder }, 'there is no snapshot, without which Apache does not start either');
 }
 
-/** Those that may have a txn above `zxid`: from the last one on that begins at the next or before. */
+/**
+ * Returns the logs that may hold txns after `zxid`: the last log that starts at or before
+ * `zxid + 1`, and all later ones.
+ */
 function logsAbove(logs: readonly NumberedFile[], zxid: Zxid): readonly NumberedFile[] {
   const first = logs.findLastIndex((log) => log.zxid <= zxid + 1);
   return logs.slice(Math.max(0, first));
 }
 
-/** Applies what the logs say to the database of a snapshot. */
+/** Applies the txns of the logs to the database of a snapshot. */
 export class Replay {
   readonly #database: Database;
   readonly #from: FoundSnapshot;
   #compared = 0;
   #agreed = 0;
-  /** The first of the comparisons in a row that came to nothing, up to now. */
+  /** The first digest mismatch since the last match. */
   #differs: ApacheFileError | undefined;
 
   constructor(from: FoundSnapshot) {
@@ -176,7 +186,7 @@ export class Replay {
     return { file, txns, ...end };
   }
 
-  /** @throws ApacheFileError where the txn cannot come here. */
+  /** @throws ApacheFileError if the txn is out of sequence or cannot be applied. */
   apply(file: string, { header, txn, digest, offset }: LoggedTxn): void {
     const last = this.#database.lastZxid;
     if (header.zxid <= this.#from.zxid) return;
@@ -189,7 +199,7 @@ export class Replay {
     try {
       this.#database.apply(header, txn, () => {});
     } catch (error) {
-      // Whole and nonsense: what a record says is an input, though Apache has put a checksum on it.
+      // A record with a valid checksum is still untrusted input, so this is not our bug.
       if (!(error instanceof InvariantError)) throw error;
       throw new ApacheFileError('DAMAGED', { file, offset }, `the txn ${formatZxid(header.zxid)} makes no sense: ${error.message}`);
     }
@@ -197,13 +207,16 @@ export class Replay {
     if (digest !== undefined) this.#compare(digest, { file, offset });
   }
 
-  /** What stands behind the tree of the snapshot was so when the snapshot had been written. */
+  /** Compares the snapshot's own digest, once the replay reaches the zxid at which it was taken. */
   #compareSnapshot(): void {
     const { digest } = this.#from.snapshot;
     if (digest?.zxid === this.#database.lastZxid) this.#compare(digest, { file: this.#from.file });
   }
 
-  /** Before the last txn that the snapshot has something of, the tree is that of no moment, and its digest another. */
+  /**
+   * Compares a digest with the tree. Skips txns before the end of the fuzzy snapshot, because the
+   * tree is not consistent until then.
+   */
   #compare(expected: TxnDigest, place: { readonly file: string; readonly offset?: number }): void {
     const { tree, lastZxid } = this.#database;
     const digest = tree.digest as TxnDigest;
@@ -218,7 +231,10 @@ export class Replay {
     this.#differs ??= new ApacheFileError('DIGEST', place, reason);
   }
 
-  /** Whether all is there. A digest may differ for a while: Apache predicts that of a few creations wrongly. The last one tells. */
+  /**
+   * Checks that the replay is complete. Only the last digest has to match, because Apache
+   * mispredicts the digest of a few kinds of create.
+   */
   finish({ newest, ignoreDigest }: { readonly newest: NumberedFile; readonly ignoreDigest: boolean }): void {
     const { lastZxid } = this.#database;
     const { file, snapshot } = this.#from;
@@ -231,25 +247,30 @@ export class Replay {
         `there was a txn ${formatZxid(reached)}, and the logs end with ${formatZxid(lastZxid)}`,
       );
     if (this.#differs !== undefined && !ignoreDigest) throw this.#differs;
-    // All that the logs have was applied, so what was a tree of many moments is now one of this one.
+    // All txns are applied, so the fuzzy tree is now consistent.
     this.#database.settle();
   }
 }
 
 /**
- * The txn that a snapshot of this zxid is known to hold. A leader of Apache's begins its epoch at
- * counter 0, which no txn has: such a snapshot does not tell which txn was the last one before it.
+ * Returns the txn that a snapshot with this zxid is known to include. An Apache leader starts its
+ * epoch at counter 0, which no txn has, so such a zxid says nothing about the last txn.
  */
 function lastTxn(zxid: Zxid): Zxid {
   return counterOf(zxid) === 0 ? NO_ZXID : zxid;
 }
 
-/** Whether a txn may come next: the next counter of the same epoch, or the first of a later one. */
+/**
+ * Returns true if `zxid` directly follows `last` in its epoch, or is the first of a later epoch.
+ */
 function follows(last: Zxid, zxid: Zxid): boolean {
   return zxid === last + 1 ? counterOf(last) !== COUNTER_MAX : epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1;
 }
 
-/** What a server that stands alone does not write down is the epoch of its last txn (`QuorumPeer.loadDataBase`). */
+/**
+ * Reads the epoch files. A standalone server writes none, so they default to the epoch of the last
+ * txn (`QuorumPeer.loadDataBase`).
+ */
 async function readEpochs(folder: string, lastZxid: Zxid): Promise<Pick<ApacheDirectory, 'acceptedEpoch' | 'currentEpoch'>> {
   const [accepted = 0, current = 0] = [await readEpoch(folder, 'acceptedEpoch'), await readEpoch(folder, 'currentEpoch')];
   const currentEpoch = Math.max(current, epochOf(lastZxid));
@@ -272,7 +293,7 @@ async function readEpoch(folder: string, name: string): Promise<number | undefin
   );
 }
 
-/** Adds up what has been read. */
+/** Counts the bytes read and reports progress. */
 class Meter {
   readonly onBytes: (count: number) => void;
 
@@ -280,7 +301,7 @@ class Meter {
     let done = 0;
     this.onBytes = (count) => {
       done += count;
-      // A snapshot that cannot be read is followed by one that was not counted.
+      // After an unreadable snapshot we read an older one, which the total does not include.
       onProgress({ step: 'read', done, total: Math.max(done, total), unit: 'bytes' });
     };
   }

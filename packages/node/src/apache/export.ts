@@ -1,4 +1,4 @@
-/** The store of a server of ours as a data directory of an Apache ZooKeeper. */
+/** Exports a Quorate store as an Apache ZooKeeper data directory. */
 import { mkdir, open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeDamage, type Inspection, inspect } from '@quorate/log';
@@ -13,9 +13,9 @@ import { LOG_FILE_HEADER } from './log-file.js';
 import { apacheSnapshot } from './snapshot-writer.js';
 
 export interface ExportOptions {
-  /** The folder of the store. No process uses it. */
+  /** The directory of the store. No process may be using it. */
   readonly dataDir: string;
-  /** Where to write: a folder that is empty, or is not there yet. The files are in its folder `version-2`. */
+  /** The target directory, which must be empty or absent. The files go into `version-2`. */
   readonly directory: string;
   readonly onProgress?: OnProgress | undefined;
 }
@@ -31,10 +31,11 @@ export interface Exported {
 }
 
 /**
- * Writes all that a store holds as a snapshot from which Apache ZooKeeper starts, and its epochs. The store stays as it is. Txns at its end that no quorum had yet are written,
- * too, as they would be taken by the next leader.
+ * Writes the contents of a store as an Apache ZooKeeper snapshot, with its epochs. Does not change
+ * the store. Includes uncommitted txns at the end of the log, as the next leader would.
  *
- * @throws RangeError where the folder is not empty, or the store is damaged or empty; DiskError LOCKED where a process uses the store.
+ * @throws RangeError if the target is not empty, or the store is damaged or empty.
+ * @throws DiskError LOCKED if a process is using the store.
  */
 export async function exportApache({ dataDir, directory, onProgress = () => {} }: ExportOptions): Promise<Exported> {
   const folder = join(directory, 'version-2');
@@ -55,7 +56,7 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   const snapshot = join(folder, `snapshot.${lastZxid.toString(16)}`);
   const onZnodes = (done: number): void => onProgress({ step: 'write', done, total: tree.nodeCount, unit: 'znodes' });
   await writeFlushed(snapshot, apacheSnapshot(database, onZnodes));
-  // A log without txns, so that nobody has to ask where the logs of this snapshot are.
+  // Write an empty log, so that a later import does not report the logs as missing.
   await writeFlushed(join(folder, `log.${lastZxid.toString(16)}`), [LOG_FILE_HEADER]);
   await writeFlushed(join(folder, 'acceptedEpoch'), [new TextEncoder().encode(String(acceptedEpoch))]);
   await writeFlushed(join(folder, 'currentEpoch'), [new TextEncoder().encode(String(currentEpoch))]);
@@ -64,14 +65,18 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size };
 }
 
-/** What a store holds, which no process may use meanwhile. Nothing in it changes. @throws DiskError. */
+/**
+ * Locks a store and reads it without changing it.
+ *
+ * @throws DiskError if the store is in use or cannot be read.
+ */
 export async function inspectStore(dataDir: string, onProgress: OnProgress = () => {}): Promise<Inspection> {
   let done = 0;
   const files = FileDisk.open(dataDir);
   const disk = meteredDisk(files, {
     onBytes: (count) => {
       done += count;
-      // How much of a segment is in use is known once it has been read.
+      // The used part of a segment is known only after reading it, so there is no total.
       onProgress({ step: 'read', done, total: undefined, unit: 'bytes' });
     },
   });
@@ -85,9 +90,10 @@ export async function inspectStore(dataDir: string, onProgress: OnProgress = () 
 }
 
 /**
- * What the bytes of a store come to.
+ * Rebuilds the database from the snapshot and the log of a store.
  *
- * @throws ProtocolError, InvariantError or TxnError where they are not those of a server, though the store has given them as they were written.
+ * @throws ProtocolError, InvariantError or TxnError if the bytes are intact but not valid server
+ * data.
  */
 export function databaseOf({ snapshot, runs }: StoredImage): Database {
   const database = snapshot === undefined ? new Database() : Database.deserialize(Buffer.concat(snapshot.pieces), snapshot.zxid);
@@ -98,7 +104,7 @@ export function databaseOf({ snapshot, runs }: StoredImage): Database {
         database.apply(header, txn, () => {}, fromApache);
         database.checkDigest(digest, fromApache);
       } catch (error) {
-        // A server leaves out a txn of Apache's leader that it cannot apply.
+        // A server also skips a txn from an Apache leader if it cannot apply it.
         if (!isApacheTxn(payload)) throw new TxnError((zxid + i) as Zxid, error as Error);
         database.passOver((zxid + i) as Zxid);
       }
@@ -106,7 +112,7 @@ export function databaseOf({ snapshot, runs }: StoredImage): Database {
   return database;
 }
 
-/** A txn of a log cannot be applied, although all its bytes are as they were written: a server with this log ends at it at every start. */
+/** An intact txn in the log cannot be applied. It crashes the server at every start. */
 export class TxnError extends Error {
   override readonly name = 'TxnError';
   readonly zxid: Zxid;

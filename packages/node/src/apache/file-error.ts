@@ -1,22 +1,22 @@
 export type ApacheFileErrorCode =
-  /** There is no data directory of Apache ZooKeeper's, or nothing in it. */
+  /** The data directory, its snapshots or its logs do not exist. */
   | 'NOT_FOUND'
-  /** A file is not as it was written, or one is missing. */
+  /** A file is corrupt or missing. */
   | 'DAMAGED'
-  /** The files can be read, and what they come to is not what they say it is. */
+  /** The files are readable, but the resulting tree does not match their digest. */
   | 'DIGEST'
-  /** A file is in order and cannot be read here. */
+  /** A file is valid, but its format is not supported. */
   | 'UNSUPPORTED';
 
-/** A data directory of Apache ZooKeeper's cannot be read. */
+/** An Apache ZooKeeper data directory cannot be read. */
 export class ApacheFileError extends Error {
   override readonly name = 'ApacheFileError';
   readonly code: ApacheFileErrorCode;
   /** The file or the directory. */
   readonly file: string;
-  /** In bytes from the beginning of the file. */
+  /** The byte offset in the file. */
   readonly offset: number;
-  /** What is wrong there. */
+  /** The problem, without the file and the offset. */
   readonly reason: string;
 
   constructor(code: ApacheFileErrorCode, place: { readonly file: string; readonly offset?: number }, reason: string) {

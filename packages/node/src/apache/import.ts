@@ -1,4 +1,4 @@
-/** A data directory of an Apache ZooKeeper as the store of a server of ours. */
+/** Imports an Apache ZooKeeper data directory into a Quorate store. */
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Notice } from '@quorate/log';
@@ -14,7 +14,10 @@ import { hasUnimportedData } from './unimported-data.js';
 const CONFIG_PATH = '/zookeeper/config';
 
 export interface ImportOptions extends ApacheDirectoryOptions {
-  /** The folder of the new store. It exists and is empty, or is `directory` itself: the store is written beside Apache's files. */
+  /**
+   * The directory of the new store. It must exist and be empty, or be `directory` itself; the store
+   * is then written next to Apache's files.
+   */
   readonly dataDir: string;
   /** The name of the new ensemble, the same for all its servers. */
   readonly ensembleId: string;
@@ -28,11 +31,14 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
 }
 
 /**
- * Makes of a data directory of an Apache ZooKeeper the store of a voter of a new ensemble: tree, sessions, last zxid and epochs. It changes nothing there.
+ * Creates the store of a voter of a new ensemble from an Apache ZooKeeper data directory. Copies
+ * the tree, the sessions, the last zxid and the epochs, and does not change Apache's files.
  *
- * The store is marked last, so one that was left half way is that of nobody: its folder is to be emptied before another try.
+ * The mark is written last, so an interrupted import belongs to no ensemble. Empty its directory
+ * before you retry.
  *
- * @throws ApacheFileError where the directory is not in order; RangeError where the folder is not empty; DiskError what the disk says.
+ * @throws ApacheFileError if the source cannot be read, RangeError if the target is not empty, or
+ * DiskError.
  */
 export async function importApache(options: ImportOptions): Promise<Imported> {
   const { dataDir, ensembleId, onProgress = () => {} } = options;
@@ -46,7 +52,7 @@ export async function importApache(options: ImportOptions): Promise<Imported> {
   return { ...read, lastZxid, znodes: tree.nodeCount, sessions: sessions.size };
 }
 
-/** @throws RangeError if there is nothing of Apache's, or a store of ours beside it already. */
+/** @throws RangeError if the directory has no Apache data, or already has a Quorate store. */
 async function checkNotImported(dataDir: string): Promise<void> {
   if (!(await hasUnimportedData(dataDir)))
     throw new RangeError(`${dataDir} has a store of quorate already, or no data of Apache ZooKeeper`);
@@ -60,20 +66,20 @@ function forgetMembers(database: Database): void {
   const { tree, lastZxid } = database;
   const node = tree.find(CONFIG_PATH);
   if (node === undefined || tree.dataLength(node) === 0) return;
-  // Part of the last txn, because no txn of its own may come from here.
+  // Reuse the last zxid, because an import must not add a txn to the history.
   tree.lastZxid = (lastZxid - 1) as Zxid;
   const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
   const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
   database.apply(header, txn, () => {}, true);
 }
 
-/** Names that a new data directory may have: what makes a volume, and what an operator of ZooKeeper puts there. */
+/** Names that do not count as data: the file system or the operator creates them. */
 const NAMES_OF_NO_DATA: ReadonlySet<string> = new Set(['lost+found', 'myid', 'initialize', 'zoo.cfg']);
 
 /**
- * Checks that a folder holds no data. Hidden files count for nothing.
+ * Checks that a directory holds no data. Ignores hidden files.
  *
- * @throws RangeError that names what is there; an error of the system if there is no folder.
+ * @throws RangeError that lists the files found, or a system error if the directory is missing.
  */
 export async function checkEmpty(folder: string): Promise<void> {
   const names = (await readdir(folder)).filter((name) => !(name.startsWith('.') || NAMES_OF_NO_DATA.has(name) || isLockName(name)));

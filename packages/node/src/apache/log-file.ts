@@ -1,8 +1,9 @@
 /**
- * One file of an Apache ZooKeeper's log (`FileTxnLog`): a header, and for each txn a checksum, a length, that many bytes and a B. Behind the last one there are zeros, because
- * the file is made long before it is filled.
+ * Reads one Apache ZooKeeper log file (`FileTxnLog`). After the header, each record has a checksum,
+ * a length, the txn and the letter B. The file is preallocated, so zeros follow the last record.
  *
- * Apache takes whatever is no whole record for the end of the file. So do we, unless a whole record stands behind it: then the log has lost one that was whole.
+ * Apache treats any incomplete record as the end of the file. So do we, unless a complete record
+ * follows it: then the log is corrupt.
  */
 import { type FileHandle, open } from 'node:fs/promises';
 import { type DecodedTxn, decodeApacheTxn, isProtocolError } from '@quorate/protocol';
@@ -12,48 +13,51 @@ import { ApacheFileError } from './file-error.js';
 const MAGIC = 0x5a4b_4c47;
 const VERSION = 2;
 const HEADER_BYTES = 16;
-/** What a log begins with: ZKLG, the version, and the number of a database, which nobody reads. */
+/** The file header: ZKLG, the version, and an unused database id. */
 export const LOG_FILE_HEADER: Uint8Array = Uint8Array.of(0x5a, 0x4b, 0x4c, 0x47, 0, 0, 0, VERSION, 0, 0, 0, 0, 0, 0, 0, 0);
 /** Checksum and length. */
 const RECORD_HEADER_BYTES = 12;
 const END_OF_RECORD = 0x42;
-/** Of a TxnHeader, which every record has. */
+/** The size of a TxnHeader, with which every txn starts. */
 const TXN_BYTES_MIN = 32;
 
-/** How much is read at a time, in bytes, unless a record is longer. */
+/** The size of one read in bytes, unless a record is longer. */
 const READ_BYTES = 1024 * 1024;
 
-/** A txn and where it stands. */
+/** A txn and its offset in the file. */
 export interface LoggedTxn extends DecodedTxn {
   readonly offset: number;
 }
 
-/** Where a file ends. */
+/** The end of a log file. */
 export interface LogEnd {
-  /** Of the last whole record. */
+  /** The offset just after the last complete record. */
   readonly offset: number;
-  /** Something stands behind it that was not written to its end. */
+  /** True if a partly written record follows. */
   readonly torn: boolean;
 }
 
 export interface LogReceiver {
   onTxn(txn: LoggedTxn): void;
-  /** So many bytes more have been read. */
+  /** Reports that `count` more bytes have been read. */
   onBytes(count: number): void;
 }
 
-/** What a log is read from. */
+/** The bytes of a log. */
 export interface LogSource {
-  /** In bytes. */
+  /** The size in bytes. */
   readonly size: number;
-  /** Fills `bytes` from a place on, as far as there are any; how many that was. */
+  /**
+   * Fills `bytes` from `offset`, stopping at the end of the log. Returns the number of bytes read.
+   */
   read(bytes: Uint8Array, offset: number): Promise<number>;
 }
 
 /**
- * Reads the txns of a file in their order.
+ * Reads the txns of a log file in order.
  *
- * @throws ApacheFileError DAMAGED for a record with another checksum, or one that is no txn; Apache refuses to start on it, too. What `onTxn` throws.
+ * @throws ApacheFileError DAMAGED if a record has a bad checksum or is not a txn; Apache also
+ * refuses to start then. Errors of `onTxn` propagate.
  */
 export async function readLogFile(file: string, receiver: LogReceiver): Promise<LogEnd> {
   const handle = await open(file, 'r');
@@ -65,11 +69,15 @@ export async function readLogFile(file: string, receiver: LogReceiver): Promise<
   }
 }
 
-/** The same of bytes that are somewhere else. @param file what errors name. */
+/**
+ * Reads the txns of a log from any source.
+ *
+ * @param file the name to use in errors.
+ */
 export async function readLog(source: LogSource, file: string, { onTxn, onBytes }: LogReceiver): Promise<LogEnd> {
   const log = new LogBytes(source, onBytes);
   const header = await log.at(0, HEADER_BYTES);
-  // A server that is stopped as soon as it has made the file leaves it empty.
+  // A server that stops right after creating the file leaves it empty.
   if (header.length < HEADER_BYTES || header.every((byte) => byte === 0)) return { offset: 0, torn: header.some((byte) => byte !== 0) };
   if (uint32(header, 0) !== MAGIC) throw new ApacheFileError('DAMAGED', { file, offset: 0 }, 'a log begins with ZKLG');
   if (uint32(header, 4) !== VERSION) throw new ApacheFileError('UNSUPPORTED', { file, offset: 4 }, `a log of version ${uint32(header, 4)}`);
@@ -81,7 +89,7 @@ export async function readLog(source: LogSource, file: string, { onTxn, onBytes 
   }
 }
 
-/** Undefined where no whole record is. */
+/** Returns the txn bytes of the record at `offset`, or undefined if it is incomplete. */
 async function recordAt(log: LogBytes, file: string, offset: number): Promise<Uint8Array | undefined> {
   const head = await log.at(offset, RECORD_HEADER_BYTES);
   if (head.length < RECORD_HEADER_BYTES) return undefined;
@@ -92,7 +100,7 @@ async function recordAt(log: LogBytes, file: string, offset: number): Promise<Ui
   const bytes = record.subarray(RECORD_HEADER_BYTES, RECORD_HEADER_BYTES + length);
   if (uint32(head, 0) !== 0 || uint32(head, 4) !== adler32(bytes))
     throw new ApacheFileError('DAMAGED', { file, offset }, 'the checksum of a record is another');
-  // Nobody writes to what the txn is a view of: the bytes that come next are another array's.
+  // Returning a view is safe, because every read allocates a new buffer.
   return bytes;
 }
 
@@ -105,12 +113,12 @@ function txnOf(bytes: Uint8Array, file: string, offset: number): DecodedTxn {
   }
 }
 
-/** @throws ApacheFileError where a whole record stands behind the end. */
+/** @throws ApacheFileError if a complete record follows the supposed end. */
 async function endAt(log: LogBytes, file: string, offset: number): Promise<LogEnd> {
   const rest = await log.at(offset, log.size - offset);
   const first = rest.findIndex((byte) => byte !== 0);
   if (first === -1) return { offset, torn: false };
-  // A record begins with four zeros, so the first byte that is none may be in the middle of one.
+  // A record starts with four zeros, so the first non-zero byte may be inside a record.
   for (let at = Math.max(1, first - RECORD_HEADER_BYTES); at + RECORD_HEADER_BYTES + TXN_BYTES_MIN < rest.length; at++)
     if (isRecord(rest, at))
       throw new ApacheFileError(
@@ -129,7 +137,7 @@ function isRecord(bytes: Uint8Array, at: number): boolean {
   return uint32(bytes, at + 4) === adler32(bytes.subarray(start, start + length));
 }
 
-/** A file, a part at a time. */
+/** A buffered reader for a log. */
 class LogBytes {
   readonly #source: LogSource;
   readonly #onBytes: (count: number) => void;
@@ -145,7 +153,7 @@ class LogBytes {
     return this.#source.size;
   }
 
-  /** Fewer where the file ends. */
+  /** Returns `length` bytes from `offset`, or fewer at the end of the file. */
   async at(offset: number, length: number): Promise<Uint8Array> {
     const wanted = Math.min(length, this.size - offset);
     const held = this.#bufferAt + this.#buffer.length;
@@ -160,7 +168,7 @@ class LogBytes {
   }
 }
 
-/** As many bytes as there are; how many that was. */
+/** Fills `bytes`, stopping at the end of the file. Returns the number of bytes read. */
 async function readFully(handle: FileHandle, bytes: Uint8Array, offset: number): Promise<number> {
   let filled = 0;
   while (filled < bytes.length) {

@@ -1,6 +1,7 @@
 /**
- * A snapshot of an Apache ZooKeeper's in a file (`FileSnap`): sessions and tree, a seal, and since 3.6 the digest and another seal. A seal is the Adler-32 of all bytes before
- * it, and a slash; so the last one tells of the whole file.
+ * Reads an Apache ZooKeeper snapshot file (`FileSnap`): the sessions, the tree, a seal and, since
+ * 3.6, the digest and a second seal. A seal is the Adler-32 of all preceding bytes followed by a
+ * slash, so the last seal covers the whole file.
  */
 import { open } from 'node:fs/promises';
 import { promisify } from 'node:util';
@@ -12,22 +13,22 @@ import { ApacheFileError } from './file-error.js';
 
 /** A long, the length of a string, and the slash. */
 const SEAL_BYTES = 13;
-/** A zxid, a version and a digest; the digests of earlier versions are strings, and not compared. */
+/** A zxid, a version and a digest. Earlier versions store a string, which we do not compare. */
 const DIGEST_BYTES = 20;
 const READ_BYTES = 1024 * 1024;
 
 export interface ApacheSnapshot {
-  /** Not of one moment yet: the txns above the zxid of the name are to be replayed over it. */
+  /** The fuzzy state. The txns after the zxid in the file name must be replayed over it. */
   readonly database: Database;
-  /** What the tree comes to after the txn `zxid`, which was the last when the snapshot had been written. */
+  /** The digest of the tree after `zxid`, the last txn applied when the snapshot was finished. */
   readonly digest: (TxnDigest & { readonly zxid: Zxid }) | undefined;
 }
 
 /**
- * Reads a snapshot, plain or compressed by gzip.
+ * Reads a plain or gzip-compressed snapshot.
  *
- * @param zxid that its name has.
- * @throws ApacheFileError DAMAGED for a file that is not as it was written, UNSUPPORTED for one that is compressed otherwise.
+ * @param zxid the zxid in the file name.
+ * @throws ApacheFileError DAMAGED if the file is corrupt, UNSUPPORTED for other compression.
  */
 export async function readSnapshotFile(file: string, zxid: Zxid, onBytes: (count: number) => void = () => {}): Promise<ApacheSnapshot> {
   if (file.endsWith('.snappy'))
@@ -40,7 +41,11 @@ export async function readSnapshotFile(file: string, zxid: Zxid, onBytes: (count
   return readSnapshotBytes(file.endsWith('.gz') ? await unpacked(file, stored) : stored, file, zxid);
 }
 
-/** The same of bytes that are not compressed. @param file what errors name. */
+/**
+ * Reads a snapshot from uncompressed bytes.
+ *
+ * @param file the name to use in errors.
+ */
 export function readSnapshotBytes(bytes: Uint8Array, file: string, zxid: Zxid): ApacheSnapshot {
   const end = bytes.length - SEAL_BYTES;
   if (end < 0 || !isSeal(bytes.subarray(end), adler32(bytes.subarray(0, end))))
@@ -58,7 +63,7 @@ export function readSnapshotBytes(bytes: Uint8Array, file: string, zxid: Zxid): 
   }
 }
 
-/** Undefined where it says nothing: a server that has applied no txn since its start has none to say. */
+/** Reads the digest. Returns undefined if the server had applied no txn since it started. */
 function digestOf(reader: JuteReader): ApacheSnapshot['digest'] {
   const [zxid, version, high, low] = [reader.zxid(), reader.int(), reader.int() >>> 0, reader.int() >>> 0];
   return zxid > 0 ? { zxid, version, high, low } : undefined;

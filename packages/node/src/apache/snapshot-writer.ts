@@ -1,4 +1,4 @@
-/** A snapshot file of Apache ZooKeeper (`FileSnap.serialize`), in pieces. */
+/** Writes an Apache ZooKeeper snapshot file in pieces (`FileSnap.serialize`). */
 import { JuteWriter, type TxnDigest } from '@quorate/protocol';
 import { apacheState, type Database } from '@quorate/server';
 import { Adler32 } from './adler32.js';
@@ -7,7 +7,7 @@ const MAGIC = 0x5a4b_534e;
 const VERSION = 2;
 const NO_DATABASE = -1n;
 
-/** @param onZnodes told how many znodes have been written. */
+/** @param onZnodes called with the number of znodes written so far. */
 export function* apacheSnapshot(database: Database, onZnodes: (count: number) => void): Generator<Uint8Array> {
   const writer = new JuteWriter();
   const checksum = new Adler32();

@@ -1,15 +1,18 @@
-/** Finds data of Apache ZooKeeper that were not imported. A server that began with an empty tree beside them would surprise its clients. */
+/**
+ * Detects Apache ZooKeeper data that has not been imported. A server that ignored it would surprise
+ * its clients with an empty tree.
+ */
 import { readdir } from 'node:fs/promises';
 import { isApacheDirectory } from './directory.js';
 
-/** Returns whether a directory has data of Apache ZooKeeper, and no store of ours. */
+/** Returns true if a directory has Apache ZooKeeper data and no Quorate store. */
 export async function hasUnimportedData(dataDir: string): Promise<boolean> {
   // If the directory does not exist, opening the store reports it.
   const names = await readdir(dataDir).catch((): readonly string[] => []);
   return names.length > 0 && !names.some((name) => /^manifest-[ab]$/.test(name)) && (await isApacheDirectory(dataDir));
 }
 
-/** @throws TypeError that names the way to take the data over. */
+/** @throws TypeError that explains how to import the data. */
 export async function checkImported(dataDir: string): Promise<void> {
   if (await hasUnimportedData(dataDir))
     throw new TypeError(

@@ -1,28 +1,39 @@
-/** TLS on a client port, and who its clients are by their certificates (ZooKeeper: `X509AuthenticationProvider`). */
+/**
+ * TLS for client ports, and client identities from certificates (ZooKeeper:
+ * `X509AuthenticationProvider`).
+ */
 import type { Socket } from 'node:net';
 import { createServer, type Server, TLSSocket, type TlsOptions } from 'node:tls';
 import { type RenewableTls, withCurrentTls } from '@quorate/connect';
 import type { Id } from '@quorate/protocol';
 import { subjectName } from './x500-name.js';
 
-/** Keys and certificates are PEM; `tlsFiles` reads them from files, and again when these change. */
+/** The TLS settings of a client port, as PEM. `tlsFiles` reads and reloads them from files. */
 export interface ClientTls extends RenewableTls {
   readonly key: string | Uint8Array;
   readonly cert: string | Uint8Array;
-  /** Of the key, where it has one. */
+  /** The passphrase of the key, if it is encrypted. */
   readonly passphrase?: string | undefined;
-  /** Who signs the certificates of clients. */
+  /** The authorities that sign client certificates. */
   readonly ca?: string | Uint8Array | undefined;
-  /** Whether a client must have a certificate that `ca` has signed; may have one; or is not asked (`ssl.clientAuth`). `REQUIRED` when absent. */
+  /**
+   * The policy for client certificates, which `ca` must have signed (`ssl.clientAuth`). `NONE` does
+   * not ask for one. Defaults to `REQUIRED`.
+   */
   readonly clientCertificates?: 'REQUIRED' | 'OPTIONAL' | 'NONE' | undefined;
-  /** Whether clients without TLS are taken on the same port; false when absent (`client.portUnification`). */
+  /**
+   * True to accept plain connections on the same port (`client.portUnification`); false by default.
+   */
   readonly alsoPlain?: boolean | undefined;
 }
 
-/** The first byte of a TLS connection: that of a handshake record. A ZooKeeper client begins with 0, and a four-letter word with a letter. */
+/**
+ * The first byte of a TLS connection. A plain ZooKeeper client starts with 0, and a four-letter
+ * word with a letter.
+ */
 export const TLS_HANDSHAKE = 0x16;
 
-/** @throws TypeError that names what is missing. It repeats nothing of a key. */
+/** @throws TypeError that names the invalid option. The message never contains key material. */
 export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED' }: ClientTls): void {
   if (!isPem(key)) throw new TypeError('tls.key must be a key as PEM');
   if (!isPem(cert)) throw new TypeError('tls.cert must be a certificate as PEM');
@@ -32,12 +43,15 @@ export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED' 
     throw new TypeError("tls.ca must be the certificates of those who sign for clients, as PEM; or say clientCertificates: 'NONE'");
 }
 
-/** What makes plain sockets secure ones: `connection` is emitted with each, `secureConnection` comes with a client that may go on. */
+/**
+ * Creates a TLS server without a port. Emit `connection` to hand it a socket; it emits
+ * `secureConnection` after the handshake.
+ */
 export function tlsServer(tls: ClientTls, handshakeTimeoutMs: number): Server {
   return withCurrentTls(createServer(tlsOptions(tls, handshakeTimeoutMs)), tls, () => tlsOptions(tls, handshakeTimeoutMs));
 }
 
-/** Returns the options of a server for TLS, with the keys and certificates of now. */
+/** Returns the options of a TLS server, with the current keys and certificates. */
 export function tlsOptions(tls: ClientTls, handshakeTimeoutMs: number): TlsOptions {
   const { key, cert, passphrase, ca, clientCertificates = 'REQUIRED' } = { ...tls, ...tls.current?.() } as ClientTls;
   return {
@@ -46,19 +60,19 @@ export function tlsOptions(tls: ClientTls, handshakeTimeoutMs: number): TlsOptio
     passphrase,
     ca: ca === undefined ? undefined : pem(ca),
     requestCert: clientCertificates !== 'NONE',
-    // Where a client may come without one, it is looked at afterwards.
+    // An optional certificate is checked after the handshake.
     rejectUnauthorized: clientCertificates === 'REQUIRED',
     minVersion: 'TLSv1.2',
     handshakeTimeout: handshakeTimeoutMs,
   };
 }
 
-/** Whether the client has shown a certificate that nobody has signed who signs for clients. */
+/** Returns true if the client presented a certificate that failed verification. */
 export function isStranger(socket: TLSSocket): boolean {
   return !socket.authorized && socket.getPeerX509Certificate() !== undefined;
 }
 
-/** What the certificate of a client proves; nothing on a socket without one. */
+/** Returns the id proven by the client's certificate, if it has a valid one. */
 export function certificateIds(socket: Socket): readonly Id[] {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return [];
   const certificate = socket.getPeerX509Certificate();

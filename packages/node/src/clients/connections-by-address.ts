@@ -1,8 +1,9 @@
 /**
- * How many connections one address may have (ZooKeeper: `maxClientCnxns`), so that one machine that opens connections in a loop harms only itself.
+ * Limits the connections per address (ZooKeeper: `maxClientCnxns`), so that a machine that connects
+ * in a loop harms only itself.
  *
- * Unless a limit is given, it is ZooKeeper's 60, and the clients of this machine have none: they are many processes of one owner behind one address, and
- * a listener serves for all servers of an ensemble, where ZooKeeper counts for each server.
+ * The default is ZooKeeper's 60, with no limit for loopback addresses. Many local processes share
+ * such an address, and one listener may serve a whole ensemble, while ZooKeeper counts per server.
  */
 import { CONNECTIONS_PER_ADDRESS_MAX } from './limits.js';
 
@@ -10,12 +11,12 @@ export class ConnectionsByAddress {
   readonly #max: number | undefined;
   readonly #counts = new Map<string, number>();
 
-  /** @param max for every address; as said above when absent. */
+  /** @param max the limit for every address, including loopback. */
   constructor(max?: number) {
     this.#max = max;
   }
 
-  /** A client has connected; false where its address has enough connections already. */
+  /** Counts a new connection. Returns false if its address is already at the limit. */
   enter(address: string): boolean {
     const count = this.#counts.get(address) ?? 0;
     if (count >= (this.#max ?? (isOwn(address) ? Infinity : CONNECTIONS_PER_ADDRESS_MAX))) return false;
@@ -23,7 +24,7 @@ export class ConnectionsByAddress {
     return true;
   }
 
-  /** One that was let in is gone. */
+  /** Releases a connection that `enter` accepted. */
   leave(address: string): void {
     const count = this.#counts.get(address) ?? 0;
     if (count > 1) this.#counts.set(address, count - 1);

@@ -1,12 +1,15 @@
 import { type EventMessage, encodeServerMessage, JuteWriter } from '@quorate/protocol';
 
-/** The frame of an event, encoded once for all clients of a listener that get it one after the other: they are sent the same message object. */
+/**
+ * Caches the last encoded event. All watchers of an event receive the same message object in a row,
+ * so it is encoded only once.
+ */
 export class EventFrames {
   readonly #writer = new JuteWriter();
   #event: EventMessage | undefined;
   #frame: Uint8Array = new Uint8Array(0);
 
-  /** Not to be written to. */
+  /** Returns the shared frame of an event. The caller must not modify it. */
   of(event: EventMessage): Uint8Array {
     if (event !== this.#event) {
       this.#frame = encodeServerMessage(event, this.#writer);

@@ -1,34 +1,35 @@
 /**
- * When sockets are written to: at the end of the turn, and where they are many, in turns of a few milliseconds each.
+ * Schedules socket writes for the end of the event loop turn. Many writes are spread over several
+ * turns of a few milliseconds each.
  *
- * An event for 10,000 clients is 10,000 system calls. Done in one turn they would hold up everything else that the process has to hear and to say for a
- * tenth of a second, the heartbeats of its servers among it.
+ * An event for 10,000 clients takes 10,000 system calls. In a single turn they would block the
+ * process for a tenth of a second, including the heartbeats of its servers.
  */
 
-/** How long the writes of one turn may take, in milliseconds. */
+/** The time budget for the writes of one turn, in milliseconds. */
 export const FLUSH_MS_MAX = 5;
 
-/** How many sockets are written to between two looks at the time. */
-const FLUSHES_PER_LOOK = 16;
+/** The number of flushes between two checks of the clock. */
+const FLUSHES_PER_CHECK = 16;
 
 export class FlushScheduler {
-  /** Waiting from `#next` on, in their order. */
+  /** The queue of flushes. Those before `#next` have already run. */
   #flushes: (() => void)[] = [];
   #next = 0;
 
-  /** Calls `flush` at the end of this turn or in one of the next. */
+  /** Calls `flush` at the end of this turn or in a later one. */
   readonly schedule = (flush: () => void): void => {
-    // nextTick runs when the turn and all that it has set off are done, and before the loop waits for anything.
-    if (this.#flushes.length === 0) process.nextTick(this.#run);
+    // nextTick runs after the current callback and before the event loop waits for I/O.
+    if (this.#flushes.length === 0) process.nextTick(this.#runFlushes);
     this.#flushes.push(flush);
   };
 
-  readonly #run = (): void => {
+  readonly #runFlushes = (): void => {
     const end = performance.now() + FLUSH_MS_MAX;
     while (this.#next < this.#flushes.length) {
       (this.#flushes[this.#next++] as () => void)();
-      if (this.#next % FLUSHES_PER_LOOK === 0 && this.#next < this.#flushes.length && performance.now() > end) {
-        setImmediate(this.#run);
+      if (this.#next % FLUSHES_PER_CHECK === 0 && this.#next < this.#flushes.length && performance.now() > end) {
+        setImmediate(this.#runFlushes);
         return;
       }
     }

@@ -1,48 +1,51 @@
 /**
- * What the clients of one listener make it keep: answers and events that they do not read, and requests of which a part has come.
+ * Limits the memory that all clients of a listener hold: unread replies and events, and partial
+ * requests.
  *
- * Each of them alone is bounded, and ten thousand that do their worst at once would still be more than a server has. So there is a limit on all of it. Far below it clients get
- * less at a time, which costs those who read nothing; at the limit those are disconnected who have made the listener keep something for longest. Their sessions go on.
+ * Each client has its own limit, but ten thousand misbehaving clients could still exhaust the
+ * server. Well below the shared limit, the listener buffers less per client, which does not hurt
+ * clients that keep reading. At the limit it disconnects the clients that have held memory longest.
+ * Their sessions survive.
  */
 import { OUTBOX_PAUSE_BYTES } from './limits.js';
 
-/** Whoever makes a listener keep something. */
-export interface Burden {
+/** A connection that holds memory. */
+export interface MemoryHolder {
   destroy(): void;
 }
 
-/** Of the limit, how much may be kept before clients get less. */
+/** The share of the limit above which the listener buffers less per client. */
 const TIGHT_SHARE = 1 / 4;
 
 export class LinkMemory {
   readonly #bytesMax: number;
   #bytes = 0;
-  /** How much is kept for each; for longest for the first one. */
-  readonly #kept = new Map<Burden, number>();
+  /** The bytes held by each connection, longest holder first. */
+  readonly #kept = new Map<MemoryHolder, number>();
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  /** How much may wait for a client before nothing more is read from it, in bytes. */
+  /** The buffered bytes above which the listener stops reading from a client. */
   get pauseBytes(): number {
     return this.#bytes > this.#bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;
   }
 
-  /** So much is kept for this one now. */
-  keep(burden: Burden, bytes: number): void {
-    this.#bytes += bytes - (this.#kept.get(burden) ?? 0);
-    // One that is in the map already stays in its place.
-    if (bytes > 0) this.#kept.set(burden, bytes);
-    else this.#kept.delete(burden);
-    if (this.#bytes > this.#bytesMax) this.#shed();
+  /** Records that a connection now holds `bytes`. */
+  keep(holder: MemoryHolder, bytes: number): void {
+    this.#bytes += bytes - (this.#kept.get(holder) ?? 0);
+    // A connection that is already in the map keeps its position.
+    if (bytes > 0) this.#kept.set(holder, bytes);
+    else this.#kept.delete(holder);
+    if (this.#bytes > this.#bytesMax) this.#disconnectOldest();
   }
 
-  #shed(): void {
-    for (const [burden, bytes] of this.#kept) {
-      this.#kept.delete(burden);
+  #disconnectOldest(): void {
+    for (const [holder, bytes] of this.#kept) {
+      this.#kept.delete(holder);
       this.#bytes -= bytes;
-      burden.destroy();
+      holder.destroy();
       if (this.#bytes <= this.#bytesMax) return;
     }
   }

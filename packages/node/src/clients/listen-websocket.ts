@@ -12,25 +12,34 @@ import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOpti
 import { originOf } from './stream-link.js';
 
 export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'words'> {
-  /** 0 to 65,535; 0 takes any free port, which the listener then names. ZooKeeper has no port for this, so there is none by custom. */
+  /**
+   * The port, 0 to 65,535; 0 picks a free one. There is no default, because ZooKeeper has no such
+   * port.
+   */
   readonly port: number;
   /**
-   * Whose pages may connect: `['https://app.example']`, or `['*']` for those of everybody. None when absent: any page that a user looks at could else reach
-   * a server that only the user's machine reaches. Programs that are no browsers name no origin, and are taken.
+   * The origins of the pages that may connect: `['https://app.example']`, or `['*']` for all. None
+   * by default; otherwise any page could reach a private server through its visitor's browser.
+   * Programs other than browsers send no origin and are always accepted.
    */
   readonly origins?: readonly string[] | undefined;
-  /** Clients speak TLS (`wss:`); they do not when absent. Browsers that have no certificate of their own need `clientCertificates: 'NONE'`. */
+  /**
+   * The TLS settings for `wss:`; no TLS by default. Browsers without a client certificate need
+   * `clientCertificates: 'NONE'`.
+   */
   readonly tls?: Omit<ClientTls, 'alsoPlain'> | undefined;
 }
 
 /**
- * Lets clients connect over WebSocket: `websocketConnector` of `@quorate/client`, or any client of ZooKeeper whose bytes travel in binary messages. A message is a
- * piece of the byte stream, cut anywhere, of at most 1 MiB and 4 bytes. The limits are those of `listen`.
+ * Accepts clients over WebSocket: `websocketConnector` of `@quorate/client`, or any ZooKeeper
+ * client that sends its bytes in binary messages. The stream may be split anywhere into messages of
+ * at most 1 MiB plus 4 bytes. The limits are those of `listen`.
  *
- * @throws as `listen`.
+ * @throws the same errors as `listen`.
  *
  * @example
- * const listener = await listenWebSocket(ensemble, { port: 8081, origins: ['https://app.example'] });
+ * const origins = ['https://app.example'];
+ * const listener = await listenWebSocket(ensemble, { port: 8081, origins });
  */
 export async function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
   checkListenOptions(options);
@@ -45,7 +54,7 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
         );
   const share = newListenerShare();
   const begin = newLinks(acceptor, options, share);
-  // Compression would cost memory for each client, and a length that depends on what is secret.
+  // Compression would cost memory per client, and message lengths could leak secrets.
   const sockets = new WebSocketServer({
     noServer: true,
     clientTracking: false,

@@ -19,44 +19,57 @@ export const CLIENT_PORT = 2181;
 
 export interface ListenOptions {
   /**
-   * The address to bind; `127.0.0.1` when absent, which only this machine reaches. `*` stands for
-   * all addresses, IPv4 and IPv6: every machine may connect.
+   * The address to bind. The default, `127.0.0.1`, is reachable only from this machine. `*` binds
+   * all IPv4 and IPv6 addresses.
    */
   readonly host?: string | undefined;
-  /** 0 to 65,535; 2181 when absent. 0 takes any free port, which the listener then names. */
+  /** The port, 0 to 65,535; 2181 by default. 0 picks a free port, which `Listener.port` reports. */
   readonly port?: number | undefined;
-  /** How long a client may take to introduce itself, in milliseconds; 10,000 when absent. */
+  /** The time a client has for its handshake, in milliseconds; 10,000 by default. */
   readonly handshakeTimeoutMs?: number | undefined;
-  /** Answers and events that may wait for one client, in bytes; 64 MiB when absent. A client that reads more slowly is disconnected. */
+  /**
+   * The limit on buffered replies and events per client, in bytes; 64 MiB by default. A slower
+   * client is disconnected.
+   */
   readonly outboxBytesMax?: number | undefined;
   /**
-   * What all clients of the listener may make it keep together, in bytes: answers and events that they do not read, requests that they have sent in part; 256 MiB when absent.
-   * From a quarter of it on each gets less at a time; at the limit those are disconnected for whom something is kept for longest.
+   * The limit on unread replies, unread events and partial requests across all clients, in bytes;
+   * 256 MiB by default. Above a quarter of it, the listener buffers less per client. At the limit
+   * it disconnects the clients that have held memory longest.
    */
   readonly linksBytesMax?: number | undefined;
-  /** How many connections may be open; 10,000 when absent, and fewer where the system lets the process have fewer files open. One more is closed at once. */
+  /**
+   * The limit on open connections; 10,000 by default, or fewer if the process runs short of file
+   * descriptors. Further connections are closed immediately.
+   */
   readonly connectionsMax?: number | undefined;
   /**
-   * How many connections one address may have open; 60 when absent, but any number for addresses of this machine. One more is closed at once
-   * (ZooKeeper: `maxClientCnxns`).
+   * The limit on open connections per address (ZooKeeper: `maxClientCnxns`). The default is 60, and
+   * unlimited for loopback addresses. Further connections are closed immediately.
    */
   readonly connectionsPerAddressMax?: number | undefined;
-  /** Clients speak TLS; they do not when absent. */
+  /** The TLS settings; no TLS by default. */
   readonly tls?: ClientTls | undefined;
-  /** The answer to a four-letter word, which comes in place of a handshake; undefined for four letters that are none. None is answered when absent. */
+  /**
+   * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
+   * unknown word. By default no word is answered.
+   */
   readonly words?: ((word: string) => string | undefined) | undefined;
 }
 
-/** Whoever takes clients: an `Ensemble`, a `Server`. */
+/** Anything that accepts clients, such as an `Ensemble` or a `Server`. */
 export interface Acceptor {
   accept(link: ClientLink): LinkPort;
 }
 
 /**
- * Lets ZooKeeper clients of any language connect to an ensemble or to a server. One port serves for all servers of an ensemble: each connection
- * belongs to one of them and is cut when that one crashes, so that the client comes again and gets another.
+ * Opens a port on which ZooKeeper clients in any language can reach an ensemble or a server.
  *
- * @throws ListenError PORT_IN_USE, PORT_FORBIDDEN, ADDRESS_NOT_HERE, LISTEN_FAILED. TypeError for an option that breaks its rule.
+ * One port serves a whole ensemble. Each connection belongs to one server and closes if that server
+ * crashes; the client then reconnects and gets another.
+ *
+ * @throws ListenError PORT_IN_USE, PORT_FORBIDDEN, ADDRESS_NOT_HERE or LISTEN_FAILED.
+ * @throws TypeError if an option is invalid.
  *
  * @example
  * const listener = await listen(ensemble, { port: 0 });
@@ -68,7 +81,7 @@ export async function listen(acceptor: Acceptor, options: ListenOptions = {}): P
   return await bind(createServer(newSockets(acceptor, options, share)), options, share);
 }
 
-/** What all connections of a listener have in common. */
+/** The state shared by all connections of a listener. */
 export interface ListenerShare {
   readonly turns: ReadTurns;
   readonly counts: ListenerCounts;
@@ -78,13 +91,13 @@ export function newListenerShare(): ListenerShare {
   return { turns: new ReadTurns(), counts: noCounts() };
 }
 
-/** Binds a server of sockets to its port, and counts its connections. */
+/** Binds a socket server to its port and enforces the connection limits. */
 export async function bind(server: Server, options: ListenOptions, { turns, counts }: ListenerShare): Promise<Listener> {
   const { host = '127.0.0.1', port = CLIENT_PORT, connectionsMax = CONNECTIONS_MAX, connectionsPerAddressMax } = options;
   const sockets = new Set<Socket>();
   const addresses = new ConnectionsByAddress(connectionsPerAddressMax);
   const numbers = openForClients(openFilesMax());
-  // Before whoever takes the socket, who finds it destroyed where there are too many.
+  // This runs first, so the other listeners find an excess socket already destroyed.
   server.prependListener('connection', (socket: Socket) => {
     turns.onNewcomer();
     const address = plainAddress(socket.remoteAddress);
@@ -124,7 +137,7 @@ export function checkListenOptions(options: ListenOptions): void {
   if (tls !== undefined) checkClientTls(tls);
 }
 
-/** What a listener does with each new stream of bytes that comes from a client. */
+/** Returns the handler that turns a client's byte stream into a link. */
 export function newLinks(
   acceptor: Acceptor,
   options: ListenOptions,
@@ -137,7 +150,7 @@ export function newLinks(
   return (stream, origin) => void new StreamLink(stream, accept, { handshakeTimeoutMs, outboxBytesMax }, share, origin);
 }
 
-/** What a listener does with each new socket. */
+/** Returns the handler for new sockets. */
 function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerShare): (socket: Socket) => void {
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, tls } = options;
   const begin = newLinks(acceptor, options, share);
@@ -151,7 +164,6 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
     socket.destroy();
   };
   secure?.on('secureConnection', (socket) => (isStranger(socket) ? refuse(socket) : link(socket)));
-  // Whoever fails to introduce itself by TLS is cut off.
   secure?.on('tlsClientError', (_error, socket) => refuse(socket));
   return (socket) => {
     if (socket.destroyed) return;
@@ -164,7 +176,7 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
   };
 }
 
-/** Looks at the first byte that comes, and leaves it there. */
+/** Peeks at the first byte of a socket without consuming it. */
 function onFirstByte(
   socket: Socket,
   { handshakeTimeoutMs, counts }: { readonly handshakeTimeoutMs: number; readonly counts: ListenerCounts },
@@ -183,7 +195,7 @@ function onFirstByte(
     socket.pause();
     socket.unshift(chunk);
     decide(chunk[0] as number);
-    // Not before TLS has taken what was put back.
+    // Resume only after TLS has consumed the chunk that was put back.
     process.nextTick(() => socket.resume());
   });
 }
@@ -192,11 +204,11 @@ function onFirstByte(
 export class Listener {
   /** The address that was bound. */
   readonly host: string;
-  /** The port that was bound, also where any was asked for. */
+  /** The port that was bound. It is the actual port even if the option was 0. */
   readonly port: number;
   readonly #server: Server;
   readonly #sockets: Set<Socket>;
-  /** What it has counted since it was bound. */
+  /** The counters since the port was bound. */
   readonly counts: Readonly<ListenerCounts>;
   #closed: Promise<void> | undefined;
 
@@ -211,17 +223,17 @@ export class Listener {
     this.counts = counts;
   }
 
-  /** As a connect string has it: `127.0.0.1:2181`, `[::1]:2181`. */
+  /** The address for a connect string: `127.0.0.1:2181`, `[::1]:2181`. */
   get address(): string {
     return this.host.includes(':') ? `[${this.host}]:${this.port}` : `${this.host}:${this.port}`;
   }
 
-  /** How many connections are open. */
+  /** The number of open connections. */
   get connectionCount(): number {
     return this.#sockets.size;
   }
 
-  /** Gives the port back and cuts every connection. The ensemble goes on. */
+  /** Releases the port and closes every connection. The ensemble keeps running. */
   close(): Promise<void> {
     void this.stopListening();
     for (const socket of this.#sockets) socket.destroy();
@@ -229,7 +241,7 @@ export class Listener {
     return this.#closed as Promise<void>;
   }
 
-  /** Gives the port back and leaves the connections to whoever ends them. Resolves when the last one has ended. */
+  /** Releases the port but leaves the connections open. Resolves when the last one has closed. */
   stopListening(): Promise<void> {
     this.#closed ??= new Promise((resolve) => this.#server.close(() => resolve()));
     return this.#closed;

@@ -1,11 +1,11 @@
-/** What listeners count of their connections, before a server has anything to do with them. */
+/** The counters of a listener, which also cover connections that never reach a server. */
 export interface ListenerCounts {
   bytesReceived: number;
-  /** Connections that were ended at once, because there are too many. */
+  /** Connections closed immediately because of a connection limit. */
   rejected: number;
-  /** Those that did not introduce themselves in time. */
+  /** Connections that did not complete the handshake in time. */
   handshakesExpired: number;
-  /** Those that TLS has not let in. */
+  /** Connections that failed the TLS handshake. */
   handshakesFailed: number;
 }
 
@@ -13,7 +13,7 @@ export function noCounts(): ListenerCounts {
   return { bytesReceived: 0, rejected: 0, handshakesExpired: 0, handshakesFailed: 0 };
 }
 
-/** What several have counted together. */
+/** Adds up the counters of several listeners. */
 export function sumOf(all: readonly Readonly<ListenerCounts>[]): ListenerCounts {
   const sum = noCounts();
   for (const counts of all) for (const name of Object.keys(sum) as (keyof ListenerCounts)[]) sum[name] += counts[name];

@@ -1,15 +1,18 @@
 /**
- * How many files and connections the system lets this process have open at a time, and whether clients have left enough of them: a server that can open no file for its store
- * stops, and nobody who merely connects may bring that about.
+ * Keeps clients from using up the file descriptors of the process. A server stops if it cannot open
+ * a file of its store, and merely connecting must not be able to cause that.
  */
 import { readFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 
-/** What clients leave to the store, to peers and to everything else in the process; a quarter of what there is where that is less. */
+/**
+ * The descriptors reserved for the store, the peers and the rest of the process: 256 or a quarter
+ * of the limit, whichever is less.
+ */
 const RESERVED_MAX = 256;
 const RESERVED_SHARE = 1 / 4;
 
-/** Infinite where the system does not say it: Linux alone does. */
+/** Returns the limit on open files, or Infinity if it is unknown. Only Linux reports it. */
 export function openFilesMax(): number {
   try {
     const [, text] = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'latin1')) ?? [];
@@ -19,14 +22,17 @@ export function openFilesMax(): number {
   }
 }
 
-/** How many of so many clients may take. */
+/** Returns how many of `filesMax` descriptors clients may use. */
 export function openForClients(filesMax: number): number {
   return filesMax - Math.min(RESERVED_MAX, filesMax * RESERVED_SHARE);
 }
 
-/** Whether a socket has the last number that clients may have, or a higher one. The system gives the lowest that is free, so that many are taken then. */
+/**
+ * Returns true if the socket's descriptor is `numbers` or higher. The system assigns the lowest
+ * free descriptor, so at least that many are then in use.
+ */
 export function isBeyond(socket: Socket, numbers: number): boolean {
-  // Node does not tell it otherwise; where it is none, there is no limit either.
+  // Node has no public API for the descriptor. If it is missing, no limit applies.
   const { _handle: handle } = socket as { readonly _handle?: { readonly fd?: number } | null };
   return (handle?.fd ?? -1) >= numbers;
 }

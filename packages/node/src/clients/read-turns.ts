@@ -1,56 +1,61 @@
 /**
- * When the requests of clients are taken: at once, and where they are many, a few milliseconds of them in each turn of the event loop, one client after the other.
+ * Shares the event loop among clients. Requests are normally handled as they arrive. Under load,
+ * clients take turns, for a few milliseconds in total per turn of the event loop.
  *
- * Whoever sends a thousand requests at once must not make the others wait for all of them; and between two turns the process hears its peers, and lets in a new connection. The
- * runtime lets in one in a turn, so turns are short while there are newcomers: else a crowd of them would keep out who belongs here.
+ * A client that sends a thousand requests must not delay the others until all are done. Between
+ * turns, the process also reads from its peers and accepts a connection. Node accepts only one per
+ * turn, so turns are shorter while connections arrive; otherwise a flood would lock out legitimate
+ * clients.
  */
 
-/** How long requests may be taken in one turn, in milliseconds, and in one that has let somebody in. */
+/** The time budget of a normal turn and of a turn with a new connection, in milliseconds. */
 export const READ_MS_MAX = 4;
 const READ_MS_AMONG_NEWCOMERS_MAX = 0.5;
 
 export class ReadTurns {
-  /** In their order. */
+  /** The queue of waiting clients. */
   readonly #waiting: (() => void)[] = [];
   #hasNewcomers = false;
   #isOpen = false;
   #endsAt = 0;
 
-  /** Whether whoever comes now has to `wait`. */
+  /** True if a client with new requests has to `wait`. */
   get isOver(): boolean {
     if (this.#waiting.length > 0) return true;
-    this.#open();
+    this.#beginTurn();
     return performance.now() > this.#endsAt;
   }
 
-  /** A connection has been let in, or turned away. */
+  /** Shortens the turn because a connection was accepted or rejected. */
   onNewcomer(): void {
     this.#hasNewcomers = true;
     this.#endsAt = Math.min(this.#endsAt, performance.now() + READ_MS_AMONG_NEWCOMERS_MAX);
   }
 
-  /** Calls `take` in one of the next turns. */
+  /** Calls `take` in a later turn. */
   wait(take: () => void): void {
-    this.#open();
+    this.#beginTurn();
     this.#waiting.push(take);
   }
 
-  #open(): void {
+  #beginTurn(): void {
     if (this.#isOpen) return;
     this.#isOpen = true;
     this.#endsAt = performance.now() + (this.#hasNewcomers ? READ_MS_AMONG_NEWCOMERS_MAX : READ_MS_MAX);
-    setImmediate(this.#end);
+    setImmediate(this.#endTurn);
   }
 
-  readonly #end = (): void => {
+  readonly #endTurn = (): void => {
     this.#isOpen = false;
-    if (this.#waiting.length > 0) this.#takeWaiting();
+    if (this.#waiting.length > 0) this.#serveWaiting();
     this.#hasNewcomers = false;
   };
 
-  /** One at least has its turn. Those who wait again are behind the others. */
-  #takeWaiting(): void {
-    this.#open();
+  /**
+   * Serves at least one waiting client. A client that waits again goes to the back of the queue.
+   */
+  #serveWaiting(): void {
+    this.#beginTurn();
     let taken = 0;
     do (this.#waiting[taken++] as () => void)();
     while (taken < this.#waiting.length && performance.now() < this.#endsAt);

@@ -1,7 +1,7 @@
 /**
- * Whether a client reads what waits for it: one that has read nothing for a while is given up.
+ * Detects a client that has stopped reading its replies.
  *
- * What it sends says nothing about that: a client that sends its pings and does not read is one that the server does not read either. So it is not the socket's own time-out.
+ * The socket's idle timeout cannot do this, because such a client may still be sending pings.
  */
 import type { Socket } from 'node:net';
 
@@ -15,7 +15,7 @@ export class ReadingWatch {
     this.#giveUp = giveUp;
   }
 
-  /** Something waits: `giveUp` is called after once or twice this time without a byte that was taken. */
+  /** Starts watching. Calls `giveUp` after one to two periods of `forMs` without progress. */
   begin(forMs: number): void {
     const before = takenOf(this.#socket);
     this.#timer = setTimeout(() => {
@@ -25,15 +25,15 @@ export class ReadingWatch {
     }, forMs);
   }
 
-  /** Nothing waits any more. */
+  /** Stops watching because the buffer has drained. */
   end(): void {
     clearTimeout(this.#timer);
   }
 }
 
-/** What the system has taken: the bytes of the writes that are done, and how much is left of the one that is under way. */
+/** Returns the bytes of the completed writes, and the bytes left of the write in progress. */
 function takenOf(socket: Socket): { readonly whole: number; readonly left: number } {
-  // Node does not tell the latter otherwise. Where it is not there, a write counts as a whole.
+  // Node has no public API for the latter. If it is missing, only completed writes count.
   const { _handle: handle } = socket as { readonly _handle?: { readonly writeQueueSize?: number } | null };
   return { whole: socket.bytesWritten - socket.writableLength, left: handle?.writeQueueSize ?? 0 };
 }

@@ -1,8 +1,9 @@
 /**
- * One client of a listener, from its first byte to its last (ZooKeeper: class `NIOServerCnxn`).
+ * One client connection of a listener (ZooKeeper: `NIOServerCnxn`).
  *
- * Whatever a client sends harms nobody but itself: a stream that cannot be cut into frames ends, a frame that cannot be read is answered as
- * malformed, and a client that does not read is not read from, and then disconnected.
+ * A client can harm only itself. A stream with invalid framing is closed, and a malformed request
+ * gets an error reply. If a client stops reading, the link first stops reading from it and later
+ * disconnects it.
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -29,7 +30,7 @@ import {
   LINGER_MS,
   OUTBOX_PAUSE_BYTES,
   PART_BYTES_MIN,
-  REQUESTS_PER_LOOK,
+  REQUESTS_PER_CHECK,
   UNREAD_MS_MAX,
   UNREAD_SHARE_MAX,
 } from './limits.js';
@@ -44,30 +45,30 @@ export type Accept = (link: ClientLink) => LinkPort;
 /** The server's end of a link. */
 export type LinkPort = Pick<ClientPort, 'receive' | 'heard' | 'closed'>;
 
-/** What one client may cost. */
+/** The limits for one client. */
 export interface LinkLimits {
   readonly handshakeTimeoutMs: number;
   readonly outboxBytesMax: number;
 }
 
-/** What the links of one listener have in common. */
+/** The state shared by the links of one listener. */
 export interface LinkShare {
   readonly flushes: FlushScheduler;
   readonly events: EventFrames;
   readonly memory: LinkMemory;
   readonly counts: ListenerCounts;
   readonly turns: Pick<ReadTurns, 'isOver' | 'wait'>;
-  /** The answer to a four-letter word; undefined for four letters that are none. */
+  /** Returns the reply to a four-letter word, or undefined for an unknown word. */
   readonly answerWord: (word: string) => string | undefined;
 }
 
-/** Where a link comes from. */
+/** The remote end of a link. */
 export interface LinkOrigin {
   readonly address: string;
   readonly remotePort: number;
-  /** What the link itself proves about its client. */
+  /** The ids that the connection itself proves, such as that of a certificate. */
   readonly ids: readonly Id[];
-  /** What carries the bytes in the end. */
+  /** The underlying socket. */
   readonly socket: Socket;
 }
 
@@ -83,21 +84,21 @@ export class StreamLink implements ClientLink {
   readonly #splitter = new FrameSplitter(HANDSHAKE_BYTES_MAX);
   readonly #writer: FrameWriter;
   readonly #share: LinkShare;
-  /** The first bytes, while they may be a word: what comes in place of a handshake. */
+  /** The first bytes, kept until it is clear whether they are a four-letter word. */
   #opening: Uint8Array | undefined = new Uint8Array(0);
   readonly #outboxBytesMax: number;
   readonly #handshakeTimer: NodeJS.Timeout;
   /** The server, after the handshake. */
   #port: LinkPort | undefined;
-  /** Whether the client knows the last byte of the handshake. */
+  /** True if the client's handshake included the optional `readOnly` byte. */
   #withReadOnly = true;
   #pausedByServer = false;
   #pausedByOutbox = false;
-  /** It has had its share of this turn. */
+  /** True if this client has used up its share of the turn. */
   #pausedByTurn = false;
-  /** What the share's memory was told of it. */
+  /** The bytes last reported to the shared `LinkMemory`. */
   #keptBytes = 0;
-  /** How long it may read nothing of what waits for it, and whether that time runs. */
+  /** The time the client may leave buffered bytes unread. It runs while `#isUnread` is true. */
   #unreadMsMax = UNREAD_MS_MAX;
   #isUnread = false;
   #ended = false;
@@ -110,7 +111,7 @@ export class StreamLink implements ClientLink {
     this.#outboxBytesMax = limits.outboxBytesMax;
     this.#share = share;
     const { schedule } = share.flushes;
-    this.#writer = new FrameWriter(socket, { onWritten: () => this.#onWritten(), onUnread: () => this.#weigh(), schedule });
+    this.#writer = new FrameWriter(socket, { onWritten: () => this.#onWritten(), onUnread: () => this.#reportMemory(), schedule });
     this.address = address;
     this.remotePort = remotePort;
     this.ids = ids;
@@ -121,12 +122,12 @@ export class StreamLink implements ClientLink {
     socket.on('data', (chunk) => {
       share.counts.bytesReceived += chunk.length;
       if (this.#ended) return;
-      const bytes = this.#opening === undefined ? chunk : this.#takeOpening(this.#opening, chunk);
+      const bytes = this.#opening === undefined ? chunk : this.#handleOpening(this.#opening, chunk);
       if (bytes === undefined) return;
       this.#splitter.push(bytes);
       this.#read();
     });
-    // What went wrong is no news to anybody: 'close' follows.
+    // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.on('close', () => this.#onClose());
   }
@@ -148,7 +149,8 @@ export class StreamLink implements ClientLink {
     clearTimeout(this.#handshakeTimer);
     this.#writer.flush();
     this.#socket.end();
-    // What the client still sends is read and dropped: a socket that is closed over unread bytes takes back what it has sent.
+    // Keep reading and discard the input. Closing a socket with unread input resets the connection,
+    // which can lose what we have sent.
     this.#socket.resume();
     const linger = setTimeout(() => this.destroy(), LINGER_MS);
     linger.unref();
@@ -164,7 +166,7 @@ export class StreamLink implements ClientLink {
     this.#read();
   }
 
-  /** Ends the connection at once. */
+  /** Closes the connection immediately. */
   destroy(): void {
     this.#socket.destroy();
   }
@@ -173,14 +175,20 @@ export class StreamLink implements ClientLink {
     return this.#pausedByServer || this.#pausedByOutbox || this.#pausedByTurn;
   }
 
-  /** Whoever is disconnected because it does not read must have time left to come again before its session ends. */
+  /**
+   * Sends the handshake reply. Also shortens the read timeout, so that a disconnected slow reader
+   * can reconnect before its session expires.
+   */
   #sendConnected(message: ConnectResponse): void {
     this.#writer.frames.raw(encodeConnectResponse(message, { withReadOnly: this.#withReadOnly }));
     this.#unreadMsMax = Math.min(UNREAD_MS_MAX, Math.max(1, message.timeOut * UNREAD_SHARE_MAX));
   }
 
-  /** Answers a word where that is what has come; else gives what is to be read as frames, or undefined where that cannot be told yet. */
-  #takeOpening(before: Uint8Array, chunk: Uint8Array): Uint8Array | undefined {
+  /**
+   * Answers a four-letter word if the stream starts with one. Returns the bytes to read as frames,
+   * or undefined after a word or if more bytes are needed.
+   */
+  #handleOpening(before: Uint8Array, chunk: Uint8Array): Uint8Array | undefined {
     const bytes = before.length === 0 ? chunk : Buffer.concat([before, chunk]);
     this.#opening = bytes.length < WORD_BYTES ? bytes : undefined;
     if (bytes.length < WORD_BYTES) return undefined;
@@ -191,7 +199,10 @@ export class StreamLink implements ClientLink {
     return undefined;
   }
 
-  /** Returns the answer to a word. One that cannot be made, as it would be longer than any string, is empty. */
+  /**
+   * Returns the reply to a word. The reply is empty if building it fails, for example because it
+   * exceeds the maximum string length.
+   */
   #answerWord(word: string): string | undefined {
     try {
       return this.#share.answerWord(word);
@@ -200,53 +211,53 @@ export class StreamLink implements ClientLink {
     }
   }
 
-  /** Takes frames that are complete, now or in its turn. */
+  /** Handles the complete frames, now or in this client's next turn. */
   #read(): void {
-    if (this.#share.turns.isOver) this.#rest();
-    else this.#takeSome();
+    if (this.#share.turns.isOver) this.#waitForTurn();
+    else this.#handleFrames();
   }
 
-  /** Takes frames that are complete, until something asks for a pause. */
-  #takeSome(): void {
+  /** Handles complete frames until the link is paused. */
+  #handleFrames(): void {
     try {
-      for (let taken = 1; !this.#ended && !this.#paused && this.#takeNext(); taken++)
-        if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_LOOK === 0 && this.#share.turns.isOver))
-          this.#rest();
+      for (let taken = 1; !this.#ended && !this.#paused && this.#handleNextFrame(); taken++)
+        if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver))
+          this.#waitForTurn();
     } catch (error) {
-      // Neither a length nor a header can be believed from here on.
+      // The framing of the rest of the stream cannot be trusted.
       this.destroy();
       if (!isProtocolError(error)) throw error;
       return;
     }
     if (this.#ended) return;
-    if (this.#keptBytes > 0 || this.#splitter.length >= PART_BYTES_MIN) this.#weigh();
+    if (this.#keptBytes > 0 || this.#splitter.length >= PART_BYTES_MIN) this.#reportMemory();
     if (this.#paused) this.#socket.pause();
     else this.#socket.resume();
   }
 
-  /** Until it is the turn of this one again. */
-  #rest(): void {
+  /** Pauses until this client's next turn. */
+  #waitForTurn(): void {
     if (this.#pausedByTurn) return;
     this.#pausedByTurn = true;
     this.#socket.pause();
-    this.#share.turns.wait(this.#takeTurn);
+    this.#share.turns.wait(this.#onTurn);
   }
 
-  readonly #takeTurn = (): void => {
+  readonly #onTurn = (): void => {
     this.#pausedByTurn = false;
-    this.#takeSome();
+    this.#handleFrames();
   };
 
-  /** Takes the next frame; false where it is not complete. */
-  #takeNext(): boolean {
-    if (this.#port === undefined) return this.#takeHandshake();
+  /** Handles the next frame. Returns false if it is incomplete. */
+  #handleNextFrame(): boolean {
+    if (this.#port === undefined) return this.#handleHandshake();
     const reader = this.#splitter.nextReader();
     if (reader === undefined) return false;
     this.#port.receive(readClientMessage(reader));
     return true;
   }
 
-  #takeHandshake(): boolean {
+  #handleHandshake(): boolean {
     const body = this.#splitter.next();
     if (body === undefined) return false;
     const { hasReadOnly, ...request } = decodeConnectRequest(body);
@@ -258,8 +269,10 @@ export class StreamLink implements ClientLink {
     return true;
   }
 
-  /** Says what this client makes the listener keep, and gives it time to read where it has not read all. */
-  #weigh(): void {
+  /**
+   * Reports the memory that this client holds, and runs the read timeout while bytes are unread.
+   */
+  #reportMemory(): void {
     if (this.#ended) return;
     const unread = this.#socket.writableLength;
     const part = this.#splitter.length;
@@ -273,8 +286,8 @@ export class StreamLink implements ClientLink {
   }
 
   #onWritten(): void {
-    if (this.#keptBytes > 0) this.#weigh();
-    // Whoever reads is there, even where nothing is read from it because it reads too slowly.
+    if (this.#keptBytes > 0) this.#reportMemory();
+    // A client that reads is alive, even though we have stopped reading its pings.
     if (this.#pausedByOutbox) this.#port?.heard();
     if (!this.#pausedByOutbox || this.#writer.waitingBytes > OUTBOX_PAUSE_BYTES / 2) return;
     this.#pausedByOutbox = false;
@@ -294,7 +307,10 @@ export function originOf(socket: Socket): LinkOrigin {
   return { address: plainAddress(socket.remoteAddress), remotePort: socket.remotePort ?? 0, ids: certificateIds(socket), socket };
 }
 
-/** An IPv4 client of an IPv6 socket has its own address, so that an ACL of the scheme `ip` fits both. */
+/**
+ * Strips the prefix of an IPv4-mapped IPv6 address, so that `ip` ACLs match on either kind of
+ * socket.
+ */
 export function plainAddress(address: string | undefined): string {
   return (address ?? '').replace(/^::ffff:(?=\d+\.)/, '');
 }

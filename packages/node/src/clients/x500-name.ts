@@ -1,6 +1,7 @@
 /**
- * The subject of a certificate as ZooKeeper writes it in an ACL of the scheme `x509`: RFC 2253, the last attribute first, `CN=client,O=Example`
- * (Java: `X500Principal.getName`). An attribute whose name RFC 2253 does not have stands there as its OID, and its value as the hexadecimal DER.
+ * Formats the subject of a certificate for an `x509` ACL, like Java's `X500Principal.getName`: RFC
+ * 2253 with the last attribute first, as in `CN=client,O=Example`. An attribute without a name in
+ * RFC 2253 is written as its OID, with its DER value in hexadecimal.
  */
 
 /** RFC 2253, section 2.3. */
@@ -34,7 +35,11 @@ interface Element {
   readonly whole: Uint8Array;
 }
 
-/** @param der a certificate. @throws RangeError for bytes that are none. */
+/**
+ * Returns the subject of a DER certificate.
+ *
+ * @throws RangeError if the bytes are not a certificate.
+ */
 export function subjectName(der: Uint8Array): string {
   const certificate = elements(elements(der)[0]?.content)[0];
   const fields = elements(certificate?.content);
@@ -76,7 +81,7 @@ function objectId(bytes: Uint8Array): string {
   for (const byte of bytes) {
     number = number * 128 + (byte & 0x7f);
     if (byte >= 0x80) continue;
-    // The first two numbers share one: 40 times the first, which is 0, 1 or 2, plus the second.
+    // The first two arcs are encoded together: 40 times the first (0, 1 or 2) plus the second.
     if (numbers.length === 0) numbers.push(Math.min(2, Math.floor(number / 40)), number - 40 * Math.min(2, Math.floor(number / 40)));
     else numbers.push(number);
     number = 0;
@@ -84,7 +89,7 @@ function objectId(bytes: Uint8Array): string {
   return numbers.join('.');
 }
 
-/** The elements that stand one behind the other in `bytes`. */
+/** Splits `bytes` into consecutive DER elements. */
 function elements(bytes: Uint8Array | undefined): readonly Element[] {
   if (bytes === undefined) throw new RangeError('a certificate is a nest of DER elements');
   const all: Element[] = [];

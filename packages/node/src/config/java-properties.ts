@@ -1,14 +1,14 @@
-/** Lines of `key=value` as Java's class `Properties` reads them: zoo.cfg is written so. */
+/** Parses `key=value` lines like Java's `Properties`, the format of zoo.cfg. */
 
 export interface Property {
   readonly key: string;
-  /** Without blanks around it, as ZooKeeper takes it. */
+  /** The value, trimmed as ZooKeeper trims it. */
   readonly value: string;
-  /** Where it begins, counted from 1. */
+  /** The line on which the property starts, counted from 1. */
   readonly line: number;
 }
 
-/** In their order. A key without a value has the empty one. */
+/** Returns the properties in file order. A key without a value gets the empty string. */
 export function parseProperties(text: string): readonly Property[] {
   return logicalLines(text).map(({ text: line, number }) => {
     const end = keyEnd(line);
@@ -22,7 +22,7 @@ interface LogicalLine {
   readonly number: number;
 }
 
-/** A line that ends in a backslash goes on in the next one; comments and blank lines are none. */
+/** Joins lines that end in a backslash with the next, and drops comments and blank lines. */
 function logicalLines(text: string): readonly LogicalLine[] {
   const lines: LogicalLine[] = [];
   let begun: LogicalLine | undefined;
@@ -38,7 +38,7 @@ function logicalLines(text: string): readonly LogicalLine[] {
   return begun === undefined ? lines : [...lines, begun];
 }
 
-/** A key ends at the first blank, `=` or `:` that has no backslash before it. */
+/** Returns the end of the key: the first unescaped space, `=` or `:`. */
 function keyEnd(line: string): number {
   for (let at = 0; at < line.length; at++) {
     if (line[at] === '\\') at++;

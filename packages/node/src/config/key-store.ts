@@ -1,5 +1,6 @@
 /**
- * Keys and certificates out of the files that ZooKeeper takes: PEM, PKCS12 and Java's own key stores (JKS). What a file is, it says by its first bytes.
+ * Reads keys and certificates in ZooKeeper's formats: PEM, PKCS12 and JKS. The format is detected
+ * from the content.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
@@ -7,7 +8,7 @@ import { fileText } from '@quorate/connect';
 import type * as Jks from 'jks-js';
 import type * as Forge from 'node-forge';
 
-/** A private key without a password and its certificates, the server's own first; both are PEM. */
+/** An unencrypted private key and its certificate chain, leaf first, as PEM. */
 export interface KeyAndCertificates {
   readonly key: string;
   readonly cert: string;
@@ -15,7 +16,7 @@ export interface KeyAndCertificates {
 
 const PEM = '-----BEGIN ';
 
-/** The libraries for key stores take longer to load than a server to start, so they are loaded for a key store alone. */
+/** Loads the key store libraries on demand. Loading them takes longer than starting a server. */
 const load = createRequire(import.meta.url);
 
 /** @throws Error that says what is wrong with the file or its password. */
@@ -29,7 +30,11 @@ export function readKeyStore(file: Uint8Array, password: string | undefined): Ke
   return { key, cert: [...certificates.filter(isOwn), ...certificates.filter((certificate) => !isOwn(certificate))].join('\n') };
 }
 
-/** Returns all certificates of the file, as PEM. @throws as `readKeyStore`. */
+/**
+ * Returns all certificates in the file, as PEM.
+ *
+ * @throws the same errors as `readKeyStore`.
+ */
 export function readTrustStore(file: Uint8Array, password: string | undefined): string {
   const text = fileText(file);
   return text.includes(PEM) ? text : entriesOf(file, password).certificates.join('\n');
@@ -73,7 +78,7 @@ function pkcs12Entries(file: Uint8Array, password: string): Entries {
   const written = (type: string, value: Forge.asn1.Asn1): string =>
     pem.encode({ type, body: asn1.toDer(value).getBytes() } as Parameters<typeof pem.encode>[0]);
   for (const { type, key, cert, asn1: value } of store.safeContents.flatMap(({ safeBags }) => safeBags)) {
-    // The library knows keys and certificates of RSA, and leaves others as they are.
+    // The library parses only RSA keys and certificates, and returns others as raw ASN.1.
     if (type === pki.oids.certBag) certificates.push(written('CERTIFICATE', cert ? pki.certificateToAsn1(cert) : value));
     else if (type === pki.oids.keyBag || type === pki.oids.pkcs8ShroudedKeyBag)
       keys.push(written('PRIVATE KEY', key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(key)) : value));

@@ -1,4 +1,4 @@
-/** What a server of a process of its own is made of, and its rules. */
+/** The options of `startServer`, and their validation. */
 import {
   type ChosenOptions,
   checkChosenOption,
@@ -17,85 +17,93 @@ import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { PeerAddress } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 
-/** One server of an ensemble, and where it is (`server.N=host:quorumPort:electionPort`). */
+/** One server of an ensemble and its address (`server.N=host:quorumPort:electionPort`). */
 export interface ServerAddress extends PeerAddress {
   readonly sid: Sid;
-  /** It follows without a vote; false when absent. */
+  /** True if the server follows without voting; false by default. */
   readonly observer?: boolean | undefined;
 }
 
 /** A port for HTTP. */
 export interface HttpPort {
-  /** The address to bind; `127.0.0.1` when absent. */
+  /** The address to bind; `127.0.0.1` by default. */
   readonly host?: string | undefined;
-  /** 0 to 65,535; 0 takes any free port. */
+  /** The port, 0 to 65,535; 0 picks a free one. */
   readonly port: number;
 }
 
 /** The admin port (ZooKeeper: `AdminServer`). */
 export interface AdminConfig extends HttpPort {
   /**
-   * Whether it also answers what reveals data or who is connected, and what changes something; false when absent: whoever reaches the port may
-   * ask for it, so that the port must be closed to others.
+   * True to allow the commands that reveal data or clients, or change state; false by default.
+   * There is no authentication, so only operators must be able to reach the port.
    */
   readonly unrestricted?: boolean | undefined;
 }
 
 export interface ServerConfig extends ChosenOptions {
-  /** This server (`myid`), 1 to 254; 1 when absent. */
+  /** The id of this server (`myid`), 1 to 254; 1 by default. */
   readonly sid?: Sid | undefined;
-  /** Every server of the ensemble, this one included; a server that stands alone when absent. */
+  /** Every server of the ensemble, including this one. By default the server is standalone. */
   readonly servers?: readonly ServerAddress[] | undefined;
-  /** Voters in groups and with weights; a majority decides when absent. */
+  /** Weighted groups of voters. By default a simple majority is a quorum. */
   readonly groups?: readonly Group[] | undefined;
-  /** The directory where everything is that must survive. Either this or `memory` must be given. */
+  /** The directory for durable data. Either this or `memory` is required. */
   readonly dataDir?: string | undefined;
-  /** True for a server that forgets everything with its process. */
+  /** True to keep all data in memory. It is lost when the process exits. */
   readonly memory?: boolean | undefined;
   /**
-   * Whether an empty data directory may begin a new ensemble (`db.autocreate`), which then takes all voters, each with an empty one. When absent it may if there are
-   * several voters, and a server that stands alone does not start: a directory that is not mounted is empty, too.
+   * True if an empty data directory may start a new ensemble (`db.autocreate`). All voters must
+   * then be reachable and empty. Defaults to true with several voters. Defaults to false for a
+   * standalone server, because an unmounted directory also looks empty.
    */
   readonly autocreate?: boolean | undefined;
   /**
-   * Goes on without voters that the store knows and `servers` does not name, though they may have been a quorum without this server: what only they have is lost, and they
-   * cannot come back with their data. For when they are lost for ever. False when absent: such a server does not start.
+   * True to start although `servers` omits voters that the store knows and that could have formed a
+   * quorum without this server. Use it only if they are lost for good: writes that only they have
+   * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
    */
   readonly abandonVoters?: boolean | undefined;
-  /** The client port, 2181 of 127.0.0.1 unless it says otherwise; false for none. */
+  /** The client port; 127.0.0.1:2181 by default, or false for none. */
   readonly client?: Omit<ListenOptions, 'tls' | 'words'> | false | undefined;
-  /** A client port that speaks TLS; none when absent (`secureClientPort`). */
+  /** A TLS client port (`secureClientPort`); none by default. */
   readonly secureClient?: (Omit<ListenOptions, 'words'> & { readonly tls: ClientTls }) | undefined;
-  /** A client port for WebSocket, which browsers can reach; none when absent. */
+  /** A WebSocket client port for browsers; none by default. */
   readonly webSocket?: WebsocketListenOptions | undefined;
-  /** The four-letter words that are answered (`4lw.commands.whitelist`); `['srvr']` when absent, and `isro` too in read-only mode. `['*']` for all. */
+  /**
+   * The four-letter words to answer (`4lw.commands.whitelist`), or `['*']` for all. `srvr` is
+   * always answered, and so is `isro` with `readOnlyMode`.
+   */
   readonly words?: readonly string[] | undefined;
-  /** The admin port; none when absent. */
+  /** The admin port; none by default. */
   readonly admin?: AdminConfig | undefined;
-  /** A port for Prometheus; none when absent. */
+  /** A port for Prometheus; none by default. */
   readonly metrics?: HttpPort | undefined;
-  /** Whether changes are told to the logger, each with who made it (`audit.enable`); false when absent. */
+  /** True to log every change and the client that made it (`audit.enable`); false by default. */
   readonly audit?: boolean | undefined;
-  /** Nothing is logged when absent. */
+  /** The logger. By default nothing is logged. */
   readonly log?: Logger | undefined;
-  /** The address that the ports for other servers bind, `'*'` for every address (`quorumListenOnAllIPs`); that of this server in `servers` when absent. */
+  /**
+   * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
+   * this server's host in `servers`.
+   */
   readonly peerHost?: string | undefined;
-  /** TLS between the servers; none when absent (`sslQuorum`). */
+  /** TLS between the servers (`sslQuorum`); none by default. */
   readonly peerTls?: PeerTls | undefined;
-  /** Whether servers may speak without TLS over a network that other machines reach; false when absent. */
+  /** True to allow peer ports without TLS on addresses other than loopback; false by default. */
   readonly insecurePeers?: boolean | undefined;
-  /** How this server reaches its peers, where that is not by TCP. */
+  /** Creates a custom transport to the peers, instead of TCP. */
   readonly transport?: (() => Transport) | undefined;
-  /** Where it keeps what must survive, in place of `dataDir` and `memory`. */
+  /** Creates a custom store, instead of `dataDir` or `memory`. */
   readonly storage?: (() => Storage) | undefined;
 }
 
 const booleans: ReadonlySet<string> = new Set(['memory', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
 const functions: ReadonlySet<string> = new Set(['transport', 'storage']);
-/** Checked by whoever takes them apart. */
+/** Options whose fields are validated by the code that uses them. */
 const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);
 
-/** @throws TypeError that names the option and its rule, also for an option that does not exist. */
+/** @throws TypeError that names an unknown option, or an invalid option and its rule. */
 export function checkServerConfig(config: ServerConfig): void {
   for (const [name, value] of Object.entries(config)) {
     if (value === undefined || checkChosenOption(name, value)) continue;

@@ -1,4 +1,4 @@
-/** The servers of an ensemble in zoo.cfg, and which of them this one is. */
+/** Reads the servers of an ensemble from zoo.cfg, and this server's id from `myid`. */
 import { join } from 'node:path';
 import { fileText } from '@quorate/connect';
 import type { Group, Sid } from '@quorate/server';
@@ -9,7 +9,7 @@ import { parseServerLine } from './zoo-cfg-server-line.js';
 const SID_MAX = 254;
 const WEIGHT_MAX = 0x7fff_ffff;
 
-/** Where `server.N` says that clients reach the server. */
+/** The client address in a `server.N` line. */
 export interface ClientPlace {
   readonly host: string | undefined;
   readonly port: number;
@@ -18,7 +18,7 @@ export interface ClientPlace {
 
 export interface Ensemble {
   readonly config: Pick<ServerConfig, 'sid' | 'servers' | 'groups'>;
-  /** Of this server; undefined where its line names no client port. */
+  /** This server's client address; undefined if its line has none. */
   readonly client: ClientPlace | undefined;
 }
 
@@ -26,7 +26,7 @@ interface Member extends ServerAddress {
   readonly client: ClientPlace | undefined;
 }
 
-/** @param dataDir where `myid` is; undefined where the file names no directory. */
+/** @param dataDir the directory of `myid`; undefined if zoo.cfg names none. */
 export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ensemble {
   const lines = keys.takeBeginning('server.');
   const peerType = keys.take('peerType');
@@ -45,7 +45,7 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
   return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client: own.client };
 }
 
-/** @param isAlone whether it is the only server, whose number nobody uses: HBase begins with 0. */
+/** @param isAlone true for the only server. Its id may be 0, because HBase numbers from 0. */
 function memberOf(keys: ZooCfgKeys, entry: Entry, isAlone: boolean): Member | undefined {
   const digits = numberOf(entry);
   const sid = digits === 0 && isAlone ? 1 : digits;
@@ -62,7 +62,7 @@ function memberOf(keys: ZooCfgKeys, entry: Entry, isAlone: boolean): Member | un
   return { sid, host, quorumPort, electionPort, ...(observer && { observer }), client: client && { ...client, entry } };
 }
 
-/** Returns the number behind the last point of a key; NaN for anything else. */
+/** Returns the number after the last dot of a key, or NaN if there is none. */
 function numberOf({ key }: Entry): number {
   const digits = key.slice(key.lastIndexOf('.') + 1);
   return /^\d+$/.test(digits) ? Number(digits) : Number.NaN;

@@ -1,17 +1,17 @@
 /**
- * What zoo.cfg may say and nobody can choose here (ZooKeeper 3.8 to 3.10, its administrator's guide).
+ * The keys in the administrator's guide of ZooKeeper 3.8 to 3.10 that are not configurable here.
  *
- * A key that changes nothing is taken with a note. It is refused where the server would then be less guarded than its operator believes, or
- * could not do what clients need.
+ * A key without effect is accepted with a note. It is rejected if ignoring it would leave the
+ * server less secure than the operator expects, or unable to do what clients need.
  */
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
 
 interface FixedKeys {
-  /** With blanks between them. */
+  /** The keys, separated by spaces. */
   readonly keys: string;
-  /** Why they change nothing, or what to do instead. */
+  /** The reason why they have no effect, or what to do instead. */
   readonly why: string;
-  /** Values that say what is so anyway, in lower case: they need no word. */
+  /** Lower-case values that match the fixed behaviour and are accepted silently. */
   readonly same?: readonly string[];
 }
 
@@ -168,10 +168,9 @@ const refused: readonly FixedKeys[] = [
 
 const OWN_PROVIDERS = /\.(?:X509|IP|Digest)AuthenticationProvider$/;
 
-/** Keys that change nothing. */
 export const KEYS_WITHOUT_EFFECT: ReadonlySet<string> = new Set(withoutEffect.flatMap(({ keys }) => keys.split(' ')));
 
-/** Takes all of these keys, with a note for each reason. */
+/** Consumes all fixed keys, adding one note per reason. */
 export function takeFixed(keys: ZooCfgKeys): void {
   for (const group of withoutEffect) {
     const names = given(keys, group).map(({ key }) => key);
@@ -185,7 +184,7 @@ export function takeFixed(keys: ZooCfgKeys): void {
   }
 }
 
-/** Returns the lines that say something else than what is so anyway. */
+/** Returns the entries whose value differs from the fixed behaviour. */
 function given(keys: ZooCfgKeys, { keys: names, same = [] }: FixedKeys): readonly Entry[] {
   return names
     .split(' ')

@@ -1,13 +1,16 @@
-/** The keys of one zoo.cfg, with the files that it names: each is taken once, and what is wrong is gathered, so that an operator hears all of it at once. */
+/**
+ * The keys of a zoo.cfg and the files that it names. Each key is consumed once. Errors are
+ * collected, so that the operator sees all of them together.
+ */
 import { fileText } from '@quorate/connect';
 import { type Property, parseProperties } from './java-properties.js';
 
-/** A file that cannot be taken. `line` is undefined where something is missing. */
+/** A configuration file is invalid. `line` is undefined if the problem is something missing. */
 export class ZooCfgError extends Error {
   override readonly name = 'ZooCfgError';
   readonly file: string;
   readonly line: number | undefined;
-  /** What else is wrong, in the order of the files. The message has it too, a line for each. */
+  /** The remaining errors, ordered by line. The message lists them too, one per line. */
   readonly others: readonly ZooCfgError[];
 
   constructor(file: string, line: number | undefined, message: string, others: readonly ZooCfgError[] = []) {
@@ -33,16 +36,16 @@ interface Refusal {
   readonly message: string;
 }
 
-/** What a key may begin with: Java's system properties do. */
+/** The optional prefix of a key, as in Java system properties. */
 const SYSTEM = 'zookeeper.';
 
-/** Each of them is one server's, so a second line is no correction of the first. */
+/** Keys that must not repeat: a second `server.N` is a numbering mistake, not an override. */
 const IS_SERVER = /^server\.\d+$/;
 
 export class ZooCfgKeys {
   readonly #file: string;
   readonly #read: ReadFile;
-  /** By the key, without the `zookeeper.` that a system property begins with. */
+  /** The entries not yet consumed, by key without the `zookeeper.` prefix. */
   readonly #entries = new Map<string, Entry>();
   readonly #asked = new Set<string>();
   readonly #refusals: Refusal[] = [];
@@ -53,7 +56,7 @@ export class ZooCfgKeys {
     this.#read = read;
   }
 
-  /** Adds the lines of a file. In one file the last line of a key counts, as in ZooKeeper. */
+  /** Adds the lines of a file. If a key repeats, the last line wins, as in ZooKeeper. */
   add(file: string): void {
     const bytes = this.bytes(file);
     if (bytes === undefined) return;
@@ -70,7 +73,7 @@ export class ZooCfgKeys {
     }
   }
 
-  /** Java takes the whole line behind a key for its value, also what people mean otherwise. */
+  /** Rejects quotes and trailing comments, which Java would read as part of the value. */
   #checkValue(entry: Entry): void {
     const { key, value } = entry;
     if (key.endsWith('password')) return;
@@ -78,7 +81,7 @@ export class ZooCfgKeys {
     else if (/\s(?:#|\/\/)/.test(value)) this.refuse(entry, `a comment behind a value is part of it: give the comment a line of its own`);
   }
 
-  /** Returns a key's line, which counts as read then. */
+  /** Consumes a key and returns its entry. */
   take(key: string): Entry | undefined {
     this.#asked.add(key);
     const entry = this.#entries.get(key);
@@ -86,7 +89,7 @@ export class ZooCfgKeys {
     return entry;
   }
 
-  /** Returns all lines whose key begins so: `server.1` with `server.`. */
+  /** Consumes and returns all entries whose key starts with `prefix`. */
   takeBeginning(prefix: string): readonly Entry[] {
     const found = [...this.#entries].filter(([key]) => key.startsWith(prefix));
     for (const [key] of found) this.#entries.delete(key);
@@ -114,7 +117,7 @@ export class ZooCfgKeys {
     return undefined;
   }
 
-  /** Returns what a file holds; undefined where it cannot be read, which is refused. */
+  /** Reads a file. If that fails, records an error and returns undefined. */
   bytes(path: string, named?: Entry): Uint8Array | undefined {
     try {
       return this.bytesNow(path);
@@ -126,7 +129,7 @@ export class ZooCfgKeys {
     }
   }
 
-  /** @throws what the file system says. */
+  /** @throws any error of the file system. */
   bytesNow(path: string): Uint8Array {
     const content = this.#read(path);
     return typeof content === 'string' ? new TextEncoder().encode(content) : content;
@@ -136,24 +139,24 @@ export class ZooCfgKeys {
     return this.#refusals.length;
   }
 
-  /** Refuses a line; what is wrong with it first is what its operator has to know. */
+  /** Records an error for a line. Only the first error of each line is kept. */
   refuse({ file, line }: Entry, message: string): void {
     if (this.#refusals.some((refusal) => refusal.file === file && refusal.line === line)) return;
     this.#refusals.push({ file, line, message });
   }
 
-  /** Refuses what no line is to blame for. */
+  /** Records an error that belongs to no particular line. */
   refuseFile(file: string | undefined, message: string): void {
     this.#refusals.push({ file: file ?? this.#file, line: undefined, message });
   }
 
-  /** @throws ZooCfgError with all that was refused, and every key that nobody has asked for. */
+  /** @throws ZooCfgError with all recorded errors and all unknown keys. */
   finish(withoutEffect: ReadonlySet<string>): void {
     const known = [...this.#asked, ...withoutEffect, 'server.1', 'group.1', 'weight.1'];
     for (const entry of this.#entries.values()) {
       const meant = meantKey(entry.key, known);
       if (meant === undefined) this.refuse(entry, `${entry.key} is no key of ZooKeeper: remove it`);
-      // A stock file may have a misspelt key. It does no harm where the right one changes nothing either.
+      // Some stock files misspell a key. That is harmless if the intended key has no effect.
       else if (withoutEffect.has(meant))
         this.notes.push(`${entry.key} changes nothing: ZooKeeper calls it ${meant}, and that changes nothing here`);
       else this.refuse(entry, `${entry.key} is no key of ZooKeeper: it is called ${meant}`);
@@ -170,14 +173,14 @@ export class ZooCfgKeys {
   }
 }
 
-/** Returns the key that somebody has meant who wrote `datadir`, `data_dir` or `dataDr`. */
+/** Returns the key intended by a misspelling such as `datadir`, `data_dir` or `dataDr`. */
 function meantKey(key: string, known: readonly string[]): string | undefined {
   return known.find((name) => isAlike(name, 0, key, 0, 0)) ?? known.find((name) => isAlike(name, 0, key, 0, 1));
 }
 
 /**
- * Whether two keys are the same from there on, whatever their signs and capitals, with at most so many
- * letters missing, too many or other ones. It makes no strings, because there are some hundred keys.
+ * Returns true if two keys are within `faultsMax` edits of each other from the given offsets,
+ * ignoring case and punctuation. Allocates no strings, because it runs for hundreds of keys.
  */
 function isAlike(one: string, from: number, other: string, otherFrom: number, faultsMax: number): boolean {
   let at = from;
@@ -197,10 +200,10 @@ function isAlike(one: string, from: number, other: string, otherFrom: number, fa
   );
 }
 
-/** The bit that tells small letters from capitals. */
+/** The bit that distinguishes lower-case from upper-case ASCII letters. */
 const LOWER_CASE = 0x20;
 
-/** Whether it is the code of a letter or a digit. */
+/** Returns true for the code of an ASCII letter or digit. */
 function isLetter(code: number): boolean {
   const small = code | LOWER_CASE;
   return (small >= 0x61 && small <= 0x7a) || (code >= 0x30 && code <= 0x39);

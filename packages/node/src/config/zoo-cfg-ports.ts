@@ -1,4 +1,4 @@
-/** The ports of a server in zoo.cfg: for clients, also by TLS and WebSocket, for its administrators and for metrics. */
+/** Reads the ports from zoo.cfg: client (plain, TLS, WebSocket), admin and metrics. */
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { ServerConfig } from './server-config.js';
@@ -6,19 +6,19 @@ import type { ClientPlace } from './zoo-cfg-ensemble.js';
 import type { ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
-/** Where ZooKeeper listens unless the file names an address. */
+/** ZooKeeper's default bind address. */
 const EVERY_ADDRESS = '*';
 
 const ANY_NUMBER = 0x7fff_ffff;
 const ADMIN_PORT = 8_080;
 const METRICS_PORT = 7_000;
 
-/** What the ports for clients have in common. */
+/** The options shared by all client ports. */
 type Shared = Pick<ListenOptions, 'connectionsPerAddressMax' | 'connectionsMax'>;
 
 type Ports = Pick<ServerConfig, 'client' | 'secureClient' | 'webSocket' | 'words' | 'admin' | 'metrics'>;
 
-/** @param own what `server.N` says of this server's port for clients. */
+/** @param own the client address in this server's `server.N` line. */
 export function takePorts(keys: ZooCfgKeys, own: ClientPlace | undefined): Ports {
   const shared: Shared = {
     connectionsPerAddressMax: unlimited(keys.number('maxClientCnxns', -1, ANY_NUMBER)),
@@ -42,7 +42,7 @@ export function takePorts(keys: ZooCfgKeys, own: ClientPlace | undefined): Ports
   };
 }
 
-/** Returns undefined where there is no such port. */
+/** Returns the TLS client port, or undefined if none is configured. */
 function takeSecurePort(keys: ZooCfgKeys, shared: Shared, clientHost: string): Pick<ServerConfig, 'secureClient'> | undefined {
   const entry = keys.take('secureClientPort');
   const host = keys.take('secureClientPortAddress')?.value ?? clientHost;
@@ -56,11 +56,11 @@ function takeSecurePort(keys: ZooCfgKeys, shared: Shared, clientHost: string): P
   const port = keys.numberIn(entry, entry.value, 1, 65_535);
   if (tls === undefined && keys.refusalCount === refusals)
     keys.refuse(entry, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
-  // What is refused is never used, but there is a port.
+  // Return {} for an invalid port, so that the caller does not also report it as missing.
   return port === undefined || tls === undefined ? {} : { secureClient: { ...shared, host, port, tls: { ...tls, alsoPlain } } };
 }
 
-/** Keys of ours: ZooKeeper has no such port. */
+/** Reads the WebSocket keys, which only Quorate has. */
 function takeWebSocket(keys: ZooCfgKeys, shared: Shared, clientHost: string): Pick<ServerConfig, 'webSocket'> {
   const port = keys.number('quorate.webSocketPort', 0, 65_535);
   const host = keys.take('quorate.webSocketPortAddress');
@@ -106,7 +106,7 @@ function takeMetrics(keys: ZooCfgKeys): Pick<ServerConfig, 'metrics'> {
   return { metrics: { host, port } };
 }
 
-/** ZooKeeper says 0 or −1 for as many as come. */
+/** Translates 0 and −1, which mean "no limit" in ZooKeeper. */
 function unlimited(value: number | undefined): number | undefined {
   return value !== undefined && value <= 0 ? ANY_NUMBER : value;
 }

@@ -1,4 +1,7 @@
-/** What `server.N` says: `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, an IPv6 address in brackets. */
+/**
+ * The value of `server.N`: `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, with
+ * IPv6 addresses in brackets.
+ */
 export interface ServerLine {
   readonly host: string;
   readonly quorumPort: number;
@@ -11,7 +14,10 @@ const HOST = String.raw`(?:\[(?<v6>[^\]]+)\]|(?<name>[^:[\];|]+))`;
 const PEER = new RegExp(String.raw`^${HOST}:(?<quorum>\d{1,5}):(?<election>\d{1,5})(?::(?<role>\w+))?$`);
 const CLIENT = new RegExp(String.raw`^(?:${HOST}:)?(?<port>\d{1,5})$`);
 
-/** Returns the line, or what is wrong with it. Of several addresses with `|` between them the first one counts. */
+/**
+ * Parses the value, or returns an error message. If `|` separates several addresses, only the first
+ * is used.
+ */
 export function parseServerLine(text: string): ServerLine | string {
   const [peerText = '', clientText, ...more] = text.split(';').map((part) => part.trim());
   const addresses = peerText.split('|').map((address) => PEER.exec(address.trim())?.groups);

@@ -1,4 +1,4 @@
-/** Keys and certificates that zoo.cfg names, for clients (`ssl.`) and for servers among themselves (`ssl.quorum.`). */
+/** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
 import { fileText, identityOf, type RenewableTls, renewed, type TlsIdentity, type TlsPart } from '@quorate/connect';
 import type { ClientTls } from '../clients/client-tls.js';
@@ -8,7 +8,7 @@ import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
 
 const CLIENT_AUTH = { need: 'REQUIRED', want: 'OPTIONAL', none: 'NONE' } as const;
 
-/** Returns what the port for clients with TLS needs; undefined where the file names no key. */
+/** Returns the TLS settings for clients, or undefined if there is no key store. */
 export function takeClientTls(keys: ZooCfgKeys): ClientTls | undefined {
   const { keyStore, trustStore } = takeStores(keys, 'ssl');
   const auth = keys.take('ssl.clientAuth');
@@ -19,7 +19,7 @@ export function takeClientTls(keys: ZooCfgKeys): ClientTls | undefined {
   return identity && { ...(identity as ClientTls), clientCertificates };
 }
 
-/** Returns what servers prove themselves by; undefined where they speak without TLS. */
+/** Returns the TLS settings for peers, or undefined if they do not use TLS. */
 export function takePeerTls(keys: ZooCfgKeys): PeerTls | undefined {
   const enabled = keys.take('sslQuorum');
   const { keyStore, trustStore } = takeStores(keys, 'ssl.quorum');
@@ -41,7 +41,7 @@ function takeStores(keys: ZooCfgKeys, prefix: string): { readonly keyStore: Stor
 
 function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
   const location = keys.take(`${name}.location`);
-  // What a file is, it says itself.
+  // The type is detected from the content.
   keys.take(`${name}.type`);
   const password = keys.take(`${name}.password`)?.value;
   const passwordPath = keys.take(`${name}.passwordPath`);
@@ -50,7 +50,7 @@ function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
   return { location, password: (file === undefined ? password : fileText(file).trim()) || undefined };
 }
 
-/** Returns undefined where a file cannot be used, which is refused. */
+/** Reads both stores. If one is unusable, records an error and returns undefined. */
 function readIdentity(keys: ZooCfgKeys, keyStore: Store, trustStore: Store | undefined): (TlsIdentity & RenewableTls) | undefined {
   const parts = [
     readPart(keys, keyStore, (bytes) => readKeyStore(bytes, keyStore.password)),

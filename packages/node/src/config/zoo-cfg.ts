@@ -1,7 +1,8 @@
 /**
- * ZooKeeper's configuration file, for a server of ours (class `QuorumPeerConfig`).
+ * Reads ZooKeeper's configuration file (`QuorumPeerConfig`).
  *
- * Every key that ZooKeeper 3.8 to 3.10 documents is taken, or taken with a note that it changes nothing here, or refused with what to do instead.
+ * Every key documented for ZooKeeper 3.8 to 3.10 is either applied, ignored with a note, or
+ * rejected with advice on what to do instead.
  */
 import { readFileSync } from 'node:fs';
 import type { RequestThrottle } from '@quorate/server';
@@ -16,9 +17,12 @@ export { ZooCfgError } from './zoo-cfg-keys.js';
 
 export interface ZooCfg {
   readonly config: ServerConfig;
-  /** Where a server of Apache's has its log (`dataLogDir`); absent if that is `dataDir`. A server of ours keeps nothing there. */
+  /**
+   * Apache's log directory (`dataLogDir`), if it differs from `dataDir`. Quorate stores nothing
+   * there.
+   */
   readonly apacheLogDir?: string;
-  /** What changes nothing here, or is not as in ZooKeeper, with why; a line for each. */
+  /** One line for each setting that has no effect or differs from ZooKeeper, with the reason. */
   readonly notes: readonly string[];
 }
 
@@ -26,10 +30,11 @@ const ANY_NUMBER = 0x7fff_ffff;
 const TICKS_MAX = 10_000;
 
 /**
- * A server's configuration out of `zoo.cfg`, and in an ensemble its sid out of `myid` in the data directory.
+ * Reads a server's configuration from `zoo.cfg`. In an ensemble, also reads the sid from `myid` in
+ * the data directory.
  *
- * @param read reads the file and those that it names; from the file system when absent.
- * @throws ZooCfgError with everything that is wrong, each with its line and what to do.
+ * @param read reads `zoo.cfg` and the files that it names. Defaults to the file system.
+ * @throws ZooCfgError that lists every problem with its line and what to do.
  */
 export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file)): ZooCfg {
   const keys = new ZooCfgKeys(path, read);
@@ -62,7 +67,7 @@ function takeTimes(keys: ZooCfgKeys): ServerConfig {
     initLimit: takeTicks(keys, 'initLimit'),
     syncLimit: takeTicks(keys, 'syncLimit'),
     snapshotEvery: keys.number('snapCount', 2, Number.MAX_SAFE_INTEGER),
-    // ZooKeeper says −1 for its default.
+    // In ZooKeeper, −1 selects the default.
     minSessionTimeoutMs: positive(keys.number('minSessionTimeout', -1, ANY_NUMBER)),
     maxSessionTimeoutMs: positive(keys.number('maxSessionTimeout', -1, ANY_NUMBER)),
     containerCheckIntervalMs: keys.number('znode.container.checkIntervalMs', 1, ANY_NUMBER),
@@ -71,7 +76,7 @@ function takeTimes(keys: ZooCfgKeys): ServerConfig {
   };
 }
 
-/** ClickHouse's guide once advised 30,000 ticks, which are most of a day. */
+/** Reads a tick count and caps it. ClickHouse's guide once advised 30,000, most of a day. */
 function takeTicks(keys: ZooCfgKeys, key: string): number | undefined {
   const ticks = keys.number(key, 1, ANY_NUMBER);
   if (ticks === undefined || ticks <= TICKS_MAX) return ticks;
@@ -96,7 +101,6 @@ function takeRules(keys: ZooCfgKeys): ServerConfig {
     enforceQuota: keys.flag('enforceQuota'),
     digest: keys.flag('digest.enabled'),
     audit: keys.flag('audit.enable'),
-    // As in ZooKeeper, unless the file says otherwise.
     superDigest: takeSuperDigest(keys),
     requestThrottle: takeRequestThrottle(keys),
     connectionThrottle: takeConnectionThrottle(keys),
@@ -134,7 +138,7 @@ function takeConnectionThrottle(keys: ZooCfgKeys): ServerConfig['connectionThrot
     localSessionTokens: takeTokens('connection_throttle_local_session_weight') || undefined,
     renewTokens: takeTokens('connection_throttle_renew_session_weight') || undefined,
   };
-  // ZooKeeper says 0 for no throttle.
+  // In ZooKeeper, 0 disables the throttle.
   return tokensMax === 0 ? undefined : { tokensMax, tokensPerSecond: (fillCount * 1_000) / fillTimeMs, ...weights };
 }
 

@@ -1,10 +1,10 @@
 /**
- * The admin port (`AdminServer`): ZooKeeper's commands as JSON under `/commands`, and `/health`,
- * `/ready` and `/may-stop` for scripts and for Kubernetes.
+ * The admin port (`AdminServer`). It serves ZooKeeper's commands as JSON under `/commands`, and
+ * `/health`, `/ready` and `/may-stop` for scripts and Kubernetes.
  *
- * Some commands change something, or reveal data or who is connected. They are closed unless
- * `admin.unrestricted` opens them to everybody who reaches the port (CVE-2025-58457). A change needs
- * POST, which a link in a web page cannot send. Session ids are hexadecimal strings.
+ * Commands that change state or reveal data or clients are disabled, unless `admin.unrestricted`
+ * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, which a link
+ * in a web page cannot send. Session ids are hexadecimal strings.
  */
 import { counterOf, formatSessionId, formatZxid } from '@quorate/protocol';
 import type { ConnectionInfo } from '@quorate/server';
@@ -18,14 +18,14 @@ import { FULL_VERSION } from './server-version.js';
 import { isEnsemble, isReady, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
 
 interface AdminCommand {
-  /** `OPEN` is for everybody who reaches the port. `READ` reveals data or who is connected. `CHANGE` changes something. */
+  /** `OPEN` is always allowed. `READ` reveals data or clients. `CHANGE` changes state. */
   readonly access: 'OPEN' | 'READ' | 'CHANGE';
-  /** True if the command is answered even while the server serves no clients. False when absent. */
+  /** True if the command works even while the server is not serving clients. */
   readonly always?: boolean;
   run(view: ServerView): object;
 }
 
-/** The one command whose answer is no JSON: a backup. */
+/** The only command that does not return JSON. It streams a backup. */
 const SNAPSHOT = 'snapshot';
 
 const commands: ReadonlyMap<string, AdminCommand> = new Map<string, AdminCommand>([
@@ -140,7 +140,7 @@ function done(_nothing: void): object {
   return {};
 }
 
-/** Returns the configuration by the names of the admin port: `client_port` for `clientPort`. */
+/** Returns the configuration with snake-case keys: `client_port` for `clientPort`. */
 function configuration(view: ServerView): object {
   return Object.fromEntries(
     configurationOf(view).map(([name, value]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), value]),
@@ -187,7 +187,10 @@ function hash({ server }: ServerView): object {
   return { digests: digest === undefined ? [] : [{ zxid: server.lastZxid, digest: formatDigest(digest) }] };
 }
 
-/** Returns the zxid in hexadecimal digits and the time in seconds. If there is no snapshot, both are as in ZooKeeper. */
+/**
+ * Returns the zxid in hexadecimal and the time in seconds. Without a snapshot both are −1, as in
+ * ZooKeeper.
+ */
 function lastSnapshot(view: ServerView): object {
   const last = view.lastSnapshot();
   if (last === undefined) return { zxid: 'f'.repeat(16), timestamp: -1 };

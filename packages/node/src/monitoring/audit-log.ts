@@ -1,8 +1,9 @@
 /**
- * Who has changed what (`ZKAuditProvider`): an entry for each create, delete, setData, setAcl and reconfig of a client, alone or in a multi, by the server
- * to which the client is connected; and for each ephemeral that went with its session, by the leader.
+ * The audit log (`ZKAuditProvider`). The client's server logs every create, delete, setData, setAcl
+ * and reconfig, including those in a multi. The leader logs every ephemeral deleted with its
+ * session.
  *
- * Of an id no more is told than whose it is: a digest's hash stays away (CVE-2019-0201).
+ * Entries name the user of a digest id, but never its hash (CVE-2019-0201).
  */
 import { type Acl, CreateMode, createModeFromFlag, formatSessionId, type MultiOp, OpCode, unreachable } from '@quorate/protocol';
 import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server';
@@ -10,10 +11,10 @@ import { permissionLetters } from './permission-letters.js';
 
 export interface AuditEntry {
   readonly operation: string;
-  /** `invoked`: nobody was there any more to be told what has become of it. */
+  /** The outcome. `invoked` means that the client disconnected before it was known. */
   readonly result: 'success' | 'failure' | 'invoked';
   readonly session?: string;
-  /** Whom the connection had proved to be, without where it comes from; none where it had proved nothing. */
+  /** The authenticated users of the connection, without its address; absent if there are none. */
   readonly user?: string;
   readonly ip?: string;
   readonly znode?: string;
@@ -21,7 +22,7 @@ export interface AuditEntry {
   readonly acl?: string;
 }
 
-/** The entries of a write; none for one that is not audited. */
+/** Returns the entries for a write, or none if its type is not audited. */
 export function auditWrite({ session, authIds, request, answer }: WriteOutcome): readonly AuditEntry[] {
   if (!isWrite(request)) return [];
   const result = answer === undefined ? 'invoked' : answer.err === 0 ? 'success' : 'failure';
@@ -35,7 +36,7 @@ export function auditWrite({ session, authIds, request, answer }: WriteOutcome):
   return request.ops.flatMap((op) => entryOf(op)).map((what) => ({ ...what, result, ...who }));
 }
 
-/** The entries of the end of a session. */
+/** Returns one entry for each ephemeral of a closed session. */
 export function auditSessionEnd({ session, ephemerals }: SessionEnd): readonly AuditEntry[] {
   const operation = 'ephemeralZNodeDeletionOnSessionCloseOrExpire';
   return ephemerals.map((znode) => ({ operation, result: 'success', session: formatSessionId(session), znode }));

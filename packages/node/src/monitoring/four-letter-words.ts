@@ -1,7 +1,9 @@
 /**
- * The four-letter words (`FourLetterCommands`): a client that begins with one of them in place of a handshake gets a text and the end of its connection.
+ * The four-letter words (`FourLetterCommands`). A client sends one instead of a handshake; the
+ * server replies with text and closes the connection.
  *
- * The texts are those that the tools of ZooKeeper read. What could be long is cut at `WORD_LINES_MAX` lines and says so (CVE-2017-5637).
+ * The replies have the formats that ZooKeeper's tools parse. Long lists are truncated at
+ * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
 import { formatSessionId, formatZxid } from '@quorate/protocol';
@@ -13,19 +15,19 @@ import { FULL_VERSION } from './server-version.js';
 import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
 import { isWordName, type WordName } from './word-names.js';
 
-/** Connections, watches or ephemerals that a word names at most. */
+/** The maximum number of connections, watches or ephemerals in a reply. */
 export const WORD_LINES_MAX = 10_000;
 
 const NOT_RUNNING = 'This ZooKeeper instance is not currently serving requests\n';
 
 type Answer = (view: ServerView) => string;
 
-/** Words that are answered whatever the server is at. */
+/** Words that are answered even while the server is not serving. */
 const always: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
   ['ruok', () => 'imok'],
   ['envi', () => environmentText()],
   ['isro', (view) => (isRunning(view) ? (view.server.isReadOnly ? 'ro' : 'rw') : 'null')],
-  // There is nothing to trace by a mask.
+  // Quorate has no trace mask.
   ['gtmk', () => '0'],
   ['stmk', () => '0'],
 ]);
@@ -62,7 +64,7 @@ const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
   ['wchs', wchs],
 ]);
 
-/** The answer to a word; undefined for four letters that are none. */
+/** Returns the reply to a word, or undefined for an unknown word. */
 export function answerWord(word: string, view: ServerView): string | undefined {
   if (!isWordName(word)) return undefined;
   if (!isAllowed(word, view)) return `${word} is not executed because it is not in the whitelist.\n`;
@@ -72,7 +74,7 @@ export function answerWord(word: string, view: ServerView): string | undefined {
 }
 
 function isAllowed(word: WordName, { config: { words = [], readOnlyMode = false } }: ServerView): boolean {
-  // `zkServer.sh status` asks by `srvr`, and a client of a read-only server by `isro` for one that is not.
+  // `zkServer.sh status` needs `srvr`. Read-only clients use `isro` to find a read-write server.
   return word === 'srvr' || words.includes(word) || words.includes('*') || (word === 'isro' && readOnlyMode);
 }
 
@@ -123,7 +125,10 @@ function fullConnectionLine(info: ConnectionInfo): string {
   return ` ${connectionText(info)},${fields.join(',')})\n`;
 }
 
-/** What `conf` and the command `initial_configuration` tell: the ensemble cannot be changed while it runs. */
+/**
+ * Returns the text of `conf` and `initial_configuration`. They are equal, because there is no
+ * reconfiguration.
+ */
 export function confText(view: ServerView): string {
   const lines = configurationOf(view).map(([name, value]) => `${name}=${value}\n`);
   const { servers = [] } = view.config;
@@ -131,7 +136,7 @@ export function confText(view: ServerView): string {
   return [...lines, ...membership].join('');
 }
 
-/** What `conf` and the command `configuration` tell; no secret is among it. */
+/** Returns the settings for `conf` and `configuration`. They include no secrets. */
 export function configurationOf(view: ServerView): readonly (readonly [name: string, value: string | number])[] {
   const { config, ports } = view;
   const { sid = 1, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, client, dataDir = '' } = config;
@@ -173,7 +178,7 @@ function environmentText(): string {
     .join('')}`;
 }
 
-/** What `envi` and the command `environment` tell: by ZooKeeper's names what it is there, and of the runtime what it is here. */
+/** Returns the values for `envi` and `environment`, with Node's version instead of Java's. */
 export function environmentOf(): readonly (readonly [name: string, value: string])[] {
   const inMiB = (bytes: number): string => `${Math.floor(bytes / 1024 / 1024)}MB`;
   return [
@@ -195,7 +200,7 @@ function userName(): string {
   try {
     return userInfo().username;
   } catch {
-    // A user without an entry in the system's list, as in many containers.
+    // The user has no passwd entry, which is common in containers.
     return String(process.getuid?.() ?? '?');
   }
 }
@@ -236,7 +241,7 @@ function watchText({ server }: ServerView, keyOf: (entry: WatchEntry) => string,
   return `${groupText(groups, '')}${cutText(server.watchCount, 'watches')}\n`;
 }
 
-/** What every server knows of sessions; when they expire only the leader knows. */
+/** Lists sessions, ephemerals and connections. Omits expiry times, which only the leader knows. */
 function dump({ server }: ServerView): string {
   const sessions = [...server.sessions];
   const { tree } = server;
@@ -256,7 +261,7 @@ function dump({ server }: ServerView): string {
   ].join('');
 }
 
-/** The first `WORD_LINES_MAX` of the entries by their keys, each value once. */
+/** Groups the first `WORD_LINES_MAX` entries by key, without duplicate values. */
 export function grouped<T>(
   entries: Iterable<T>,
   split: (entry: T) => readonly [key: string, value: string],
@@ -283,7 +288,7 @@ function cutText(count: number, what: string): string {
   return count > WORD_LINES_MAX ? `(the first ${WORD_LINES_MAX} of ${count} ${what})\n` : '';
 }
 
-/** As Java prints a double: with a point, always. */
+/** Formats a number as Java prints a double, always with a decimal point. */
 function decimal(value: number): string {
   const number = rounded(value);
   return Number.isInteger(number) ? `${number}.0` : String(number);

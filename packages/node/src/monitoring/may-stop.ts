@@ -1,4 +1,4 @@
-/** Whether a server may be stopped now: the route `/may-stop` of the admin port, for `quorate may-stop`. */
+/** The admin route `/may-stop`, which tells `quorate may-stop` if a server is safe to stop. */
 import type { Sid } from '@quorate/server';
 import { hasQuorum } from '@quorate/zab';
 import { ensembleConfigOf } from '../server-parts.js';
@@ -6,7 +6,7 @@ import type { HttpAnswer } from '../sockets/http-port.js';
 import type { ServerView } from './server-view.js';
 import { waitingText } from './waiting-text.js';
 
-/** Answers 200 if a quorum stays without this server, 503 if not yet, and 409 if it never can. */
+/** Returns 200 if a quorum remains without this server, 503 if not yet, and 409 if it never can. */
 export function answerMayStop({ server, config }: ServerView): HttpAnswer {
   const ensemble = ensembleConfigOf(config);
   const { voters } = ensemble;

@@ -1,13 +1,13 @@
 import type { Disk, DiskFile } from '@quorate/ports';
 
 export interface DiskMeter {
-  /** Told of how much is read, in bytes. */
+  /** Called with the number of bytes of each read. */
   readonly onBytes?: (count: number) => void;
-  /** Told that a file begins to be flushed; gives what shall be called when that has ended. */
+  /** Called when a flush starts. Returns the callback for its end. */
   readonly onFlush?: () => () => void;
 }
 
-/** The same disk; the meter is told of what is done with its files. */
+/** Wraps a disk to report its reads and flushes. */
 export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
   const metered = (file: DiskFile): DiskFile => ({
     size: (done) => file.size(done),

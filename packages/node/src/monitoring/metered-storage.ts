@@ -3,15 +3,15 @@ import type { Zxid } from '@quorate/protocol';
 import type { Storage, StoredImage } from '@quorate/server';
 
 export interface StorageMeter {
-  /** What was there has been read. */
+  /** Called when the store has been recovered. */
   onRecovered(image: StoredImage, tookMs: number): void;
-  /** A snapshot of this server's own is safe. */
+  /** Called when a snapshot taken by this server is durable. */
   onSaved(zxid: Zxid, tookMs: number): void;
-  /** One of a leader's is. */
+  /** Called when a snapshot received from the leader is durable. */
   onInstalled(zxid: Zxid): void;
 }
 
-/** The same storage; the meter is told of what takes long there. */
+/** Wraps a store to report its recovery and its snapshots. */
 export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { onRecovered, onSaved, onInstalled }: StorageMeter): Storage {
   let installs = 0;
   return {
@@ -38,7 +38,7 @@ export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { on
     saveSnapshot: (zxid, pieces, done) => {
       const [atMs, installsBefore] = [clock.now(), installs];
       storage.saveSnapshot(zxid, pieces, (error) => {
-        // One that a leader's has superseded is not kept.
+        // The store discards a snapshot that one from the leader has superseded.
         if (error === undefined && installs === installsBefore) onSaved(zxid, clock.now() - atMs);
         done(error);
       });

@@ -1,4 +1,7 @@
-/** A server's numbers for Prometheus, under the names that ZooKeeper's own provider gives them; and those of the process by prom-client's names. */
+/**
+ * Prometheus metrics. Server metrics have ZooKeeper's names, and process metrics have those of
+ * prom-client.
+ */
 import type { FiredWatches } from '@quorate/server';
 import { Counter, collectDefaultMetrics, Gauge, type Registry, Summary } from 'prom-client';
 import type { HttpAnswer } from '../sockets/http-port.js';
@@ -13,7 +16,7 @@ export class Metrics {
   readonly #registry: Registry;
   readonly #gauges = new Map<string, Gauge>();
 
-  /** @param registry that others have put theirs into. */
+  /** @param registry may already hold other metrics, which are served too. */
   constructor(view: ServerView, registry: Registry) {
     this.#view = view;
     this.#registry = registry;
@@ -53,7 +56,7 @@ export class Metrics {
   #update(): void {
     const values = monitorValues(this.#view);
     for (const [name, value] of values) if (typeof value === 'number' && !COUNTER_NAMES.has(name)) this.#gauge(name).set(value);
-    // What only a leader has must not stay when it leads no more.
+    // Remove the leader's gauges when this server no longer leads.
     for (const name of [...this.#gauges.keys()]) {
       if (values.has(name)) continue;
       this.#gauges.delete(name);

@@ -1,6 +1,6 @@
 import { Permission } from '@quorate/protocol';
 
-/** In the order in which zkCli.sh writes them. */
+/** The permission letters, in the order of zkCli.sh. */
 const LETTERS = [
   ['c', Permission.CREATE],
   ['d', Permission.DELETE],
@@ -9,12 +9,12 @@ const LETTERS = [
   ['a', Permission.ADMIN],
 ] as const;
 
-/** Permissions as letters, `cdrwa` for all of them. */
+/** Formats permissions as letters; all permissions are `cdrwa`. */
 export function permissionLetters(perms: number): string {
   return LETTERS.map(([letter, bit]) => ((perms & bit) === 0 ? '' : letter)).join('');
 }
 
-/** The permissions of these letters; others mean nothing. */
+/** Parses permission letters, ignoring unknown ones. */
 export function permissionsOf(letters: string): number {
   return LETTERS.reduce((perms, [letter, bit]) => (letters.includes(letter) ? perms | bit : perms), 0);
 }

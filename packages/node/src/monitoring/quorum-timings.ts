@@ -1,4 +1,7 @@
-/** What a leader and its learners send one another, and how long it takes. Under the names of ZooKeeper's `ServerMetrics`, in milliseconds. */
+/**
+ * Counts and times the messages between a leader and its learners. The names are those of
+ * ZooKeeper's `ServerMetrics`, and times are in milliseconds.
+ */
 import type { Zxid } from '@quorate/protocol';
 import type { ServerOptions, Sid } from '@quorate/server';
 import { Counter, type Registry, type Summary } from 'prom-client';
@@ -9,7 +12,7 @@ export type ReplicaEffect = Parameters<NonNullable<ServerOptions['onEffect']>>[0
 type Run = (ReplicaEffect & { readonly type: 'append' })['run'];
 type Message = (ReplicaEffect & { readonly type: 'sendToLearner' })['message'];
 
-/** Runs that were proposed and wait for a quorum, at most; those beyond are not measured. */
+/** The limit on tracked runs that await a quorum. Further runs are not timed. */
 const WAITING_MAX = 10_000;
 
 interface Proposed {
@@ -20,7 +23,7 @@ interface Proposed {
 
 interface Learner {
   readonly sid: Sid;
-  /** The run whose ACK is measured: one at a time, so that a learner that answers nothing costs nothing. */
+  /** The run whose ACK is being timed. There is only one, so a silent learner costs no memory. */
   awaited: Proposed | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** What a server has counted since its start, under the names of ZooKeeper's `ServerMetrics`: for `mntr`, the command `monitor` and Prometheus. */
+/**
+ * A server's counters for `mntr`, `monitor` and Prometheus, named as in ZooKeeper's
+ * `ServerMetrics`.
+ */
 import type { ServerView } from './server-view.js';
 
 export interface ServerCounter {
@@ -13,7 +16,7 @@ const ofServer = (name: string, help: string, read: (counts: ServerView['server'
   read: ({ server }) => read(server.counts),
 });
 
-/** Each of them only grows. */
+/** The counters. Each starts at zero with the server and never decreases. */
 export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('connection_request_count', 'handshakes that clients have begun', (counts) => counts.connectionRequests),
   ofServer('connection_revalidate_count', 'handshakes of clients that came with a session', (counts) => counts.connectionRevalidations),
@@ -41,7 +44,7 @@ export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('auth_failed_count', 'clients that have tried to prove something and failed', (counts) => counts.authFailures),
 ];
 
-/** How many watchers an event had: in Prometheus a summary without quantiles. */
+/** The number of watchers per event, exported to Prometheus as summaries without quantiles. */
 export const FIRED_WATCHES = [
   ['node_created_watch_count', 'nodeCreatedWatches'],
   ['node_deleted_watch_count', 'nodeDeletedWatches'],

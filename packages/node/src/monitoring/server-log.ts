@@ -1,7 +1,10 @@
-/** Where a server says what it does, as a program logs it: a logger is passed in, and without one nothing is said. */
+/** A server's logger and diagnostics channels. Without a logger the server logs nothing. */
 import { channel } from 'node:diagnostics_channel';
 
-/** A logger as pino has it: fields first, then a message. `console` is none, because it takes the fields for the message. */
+/**
+ * A pino-style logger: fields first, then the message. `console` does not fit, because it treats
+ * the fields as the message.
+ */
 export interface Logger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
@@ -11,11 +14,13 @@ export interface Logger {
 export const silent: Logger = { info() {}, warn() {}, error() {} };
 
 /**
- * What `node:diagnostics_channel` tells of every server in this process; each message has the server's `sid`.
+ * The `node:diagnostics_channel` channels of all servers in this process. Every message includes
+ * the server's `sid`.
  *
- * - `quorate:server.status`: `status`, as `RunningServer.status` gives it, after each change.
- * - `quorate:server.failure`: `error`; the server has stopped.
- * - `quorate:server.audit`: `entry`, as in the audit log; of servers that were started while somebody had subscribed, or with `audit`.
+ * - `quorate:server.status`: `status`, the value of `RunningServer.status` after each change.
+ * - `quorate:server.failure`: `error`, which has stopped the server.
+ * - `quorate:server.audit`: `entry`, as in the audit log. A server publishes these only if `audit`
+ * is set or the channel had a subscriber when the server started.
  */
 export const channels = {
   status: channel('quorate:server.status'),

@@ -1,4 +1,7 @@
-/** What takes a server time, measured from outside: at its store, at the inputs and effects of its replica, and from what the server itself has counted of its requests. */
+/**
+ * Times a server from the outside: at its store, at the inputs and effects of its replica, and from
+ * its own request latencies.
+ */
 import type { Clock, Disk } from '@quorate/ports';
 import type { Server, ServerOptions, StoredImage } from '@quorate/server';
 import type { Registry, Summary } from 'prom-client';
@@ -34,7 +37,7 @@ export class ServerTimings implements StoreMeter {
     this.#loadedTxns = observedSummary(registry, 'startup_txns_loaded', 'txns that were read at the start');
   }
 
-  /** The server's own counts of latencies, from when there is one. */
+  /** Registers the latencies that the server records itself. Call it once the server exists. */
   countsOf({ counts }: Server): void {
     const latencies = (name: string, help: string, read: () => ReturnType<typeof counts.reads.read>): void =>
       void new CountedSummary(this.#registry, { name, help, clock: this.#clock, read });
@@ -44,7 +47,7 @@ export class ServerTimings implements StoreMeter {
     );
   }
 
-  /** The same disk, whose flushes are timed. */
+  /** Wraps a disk to time its flushes. */
   disk(disk: Disk): Disk {
     return meteredDisk(disk, {
       onFlush: () => {

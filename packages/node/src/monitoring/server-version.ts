@@ -1,7 +1,10 @@
-/** The version, as four-letter words and the admin port give it. Tools read from its first part what a server can do, so that is the ZooKeeper we are compared with. */
+/**
+ * The version reported by the four-letter words and the admin port. Tools infer features from its
+ * first part, so that part is the ZooKeeper version we test against.
+ */
 export const SERVER_VERSION = '3.8.0-quorate-0.1.0';
 
-/** When that was made, as the clients expect it that read a version: `MM/DD/YYYY HH:MM TZ`. */
+/** The build time, in the format that clients parse: `MM/DD/YYYY HH:MM TZ`. */
 const BUILT = '11/26/2026 00:00 GMT';
 
 /** ZooKeeper: class `Version`. */

@@ -10,7 +10,7 @@ import { FULL_VERSION } from './server-version.js';
 export interface ServerView {
   readonly server: Server;
   readonly config: ServerConfig;
-  /** By `performance.now`. */
+  /** The start time, from `performance.now`. */
   readonly startedMs: number;
   /** The ports that are bound; undefined if there is none. */
   readonly ports: { readonly client: number | undefined; readonly secureClient: number | undefined };
@@ -18,7 +18,7 @@ export interface ServerView {
   sizes(): { readonly snapshots: number; readonly log: number };
   /** Returns undefined if there is no snapshot yet. */
   lastSnapshot(): LastSnapshot | undefined;
-  /** Returns since when this server leads and serves, by `performance.now`; undefined if it does not lead. */
+  /** Returns the `performance.now` at which this server began to lead; undefined if it does not. */
   leadingSinceMs(): number | undefined;
   /** Returns the sums of the counters of all client ports. */
   links(): Readonly<ListenerCounts>;
@@ -27,7 +27,7 @@ export interface ServerView {
 /** The mode of a server, as `srvr` and `stat` name it. */
 export type Mode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';
 
-/** A number by the name that ZooKeeper has for it, in `mntr`, in the command `monitor` and in Prometheus. */
+/** The values for `mntr`, `monitor` and Prometheus, keyed by ZooKeeper's names. */
 export type MonitorValues = ReadonlyMap<string, string | number>;
 
 /** Returns whether a server answers clients. In read-only mode it answers only reads. */
@@ -36,8 +36,9 @@ export function isRunning({ server }: ServerView): boolean {
 }
 
 /**
- * Whether a server serves, and has its vote if it is a voter. A voter that has lost its store serves a moment before it has its vote back: if the next disk were replaced
- * in that moment, two of three servers would have no vote.
+ * Returns true if a server is serving and, unless it is an observer, can vote. A voter that lost
+ * its store serves briefly before it regains its vote. Replacing the next disk in that window would
+ * leave two of three servers without a vote.
  */
 export function isReady({ serving, votes }: Status, { sid = 1, servers = [] }: ServerConfig): boolean {
   return serving && (votes || servers.some((one) => one.sid === sid && one.observer === true));
@@ -56,7 +57,7 @@ export function isEnsemble({ config }: ServerView): boolean {
   return config.servers !== undefined && config.servers.length > 1;
 }
 
-/** Returns the values of `mntr`, by ZooKeeper's names. A name of ZooKeeper's is missing if we do not count the same thing. */
+/** Returns the values of `mntr`. Omits ZooKeeper's metrics that have no exact equivalent here. */
 export function monitorValues(view: ServerView): MonitorValues {
   const { server, startedMs } = view;
   const { traffic, tree } = server;
@@ -107,7 +108,10 @@ function ensembleValues({ server, config, leadingSinceMs }: ServerView): (readon
   ];
 }
 
-/** Returns how many files are open, and how many may be. Only Linux tells it; elsewhere ZooKeeper shows nothing either. */
+/**
+ * Returns the number of open files and its limit. Only Linux reports them; ZooKeeper also omits
+ * them if they are unknown.
+ */
 function fileDescriptors(): (readonly [string, number])[] {
   try {
     const open = readdirSync('/proc/self/fd').length;

@@ -1,4 +1,7 @@
-/** How long a server looks for a leader, takes over its history, and serves nobody. Under the names of ZooKeeper's `ServerMetrics`, in milliseconds. */
+/**
+ * Times elections, synchronization and unavailability. The names are those of ZooKeeper's
+ * `ServerMetrics`, and times are in milliseconds.
+ */
 import type { ServerState } from '@quorate/server';
 import { Counter, type Registry, type Summary } from 'prom-client';
 import { observedSummary } from './summaries.js';
@@ -8,7 +11,7 @@ export class StatusTimings {
   readonly #followerSyncs: Summary;
   readonly #observerSyncs: Summary;
   readonly #unavailable: Summary;
-  readonly #looks: Counter;
+  readonly #lookingCount: Counter;
   #lookingSinceMs: number | undefined;
   #synchronizingSinceMs: number | undefined;
   #unavailableSinceMs: number | undefined;
@@ -19,13 +22,13 @@ export class StatusTimings {
     this.#followerSyncs = observedSummary(registry, 'follower_sync_time', `follower: ${help}`);
     this.#observerSyncs = observedSummary(registry, 'observer_sync_time', `observer: ${help}`);
     this.#unavailable = observedSummary(registry, 'unavailable_time', 'how long this server took no requests, in milliseconds');
-    this.#looks = new Counter({ name: 'looking_count', help: 'looks for a leader that have begun', registers: [registry] });
+    this.#lookingCount = new Counter({ name: 'looking_count', help: 'looks for a leader that have begun', registers: [registry] });
   }
 
   onStatus(state: ServerState, serving: boolean, nowMs: number): void {
     if (state === 'LOOKING') {
       this.#synchronizingSinceMs = undefined;
-      if (this.#lookingSinceMs === undefined) this.#looks.inc();
+      if (this.#lookingSinceMs === undefined) this.#lookingCount.inc();
       this.#lookingSinceMs ??= nowMs;
     } else {
       if (this.#lookingSinceMs !== undefined) this.#elections.observe(nowMs - this.#lookingSinceMs);
@@ -35,7 +38,7 @@ export class StatusTimings {
     else this.#unavailableSinceMs ??= nowMs;
   }
 
-  /** The leader begins to give what is missing. */
+  /** Records that the leader has started to synchronize this server. */
   onSynchronizing(nowMs: number): void {
     this.#synchronizingSinceMs ??= nowMs;
   }

@@ -1,4 +1,7 @@
-/** Summaries for Prometheus, as ZooKeeper's provider makes them: quantiles of the last ten minutes, sum and count since the start. */
+/**
+ * Prometheus summaries like ZooKeeper's: quantiles over the last ten minutes, sum and count since
+ * the start.
+ */
 import type { Clock } from '@quorate/ports';
 import { type LatencyReading, quantileMs } from '@quorate/server';
 import { type Registry, Summary } from 'prom-client';
@@ -7,7 +10,10 @@ const PERCENTILES = [0.5, 0.9, 0.99];
 const WINDOW_SECONDS = 600;
 const WINDOW_PARTS = 5;
 
-/** One of what is told to it piece by piece. That costs some microseconds, so it is for what happens once in a batch, not for each request. */
+/**
+ * Creates a summary that is fed one observation at a time. Each costs a few microseconds, so use it
+ * per batch, not per request.
+ */
 export function observedSummary<T extends string>(
   registry: Registry,
   name: string,
@@ -20,7 +26,7 @@ export function observedSummary<T extends string>(
 
 type Values = Awaited<ReturnType<Summary['get']>>['values'];
 
-/** What a summary says besides its quantiles. */
+/** Returns the sum and count samples of a summary. */
 export function totalsOf(name: string, { sum, count }: { readonly sum: number; readonly count: number }): Values {
   return [
     { metricName: `${name}_sum`, labels: {}, value: sum },
@@ -32,7 +38,7 @@ export interface CountedSummaryOptions {
   readonly name: string;
   readonly help: string;
   readonly clock: Pick<Clock, 'now'>;
-  /** What the server has counted until now. */
+  /** Returns the latencies that the server has recorded so far. */
   readonly read: () => LatencyReading;
 }
 
@@ -42,12 +48,13 @@ interface Reading {
 }
 
 /**
- * One of latencies that the server has counted itself, so that each of its requests is in it. The quantiles are up to an eighth above what they were, and of a time that begins with the
- * last scrape which is ten minutes ago; with the start where there was none.
+ * A summary of the latencies that the server records itself, so it covers every request. Quantiles
+ * may be up to an eighth too high. Their window begins at the newest scrape that is at least ten
+ * minutes old, or at the server's start if there is none.
  */
 export class CountedSummary extends Summary {
   readonly #options: CountedSummaryOptions;
-  /** Of earlier scrapes. Invariant: the first one alone may be from before the window. */
+  /** The readings of earlier scrapes. Invariant: only the first may be older than the window. */
   readonly #earlier: Reading[] = [];
 
   constructor(registry: Registry, options: CountedSummaryOptions) {
@@ -59,21 +66,21 @@ export class CountedSummary extends Summary {
   override async get(): ReturnType<Summary['get']> {
     const { name, clock, read } = this.#options;
     const [nowMs, until] = [clock.now(), read()];
-    const since = this.#since(nowMs);
-    this.#keep({ atMs: nowMs, reading: until });
+    const since = this.#readingBeforeWindow(nowMs);
+    this.#saveReading({ atMs: nowMs, reading: until });
     const quantiles = PERCENTILES.map((quantile) => ({ labels: { quantile }, value: quantileMs(quantile, { until, since }) }));
     const totals = totalsOf(name, { sum: until.sumMs, count: until.count });
     return { ...(await super.get()), values: [...(quantiles as Values), ...totals] };
   }
 
-  #since(nowMs: number): LatencyReading | undefined {
+  #readingBeforeWindow(nowMs: number): LatencyReading | undefined {
     const beginMs = nowMs - WINDOW_SECONDS * 1_000;
     while ((this.#earlier[1]?.atMs ?? Number.POSITIVE_INFINITY) <= beginMs) this.#earlier.shift();
     const first = this.#earlier[0];
     return first !== undefined && first.atMs <= beginMs ? first.reading : undefined;
   }
 
-  #keep(now: Reading): void {
+  #saveReading(now: Reading): void {
     const last = this.#earlier.at(-1);
     if (last === undefined || now.atMs - last.atMs >= (WINDOW_SECONDS * 1_000) / WINDOW_PARTS) this.#earlier.push(now);
   }

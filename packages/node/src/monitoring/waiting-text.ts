@@ -1,8 +1,8 @@
-/** Says in words why a server finds no leader. */
+/** Describes why a server finds no leader. */
 import type { Hindrance, Sid } from '@quorate/server';
 
-/** How often the same text is logged again, in milliseconds. */
-export const WAITING_TOLD_MS = 60_000;
+/** The interval at which an unchanged reason is logged again, in milliseconds. */
+export const WAITING_REPEAT_MS = 60_000;
 
 /** @param voters how many servers vote. */
 export function waitingText({ unreached, voteless, foreign }: Hindrance, voters: number): string {

@@ -1,4 +1,4 @@
-/** The name of this server, which the name service of Kubernetes does not know yet when a pod starts. */
+/** Waits for this server's own host name, which Kubernetes DNS may not know when a pod starts. */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import type { Clock } from '@quorate/ports';
@@ -7,7 +7,9 @@ import type { Clock } from '@quorate/ports';
 const WAIT_MS_MAX = 60_000;
 const PAUSE_MS = 500;
 
-/** Waits until the name is known. After a minute it does not wait any longer: then binding the port says what is wrong. */
+/**
+ * Waits until the name resolves. Gives up after a minute; binding the port then reports the error.
+ */
 export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
   if (host === '*' || isIP(host) !== 0) return;
   for (let waitedMs = 0; waitedMs < WAIT_MS_MAX; waitedMs += PAUSE_MS) {

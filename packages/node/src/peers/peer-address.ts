@@ -1,22 +1,25 @@
-/** Where the servers of an ensemble are, as ZooKeeper writes it: `server.N=host:quorumPort:electionPort`, an IPv6 address in brackets. */
+/**
+ * Peer addresses in ZooKeeper's format: `server.N=host:quorumPort:electionPort`, with IPv6
+ * addresses in brackets.
+ */
 import { hostPort } from '@quorate/connect';
 import type { Config, Sid } from '@quorate/server';
 
 export interface PeerAddress {
-  /** A name or an address. Under TLS the certificate of the server has to name it. */
+  /** A host name or IP address. With TLS, the server's certificate must name it. */
   readonly host: string;
-  /** Where a leader takes its learners; 2888 by custom. */
+  /** The port on which a leader accepts learners, usually 2888. */
   readonly quorumPort: number;
-  /** Where election connections are taken; 3888 by custom. */
+  /** The port for elections, usually 3888. */
   readonly electionPort: number;
 }
 
-/** Whether only this machine reaches a bound address. A name is asked nobody for. */
+/** Returns true if only this machine can reach the host. Does not resolve names. */
 export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
-/** The config of an ensemble as ZooKeeper writes it (`QuorumMaj.toString`). */
+/** Formats the config of an ensemble as ZooKeeper does (`QuorumMaj.toString`). */
 export function configText({ version, voters, observers = [] }: Config, servers: ReadonlyMap<Sid, PeerAddress>): string {
   const line = (sid: Sid, role: string): string => {
     const address = servers.get(sid);

@@ -1,4 +1,4 @@
-/** Connecting to another server: a few tries, because a leader may have been elected a moment before it listens. */
+/** Connects to a peer with a few retries, because a new leader may not be listening yet. */
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Clock, Random } from '@quorate/ports';
@@ -13,11 +13,11 @@ export interface DialOptions {
   readonly tls: PeerTls | undefined;
   readonly clock: Clock;
   readonly random: Random;
-  /** How often it is tried. */
+  /** The maximum number of attempts. */
   readonly tries: number;
 }
 
-/** Gives the stream a socket, or gives it up. */
+/** Connects a socket and attaches it to the stream. Closes the stream if all attempts fail. */
 export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void {
   const socket = open(options);
   let failure: NodeJS.ErrnoException | undefined;
@@ -25,7 +25,7 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
     failure = error;
   };
   const onClose = (): void => {
-    // Only where nobody listens does it help to try again soon.
+    // A quick retry helps only if the connection was refused.
     if (stream.isClosed || failure?.code !== 'ECONNREFUSED' || tried + 1 >= options.tries) return stream.giveUp();
     options.clock.setTimer(backOffMs(options.random, tried), () => (stream.isClosed ? stream.giveUp() : dial(stream, options, tried + 1)));
   };
@@ -48,7 +48,7 @@ function open({ address, port, tls }: DialOptions): Socket {
   return connectTls({ ...secureContext(tls), ...place, servername: isIP(host) === 0 ? host : '', checkServerIdentity });
 }
 
-/** Doubled with every try, and shortened by chance. */
+/** Returns an exponential backoff with jitter. */
 function backOffMs(random: Random, tried: number): number {
   return Math.min(PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN * 2 ** tried) * (0.5 + random.uint32() / 2 ** 33);
 }

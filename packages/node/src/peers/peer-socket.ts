@@ -1,15 +1,16 @@
 /**
- * A stream to another server over TCP, TLS or WebSocket. All that is sent in one turn of the event loop goes out by one system call.
+ * A stream to a peer over TCP, TLS or WebSocket. Everything sent in one event loop turn goes out in
+ * one system call.
  *
- * A peer that does not read costs `PEER_OUTBOX_BYTES_MAX` at most. One that is gone without a word is found by the heartbeats of Zab, and below them, where nobody is heard
- * for longer, by those of TCP.
+ * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
+ * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../clients/limits.js';
 
-/** The socket, set to send at once, and to notice in the end that its peer is gone. */
+/** Disables Nagle's algorithm and enables keep-alive. Returns the socket. */
 export function tuned(socket: Socket): Socket {
   return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS);
 }
@@ -17,21 +18,21 @@ export function tuned(socket: Socket): Socket {
 export class PeerSocket implements ByteChannel {
   #socket: Duplex | undefined;
   #handler: ByteChannelHandler | undefined;
-  /** Sent before there was a socket. */
+  /** The bytes sent before a socket was attached. */
   #early: Uint8Array[] = [];
   #earlyBytes = 0;
   #corked = false;
   #waitingForRoom: (() => void)[] = [];
-  /** This end has closed it, or the other has. */
+  /** True once either end has closed the stream. */
   #closed = false;
   readonly #onEnd: (socket: PeerSocket) => void;
 
-  /** @param onEnd called once, when nothing of it is left. */
+  /** @param onEnd called once, when the stream is fully closed. */
   constructor(onEnd: (socket: PeerSocket) => void) {
     this.#onEnd = onEnd;
   }
 
-  /** Sets who is told what arrives. */
+  /** Sets the handler for incoming bytes. */
   handle(handler: ByteChannelHandler): void {
     this.#handler = handler;
   }
@@ -40,21 +41,21 @@ export class PeerSocket implements ByteChannel {
     return this.#closed;
   }
 
-  /** Sets the socket, which is connected; what has been sent goes out. */
+  /** Attaches a connected socket and writes the buffered bytes. */
   carry(socket: Duplex): void {
     this.#socket = socket;
     socket.on('data', (chunk) => {
       if (!this.#closed) this.#handler?.onBytes(chunk);
     });
-    // What went wrong is no news to anybody: 'close' follows.
+    // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
-    socket.once('close', () => this.#end());
+    socket.once('close', () => this.#finishClose());
     const early = this.#early;
     this.#early = [];
     this.#earlyBytes = 0;
     for (const bytes of early) this.#write(socket, bytes);
     if (this.#closed) this.#linger(socket);
-    else this.#tellOfRoom();
+    else this.#notifyRoom();
   }
 
   send(bytes: Uint8Array): void {
@@ -71,7 +72,7 @@ export class PeerSocket implements ByteChannel {
   awaitRoom(ready: () => void): void {
     if (this.#closed) return;
     this.#waitingForRoom.push(ready);
-    process.nextTick(() => this.#tellOfRoom());
+    process.nextTick(() => this.#notifyRoom());
   }
 
   close(): void {
@@ -81,15 +82,15 @@ export class PeerSocket implements ByteChannel {
     if (this.#socket !== undefined) this.#linger(this.#socket);
   }
 
-  /** Ends it at once; the handler is told, where this end has not closed it. */
+  /** Closes the stream immediately. Notifies the handler unless `close` was called before. */
   destroy(): void {
-    if (this.#socket === undefined) process.nextTick(() => this.#end());
+    if (this.#socket === undefined) process.nextTick(() => this.#finishClose());
     else this.#socket.destroy();
   }
 
-  /** There will be no socket. */
+  /** Closes a stream for which no socket could be connected. */
   giveUp(): void {
-    this.#end();
+    this.#finishClose();
   }
 
   get #waitingBytes(): number {
@@ -100,23 +101,26 @@ export class PeerSocket implements ByteChannel {
     if (!this.#corked) {
       this.#corked = true;
       socket.cork();
-      // It runs when the turn and all that it has set off are done, and before the loop waits for anything.
+      // nextTick runs after the current callback and before the event loop waits for I/O.
       process.nextTick(() => {
         this.#corked = false;
         socket.uncork();
       });
     }
-    socket.write(bytes, this.#tellOfRoom);
+    socket.write(bytes, this.#notifyRoom);
   }
 
-  readonly #tellOfRoom = (): void => {
+  readonly #notifyRoom = (): void => {
     if (this.#closed || this.#socket === undefined || this.#waitingBytes >= PEER_ROOM_BYTES) return;
     const waiting = this.#waitingForRoom;
     this.#waitingForRoom = [];
     for (const ready of waiting) if (!this.#closed) ready();
   };
 
-  /** What was sent still goes out; what comes is read and dropped, because a socket that is closed over unread bytes takes back what it has sent. */
+  /**
+   * Lets pending output drain while discarding the input. Closing a socket with unread input resets
+   * the connection, which can lose what we have sent.
+   */
   #linger(socket: Duplex): void {
     socket.end();
     socket.resume();
@@ -125,7 +129,7 @@ export class PeerSocket implements ByteChannel {
     socket.once('close', () => clearTimeout(timer));
   }
 
-  #end(): void {
+  #finishClose(): void {
     const handler = this.#handler;
     const wasClosed = this.#closed;
     this.#closed = true;

@@ -1,4 +1,4 @@
-/** The two ports of a server for its peers, and the streams over them. */
+/** A server's election and quorum ports, and the streams over them. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket } from 'node:tls';
 import { withCurrentTls } from '@quorate/connect';
@@ -17,10 +17,13 @@ export interface PeerStreamsOptions {
   readonly sid: Sid;
   /** Every server of the ensemble, this one included. */
   readonly servers: ReadonlyMap<Sid, PeerAddress>;
-  /** The address that this server binds; that of `servers` when absent. */
+  /** The address to bind. Defaults to this server's host in `servers`. */
   readonly bindHost?: string | undefined;
   readonly tls?: PeerTls | undefined;
-  /** Whether a port that other machines reach may be opened without TLS: whoever reaches it can then say that it is a server. False when absent. */
+  /**
+   * True to allow a non-loopback port without TLS; false by default. Anyone who can reach the port
+   * can then impersonate a server.
+   */
   readonly insecurePeers?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -29,7 +32,8 @@ export interface PeerStreamsOptions {
 /**
  * Binds the two ports.
  *
- * @throws ListenError where they cannot be bound. TypeError where this server has no address, or would have to believe whoever connects.
+ * @throws ListenError if a port cannot be bound.
+ * @throws TypeError if this server has no address, or the ports would be exposed without TLS.
  */
 export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpPeerStreams> {
   const { sid, servers, tls, insecurePeers = false } = options;
@@ -55,7 +59,7 @@ export class TcpPeerStreams implements PeerStreams {
   readonly #options: PeerStreamsOptions;
   readonly #ports: Server[] = [];
   readonly #sockets = new Set<PeerSocket>();
-  /** Accepted, and in TLS not verified yet. */
+  /** All accepted sockets, including those still in the TLS handshake. */
   readonly #raw = new Set<Socket>();
   #accept: ((stream: AcceptedStream) => ByteChannelHandler) | undefined;
   #stopped = false;
@@ -101,7 +105,7 @@ export class TcpPeerStreams implements PeerStreams {
 
   #listen(host: string, port: number, purpose: ChannelPurpose): Promise<void> {
     const { tls, servers } = this.#options;
-    const take = (socket: Socket): void => this.#take(socket, purpose);
+    const take = (socket: Socket): void => this.#acceptSocket(socket, purpose);
     const server =
       tls === undefined
         ? createServer(take)
@@ -119,10 +123,10 @@ export class TcpPeerStreams implements PeerStreams {
     return listenAt(server, host, port);
   }
 
-  /** Somebody has connected, and in TLS has proved that it belongs to the ensemble. */
-  #take(socket: Socket, purpose: ChannelPurpose): void {
+  /** Accepts a connection. With TLS, its certificate has already been verified. */
+  #acceptSocket(socket: Socket, purpose: ChannelPurpose): void {
     if (this.#accept === undefined) {
-      // Not before this server has started.
+      // This server has not started yet.
       socket.destroy();
       return;
     }

@@ -1,34 +1,37 @@
 /**
- * TLS between servers: each proves who it is to the other. A certificate that the ensemble's own authority has not signed ends the connection within the handshake, so
- * nothing of it reaches a state machine (CVE-2018-8012); and it has to name the host that the config gives for the server that it is used for. That is compared as
- * text, with no look-up of names or addresses (CVE-2026-24281).
+ * Mutual TLS between servers. A certificate that the ensemble's authority has not signed fails the
+ * handshake, so no byte reaches a state machine (CVE-2018-8012). The certificate must also name the
+ * configured host of its server. That is a text comparison without DNS lookups (CVE-2026-24281).
  */
 import { checkServerIdentity, type PeerCertificate, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { RenewableTls } from '@quorate/connect';
 import type { PeerAddress } from './peer-address.js';
 
-/** `tlsFiles` reads all of it from files, and again when these change. */
+/** The TLS settings for peers. `tlsFiles` reads and reloads them from files. */
 export interface PeerTls extends RenewableTls {
   /** This server's private key, PEM. */
   readonly key: string | Uint8Array;
-  /** Its certificate, with those between it and the authority's, PEM. */
+  /** This server's certificate and any intermediate certificates, PEM. */
   readonly cert: string | Uint8Array;
-  /** The certificates of the authorities that sign for servers of this ensemble, PEM. No others are believed, those of the operating system neither. */
+  /**
+   * The authorities that sign this ensemble's servers, PEM. No others are trusted, not even those
+   * of the operating system.
+   */
   readonly ca: string | Uint8Array;
 }
 
-/** Returns what both ends of a connection ask for, with the keys and certificates of now. */
+/** Returns the TLS options for either end, with the current keys and certificates. */
 export function secureContext(tls: PeerTls): SecureContextOptions & { readonly rejectUnauthorized: true } {
   const { key, cert, ca } = { ...tls, ...tls.current?.() } as PeerTls;
   return { key: Buffer.from(key), cert: Buffer.from(cert), ca: Buffer.from(ca), minVersion: 'TLSv1.2', rejectUnauthorized: true };
 }
 
-/** Why a certificate is not that of a server at this address; undefined where it is. */
+/** Returns an error if the certificate does not name the host, otherwise undefined. */
 export function identityFault({ host }: PeerAddress, certificate: PeerCertificate): Error | undefined {
   return checkServerIdentity(host, certificate);
 }
 
-/** Whether the other end of a verified connection may be the server at this address. */
+/** Returns true if the peer's certificate is valid and names this address. */
 export function isFrom(socket: TLSSocket, address: PeerAddress): boolean {
   return socket.authorized && identityFault(address, socket.getPeerCertificate()) === undefined;
 }

@@ -6,21 +6,30 @@ import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
 
 export interface PeerTransportOptions extends PeerStreamsOptions {
   readonly config: Config;
-  /** How the application speaks to a leader of Apache's: `zookeeperPayloads` for a `Server`. When absent, no such leader is followed. */
+  /**
+   * The payload format for an Apache leader: `zookeeperPayloads` for a `Server`. Without it this
+   * server does not follow Apache leaders.
+   */
   readonly payloads?: ZookeeperPayloads | undefined;
-  /** A peer did what it must not, and its connection has been closed. */
+  /** Called after a peer was disconnected for violating the protocol. */
   readonly onViolation?: ((violation: WireViolation) => void) | undefined;
 }
 
 /**
- * The transport of one server of an ensemble over TCP or TLS, in ZooKeeper's own bytes. Its ports are bound when this resolves, and given back by `stop`, also where it has
- * never been started.
+ * Creates a server's transport over TCP or TLS, in ZooKeeper's wire format. The ports are bound
+ * when this resolves. `stop` releases them even if the transport was never started.
  *
- * @throws ListenError where a port cannot be bound. TypeError where an option breaks its rule.
+ * @throws ListenError if a port cannot be bound, TypeError if an option is invalid.
  *
  * @example
- * const servers = new Map([1, 2, 3].map((sid) => [sid, { host: '127.0.0.1', quorumPort: 2887 + sid, electionPort: 3887 + sid }]));
- * const transport = await peerTransport({ sid: 1, config: { version: 0, voters: [1, 2, 3] }, servers, clock: realClock, random: realRandom });
+ * const at = (sid) => ({ host: '127.0.0.1', quorumPort: 2887 + sid, electionPort: 3887 + sid });
+ * const transport = await peerTransport({
+ *   sid: 1,
+ *   config: { version: 0, voters: [1, 2, 3] },
+ *   servers: new Map([1, 2, 3].map((sid) => [sid, at(sid)])),
+ *   clock: realClock,
+ *   random: realRandom,
+ * });
  */
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
   const { sid, config, servers, clock, random, payloads, onViolation } = options;

@@ -1,4 +1,7 @@
-/** Bytes between servers over UDP: a `ByteTransport`, of which `framed` makes a `Transport`. A datagram is the id of a stream, who speaks, what, a number, a payload. */
+/**
+ * A `ByteTransport` over UDP; `framed` turns it into a `Transport`. A datagram holds a stream id,
+ * the sender's side, a segment type, a sequence number and a payload.
+ */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { lookup } from 'node:dns';
 import { isIPv6 } from 'node:net';
@@ -14,7 +17,10 @@ export interface UdpPeersOptions {
   readonly sid: Sid;
   /** The address of every server, this one included. */
   readonly servers: ReadonlyMap<Sid, { readonly host: string; readonly port: number }>;
-  /** Whether a port that other machines reach may be opened: whoever reaches it can say that it is a server, since there is no TLS here. False when absent. */
+  /**
+   * True to allow a non-loopback port; false by default. There is no TLS over UDP, so anyone who
+   * can reach the port can impersonate a server.
+   */
   readonly insecurePeers?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -25,9 +31,9 @@ const HEADER_BYTES = 14;
 const FROM_OPENER = 0x80;
 
 /**
- * The way to the peers over UDP. The port is bound when this resolves, and given back by `stop`.
+ * Creates a byte transport over UDP. The port is bound when this resolves, and `stop` releases it.
  *
- * @throws ListenError where the port cannot be bound. TypeError where an option breaks its rule.
+ * @throws ListenError if the port cannot be bound, TypeError if an option is invalid.
  */
 export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport> {
   const { sid, servers, insecurePeers = false } = options;
@@ -48,7 +54,7 @@ export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport>
 class UdpPeers implements ByteTransport {
   readonly #socket: Socket;
   readonly #options: UdpPeersOptions;
-  /** The streams by who has opened them and their ids. */
+  /** The streams, keyed by the remote side and the stream id. */
   readonly #streams = new Map<string, UdpStream>();
   readonly #peers = new Set<PeerSocket>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
@@ -58,7 +64,7 @@ class UdpPeers implements ByteTransport {
   constructor(socket: Socket, options: UdpPeersOptions) {
     this.#socket = socket;
     this.#options = options;
-    // A datagram that could not be sent is one that was lost.
+    // A failed send is treated as a lost datagram.
     socket.on('error', () => {});
     socket.on('message', (bytes, from) => this.#onDatagram(bytes, from));
   }
@@ -76,7 +82,9 @@ class UdpPeers implements ByteTransport {
     return peer;
   }
 
-  /** Looks the name up once for the whole stream; the socket would do so for each datagram. */
+  /**
+   * Resolves the name once per stream. The socket would otherwise resolve it for every datagram.
+   */
   #dial(peer: PeerSocket, host: string, port: number): void {
     const { family } = this.#socket.address();
     lookup(host, { family: family === 'IPv6' ? 6 : 4 }, (error, address) => {
@@ -94,7 +102,7 @@ class UdpPeers implements ByteTransport {
       peer.close();
       peer.destroy();
     }
-    // Not before the last datagrams are out.
+    // Let the last datagrams go out first.
     setImmediate(() => {
       this.#closed = true;
       this.#socket.close();
@@ -108,8 +116,8 @@ class UdpPeers implements ByteTransport {
   }
 
   /**
-   * @param side what this end's datagrams bear.
-   * @param address of the peer, not its name.
+   * @param side the side flag of this end's datagrams.
+   * @param address the peer's IP address, not its name.
    */
   #newStream(id: Uint8Array, side: number, address: string, port: number): UdpStream {
     const key = keyOf(id, side ^ FROM_OPENER);
@@ -132,19 +140,19 @@ class UdpPeers implements ByteTransport {
     const segment: Segment = { type, number: view.getUint32(10), payload: bytes.slice(HEADER_BYTES) };
     const known = this.#streams.get(keyOf(id, side));
     if (known !== undefined) known.receive(segment);
-    else if (side === FROM_OPENER && type === 'DATA' && segment.number === 0) this.#take(id, segment, address, port);
-    // Where somebody opens a stream, a later segment may only have overtaken the first.
+    else if (side === FROM_OPENER && type === 'DATA' && segment.number === 0) this.#acceptStream(id, segment, address, port);
+    // Never reset an unknown stream from an opener: this segment may have overtaken the first.
     else if (type !== 'RESET' && side !== FROM_OPENER)
       this.#send(datagram(id, FROM_OPENER, { type: 'RESET', number: 0, payload: new Uint8Array(0) }), address, port);
   }
 
-  /** What goes wrong is a datagram that was lost. */
+  /** Sends a datagram. A failure is treated as loss. */
   #send(bytes: Uint8Array, address: string, port: number): void {
     if (!this.#closed) this.#socket.send(bytes, port, address, () => {});
   }
 
-  /** A peer has opened a stream. One that is played again fails in the handshake of `framed`. */
-  #take(id: Uint8Array, first: Segment, address: string, port: number): void {
+  /** Accepts a stream that a peer has opened. A replayed stream fails the handshake of `framed`. */
+  #acceptStream(id: Uint8Array, first: Segment, address: string, port: number): void {
     if (this.#accept === undefined || this.#streams.size >= 2 * CONNECTIONS_PER_PEER_MAX * this.#options.servers.size) return;
     const peer = this.#newPeer();
     const stream = this.#newStream(id, 0, address, port);
@@ -154,7 +162,7 @@ class UdpPeers implements ByteTransport {
   }
 }
 
-/** @param side what the other end's datagrams bear. */
+/** @param side the side flag of the other end's datagrams. */
 function keyOf(id: Uint8Array, side: number): string {
   return `${side} ${id.join()}`;
 }

@@ -1,34 +1,44 @@
 /**
- * A stream of bytes over datagrams, which may be lost, doubled and swapped: segments with numbers, acknowledged cumulatively, sent again until they are. It is made
- * for a few servers in one network, not for the internet: the window is fixed, and nobody looks for congestion.
+ * A reliable byte stream over datagrams that may be lost, duplicated or reordered. Segments are
+ * numbered, acknowledged cumulatively and retransmitted. The window is fixed and there is no
+ * congestion control, so it suits a few servers in one network, not the internet.
  */
 import { Duplex } from 'node:stream';
 import type { Clock, Timer } from '@quorate/ports';
 
-/** What one datagram says. DATA: a segment. FIN: the last. ACK: all segments below `number` are here. RESET: there is no such stream any more. */
+/**
+ * The content of a datagram. DATA carries bytes, and FIN ends the stream. ACK confirms all segments
+ * below `number`. RESET means that the stream no longer exists.
+ */
 export interface Segment {
   readonly type: 'DATA' | 'FIN' | 'ACK' | 'RESET';
   readonly number: number;
   readonly payload: Uint8Array;
 }
 
-/** Payload of a segment, in bytes: with its headers it fits into what every network carries in one piece. A longer one is not taken. */
+/**
+ * The largest payload in bytes, small enough to avoid fragmentation on any network. Larger segments
+ * are dropped.
+ */
 export const PAYLOAD_BYTES_MAX = 1_200;
 
-/** Segments that are underway, or wait for one before them, at a time: as many as the receive buffer of a socket takes by default, and room for a second stream. */
+/**
+ * The limit on segments in flight or buffered out of order. The windows of two streams fit in a
+ * socket's default receive buffer.
+ */
 const WINDOW_SEGMENTS = 40;
 
-/** Segments that wait for the window before nothing more is taken to be sent. */
+/** The number of segments queued behind the window before writers have to wait. */
 const QUEUE_SEGMENTS_MAX = 64;
 
-/** How long an acknowledgement may take before everything that lacks one is sent again, in milliseconds; doubled each time, up to the maximum. */
+/** The retransmission timeout in milliseconds. It doubles on each retry, up to the maximum. */
 const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
 
-/** Sent so often without an answer, the peer is gone: after about four seconds. */
+/** The unanswered attempts after which the peer counts as gone. They take about four seconds. */
 const TRIES_MAX = 12;
 
-/** So many acknowledgements of the same place say that the segment there is lost. */
+/** The number of duplicate ACKs that triggers a fast retransmit. */
 const REPEATS_OF_LOSS = 3;
 
 const NOTHING = new Uint8Array(0);
@@ -37,23 +47,23 @@ export class UdpStream extends Duplex {
   readonly #clock: Clock;
   readonly #transmit: (segment: Segment) => void;
   readonly #onEnd: () => void;
-  /** Not acknowledged, in order; the first `#underway` of them are sent. */
+  /** The unacknowledged segments in order. The first `#underway` have been sent. */
   readonly #unacknowledged: Segment[] = [];
   #underway = 0;
   #nextNumber = 0;
   #repeats = 0;
   #tries = 0;
   #timer: Timer | undefined;
-  /** Whoever waits for room in the queue. */
+  /** The callback of the write that waits for room in the queue. */
   #onRoom: (() => void) | undefined;
   #onFinished: (() => void) | undefined;
-  /** The number of the segment that is read next; those behind it wait. */
+  /** The number of the next segment to deliver. Later segments wait in `#early`. */
   #expected = 0;
   readonly #early = new Map<number, Segment>();
 
   /**
-   * @param transmit sends a datagram, as well as it goes.
-   * @param onEnd called once, when nothing of it is left.
+   * @param transmit sends a datagram, best effort.
+   * @param onEnd called once, when the stream is fully closed.
    */
   constructor(clock: Clock, transmit: (segment: Segment) => void, onEnd: () => void) {
     super({ allowHalfOpen: false });
@@ -62,7 +72,7 @@ export class UdpStream extends Duplex {
     this.#onEnd = onEnd;
   }
 
-  /** A datagram of its peer's has come. */
+  /** Handles a datagram from the peer. */
   receive(segment: Segment): void {
     if (this.destroyed) return;
     if (segment.type === 'ACK') this.#onAck(segment.number);
@@ -86,7 +96,7 @@ export class UdpStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.#timer?.cancel();
-    // It may be lost; then the silence tells.
+    // If the RESET is lost, the peer times out instead.
     this.#transmit({ type: 'RESET', number: 0, payload: NOTHING });
     this.#onEnd();
     done(error);
@@ -96,7 +106,7 @@ export class UdpStream extends Duplex {
     this.#unacknowledged.push({ type, number: this.#nextNumber++, payload });
   }
 
-  /** Sends what the window lets through. */
+  /** Sends as many segments as the window allows. */
   #pump(): void {
     while (this.#underway < this.#unacknowledged.length && this.#underway < WINDOW_SEGMENTS)
       this.#transmit(this.#unacknowledged[this.#underway++] as Segment);

@@ -1,4 +1,7 @@
-/** Bytes between servers over WebSocket, where nothing but HTTP gets through: a `ByteTransport`, of which `framed` makes a `Transport`. */
+/**
+ * A `ByteTransport` over WebSocket, for networks that allow only HTTP. `framed` turns it into a
+ * `Transport`.
+ */
 import { createServer, type IncomingMessage } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { Socket } from 'node:net';
@@ -13,32 +16,37 @@ import { isLoopback } from './peer-address.js';
 import { PeerSocket, tuned } from './peer-socket.js';
 import { type PeerTls, secureContext } from './peer-tls.js';
 
-/** A body, and room for the header of its frame. */
+/** The largest frame body, plus room for its header. */
 const MESSAGE_BYTES_MAX = FRAME_BODY_BYTES_MAX + 1024;
 
 export interface WebsocketPeersOptions {
   readonly sid: Sid;
-  /** The URL of every server, this one included: `ws://10.0.0.1:4888/`, or `wss:` where `tls` is given. */
+  /** The URL of every server, including this one: `ws://10.0.0.1:4888/`, or `wss:` with `tls`. */
   readonly servers: ReadonlyMap<Sid, string>;
-  /** The address and the port that this server binds; those of its URL when absent. */
+  /** The address and port to bind. Defaults to those in this server's URL. */
   readonly bind?: { readonly host: string; readonly port: number } | undefined;
-  /** How the servers prove that they belong to the ensemble; none does when absent. */
+  /** The settings for mutual TLS. By default servers do not authenticate. */
   readonly tls?: PeerTls | undefined;
-  /** Whether a port that other machines reach may be opened without TLS: whoever reaches it can then say that it is a server. False when absent. */
+  /**
+   * True to allow a non-loopback port without TLS; false by default. Anyone who can reach the port
+   * can then impersonate a server.
+   */
   readonly insecurePeers?: boolean | undefined;
 }
 
 /**
- * The way to the peers over WebSocket. The port is bound when this resolves, and given back by `stop`.
+ * Creates a byte transport over WebSocket. The port is bound when this resolves, and `stop`
+ * releases it.
  *
- * Under TLS a peer proves that it belongs to the ensemble, and a server that is connected to that it is the host of its URL; which of the ensemble's servers it is that
- * connects is believed.
+ * With TLS, the accepting server proves that it is the host of its URL. The connecting server
+ * proves only that it belongs to the ensemble; its sid is not verified.
  *
- * @throws ListenError where the port cannot be bound. TypeError where an option breaks its rule.
+ * @throws ListenError if the port cannot be bound, TypeError if an option is invalid.
  *
  * @example
  * const servers = new Map([1, 2, 3].map((sid) => [sid, `ws://127.0.0.1:${4887 + sid}/`]));
- * const transport = framed(await websocketPeers({ sid: 1, servers }), { sid: 1, ensembleId: 'shop', clock: realClock, random: realRandom });
+ * const options = { sid: 1, ensembleId: 'shop', clock: realClock, random: realRandom };
+ * const transport = framed(await websocketPeers({ sid: 1, servers }), options);
  */
 export async function websocketPeers(options: WebsocketPeersOptions): Promise<ByteTransport> {
   const { sid, servers, tls, insecurePeers = false } = options;
@@ -76,7 +84,7 @@ class WebsocketPeers implements ByteTransport {
     perMessageDeflate: false,
   });
   readonly #streams = new Set<PeerSocket>();
-  /** Connected, whether they speak WebSocket or not. */
+  /** All accepted sockets, including those not upgraded to WebSocket. */
   readonly #raw = new Set<Socket>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #stopped = false;
@@ -99,7 +107,7 @@ class WebsocketPeers implements ByteTransport {
       socket.once('close', () => this.#raw.delete(socket));
     });
     this.#server.on('request', (_, response) => response.writeHead(426, { connection: 'close' }).end());
-    this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => this.#take(request, socket, head));
+    this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => this.#acceptUpgrade(request, socket, head));
   }
 
   bind(host: string, port: number): Promise<void> {
@@ -149,10 +157,10 @@ class WebsocketPeers implements ByteTransport {
     });
   }
 
-  #take(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+  #acceptUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => {});
     const accept = this.#accept;
-    // A page of a browser names its origin, and is no server. Nobody is taken before this server has started.
+    // Reject connections before this server has started, and browsers, which send an origin.
     if (accept === undefined || request.headers.origin !== undefined) {
       socket.destroy();
       return;

@@ -1,4 +1,4 @@
-/** A small HTTP port: answers GET and POST by path, and gives no client more than a few seconds. */
+/** A small HTTP server that routes by method and path, with short timeouts. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
@@ -9,28 +9,28 @@ import { listenAt } from './listen-port.js';
 export interface HttpAnswer {
   readonly status: number;
   readonly type: string;
-  /** As a whole, or in pieces that are taken as fast as they can be sent. */
+  /** The whole body, or pieces that are pulled as fast as the client reads. */
   readonly body: string | Iterable<Uint8Array>;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
 /**
- * Answers a request by its method and path. Who asks is not looked at: a header says whatever its
- * sender likes (CVE-2024-51504).
+ * Answers a request by its method and path. It gets no headers, because a client can forge them
+ * (CVE-2024-51504).
  */
 export type Answerer = (method: string, path: string) => HttpAnswer | Promise<HttpAnswer>;
 
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
 
-/** How often requests that take too long are looked for, in milliseconds. */
+/** The interval between checks for timed-out requests, in milliseconds. */
 const CHECK_MS = 1_000;
 
-/** How long a client may take nothing of an answer, in milliseconds. */
+/** The time a client may stall while reading a response, in milliseconds. */
 const STALL_MS_MAX = 30_000;
 
 export interface OpenHttpPort {
-  /** `127.0.0.1:8080`. */
+  /** The bound address, such as `127.0.0.1:8080`. */
   readonly address: string;
   close(): Promise<void>;
 }
@@ -39,7 +39,7 @@ export interface OpenHttpPort {
 export async function openHttpPort({ host = '127.0.0.1', port }: HttpPort, answer: Answerer): Promise<OpenHttpPort> {
   const times = { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
   const server = createServer(times, (request, response) => {
-    // Nobody waits for a response, so nothing that goes wrong in one may become a rejection.
+    // Nothing awaits this promise, so a failure must not become an unhandled rejection.
     respond(request, response, answer).catch(() => response.destroy());
   });
   server.maxConnections = CONNECTIONS_MAX;
@@ -48,14 +48,14 @@ export async function openHttpPort({ host = '127.0.0.1', port }: HttpPort, answe
 }
 
 async function respond(request: IncomingMessage, response: ServerResponse, answer: Answerer): Promise<void> {
-  // No request has a body that anybody reads.
+  // No route reads the request body.
   request.resume();
   const { status, type, body, headers } = await answerTo(request, answer);
   const described = { 'content-type': type, 'cache-control': 'no-store', ...headers };
   response.setTimeout(STALL_MS_MAX, () => response.destroy());
   if (typeof body !== 'string') {
     response.writeHead(status, described);
-    // An answer that breaks off lacks the end that HTTP gives it, so whoever reads it knows.
+    // An aborted response lacks its final chunk, so the client can tell that it is incomplete.
     await pipeline(Readable.from(body, { highWaterMark: 1 }), response).catch(() => response.destroy());
     return;
   }
@@ -73,7 +73,10 @@ async function answerTo({ method = '', url = '' }: IncomingMessage, answer: Answ
   }
 }
 
-/** Returns the path of a request target, which is a path or, for a proxy, a whole URL (RFC 9112, 3.2); undefined for anything else. */
+/**
+ * Returns the path of a request target, or undefined if it is invalid. The target is a path or,
+ * from a proxy, an absolute URL (RFC 9112, 3.2).
+ */
 function pathOf(target: string): string | undefined {
   const url = target.startsWith('/') ? `http://localhost${target}` : target;
   return URL.canParse(url) ? new URL(url).pathname : undefined;

@@ -1,12 +1,12 @@
 /** Why a listener could not bind. The names are stable. */
 export type ListenErrorCode =
-  /** Somebody else listens there. */
+  /** Another socket is bound to the port. */
   | 'PORT_IN_USE'
   /** The process may not listen there. */
   | 'PORT_FORBIDDEN'
   /** This machine does not have the address. */
   | 'ADDRESS_NOT_HERE'
-  /** Anything else; `cause` says what. */
+  /** Any other failure; see `cause`. */
   | 'LISTEN_FAILED';
 
 /** A listener could not bind its port. */
@@ -24,7 +24,7 @@ export class ListenError extends Error {
   }
 }
 
-/** The error of `listen` for what the operating system said. */
+/** Converts a system error to a ListenError. */
 export function listenError(cause: NodeJS.ErrnoException, host: string, port: number): ListenError {
   const options = { host, port, cause };
   const place = host === '*' ? `port ${port}` : `port ${port} of ${host}`;

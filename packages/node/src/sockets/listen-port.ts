@@ -1,8 +1,11 @@
-/** Binding a port, in the one way in which all ports of a server are bound. */
+/** Binds ports. Every TCP port of a server goes through here. */
 import type { Server } from 'node:net';
 import { listenError } from './listen-error.js';
 
-/** The host that stands for every address of this machine: IPv4 and IPv6, or IPv4 alone if the system has no IPv6. */
+/**
+ * The host that stands for every address of this machine: IPv4 and IPv6, or IPv4 alone if the
+ * system has no IPv6.
+ */
 const ALL_ADDRESSES = '*';
 
 /**
@@ -13,11 +16,11 @@ const ALL_ADDRESSES = '*';
  */
 export function listenAt(server: Server, host: string, port: number): Promise<void> {
   return new Promise((resolve, reject) => {
-    // The listener stays for the server's whole life: a connection that the system cannot accept
-    // is an 'error' too, and would end the process if nobody listened.
+    // Keep this listener for the life of the server. A failed accept also emits 'error', which
+    // would otherwise crash the process.
     server.on('error', (error) => reject(listenError(error, host, port)));
-    // Workers of node:cluster share a port unless it is exclusive. Clients would then reach one
-    // server after the other behind one address.
+    // Workers of node:cluster share a port unless it is exclusive. One address would then lead to
+    // different servers in turn.
     server.listen({ port, ...(host !== ALL_ADDRESSES && { host }), exclusive: true }, () => resolve());
   });
 }

@@ -17,15 +17,15 @@ const VERSION = 1;
 const HEADER_BYTES = 16;
 const INT_BYTES = 4;
 
-/** How much of a file is read at a time to check it, in bytes. Node reads no more than 2 GiB at once. */
+/** The read size for verifying a file, in bytes. Node cannot read more than 2 GiB at once. */
 const READ_BYTES = 1024 * 1024;
 
-/** A backup that was read, and is whole. */
+/** A backup that has been read and verified. */
 export interface Backup extends Snapshot {
   readonly checksum: number;
 }
 
-/** The bytes of a backup, a piece at a time. */
+/** Yields the bytes of a backup in pieces. */
 export function* writeBackup(zxid: Zxid, pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
   const header = new DataView(new ArrayBuffer(HEADER_BYTES));
   header.setInt32(0, MAGIC);
@@ -46,20 +46,20 @@ export function* writeBackup(zxid: Zxid, pieces: Iterable<Uint8Array>): Generato
   yield int(crc32Of(checksum));
 }
 
-/** A backup that is read a part at a time, however long it is. */
+/** Random access to a backup of any size. */
 interface Source {
   readonly length: number;
-  /** Returns so many bytes, which are there. */
+  /** Returns `length` bytes from `at`. The range must exist. */
   read(at: number, length: number): Uint8Array;
-  /** Returns the whole number that stands there. */
+  /** Returns the int32 at `at`. */
   int(at: number): number;
 }
 
 /**
- * Reads a whole backup.
+ * Reads and verifies a backup.
  *
  * @param backup its bytes, or the path of its file.
- * @throws TypeError that says what is wrong with the backup; what the system says of the file.
+ * @throws TypeError if the backup is invalid; any error of the file system.
  */
 export function readBackup(backup: Uint8Array | string): Backup {
   if (typeof backup !== 'string') {
@@ -106,7 +106,7 @@ function zxidOf(source: Source): Zxid {
   }
 }
 
-/** @param end where the checksum stands. */
+/** @param end the offset of the checksum. */
 function piecesOf(source: Source, end: number): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   let at = HEADER_BYTES;
@@ -114,7 +114,7 @@ function piecesOf(source: Source, end: number): Uint8Array[] {
     const length = source.int(at);
     at += INT_BYTES;
     if (length === 0) break;
-    // Behind a piece stands the length of the next one, or the end.
+    // Every piece is followed by the next length or by the end marker.
     if (length < 0 || at + length + INT_BYTES > end) throw notWritten(`a piece cannot have ${length} bytes at byte ${at}`);
     pieces.push(source.read(at, length));
     at += length;
@@ -138,8 +138,9 @@ function readFully(descriptor: number, at: number, length: number): Uint8Array {
 }
 
 /**
- * The name of an ensemble that is founded on a backup. It is another one than that which was backed up, and than one that is founded on another backup or on none: their
- * servers do not follow one another, so that nobody takes the history of one for that of the other.
+ * Returns the name of an ensemble restored from a backup. It differs from the original's name and
+ * from that of any other restore. Servers with different histories therefore never follow each
+ * other.
  */
 export function restoredName(name: string, { zxid, checksum }: Backup): string {
   return `${name}@${formatZxid(zxid)}-${checksum.toString(16).padStart(8, '0')}`;

@@ -15,33 +15,33 @@ import type { OnProgress } from './work-progress.js';
 export const verdicts = ['OK', 'CUT_TAIL', 'SPARED', 'DAMAGED'] as const;
 
 export type Verdict =
-  /** All is there. */
+  /** Everything is intact. */
   | 'OK'
   /** The last write was not finished, as after a crash. It was never acknowledged. */
   | 'CUT_TAIL'
-  /** Something cannot be read, and other files have the same data. */
+  /** A file is unreadable, but other files hold the same data. */
   | 'SPARED'
-  /** Something that was safely written cannot be read any more. */
+  /** Durable data can no longer be read. */
   | 'DAMAGED';
 
 export interface Finding {
   readonly verdict: Exclude<Verdict, 'OK'>;
-  /** Its path. */
+  /** The path of the file. */
   readonly file: string;
-  /** In bytes from the beginning of the file. */
+  /** The byte offset in the file. */
   readonly offset: number;
   readonly reason: string;
 }
 
 export interface Examination {
-  /** Whose it is. */
+  /** The format of the directory. */
   readonly kind: 'quorate' | 'apache';
   readonly verdict: Verdict;
   readonly findings: readonly Finding[];
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
-  /** A txn that can be read and that no server can apply; absent if there is none. */
+  /** The zxid of a txn that is readable but cannot be applied, if there is one. */
   readonly failingTxn?: Zxid;
-  /** The state that the directory gives, as far as it can be read; undefined if nothing can be read. */
+  /** The state, as far as it can be read; undefined if nothing can be read. */
   readonly state: ExaminedState | undefined;
 }
 
@@ -51,13 +51,16 @@ export interface ExaminedState {
   /** The zxid of the snapshot that is used; undefined if there is none. */
   readonly snapshotZxid: Zxid | undefined;
   readonly lastZxid: Zxid;
-  /** Undefined if the store has no mark, because its server has no vote. An ensemble of Apache's has no name. */
+  /**
+   * The ensemble's id. Undefined for Apache's format, and for a store without a mark, whose server
+   * cannot vote.
+   */
   readonly ensembleId: string | undefined;
   /** The servers that vote in its ensemble; undefined if the store does not know them. */
   readonly voters: readonly number[] | undefined;
   readonly znodes: number;
   readonly sessions: number;
-  /** As ZooKeeper prints it. */
+  /** The digest of the tree, as ZooKeeper prints it. */
   readonly digest: string;
 }
 
@@ -65,9 +68,10 @@ const TORN = 'what follows was not written to its end';
 const READ_BYTES = 1024 * 1024;
 
 /**
- * Looks at a data directory that no process uses.
+ * Examines a data directory that is not in use.
  *
- * @throws RangeError where there is none; ApacheFileError UNSUPPORTED; DiskError LOCKED where a server uses it, and what else the system says.
+ * @throws RangeError if it is not a data directory, DiskError LOCKED if a server is using it,
+ * ApacheFileError UNSUPPORTED, or any error of the file system.
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
   const { directory, onProgress } = options;
@@ -148,7 +152,7 @@ function numbersOf({ lastZxid, tree, sessions }: Database): Pick<ExaminedState, 
   return { lastZxid, znodes: tree.nodeCount, sessions: sessions.size, digest: formatDigest(tree.digest as TxnDigest) };
 }
 
-/** Returns whether a file has anything but zeros after a place. */
+/** Returns true if a file has non-zero bytes from `offset` on. */
 async function isTorn(file: string, offset: number): Promise<boolean> {
   const handle = await open(file, 'r');
   try {

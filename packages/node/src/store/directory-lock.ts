@@ -1,13 +1,13 @@
 /**
- * Locks a directory for one process, as long as that process lives.
+ * Locks a directory for as long as the process lives.
  *
- * The lock is a socket in the directory, on which its holder listens. If the process ends, in
- * whatever way, nobody listens any more. Containers that share the directory find the socket too. A
- * file with a process id would not do: another container cannot see whether that process lives.
+ * The lock is a Unix socket in the directory on which the holder listens, so it is released however
+ * the process exits. It also works between containers that share the directory. A pid file would
+ * not, because one container cannot see another's processes.
  *
- * The name of a dead holder is never used again, because two processes could find it dead at the same
- * time. A process takes the next number, listens, and then asks whether anybody else listens. If two
- * processes come at once, the one that asks later hears the other, so at least one withdraws.
+ * A dead holder's socket name is never reused, because two processes could find it dead at the same
+ * time. Instead, a process listens on the next number and then probes the other sockets. If two
+ * processes race, the later probe finds the other process, so at least one backs off.
  */
 import { readdir, rm } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
@@ -16,7 +16,7 @@ import { DiskError } from '@quorate/ports';
 
 const PREFIX = 'lock-';
 
-/** A holder. */
+/** A held lock. */
 export interface DirectoryLock {
   release(): Promise<void>;
 }
@@ -26,8 +26,9 @@ export function isLockName(name: string): boolean {
 }
 
 /**
- * @param directory by a path short enough for a socket: 90 bytes.
- * @throws DiskError LOCKED where another process has it; what `listen` said, where there can be no sockets.
+ * @param directory a path of at most 90 bytes, so that the socket's path fits.
+ * @throws DiskError LOCKED if another process holds the lock, or IO if the socket cannot be
+ * created.
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   const before = await numbers(directory);
@@ -38,7 +39,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   try {
     const others = (await numbers(directory)).filter((number) => number !== mine);
     await refuseIfHeld(directory, others);
-    // Nobody listens there any more, or somebody is about to and will hear this one.
+    // Their owners are dead, or are about to listen and will then find this lock.
     for (const number of others) if (number < mine) await rm(join(directory, PREFIX + number), { force: true });
   } catch (error) {
     await release();
@@ -59,7 +60,7 @@ async function refuseIfHeld(directory: string, locks: readonly number[]): Promis
   }
 }
 
-/** Held is what answers, and what does not say plainly that nobody is there. */
+/** Probes a lock. It counts as held unless the error proves that nothing is listening. */
 function isHeld(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);
@@ -84,7 +85,7 @@ function listen(path: string): Promise<Server> {
     });
     // Workers of node:cluster would share the socket, and all of them would hold the lock.
     server.listen({ path, exclusive: true }, () => {
-      // The lock alone keeps no process alive.
+      // The lock must not keep the process alive.
       server.unref();
       resolve(server);
     });

@@ -5,23 +5,26 @@ import { dirname, join, resolve } from 'node:path';
 import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished } from '@quorate/ports';
 import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.js';
 
-/** Zeros are written so many bytes at a time. */
+/** The size of one write of zeros, in bytes. */
 const ZEROS_BYTES = 1024 * 1024;
 
-/** The longest path of a directory in which a socket can be named; longer ones are reached by a shorter way, on Linux. */
+/**
+ * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
+ * through `/proc/self/fd`.
+ */
 const SOCKET_DIRECTORY_BYTES_MAX = 90;
 
 export class FileDisk implements Disk {
   readonly #directory: string;
-  /** Of the directory, while it is locked. */
+  /** The directory's file descriptor, while it is locked. */
   #descriptor: number | undefined;
   #lock: DirectoryLock | undefined;
   readonly #open = new Set<File>();
-  /** Calls that have not been answered. The disk is given back when there are none. */
+  /** The number of calls in progress. A closed disk releases its lock when this reaches zero. */
   #outstanding = 0;
   #closed = false;
-  #givenBack = false;
-  /** Resolves when the disk was closed and somebody else may have its directory. */
+  #isReleasing = false;
+  /** Resolves when the disk is closed and another process may lock the directory. */
   readonly released: Promise<void>;
   #onReleased!: () => void;
 
@@ -33,24 +36,25 @@ export class FileDisk implements Disk {
   }
 
   /**
-   * The disk of a directory, which `lock` makes if there is none. Every file in it but the lock is the store's.
+   * Returns the disk for a directory; `lock` creates the directory if needed. Every file in it
+   * except the lock belongs to the store.
    *
-   * A flush is an fdatasync, and as good as the file system and the device are at it.
+   * A flush is an fdatasync, so it is as reliable as the file system and the device.
    */
   static open(directory: string): FileDisk {
     return new FileDisk(directory);
   }
 
   lock(done: Finished): void {
-    this.#call<undefined>(undefined, done as Answered<undefined>, (tell) => {
-      this.#take().then(
-        () => tell(null, undefined),
-        (error: Error) => tell(error, undefined),
+    this.#call<undefined>(undefined, done as Answered<undefined>, (callback) => {
+      this.#acquireLock().then(
+        () => callback(null, undefined),
+        (error: Error) => callback(error, undefined),
       );
     });
   }
 
-  async #take(): Promise<void> {
+  async #acquireLock(): Promise<void> {
     await makeDirectory(this.#directory);
     const descriptor = fs.openSync(this.#directory, 'r');
     const long = Buffer.byteLength(this.#directory) > SOCKET_DIRECTORY_BYTES_MAX;
@@ -64,9 +68,9 @@ export class FileDisk implements Disk {
   }
 
   list(done: Answered<readonly string[]>): void {
-    this.#call<readonly string[]>(undefined, done, (tell) => {
+    this.#call<readonly string[]>(undefined, done, (callback) => {
       fs.readdir(this.#directory, (error, names) =>
-        tell(
+        callback(
           error,
           names?.filter((name) => !isLockName(name)),
         ),
@@ -83,12 +87,12 @@ export class FileDisk implements Disk {
   }
 
   #openFile(name: string, flags: string, done: Answered<DiskFile>): void {
-    this.#call<DiskFile>(name, done, (tell) => {
+    this.#call<DiskFile>(name, done, (callback) => {
       fs.open(join(this.#directory, name), flags, (error, descriptor) => {
-        if (error) return tell(error, undefined);
+        if (error) return callback(error, undefined);
         if (this.#closed) {
           fs.closeSync(descriptor);
-          return tell(null, undefined);
+          return callback(null, undefined);
         }
         const file = new File(descriptor, {
           call: (answered, begin) => this.#call(name, answered, begin),
@@ -96,39 +100,39 @@ export class FileDisk implements Disk {
           onClosed: () => this.#open.delete(file),
         });
         this.#open.add(file);
-        tell(null, file);
+        callback(null, file);
       });
     });
   }
 
   remove(name: string, done: Finished): void {
-    this.#call<undefined>(name, done as Answered<undefined>, (tell) =>
-      fs.unlink(join(this.#directory, name), (error) => tell(error, undefined)),
+    this.#call<undefined>(name, done as Answered<undefined>, (callback) =>
+      fs.unlink(join(this.#directory, name), (error) => callback(error, undefined)),
     );
   }
 
   flushDirectory(done: Finished): void {
-    this.#call<undefined>(undefined, done as Answered<undefined>, (tell) =>
-      fs.fsync(this.#descriptor as number, (error) => tell(error, undefined)),
+    this.#call<undefined>(undefined, done as Answered<undefined>, (callback) =>
+      fs.fsync(this.#descriptor as number, (error) => callback(error, undefined)),
     );
   }
 
   freeBytes(done: Answered<number>): void {
-    this.#call<number>(undefined, done, (tell) =>
-      fs.statfs(this.#directory, (error, stats) => tell(error, error ? undefined : stats.bavail * stats.bsize)),
+    this.#call<number>(undefined, done, (callback) =>
+      fs.statfs(this.#directory, (error, stats) => callback(error, error ? undefined : stats.bavail * stats.bsize)),
     );
   }
 
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#giveBack();
+    this.#releaseIfIdle();
   }
 
-  /** Another process may have the directory once nothing of this one can reach it any more. */
-  #giveBack(): void {
-    if (!this.#closed || this.#outstanding > 0 || this.#givenBack) return;
-    this.#givenBack = true;
+  /** Releases the lock once the disk is closed and no call can still touch the directory. */
+  #releaseIfIdle(): void {
+    if (!this.#closed || this.#outstanding > 0 || this.#isReleasing) return;
+    this.#isReleasing = true;
     for (const file of this.#open) file.close();
     const descriptor = this.#descriptor;
     this.#descriptor = undefined;
@@ -141,30 +145,31 @@ export class FileDisk implements Disk {
   }
 
   /**
-   * Makes a call, unless the disk is closed: whoever still works on it must not reach what may be another's by now. What the system calls back with is the port's
-   * answer, and none once the disk is closed. If a call succeeds, Node gives null as its error, and Deno undefined.
+   * Runs a file system call and passes its result to `done`. A closed disk starts no calls and
+   * delivers no results, because another process may own the directory by then. On success, Node
+   * passes null as the error and Deno passes undefined.
    */
-  #call<T>(name: string | undefined, done: (result: T | DiskError) => void, begin: (tell: Tell<T>) => void): void {
+  #call<T>(name: string | undefined, done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void {
     if (this.#closed) return;
     this.#outstanding++;
     begin((error, result) => {
       this.#outstanding--;
-      if (this.#closed) this.#giveBack();
+      if (this.#closed) this.#releaseIfIdle();
       else done(error ? diskError(error, name) : (result as T));
     });
   }
 }
 
-type Tell<T> = (error: Error | null, result: T | undefined) => void;
+type Callback<T> = (error: Error | null, result: T | undefined) => void;
 
 interface FileOwner {
-  call<T>(done: (result: T | DiskError) => void, begin: (tell: Tell<T>) => void): void;
-  /** Whether nobody waits for an answer any more. */
+  call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void;
+  /** Returns true if the disk is closed, so that results are no longer needed. */
   isClosed(): boolean;
   onClosed(): void;
 }
 
-/** An open file. One call is under way at a time, so that they take effect in their order. */
+/** An open file. It runs one call at a time, so that calls take effect in order. */
 class File implements DiskFile {
   readonly #descriptor: number;
   readonly #owner: FileOwner;
@@ -178,84 +183,87 @@ class File implements DiskFile {
   }
 
   size(done: Answered<number>): void {
-    this.#call(done, (tell) => fs.fstat(this.#descriptor, (error, stats) => tell(error, stats?.size)));
+    this.#call(done, (callback) => fs.fstat(this.#descriptor, (error, stats) => callback(error, stats?.size)));
   }
 
   read(offset: number, length: number, done: Answered<Uint8Array>): void {
-    this.#call<Uint8Array>(done, (tell) => {
+    this.#call<Uint8Array>(done, (callback) => {
       fs.fstat(this.#descriptor, (error, stats) => {
-        if (error) return tell(error, undefined);
-        // No more room than there is to read.
+        if (error) return callback(error, undefined);
+        // Allocate no more than the file holds.
         const bytes = new Uint8Array(Math.max(0, Math.min(length, stats.size - offset)));
-        this.#readInto(bytes, 0, offset, tell);
+        this.#readInto(bytes, 0, offset, callback);
       });
     });
   }
 
-  #readInto(bytes: Uint8Array, filled: number, offset: number, tell: Tell<Uint8Array>): void {
+  #readInto(bytes: Uint8Array, filled: number, offset: number, callback: Callback<Uint8Array>): void {
     fs.read(this.#descriptor, bytes, filled, bytes.length - filled, offset + filled, (error, count) => {
-      if (error) return tell(error, undefined);
-      if (count === 0 || filled + count === bytes.length) return tell(null, bytes.subarray(0, filled + count));
-      this.#readInto(bytes, filled + count, offset, tell);
+      if (error) return callback(error, undefined);
+      if (count === 0 || filled + count === bytes.length) return callback(null, bytes.subarray(0, filled + count));
+      this.#readInto(bytes, filled + count, offset, callback);
     });
   }
 
   write(offset: number, bytes: Uint8Array, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (tell) => this.#writeFrom(bytes, 0, offset, tell));
+    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#writeFrom(bytes, 0, offset, callback));
   }
 
-  /** The system may write a part only, and says so. */
-  #writeFrom(bytes: Uint8Array, written: number, offset: number, tell: Tell<undefined>): void {
+  /** Writes the remaining bytes, continuing after short writes. */
+  #writeFrom(bytes: Uint8Array, written: number, offset: number, callback: Callback<undefined>): void {
     fs.write(this.#descriptor, bytes, written, bytes.length - written, offset + written, (error, count) => {
-      if (error || written + count === bytes.length) return tell(error, undefined);
-      this.#writeFrom(bytes, written + count, offset, tell);
+      if (error || written + count === bytes.length) return callback(error, undefined);
+      this.#writeFrom(bytes, written + count, offset, callback);
     });
   }
 
   reserve(length: number, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (tell) => {
+    this.#call<undefined>(done as Answered<undefined>, (callback) => {
       fs.fstat(this.#descriptor, (error, stats) => {
-        if (error) return tell(error, undefined);
-        this.#writeZeros(stats.size, length, tell);
+        if (error) return callback(error, undefined);
+        this.#writeZeros(stats.size, length, callback);
       });
     });
   }
 
-  /** Zeros that are written take their room, and later flushes need not change the file's length or its extents. */
-  #writeZeros(from: number, to: number, tell: Tell<undefined>): void {
-    if (from >= to || this.#owner.isClosed()) return tell(null, undefined);
+  /**
+   * Allocates space by writing zeros, so that later flushes need not update the file's length or
+   * extents.
+   */
+  #writeZeros(from: number, to: number, callback: Callback<undefined>): void {
+    if (from >= to || this.#owner.isClosed()) return callback(null, undefined);
     const zeros = new Uint8Array(Math.min(ZEROS_BYTES, to - from));
     this.#writeFrom(zeros, 0, from, (error) => {
-      if (error) return tell(error, undefined);
-      this.#writeZeros(from + zeros.length, to, tell);
+      if (error) return callback(error, undefined);
+      this.#writeZeros(from + zeros.length, to, callback);
     });
   }
 
   flush(done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (tell) => fs.fdatasync(this.#descriptor, (error) => tell(error, undefined)));
+    this.#call<undefined>(done as Answered<undefined>, (callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined)));
   }
 
   close(): void {
     this.#closing = true;
-    if (this.#calls.length === 0) this.#end();
+    if (this.#calls.length === 0) this.#closeDescriptor();
   }
 
-  #call<T>(done: (result: T | DiskError) => void, begin: (tell: Tell<T>) => void): void {
-    this.#owner.call<T>(done, (tell) => {
+  #call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void {
+    this.#owner.call<T>(done, (callback) => {
       this.#calls.push(() =>
         begin((error, result) => {
           this.#calls.shift();
           const next = this.#calls[0];
           if (next !== undefined) next();
-          tell(error, result);
-          if (this.#closing && this.#calls.length === 0) this.#end();
+          callback(error, result);
+          if (this.#closing && this.#calls.length === 0) this.#closeDescriptor();
         }),
       );
       if (this.#calls.length === 1) (this.#calls[0] as () => void)();
     });
   }
 
-  #end(): void {
+  #closeDescriptor(): void {
     if (this.#ended) return;
     this.#ended = true;
     this.#owner.onClosed();
@@ -263,7 +271,7 @@ class File implements DiskFile {
   }
 }
 
-/** Makes a directory and whatever it stands in, so that it survives the loss of power. */
+/** Creates a directory and its parents, and syncs them so that they survive a power loss. */
 async function makeDirectory(directory: string): Promise<void> {
   const first = await mkdir(directory, { recursive: true });
   if (first === undefined) return;

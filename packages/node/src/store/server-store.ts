@@ -1,4 +1,7 @@
-/** The store of a server: a directory, memory, or a store of the user's own. It knows its last snapshot, and tells how long its work takes. */
+/**
+ * The store of a server: a directory, memory or a custom store. Tracks the last snapshot and
+ * reports timings.
+ */
 import { describeDamage, LogStorage, type Notice } from '@quorate/log';
 import { type Clock, type Disk, realClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
@@ -9,19 +12,19 @@ import type { Logger } from '../monitoring/server-log.js';
 import { FileDisk } from './file-disk.js';
 import { snapshotTimeOf } from './store-files.js';
 
-/** Is told how long the work of a store takes. */
+/** Receives the timings of a store. */
 export interface StoreMeter {
-  /** Returns the disk with measurements added. */
+  /** Wraps the disk to measure it. */
   disk(disk: Disk): Disk;
-  /** The store has been read at the start. */
+  /** Called when the store has been recovered at startup. */
   onRecovered(image: StoredImage, tookMs: number): void;
-  /** A snapshot that this server has made is safe on the disk. */
+  /** Called when a snapshot taken by this server is durable. */
   onSaved(tookMs: number): void;
 }
 
 export interface LastSnapshot {
   readonly zxid: Zxid;
-  /** When it was written, by the wall clock. */
+  /** The wall-clock time at which it was written. */
   readonly wallMs: number;
 }
 
@@ -29,7 +32,7 @@ export class ServerStore {
   readonly storage: Storage;
   /** Resolves when the store is closed, and another process may open its files. */
   readonly released: Promise<void>;
-  /** What the store held at the start, without the history; undefined until it has been read. */
+  /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
   #lastSnapshot: LastSnapshot | undefined;
   /** The last snapshot that was not written because the disk is nearly full. */

@@ -3,7 +3,10 @@ import { readdirSync, rmSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerConfig } from '../config/server-config.js';
 
-/** The name of a file that an operator puts into an empty directory to say that it is empty on purpose (`zkServer-initialize.sh`). */
+/**
+ * The file with which an operator marks a directory as intentionally empty
+ * (`zkServer-initialize.sh`).
+ */
 export const INITIALIZE_FILE = 'initialize';
 
 const isSnapshot = (name: string): boolean => name.startsWith('snapshot');
@@ -21,7 +24,7 @@ export function snapshotTimeOf(config: ServerConfig): number | undefined {
   return times.length === 0 ? undefined : Math.max(...times);
 }
 
-/** Removes the file by which an operator has said that the directory is empty on purpose: it is not any more. */
+/** Removes the `initialize` file once the directory is no longer empty. */
 export function removeInitializeFile({ dataDir }: ServerConfig): void {
   if (dataDir !== undefined) rmSync(join(dataDir, INITIALIZE_FILE), { force: true });
 }

@@ -1,11 +1,11 @@
-/** How far long work has come: bytes, or znodes, of one of its steps. */
+/** The progress of one step of a long operation, in bytes or znodes. */
 export interface WorkProgress {
   readonly step: 'read' | 'write';
   readonly done: number;
-  /** Undefined where nobody knows. */
+  /** The total; undefined if it is unknown. */
   readonly total: number | undefined;
   readonly unit: 'bytes' | 'znodes';
 }
 
-/** Called as often as there is news; whoever shows it decides how often. */
+/** Called on every update. The receiver should throttle its own output. */
 export type OnProgress = (progress: WorkProgress) => void;

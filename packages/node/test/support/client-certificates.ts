@@ -9,7 +9,7 @@ export interface Signed {
   readonly cert: string;
 }
 
-/** Makes a CA, and certificates that it has signed; `subject` as OpenSSL takes it, `/C=DE/CN=x`. */
+/** A CA that signs certificates. Subjects have OpenSSL's format: `/C=DE/CN=x`. */
 export class CertificateAuthority {
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-ca-'));
   readonly cert: string;
@@ -29,7 +29,7 @@ export class CertificateAuthority {
     return { key: this.#read(`${name}.key`), cert: this.#read(`${name}.pem`) };
   }
 
-  /** The subject of a certificate by OpenSSL's hand, in RFC 2253. */
+  /** Returns the subject of a certificate as OpenSSL prints it in RFC 2253 format. */
   subjectOf(cert: string): string {
     writeFileSync(join(this.#folder, 'seen.pem'), cert);
     const text = this.#openssl('x509', '-in', 'seen.pem', '-noout', '-subject', '-nameopt', 'RFC2253,-esc_msb,utf8');

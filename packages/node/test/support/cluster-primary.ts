@@ -1,4 +1,4 @@
-/** Two workers of node:cluster try to have one port and one directory. Prints what each of them was told. */
+/** Two node:cluster workers compete for one port and one directory. Prints their results. */
 import cluster from 'node:cluster';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

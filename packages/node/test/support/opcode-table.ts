@@ -1,12 +1,15 @@
-/** What is specified for every opcode: requests that can be read and the answers to them, in a tree with /a, data "x", and /a/b. */
+/**
+ * Well-formed requests for every opcode and their specified replies, in a tree with /a (data "x")
+ * and /a/b.
+ */
 import { ErrorCode, OPEN_ACL_UNSAFE, OpCode, type Request, type Zxid } from '@quorate/protocol';
 
 export interface Row {
   readonly request: Request;
   readonly err: number;
-  /** The tree is another one afterwards. */
+  /** True if the request changes the tree. */
   readonly changes?: boolean;
-  /** The connection ends behind the answer. */
+  /** True if the connection closes after the reply. */
   readonly closes?: boolean;
 }
 
@@ -89,7 +92,10 @@ export const TABLE: readonly Row[] = [
 /** The types that a request can have. */
 export const KNOWN: ReadonlySet<number> = new Set(TABLE.map(({ request }) => request.type));
 
-/** Every number around those that ZooKeeper uses, and some far from them: known to nobody, not known here, or for servers only. SASL is answered by no token. */
+/**
+ * Opcodes near and far from ZooKeeper's that are undefined, unsupported or for servers only. SASL
+ * is left out, because it gets a reply without a token.
+ */
 export const UNKNOWN: readonly number[] = [
   ...Array.from({ length: 300 }, (_, index) => index - 130).filter((type) => !KNOWN.has(type) && type !== OpCode.sasl),
   ...[998, 999, 0x7f, 0xff, 0x100, 0xffff, 0x1_0000, 0x7fff_ffff, -0x8000_0000, -0x7fff_ffff],

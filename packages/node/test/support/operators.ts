@@ -1,7 +1,9 @@
 /**
- * What operators do to three servers, in virtual time: stop, start, replace a disk, found again, restore a backup, serve a member alone, add servers.
+ * Simulates operators of three servers in virtual time. They stop and start servers, replace disks,
+ * reformat, restore backups, run a member standalone and add servers.
  *
- * The same code decides as behind the commands: `foundingOf` (`quorate serve`), `prepareStore` (`quorate format`), `writeBackup` and `isReady` (the admin port).
+ * The decisions are made by the code behind the real commands: `foundingOf` (`quorate serve`),
+ * `prepareStore` (`quorate format`), `writeBackup` and `isReady` (the admin port).
  */
 import { VirtualClock } from '@quorate/ports';
 import { type Mark, MemoryStorage, type Storage } from '@quorate/server';
@@ -35,7 +37,7 @@ class Disk extends MemoryStorage {
   }
 }
 
-/** An application that keeps what it was given. */
+/** An application that records the delivered payloads. */
 class Texts implements Application {
   all: string[] = [];
   deliver({ payloads }: Run): void {
@@ -54,10 +56,10 @@ export class Operators {
   readonly #clock = new VirtualClock();
   #network = new MemoryNetwork({ clock: this.#clock });
   readonly #disks = new Map<Sid, Disk>();
-  /** Servers that were ready once since they have this disk. */
+  /** The servers that have been ready at least once with their current disk. */
   readonly #wereReady = new Set<Sid>();
   readonly #running = new Map<Sid, { readonly replica: Replica; readonly texts: Texts; readonly isAlone: boolean }>();
-  /** What the ensemble has acknowledged, and what a member that was served alone has. */
+  /** The writes acknowledged by the ensemble, and by members that ran standalone. */
   readonly acknowledged: string[] = [];
   acknowledgedAlone: { readonly sid: Sid; readonly text: string }[] = [];
   /** Members that did not start because their store knows other voters. */
@@ -76,13 +78,13 @@ export class Operators {
     return [...this.#running.values()].some(({ replica, isAlone }) => replica.isServingLeader && !isAlone);
   }
 
-  /** Starts every server of the configuration, waits until they are an ensemble, or will not be, and writes something. */
+  /** Calls `begin`, and then writes once. */
   async settle(): Promise<void> {
     await this.begin();
     await this.#write();
   }
 
-  /** The same without a write. */
+  /** Restarts every configured server, and waits a limited time for a leader. */
   async begin(): Promise<void> {
     for (const sid of [...this.#running.keys()]) this.#stop(sid);
     for (const sid of this.#voters) this.#start(sid);
@@ -104,7 +106,7 @@ export class Operators {
         this.#start(sid);
         break;
       case 'format':
-        // The script of a container: format … || true; serve.
+        // This mirrors a container's entry script: format … || true; serve.
         this.#stop(sid);
         await this.#prepare(sid);
         this.#start(sid);
@@ -115,7 +117,7 @@ export class Operators {
         this.#start(sid);
         break;
       case 'serveAlone':
-        // Without an ensemble yet, this would make two of them: nobody could say which one is meant.
+        // Before the ensemble exists, this would create two equally valid ones.
         if (sid !== 1 && !this.#isMember(1)) break;
         this.#stop(sid);
         this.#start(sid, { sid, dataDir: NO_FOLDER });
@@ -124,7 +126,8 @@ export class Operators {
         this.#stop(sid);
         break;
       case 'addServers':
-        // The new configuration is there for whoever starts next. A server is added when all others have their vote.
+        // Servers are added only when all others can vote. Each server reads the new configuration
+        // at its next start.
         if (!this.#voters.every((each) => this.#isMember(each))) break;
         this.#voters = this.#voters.length === 1 ? [1, 2, 3] : [1, 2, 3, 4];
         this.#wereReady.clear();
@@ -134,7 +137,10 @@ export class Operators {
     await this.#write();
   }
 
-  /** What cannot be read any more: of the ensemble's, what its leader lacks; of a member's that was served alone, what is nowhere. */
+  /**
+   * Returns the lost writes: those of the ensemble that its leader lacks, and standalone ones that
+   * are on no disk.
+   */
   async lost(): Promise<string[]> {
     const leader = [...this.#running.values()].find(({ replica }) => replica.isServingLeader);
     const somewhere = new Set((await Promise.all([...this.#disks.values()].map((disk) => this.#textsOn(disk)))).flat());
@@ -155,7 +161,10 @@ export class Operators {
     return texts.all;
   }
 
-  /** Whether a server has its vote in the ensemble; one that was served alone with a new disk is another ensemble. */
+  /**
+   * Returns true if a server votes in the ensemble. A server that ran standalone on a new disk
+   * belongs to a different ensemble.
+   */
   #isMember(sid: Sid): boolean {
     const { voters = [], isPending = false } = this.#disks.get(sid)?.mark ?? { isPending: true };
     return !isPending && (voters.length > 1 || this.#voters.length === 1);
@@ -182,7 +191,7 @@ export class Operators {
     replica.start();
   }
 
-  /** As zoo.cfg gives it. */
+  /** Returns the configuration that a zoo.cfg would give. */
   #configOf(self: Sid): ServerConfig {
     const servers = this.#voters.map((sid) => ({ sid, host: 'server', quorumPort: 1, electionPort: 2 }));
     return { sid: self, servers, dataDir: NO_FOLDER, autocreate: true };
@@ -194,17 +203,20 @@ export class Operators {
     return disk;
   }
 
-  /** Replaces one disk at a time: the next one as soon as all the other servers were ready with theirs. Returns whether it was done. */
+  /**
+   * Replaces a disk once all other servers have been ready with theirs. Returns false if they were
+   * not ready in time.
+   */
   async #replace(sid: Sid): Promise<boolean> {
     const others = this.#voters.filter((other) => other !== sid);
     const areReady = (): boolean => others.every((other) => this.#wereReady.has(other));
     const end = this.#clock.now() + READY_TICKS_MAX * TICK_TIME_MS;
-    while (!areReady() && this.#clock.step(end)) this.#look();
+    while (!areReady() && this.#clock.step(end)) this.#recordReady();
     if (others.length === 0 || !areReady()) return false;
     this.#stop(sid);
     this.#disks.delete(sid);
     this.#wereReady.delete(sid);
-    // Nobody else had it.
+    // These writes existed only on the replaced disk.
     this.acknowledgedAlone = this.acknowledgedAlone.filter((each) => each.sid !== sid);
     return true;
   }
@@ -223,16 +235,16 @@ export class Operators {
 
   async #wait(ticks: number): Promise<void> {
     const end = this.#clock.now() + ticks * TICK_TIME_MS;
-    while (this.#clock.step(end)) this.#look();
+    while (this.#clock.step(end)) this.#recordReady();
   }
 
-  /** Asks every server whether it is ready, as its admin port would say. */
-  #look(): void {
+  /** Records the servers whose admin port would report them ready. */
+  #recordReady(): void {
     for (const [sid, { replica, isAlone }] of this.#running)
       if (!isAlone && isReady(replica.status, this.#configOf(sid))) this.#wereReady.add(sid);
   }
 
-  /** A client writes at every leader that serves. */
+  /** Writes once at every serving leader. */
   async #write(): Promise<void> {
     for (const [sid, { replica, texts, isAlone }] of [...this.#running]) {
       if (!replica.isServingLeader) continue;
@@ -247,5 +259,5 @@ export class Operators {
   }
 }
 
-/** Nothing is read from it. */
+/** A placeholder; nothing is read from it. */
 const NO_FOLDER = '/no/such/folder';

@@ -15,12 +15,12 @@ export async function addresses(host = '127.0.0.1'): Promise<Map<Sid, PeerAddres
   return new Map(VOTERS.map((sid, i) => [sid, { host, quorumPort: ports[2 * i] as number, electionPort: ports[2 * i + 1] as number }]));
 }
 
-/** A test gives up by the time-out of its runner. */
+/** Waits for a condition. The test runner's timeout is the only limit. */
 export async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await nextTurn();
 }
 
-/** What is under way over the loopback arrives within a few turns. */
+/** Waits for bytes in flight, which cross the loopback within a few turns. */
 export async function settle(): Promise<void> {
   for (let i = 0; i < 200; i++) await nextTurn();
 }
@@ -37,7 +37,7 @@ export class PeerWorld implements TransportWorld {
     this.violations = violations;
   }
 
-  /** Over TCP, or TLS. */
+  /** Creates a world over TCP, or over TLS if certificates are given. */
   static async make(tls?: ReadonlyMap<Sid, PeerTls>): Promise<PeerWorld> {
     const servers = await addresses();
     const violations: WireViolation[] = [];
@@ -46,7 +46,7 @@ export class PeerWorld implements TransportWorld {
     return new PeerWorld((sid) => peerTransport({ sid, tls: tls?.get(sid), ...given }), servers, violations);
   }
 
-  /** Over other transports. */
+  /** Creates a world over a custom transport. */
   static over(make: (sid: Sid) => Promise<Transport>): PeerWorld {
     return new PeerWorld(make, new Map(), []);
   }

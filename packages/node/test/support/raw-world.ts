@@ -1,4 +1,4 @@
-/** One server or several under virtual time behind the very links that a listener makes, and clients that are nothing but bytes. */
+/** Servers in virtual time behind real `StreamLink`s, and clients that send raw bytes. */
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -22,10 +22,10 @@ import { LinkMemory } from '../../src/clients/link-memory.js';
 import { noCounts } from '../../src/clients/listener-counts.js';
 import { StreamLink } from '../../src/clients/stream-link.js';
 
-/** The header of a reply, or what a handshake was answered with. */
+/** The header of a reply, or the reply to a handshake. */
 export type Answer = { readonly xid: number; readonly err: number } | { readonly timeOut: number; readonly sessionId: bigint };
 
-/** What a client needs to take its session along. */
+/** The credentials for resuming a session. */
 interface Session {
   readonly sessionId: bigint;
   readonly passwd: Uint8Array;
@@ -36,7 +36,7 @@ const NO_PASSWORD = new Uint8Array(16);
 export class RawWorld {
   readonly clock = new VirtualClock();
   readonly failures: Error[] = [];
-  /** The one that leads. */
+  /** The leader. */
   readonly server: Server;
   readonly followers: readonly Server[];
   readonly #clients: RawClient[] = [];
@@ -68,7 +68,7 @@ export class RawWorld {
     return client;
   }
 
-  /** A client with a session. */
+  /** Connects a client and opens a session. */
   async open(server = this.server): Promise<RawClient> {
     const client = this.connect(server);
     client.handshake();
@@ -77,14 +77,14 @@ export class RawWorld {
     return client;
   }
 
-  /** Everything that is under way arrives. */
+  /** Delivers everything in flight. */
   async settle(): Promise<void> {
     this.clock.advance(0);
-    // What is written leaves at the end of a turn.
+    // Writes are flushed at the end of the turn.
     await new Promise<void>((resolve) => process.nextTick(resolve));
   }
 
-  /** All that can be read, without the zxid of the last txn, which an error moves as well. */
+  /** The whole tree as text. It omits the last zxid, which a failed write also advances. */
   get tree(): string {
     const { tree } = this.server;
     const lines: string[] = [];
@@ -124,7 +124,7 @@ export class RawClient {
       memory: new LinkMemory(1 << 24),
       answerWord: () => undefined,
     };
-    // Made for its events alone: it holds on to its socket.
+    // The link needs no reference: its listeners on the socket keep it alive.
     const origin = { address: '127.0.0.1', remotePort: 0, ids: [], socket: this.#socket as unknown as Socket };
     void new StreamLink(this.#socket as unknown as Duplex, (link) => server.accept(link), limits, share, origin);
   }
@@ -137,7 +137,7 @@ export class RawClient {
     return this.#socket.ended;
   }
 
-  /** Bytes as they are. */
+  /** Sends bytes without framing. */
   bytes(bytes: Uint8Array): void {
     if (!this.#socket.ended) this.#socket.emit('data', bytes);
   }
@@ -152,7 +152,7 @@ export class RawClient {
     this.bytes(encodeClientMessage({ kind: 'request', xid, request }));
   }
 
-  /** A request of any type with any body. */
+  /** Sends a request with any type and body. */
   raw(xid: number, type: number, body: Uint8Array): void {
     const writer = new JuteWriter();
     writer.int(xid);
@@ -161,7 +161,7 @@ export class RawClient {
     this.bytes(frame(writer.finish()));
   }
 
-  /** What has come since this was asked last. */
+  /** Returns the replies received since the last call. */
   take(): Answer[] {
     const answers: Answer[] = [];
     for (let body = this.#socket.received.next(); body !== undefined; body = this.#socket.received.next()) answers.push(this.#read(body));
@@ -186,7 +186,7 @@ export class RawClient {
   }
 }
 
-/** As much of a socket as a link uses; whatever is written has arrived. */
+/** The part of a socket that a link uses. Writes arrive immediately. */
 class FakeSocket extends EventEmitter {
   readonly received = new FrameSplitter();
   readonly remoteAddress = '127.0.0.1';

@@ -1,4 +1,7 @@
-/** Three servers in this process over a transport, each with a port for clients; and what every such ensemble has to do. */
+/**
+ * Three in-process servers over a given transport, each with a client port, and a scenario for
+ * them.
+ */
 import { realClock } from '@quorate/ports';
 import { MemoryStorage, Server, type Transport } from '@quorate/server';
 import type { Sid } from '@quorate/zab';
@@ -21,7 +24,7 @@ export class ServerTrio {
     this.#transport = transport;
   }
 
-  /** @param transport makes that of a server, for each of its lives. */
+  /** @param transport creates a server's transport each time the server starts. */
   static async start(transport: (sid: Sid) => Promise<Transport>): Promise<ServerTrio> {
     const trio = new ServerTrio(transport);
     for (const sid of VOTERS) await trio.start(sid);
@@ -56,7 +59,7 @@ export class ServerTrio {
     return undefined;
   }
 
-  /** A client that knows all servers that run. */
+  /** Connects a client that knows all running servers. */
   async client() {
     const hosts = [...this.#listeners.values()].map(({ address }) => address).join();
     const client = await connect(hosts, { sessionTimeoutMs: 20_000 });
@@ -68,7 +71,7 @@ export class ServerTrio {
     await until(() => this.leader !== undefined && [...this.servers.values()].every(({ status }) => status.serving));
   }
 
-  /** Every server that runs has applied the same. */
+  /** Checks that all running servers have applied the same txns. */
   async expectAgreement(): Promise<void> {
     await this.serves();
     const all = [...this.servers.values()];
@@ -79,7 +82,7 @@ export class ServerTrio {
   }
 }
 
-/** Elects, writes, loses its leader, goes on, and takes the lost one back. */
+/** Elects a leader, writes, stops the leader, writes again, and restarts the old leader. */
 export async function live(ensemble: ServerTrio): Promise<void> {
   await ensemble.serves();
   const client = await ensemble.client();

@@ -1,6 +1,6 @@
 /** `quorate format`: prepares a directory for a new ensemble. */
 import { parseArgs } from 'node:util';
-import { ensembleNameOf, formatStore } from '@quorate/node';
+import { ensureFormatted, formatStore } from '@quorate/node';
 import { checkDataDirectory } from './given-directory.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
@@ -21,10 +21,11 @@ export async function format(args: readonly string[], io: Io): Promise<ExitCode>
   if (data === undefined || data === '' || name === undefined || name === '')
     throw new UsageError('format takes --data DIR and --name NAME');
   checkDataDirectory(data);
-  if (restore === undefined && (await ensembleNameOf(data)) === name) {
+  if (restore === undefined && !(await ensureFormatted(data, name))) {
     io.stdout.write(`${data} is a store of the ensemble ${name} already, and stays as it is\n`);
     return ExitCode.OK;
   }
-  io.stdout.write(`${data} is the store of a voter of the new ensemble ${await formatStore(data, name, restore)}\n`);
+  const fullName = restore === undefined ? name : await formatStore(data, name, restore);
+  io.stdout.write(`${data} is the store of a voter of the new ensemble ${fullName}\n`);
   return ExitCode.OK;
 }

@@ -123,7 +123,7 @@ function configOf(args: readonly string[], io: Io): Served {
   const [file, ...more] = positionals;
   if (more.length > 0) throw new UsageError(`serve takes one file, not ${positionals.join(' ')}`);
   const { config, apacheLogDir, notes }: ZooCfg = file === undefined ? { config: {}, notes: [] } : readZooCfg(file);
-  for (const note of notes) io.stderr.write(`${file}: ${note}\n`);
+  for (const note of notes) if (!isOverridden(note, values)) io.stderr.write(`${file}: ${note}\n`);
   const { data, memory, host, port, sid, words, audit, log, 'tick-time': tickTime, 'metrics-port': metricsPort } = values;
   if (data !== undefined && memory === true) throw new UsageError('--data and --memory exclude each other');
   return {
@@ -150,6 +150,12 @@ function configOf(args: readonly string[], io: Io): Served {
       ...(log === true && { log: jsonLog(io.stderr) }),
     },
   };
+}
+
+/** Returns true if `--admin-port` makes a note about zoo.cfg untrue. */
+function isOverridden(note: string, { 'admin-port': port }: Parsed): boolean {
+  if (port === undefined) return false;
+  return note.startsWith('the admin port is closed') || (port.includes(':') && note.startsWith('the admin port is open'));
 }
 
 function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'admin'> {

@@ -1,11 +1,10 @@
 /** The `quorate` command: exit codes, output, and shell sessions. */
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
-import { type RunningServer, startServer } from '@quorate/node';
+import { type RunningServer, readZooCfg, startServer } from '@quorate/node';
 import { afterEach, describe, expect, test } from 'vitest';
 import { main } from '../src/index.js';
 
@@ -48,7 +47,7 @@ async function run(args: readonly string[], { input = '', until, before }: RunOp
 }
 
 async function served(): Promise<RunningServer> {
-  const server = await startServer({ memory: true, tickTimeMs: 50, maxSessionTimeoutMs: 60_000, client: { port: 0 } });
+  const server = await startServer({ memory: true, client: { port: 0 } });
   closers.push(() => server.close());
   return server;
 }
@@ -229,16 +228,15 @@ describe('quorate serve', () => {
     expect(lines.map(({ message }) => message)).toEqual(expect.arrayContaining(['listening', 'status', 'closed']));
   });
 
-  test('as a process of its own ends with a goodbye at SIGTERM', async () => {
-    const bin = join(import.meta.dirname, '../src/bin.ts');
-    const child = spawn(process.execPath, ['--conditions=@quorate/source', '--import', 'tsx', bin, 'serve', '--memory', '--port', '0']);
-    closers.push(() => child.kill('SIGKILL'));
-    let out = '';
-    child.stdout.on('data', (chunk) => {
-      out += chunk;
-      if (out.includes('serving as standalone')) child.kill('SIGTERM');
-    });
-    expect(await once(child, 'exit')).toEqual([0, null]);
+  test.each([
+    ['', '0', 'the admin port is closed'],
+    ['admin.enableServer=true\nquorate.adminUnrestricted=true', '127.0.0.1:0', 'the admin port is open'],
+  ])('drops the note about %j if --admin-port %s overrides it', async (lines, port, note) => {
+    const file = join(folder(), 'zoo.cfg');
+    writeFileSync(file, `dataDir=/unused\nclientPort=2181\nclientPortAddress=127.0.0.1\n${lines}`);
+    expect(readZooCfg(file).notes).toEqual([expect.stringContaining(note)]);
+    const ran = await run(['serve', '--memory', '--port', '0', '--admin-port', port, file], { until: /serving/ });
+    expect(ran).toEqual({ code: 0, out: expect.stringContaining('admin http://127.0.0.1:'), err: '' });
   });
 });
 

@@ -2,11 +2,13 @@
  * The output and exit codes of `quorate import`, `export` and `doctor`. Their effects are tested in
  * packages/node.
  */
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
-import { afterAll, expect, test } from 'vitest';
+import { FileDisk } from '@quorate/node';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { main } from '../src/index.js';
 import { ProgressLine, progressText } from '../src/progress.js';
 
@@ -106,4 +108,21 @@ test('--progress prints at most five lines a second', async () => {
   expect([lines[0], lines.at(-1)]).toEqual(['writing: 1 of 1000 znodes, 0 %', 'writing: 1000 of 1000 znodes, 100 %']);
   expect(lines.length).toBeLessThan(10);
   expect(progressText({ step: 'write', done: 2_500_000, total: undefined, unit: 'bytes' })).toBe('writing: 2.5 MB');
+});
+
+test('format opens the store once', async () => {
+  const open = vi.spyOn(FileDisk, 'open');
+  onTestFinished(() => open.mockRestore());
+  expect(await run(['format', '--data', empty(), '--name', 'test'])).toMatchObject({ code: 0 });
+  expect(open).toHaveBeenCalledOnce();
+});
+
+test('format leaves an Apache data directory untouched', async () => {
+  const data = empty();
+  cpSync(APACHE, data, { recursive: true });
+  expect(await run(['format', '--data', data, '--name', 'test'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('quorate import'),
+  });
+  expect(readdirSync(data)).toEqual(readdirSync(APACHE));
 });

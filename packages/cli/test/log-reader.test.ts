@@ -1,19 +1,22 @@
 /** A server whose log reader goes away or stalls. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { connect } from '@quorate/node';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { bundle } from '../../../checks/harness/bundle.ts';
 import { jsonLog } from '../src/json-log.js';
 
 test('a server outlives the reader of its log, and exits with 0 on SIGTERM', async () => {
-  const flags = ['--conditions=@quorate/source', '--import', 'tsx', join(import.meta.dirname, '../src/bin.ts')];
-  const server = spawn(process.execPath, [...flags, 'serve', '--memory', '--port', '0', '--log', '--audit'], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    // tsx can be resolved from this directory.
-    cwd: join(import.meta.dirname, '../../../examples'),
-  });
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const bin = await bundle(new URL('../src/bin.ts', import.meta.url), { folder });
+  const server = spawn(process.execPath, [bin, 'serve', '--memory', '--port', '0', '--log', '--audit']);
+  onTestFinished(() => void server.kill('SIGKILL'));
   const ended = once(server, 'exit');
   let out = '';
   for await (const text of server.stdout.setEncoding('utf8')) {

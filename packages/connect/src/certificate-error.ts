@@ -50,3 +50,15 @@ export function certificateError(server: string, cause: NodeJS.ErrnoException): 
   const known = CODES.get(code) ?? (REFUSED.test(code) ? 'REFUSED' : undefined);
   return known === undefined ? undefined : new CertificateError(known, server, cause);
 }
+
+/**
+ * Returns the error for a server that closed the connection right after the TLS handshake. A Node
+ * server rejects an untrusted certificate this way, without an alert. A server without a leader
+ * looks the same, so this is not a CertificateError and the client keeps trying.
+ */
+export function closedAfterHandshake(server: string, cause: Error | undefined): Error {
+  return new Error(
+    `${server} closed the connection after the TLS handshake: it may not trust the certificate in tls.cert (see its log), or it has no leader or is overloaded`,
+    cause && { cause },
+  );
+}

@@ -23,7 +23,7 @@ import {
 } from '@quorate/client';
 import { realRandom } from '@quorate/ports';
 import { type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol';
-import { type CertificateError, certificateError } from './certificate-error.js';
+import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
 import { hostPort } from './host-port.js';
@@ -195,11 +195,18 @@ class TcpConnections {
     // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
     const socket = connectTls({ ...place, ...servername, secureContext: contextOf() }).setNoDelay();
-    let fault: CertificateError | undefined;
+    let failure: Error | undefined;
+    let isAnswered = false;
     socket.once('error', (error) => {
-      fault = certificateError(hostPort(host, port), error);
+      failure = error;
+    });
+    socket.once('data', () => {
+      isAnswered = true;
     });
     socket.once('close', () => {
+      const server = hostPort(host, port);
+      const fault = failure && certificateError(server, failure);
+      if (fault === undefined && socket.authorized && !isAnswered) connection.fail(closedAfterHandshake(server, failure));
       this.#certificateFailures = fault === undefined ? 0 : this.#certificateFailures + 1;
       // Servers are tried in turn, so this many failures means that all have failed.
       if (fault !== undefined && this.#certificateFailures >= this.servers) this.#onHopeless?.(fault);

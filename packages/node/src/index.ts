@@ -34,7 +34,7 @@ export type { PeerTls } from './peers/peer-tls.js';
 export { type PeerTransportOptions, peerTransport } from './peers/peer-transport.js';
 export { type UdpPeersOptions, udpPeers } from './peers/udp-peers.js';
 export { type WebsocketPeersOptions, websocketPeers } from './peers/websocket-peers.js';
-export { ensembleNameOf, formatStore } from './server-parts.js';
+export { ensureFormatted, formatStore } from './server-parts.js';
 export { ListenError, type ListenErrorCode } from './sockets/listen-error.js';
 export { RunningServer, type RunningStatus, startServer } from './start-server.js';
 export { type Examination, type ExaminedState, examineDataDirectory, type Finding, type Verdict } from './store/data-directory.js';

@@ -42,29 +42,30 @@ import { INITIALIZE_FILE } from './store/store-files.js';
  */
 export async function formatStore(dataDir: string, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
   await checkImported(dataDir);
-  let name = ensembleId;
-  await withStore(dataDir, async (storage) => {
-    name = await prepareStore(storage, ensembleId, backup);
-  });
-  return name;
+  return withStore(dataDir, (storage) => prepareStore(storage, ensembleId, backup));
 }
 
 /**
- * Returns the name of the ensemble that a directory belongs to; undefined if it is empty.
+ * Formats a directory like `formatStore`, unless its ensemble already has this name.
  *
- * @throws DiskError, for example if a server is using the directory.
+ * @returns true if it formatted the directory.
+ * @throws the same errors as `formatStore`.
  */
-export async function ensembleNameOf(dataDir: string): Promise<string | undefined> {
-  let name = '';
-  await withStore(dataDir, async (storage) => {
-    name = nameOf((await recovered(storage)).mark?.ensembleId ?? '');
+export async function ensureFormatted(dataDir: string, ensembleId: string): Promise<boolean> {
+  checkName(ensembleId);
+  await checkImported(dataDir);
+  return withStore(dataDir, async (storage) => {
+    const image = await recovered(storage);
+    if (nameOf(image.mark?.ensembleId ?? '') === ensembleId) return false;
+    checkUnused(image);
+    await completed((done) => storage.saveMark(founderMark(ensembleId, 0 as Zxid), done));
+    return true;
   });
-  return name === '' ? undefined : name;
 }
 
 /** Formats any kind of store as `formatStore` does. It must not have been recovered yet. */
 export async function prepareStore(storage: Storage, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
-  if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
+  checkName(ensembleId);
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
@@ -74,16 +75,20 @@ export async function prepareStore(storage: Storage, ensembleId: string, backup?
   return name;
 }
 
+function checkName(ensembleId: string): void {
+  if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
+}
+
 /** Opens the store of a directory, runs `work`, and waits until the lock is released. */
-export async function withStore(
+export async function withStore<T>(
   dataDir: string,
-  work: (storage: LogStorage) => Promise<void>,
+  work: (storage: LogStorage) => Promise<T>,
   onNotice: (notice: Notice) => void = () => {},
-): Promise<void> {
+): Promise<T> {
   const disk = FileDisk.open(dataDir);
   const storage = new LogStorage({ disk, clock: realClock, onNotice });
   try {
-    await work(storage);
+    return await work(storage);
   } finally {
     storage.close();
     await disk.released;

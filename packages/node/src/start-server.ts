@@ -150,11 +150,11 @@ export class RunningServer {
 
   /** Opens the ports and starts the server. `startServer` calls it once. */
   async open(): Promise<void> {
-    const { client = {}, secureClient, webSocket } = this.#config;
+    const { client = {}, secureClient, webSocket, log } = this.#config;
     const words = (word: string): string | undefined => answerWord(word, this.#view);
     if (client !== false) this.#client = await listen(this.#server, { ...client, words });
-    if (secureClient !== undefined) this.#secureClient = await listen(this.#server, { ...secureClient, words });
-    if (webSocket !== undefined) this.#webSocket = await listenWebSocket(this.#server, webSocket);
+    if (secureClient !== undefined) this.#secureClient = await listen(this.#server, { log, ...secureClient, words });
+    if (webSocket !== undefined) this.#webSocket = await listenWebSocket(this.#server, { log, ...webSocket });
     const { admin, metrics } = this.#config;
     if (admin !== undefined) this.#admin = await openHttpPort(admin, (method, path) => answerAdmin(this.#view, method, path));
     if (metrics !== undefined) {

@@ -293,7 +293,7 @@ function storeOn(disk: FileDisk): LogStorage {
 /** Starts a server whose `close` also waits until the directory is released. */
 async function serve(dataDir: string): Promise<Pick<RunningServer, 'clientAddress' | 'close'>> {
   const disk = FileDisk.open(dataDir);
-  const server = await startServer({ storage: () => storeOn(disk), tickTimeMs: 50, client: { port: 0 } });
+  const server = await startServer({ storage: () => storeOn(disk), client: { port: 0 } });
   await server.ready();
   const close = async (): Promise<void> => {
     await server.close();

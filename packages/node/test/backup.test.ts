@@ -28,7 +28,14 @@ async function directory(): Promise<string> {
 
 async function started(config: Partial<ServerConfig>): Promise<RunningServer> {
   const server = await startServer({
-    ...{ tickTimeMs: 50, maxSessionTimeoutMs: 60_000, client: { port: 0 }, admin: { port: 0, unrestricted: true } },
+    ...{
+      tickTimeMs: 50,
+      initLimit: 400,
+      syncLimit: 400,
+      maxSessionTimeoutMs: 60_000,
+      client: { port: 0 },
+      admin: { port: 0, unrestricted: true },
+    },
     ...config,
   });
   closers.push(() => server.close());
@@ -143,13 +150,13 @@ describe('a backup', () => {
     const file = join(await directory(), 'backup');
     await writeFile(file, bytes);
     const longest = vi.spyOn(fs, 'readSync');
+    closers.push(syncBuiltinESMExports, () => longest.mockRestore());
     syncBuiltinESMExports();
     const found = readBackup(file);
     expect(found.checksum).toBe(readBackup(bytes).checksum);
     expect(Buffer.concat(found.pieces).equals(Buffer.concat(pieces))).toBe(true);
     const lengths = longest.mock.calls.map((call: readonly unknown[]) => Number(call[3]));
-    longest.mockRestore();
-    syncBuiltinESMExports();
+
     expect(Math.max(...lengths)).toBeLessThanOrEqual(1024 * 1024);
     expect(await formatStore(await directory(), 'shop', file)).toBe(await formatStore(await directory(), 'shop', bytes));
     await truncate(file, bytes.length - 1);

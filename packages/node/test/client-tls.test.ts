@@ -1,4 +1,5 @@
 /** TLS clients, and the identities that their certificates prove. */
+
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,8 +9,10 @@ import { CreateMode, Ensemble, Permission } from 'quorate';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { subjectName } from '../src/clients/x500-name.js';
-import { type ClientTls, connect, type Listener, listen, openEnsemble, type TlsFiles, tlsFiles } from '../src/index.js';
+import { type ClientTls, connect, type Listener, listen, openEnsemble, startServer, type TlsFiles, tlsFiles } from '../src/index.js';
 import { CertificateAuthority, type Signed } from './support/client-certificates.ts';
+import { failedConnect } from './support/failed-connect.ts';
+import { until } from './support/peer-world.ts';
 
 let ca: CertificateAuthority;
 let stranger: CertificateAuthority;
@@ -33,13 +36,14 @@ afterAll(() => {
 const closers: (() => unknown)[] = [];
 
 afterEach(async () => {
+  vi.restoreAllMocks();
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-async function served(tls: Partial<ClientTls> = {}): Promise<Listener> {
+async function served(tls: Partial<ClientTls> = {}, handshakeTimeoutMs = 30_000): Promise<Listener> {
   const ensemble = await Ensemble.start({ servers: 1 });
   const words = (word: string): string | undefined => (word === 'ruok' ? 'imok' : undefined);
-  const listener = await listen(ensemble, { port: 0, handshakeTimeoutMs: 500, words, tls: { ...server, ca: ca.cert, ...tls } });
+  const listener = await listen(ensemble, { port: 0, handshakeTimeoutMs, words, tls: { ...server, ca: ca.cert, ...tls } });
   closers.push(async () => {
     await listener.close();
     await ensemble.close();
@@ -48,14 +52,13 @@ async function served(tls: Partial<ClientTls> = {}): Promise<Listener> {
 }
 
 /** Connects with a certificate, and returns the ids that the server reports. */
-async function idsOf(listener: Listener, certificate: Partial<Signed>): Promise<readonly string[] | undefined> {
-  const client = await connect(listener.address, { tls: { ca: ca.cert, ...certificate }, signal: AbortSignal.timeout(1_000) }).catch(
-    () => undefined,
-  );
-  if (client === undefined) return undefined;
+async function idsOf(listener: Listener, certificate: Partial<Signed>): Promise<readonly string[]> {
+  const client = await connect(listener.address, { tls: { ca: ca.cert, ...certificate } });
   closers.push(() => client.close());
   return (await client.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`);
 }
+
+const DISTRUSTED = { code: 'CONNECTION_LOSS', message: expect.stringContaining('may not trust the certificate in tls.cert') };
 
 describe('a port for TLS', () => {
   test('accepts a trusted certificate, and uses its subject as an id', async () => {
@@ -63,11 +66,26 @@ describe('a port for TLS', () => {
     expect(await idsOf(listener, alice)).toEqual(['ip:127.0.0.1', 'x509:CN=alice,O=Example,C=DE']);
   });
 
-  test('takes nobody with a certificate of others, or with none', async () => {
+  test('rejects an untrusted or missing certificate, and the client says so', async () => {
     const listener = await served();
-    expect(await idsOf(listener, mallory)).toBeUndefined();
-    expect(await idsOf(listener, {})).toBeUndefined();
-    await expect.poll(() => listener.connectionCount).toBe(0);
+    expect(await failedConnect(listener.address, { tls: { ca: ca.cert, ...mallory } })).toMatchObject(DISTRUSTED);
+    expect(await failedConnect(listener.address, { tls: { ca: ca.cert } })).toMatchObject({ code: 'REFUSED' });
+    await until(() => listener.connectionCount === 0);
+  });
+
+  test.each([
+    ['secureClient', 'REQUIRED'],
+    ['secureClient', 'OPTIONAL'],
+    ['webSocket', 'REQUIRED'],
+  ] as const)('logs an untrusted certificate once: %s, %s', async (port, clientCertificates) => {
+    const log = { info() {}, warn: vi.fn(), error() {} };
+    const tls = { ...server, ca: ca.cert, clientCertificates };
+    await using running = await startServer({ memory: true, client: false, log, [port]: { port: 0, tls } });
+    for (let attempt = 0; attempt < 3; attempt++)
+      await failedConnect(running[`${port}Address`] as string, { tls: { ca: ca.cert, ...mallory } });
+    expect(log.warn.mock.calls).toEqual([
+      [{ address: '127.0.0.1', code: expect.stringContaining('SIGNATURE') }, 'a client certificate is not trusted'],
+    ]);
   });
 
   test.each<[NonNullable<ClientTls['clientCertificates']>, readonly (readonly string[] | undefined)[]]>([
@@ -76,13 +94,14 @@ describe('a port for TLS', () => {
   ])('with clientCertificates %s', async (clientCertificates, expected) => {
     const listener = await served({ clientCertificates });
     expect([await idsOf(listener, alice), await idsOf(listener, {})]).toEqual(expected);
-    expect(await idsOf(listener, mallory)).toEqual(clientCertificates === 'NONE' ? ['ip:127.0.0.1'] : undefined);
+    if (clientCertificates === 'NONE') expect(await idsOf(listener, mallory)).toEqual(['ip:127.0.0.1']);
+    else expect(await failedConnect(listener.address, { tls: { ca: ca.cert, ...mallory } })).toMatchObject(DISTRUSTED);
   });
 
   test('closes plain and silent connections', async () => {
     const listener = await served();
     expect(await ask(listener.address, 'ruok')).not.toContain('imok');
-    expect(await ask(listener.address, '')).toBe('');
+    expect(await ask((await served({}, 20)).address, '')).toBe('');
   });
 
   test('answers words', async () => {
@@ -103,7 +122,7 @@ describe('a port for both TLS and plain clients', () => {
     closers.push(() => plain.close());
     expect(await plain.whoAmI()).toEqual([{ scheme: 'ip', id: '127.0.0.1' }]);
     // A silent connection is closed.
-    expect(await ask(listener.address, '')).toBe('');
+    expect(await ask((await served({ alsoPlain: true }, 20)).address, '')).toBe('');
   });
 });
 
@@ -165,8 +184,8 @@ test('certificates are read again when their files change, at both ends', async 
 test('an ACL can name a certificate by its subject, or through the scheme auth', async () => {
   const listener = await served({ clientCertificates: 'OPTIONAL' });
   const tls = { ca: ca.cert };
-  const owner = await connect(listener.address, { tls: { ...tls, ...alice }, signal: AbortSignal.timeout(5_000) });
-  const other = await connect(listener.address, { tls, signal: AbortSignal.timeout(5_000) });
+  const owner = await connect(listener.address, { tls: { ...tls, ...alice } });
+  const other = await connect(listener.address, { tls });
   closers.push(
     () => owner.close(),
     () => other.close(),
@@ -211,6 +230,6 @@ test.each<[object, string]>([
   [{ cert: 'x' }, 'tls.cert must be a certificate as PEM'],
   [{ ca: undefined }, "tls.ca must be the certificates of those who sign for clients, as PEM; or say clientCertificates: 'NONE'"],
   [{ clientCertificates: 'MAYBE' }, 'tls.clientCertificates must be REQUIRED, OPTIONAL or NONE'],
-])('%j is refused by its rule', async (tls, message) => {
+])('%j is rejected', async (tls, message) => {
   await expect(served(tls as ClientTls)).rejects.toThrow(message);
 });

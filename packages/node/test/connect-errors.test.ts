@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
 import { isZooKeeperError } from '@quorate/protocol';
 import { afterAll, expect, test } from 'vitest';
-import { connect } from '../src/index.js';
+import { failedConnect } from './support/failed-connect.ts';
 
 const servers: { close(): unknown }[] = [];
 afterAll(() => void servers.splice(0).map((server) => server.close()));
@@ -25,21 +25,22 @@ async function stopped(): Promise<string> {
 const closing = () => createTcpServer((socket) => socket.once('data', () => socket.destroy()));
 const speakingTls = () => createTcpServer((socket) => socket.end(Uint8Array.of(21, 3, 3, 0, 2, 2, 70)));
 
-test.concurrent.each([
+test.each([
   ['a port where nobody listens', stopped, {}, /ECONNREFUSED 127\.0\.0\.1:\d+/],
   ['a web server', () => listening(createServer()), {}, /does not speak ZooKeeper's protocol: it answers like a web server/],
   ['a server that speaks TLS', () => listening(speakingTls()), {}, /speaks TLS/],
   ['TLS where the server speaks none', () => listening(closing()), { tls: {} }, /TLS/],
   ['one connection too many', () => listening(closing()), {}, /closed the connection without an answer: .*too many connections/],
 ])('%s', async (_what, start, options, reason) => {
-  const error = await connect(await start(), options).catch((failure: Error) => failure);
+  const error = await failedConnect(await start(), options);
   expect(isZooKeeperError(error, 'CONNECTION_LOSS')).toBe(true);
   expect(error).toMatchObject({ message: expect.stringMatching(reason), cause: expect.any(Error) });
 });
 
 test('an aborted attempt throws the signal’s reason, with the connection error as its cause', async () => {
-  const signal = AbortSignal.timeout(3000);
-  const error = await connect(await stopped(), { signal }).catch((failure: Error) => failure);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const error = await failedConnect(await stopped(), { signal }, () => controller.abort(new DOMException('too late', 'TimeoutError')));
   expect(error).toBe(signal.reason);
   expect(error).toMatchObject({ name: 'TimeoutError', cause: { message: expect.stringMatching(/ECONNREFUSED/) } });
 });

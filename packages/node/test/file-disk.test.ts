@@ -1,4 +1,5 @@
 /** The contract suites on a real directory, and locking between real processes. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -8,7 +9,8 @@ import { LogStorage } from '@quorate/log';
 import { FileDisk } from '@quorate/node';
 import { type Disk, DiskError, type DiskFile, realClock } from '@quorate/ports';
 import { diskContract, storageContract } from '@quorate/testkit';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { bundle } from '../../../checks/harness/bundle.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-disk-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -62,15 +64,9 @@ describe('FileDisk', () => {
 
   test('takes over the lock of a killed process', async () => {
     const directory = nextPlace();
-    const program = `
-      import { FileDisk } from '@quorate/node';
-      FileDisk.open(${JSON.stringify(directory)}).lock((error) => console.log(error ?? 'locked'));
-      setInterval(() => {}, 1000);`;
-    const flags = ['--conditions=@quorate/source', '--import', 'tsx', '--input-type=module', '--eval', program];
-    const holder = spawn(process.execPath, flags, {
-      cwd: join(import.meta.dirname, '../../../examples'),
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
+    const program = await bundle(new URL('support/lock-holder.ts', import.meta.url), { folder: root });
+    const holder = spawn(process.execPath, [program, directory], { stdio: ['pipe', 'pipe', 'inherit'] });
+    onTestFinished(() => void holder.kill('SIGKILL'));
     const [said] = (await once(holder.stdout, 'data')) as [Buffer];
     expect(said.toString()).toBe('locked\n');
     const disk = FileDisk.open(directory);

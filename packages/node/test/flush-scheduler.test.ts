@@ -1,10 +1,15 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { FLUSH_MS_MAX, FlushScheduler } from '../src/clients/flush-scheduler.js';
 
-/** Takes time, as a system call does. */
+let nowMs = 0;
+beforeEach(() => {
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  return () => now.mockRestore();
+});
+
+/** Advances the mocked clock, as real work would. */
 function work(ms: number): void {
-  const end = performance.now() + ms;
-  while (performance.now() < end);
+  nowMs += ms;
 }
 
 test('a few flushes run in order at the end of the turn', async () => {

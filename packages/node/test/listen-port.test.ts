@@ -1,4 +1,5 @@
 /** Exclusive binding, and the addresses on which a port is reachable. */
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -6,16 +7,15 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { listenAt } from '../src/sockets/listen-port.js';
 
 test('a port and a directory belong to one worker of node:cluster', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-cluster-'));
   const [port] = await freePorts(1);
-  const program = join(import.meta.dirname, 'support/cluster-primary.ts');
-  const flags = ['--conditions=@quorate/source', '--import', 'tsx', program, String(port), directory];
-  // tsx and the packages can be resolved from this directory.
-  const { stdout } = await promisify(execFile)(process.execPath, flags, { cwd: join(import.meta.dirname, '../../../examples') });
+  const program = await bundle(new URL('support/cluster-primary.ts', import.meta.url), { folder: directory });
+  const { stdout } = await promisify(execFile)(process.execPath, [program, String(port), directory]);
   expect(JSON.parse(stdout)).toEqual([
     { port: 'yes', directory: 'yes' },
     { port: 'PORT_IN_USE', directory: 'LOCKED' },

@@ -5,7 +5,7 @@ import { type DiskFile, VirtualClock } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { MemoryNetwork, MemoryStorage, Server, type ServerOptions, type Storage } from '@quorate/server';
 import { Registry } from 'prom-client';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listen } from '../src/index.js';
 import { meteredDisk } from '../src/monitoring/metered-disk.js';
 import { meteredStorage } from '../src/monitoring/metered-storage.js';
@@ -306,6 +306,8 @@ describe('latencies that the server has counted', () => {
 });
 
 test('a listener counts received bytes, rejected connections and expired handshakes', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   const server = { accept: () => ({ receive: () => {}, heard: () => {}, closed: () => {} }) };
   const listener = await listen(server, { port: 0, connectionsPerAddressMax: 1, handshakeTimeoutMs: 500 });
   const open = async () => {
@@ -317,7 +319,8 @@ test('a listener counts received bytes, rejected connections and expired handsha
   mute.write(new Uint8Array(3));
   const muteEnds = once(mute, 'close');
   (await open()).resume();
-  await expect.poll(() => listener.counts.rejected).toBe(1);
+  while (listener.counts.rejected === 0 || listener.counts.bytesReceived === 0) await new Promise(setImmediate);
+  vi.advanceTimersByTime(500);
   await muteEnds;
   expect(listener.counts).toEqual({ bytesReceived: 3, rejected: 1, handshakesExpired: 1, handshakesFailed: 0 });
   await listener.close();

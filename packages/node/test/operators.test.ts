@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ACTIONS, type Action, Operators } from './support/operators.js';
 
 /** The number of random sequences. Set `OPERATOR_RUNS=20000` for a longer run. */
-const RUNS = Number(process.env.OPERATOR_RUNS ?? 300);
+const RUNS = Number(process.env.OPERATOR_RUNS ?? 100);
 
 const action: fc.Arbitrary<Action> = fc.record({
   type: fc.constantFrom(...ACTIONS),

@@ -73,7 +73,7 @@ describe('the ensemble recovers if the network', () => {
       await until(() => [...ensemble.servers.values()].some(({ status }) => status.serving && status.epoch > epoch));
       for (const relay of relays.get(leader) as readonly Relay[]) relay.mend();
       await ensemble.serves();
-      await client.connected();
+      await client.sync();
       await client.create('/b', 'two');
       await ensemble.expectAgreement();
     });

@@ -1,12 +1,17 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { READ_MS_MAX, ReadTurns } from '../src/clients/read-turns.js';
 
 const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-/** Takes time, as requests do. */
+let nowMs = 0;
+beforeEach(() => {
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  return () => now.mockRestore();
+});
+
+/** Advances the mocked clock, as real work would. */
 function work(ms: number): void {
-  const end = performance.now() + ms;
-  while (performance.now() < end);
+  nowMs += ms;
 }
 
 test('an early client is served immediately, and a late one waits for the next turn', async () => {
@@ -29,7 +34,7 @@ test('waiting clients keep their order, and a busy client lets others in', async
   const greedy = (): void => {
     order.push('greedy');
     work(READ_MS_MAX / 2);
-    turns.wait(greedy);
+    if (!order.includes('modest')) turns.wait(greedy);
   };
   turns.wait(greedy);
   expect(turns.isOver).toBe(true);
@@ -44,10 +49,14 @@ test('waiting clients keep their order, and a busy client lets others in', async
 test('a turn keeps to its budget, and is shorter after a new connection', async () => {
   const turns = new ReadTurns();
   let taken = 0;
+  let isDone = false;
+  onTestFinished(() => {
+    isDone = true;
+  });
   const busy = (): void => {
     taken++;
     work(READ_MS_MAX / 4);
-    turns.wait(busy);
+    if (!isDone) turns.wait(busy);
   };
   turns.wait(busy);
   for (let turn = 0; turn < 10; turn++) {

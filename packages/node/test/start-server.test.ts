@@ -1,14 +1,17 @@
 /** `startServer` over the loopback. */
+
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect as connectSocket, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MemoryNetwork, MemoryStorage, realClock } from 'quorate';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { GOODBYE_MS } from '../src/clients/limits.js';
 import { connect, formatStore, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
+import { failedConnect } from './support/failed-connect.ts';
 
 const closers: (() => unknown)[] = [];
 
@@ -17,13 +20,13 @@ afterEach(async () => {
 });
 
 async function started(config: Partial<ServerConfig> = {}): Promise<RunningServer> {
-  const server = await startServer({ memory: true, tickTimeMs: 50, client: { port: 0 }, ...config });
+  const server = await startServer({ memory: true, client: { port: 0 }, ...config });
   closers.push(() => server.close());
   return server;
 }
 
 async function connected(server: RunningServer) {
-  const client = await connect(server.clientAddress as string, { sessionTimeoutMs: 1_000 });
+  const client = await connect(server.clientAddress as string, { sessionTimeoutMs: 30_000 });
   closers.push(() => client.close({ signal: AbortSignal.abort() }).catch(() => {}));
   return client;
 }
@@ -37,7 +40,7 @@ async function ensemble(config: Partial<ServerConfig> = {}): Promise<readonly Ru
       startServer({
         sid,
         servers,
-        tickTimeMs: 50,
+
         client: { port: 0 },
         storage: () => new MemoryStorage({ clock: realClock }).format({ ensembleId: 'test' }),
         transport: () => network.transport(sid),
@@ -77,7 +80,7 @@ describe('a standalone server', () => {
     await server.close();
     expect(await lost).toBe('CONNECTING');
     expect(await server.ended).toBeUndefined();
-    await expect(connect(address, { signal: AbortSignal.timeout(100) })).rejects.toThrow();
+    expect(await failedConnect(address, {})).toMatchObject({ cause: { code: 'ECONNREFUSED' } });
     await server.close();
   });
 
@@ -87,7 +90,13 @@ describe('a standalone server', () => {
     await once(socket, 'connect');
     socket.on('error', () => {});
     closers.push(() => socket.destroy());
+    const { setTimer } = realClock;
+    const timers = vi
+      .spyOn(realClock, 'setTimer')
+      .mockImplementation((delayMs, task) => setTimer(delayMs === GOODBYE_MS ? 0 : delayMs, task));
+    closers.push(() => timers.mockRestore());
     await server.close();
+    expect(await server.ended).toBeUndefined();
   });
 
   test('stops and reports the error if its store fails', async () => {
@@ -97,8 +106,7 @@ describe('a standalone server', () => {
     const log = { info() {}, warn() {}, error: (fields: object) => errors.push(fields) };
     const server = await started({ memory: false, storage: () => storage, log });
     await server.ready();
-    const client = await connect(server.clientAddress as string, { signal: AbortSignal.timeout(1_000) }).catch(() => undefined);
-    expect(client).toBeUndefined();
+    expect(await failedConnect(server.clientAddress as string, {})).toMatchObject({ code: 'CONNECTION_LOSS' });
     expect((await server.ended)?.message).toBe('the disk is gone');
     expect(errors).toEqual([{ sid: 1, err: expect.objectContaining({ message: 'the disk is gone' }) }]);
     await expect(server.ready()).rejects.toThrow('the disk is gone');
@@ -146,7 +154,16 @@ describe('a server with a directory', () => {
       servers.map(async ({ sid }) => {
         const dataDir = folder();
         await formatStore(dataDir, 'test');
-        return started({ memory: undefined, dataDir, sid, servers, tickTimeMs: 200 });
+        return started({
+          memory: undefined,
+          dataDir,
+          sid,
+          servers,
+          tickTimeMs: 200,
+          initLimit: 100,
+          syncLimit: 100,
+          maxSessionTimeoutMs: 30_000,
+        });
       }),
     );
     await Promise.all(all.map((server) => server.ready()));

@@ -1,10 +1,12 @@
 /** Real loopback sockets: our client, invalid streams, limits and server crashes. */
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect as connectSocket, createServer, type Socket } from 'node:net';
 import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, NO_ZXID, OpCode } from '@quorate/protocol';
 import { CreateMode, Ensemble, isZooKeeperError, Permission } from 'quorate';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
+import { ReadingWatch } from '../src/clients/reading-watch.js';
 import { connect, ListenError, type Listener, type ListenOptions, listen, tcpConnector } from '../src/index.js';
 
 let ensemble: Ensemble;
@@ -135,6 +137,7 @@ describe('our client over TCP', () => {
     expect(refused).toMatchObject({ code: 'BAD_VERSION', index: 1 });
     await a.addAuth('digest', 'user:secret');
     await a.setACL('/m', [{ perms: 31, id: { scheme: 'auth', id: '' } }]);
+    await b.sync();
     expect(isZooKeeperError(await b.getData('/m').catch((error: unknown) => error), 'NO_AUTH')).toBe(true);
     await a.delete('/m', { version: 1 });
   });
@@ -145,6 +148,7 @@ describe('our client over TCP', () => {
     await a.create('/e', '', { mode: CreateMode.EPHEMERAL });
     await b.sync();
     const gone = new Promise((resolve) => void b.exists('/e', { watch: resolve }));
+    await b.sync();
     await a.close();
     expect(await gone).toMatchObject({ type: 'NODE_DELETED', path: '/e' });
   });
@@ -154,7 +158,7 @@ describe('our client over TCP', () => {
     await client.create('/n');
     const stats = await Promise.all(Array.from({ length: 10_000 }, () => client.setData('/n', 'x')));
     expect(stats.map((stat) => stat.version)).toEqual(Array.from({ length: 10_000 }, (_, index) => index + 1));
-    const large = new Uint8Array(1_000_000).map((_, index) => index);
+    const large = randomBytes(1_000_000);
     await client.setData('/n', large);
     const reads = await Promise.all(Array.from({ length: 20 }, () => client.getData('/n')));
     for (const { data } of reads) expect(Buffer.compare(data, large)).toBe(0);
@@ -288,8 +292,15 @@ describe('limits', () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
-    const { sessionId, passwd, closed } = await deaf(listener, 6_000);
+    // Shorten the real wait, and check the requested one instead: a third of the session timeout.
+    const { begin } = ReadingWatch.prototype;
+    const watch = vi.spyOn(ReadingWatch.prototype, 'begin').mockImplementation(function (this: ReadingWatch) {
+      begin.call(this, 20);
+    });
+    closers.push(() => watch.mockRestore());
+    const { sessionId, passwd, closed } = await deaf(listener, 24_000);
     await closed;
+    expect(watch).toHaveBeenCalledWith(8_000);
     const { socket, splitter } = await rawSocket();
     socket.write(encodeConnectRequest({ ...NEW_SESSION, sessionId, passwd: Uint8Array.from(passwd) }));
     expect(decodeConnectResponse(await nextFrame(socket, splitter)).sessionId).toBe(sessionId);
@@ -312,17 +323,17 @@ describe('limits', () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
-    const { socket, splitter } = await rawSocket();
+    const { socket, splitter } = await rawSocket(await listening({ outboxBytesMax: 4_000_000 }));
     socket.write(connectFrame());
     await nextFrame(socket, splitter);
     socket.pause();
     const request = (xid: number) =>
       encodeClientMessage({ kind: 'request', xid, request: { type: OpCode.getData, path: '/large', watch: false } });
-    socket.write(Buffer.concat(Array.from({ length: 200 }, (_, index) => request(index + 1))));
-    // The replies total 200 MB. Buffering more than 64 MiB would close the connection.
+    socket.write(Buffer.concat(Array.from({ length: 30 }, (_, index) => request(index + 1))));
+    // The replies total 30 MB. Buffering more than 4 MB would close the connection.
     await writer.sync();
     socket.resume();
-    for (let xid = 1; xid <= 200; xid++) expect(Buffer.from(await nextFrame(socket, splitter)).readInt32BE(0)).toBe(xid);
+    for (let xid = 1; xid <= 30; xid++) expect(Buffer.from(await nextFrame(socket, splitter)).readInt32BE(0)).toBe(xid);
   });
 
   test('a client whose buffered replies exceed outboxBytesMax is disconnected', async () => {
@@ -476,6 +487,7 @@ describe('a connect string with a chroot', () => {
     const changed = new Promise((resolve) => void client.exists('/config', { watch: ({ path }) => resolve(path) }));
     const { path } = await client.create('/config', 'x', { mode: CreateMode.EPHEMERAL });
     expect([path, await changed, await client.getEphemerals()]).toEqual(['/config', '/config', ['/config']]);
+    await plain.sync();
     expect(await plain.getEphemerals()).toEqual([]);
     expect((await plain.getData('/app/config')).data).toEqual(new Uint8Array([120]));
   });

@@ -60,6 +60,9 @@ async function lossyWay(to: number, permille: number, random: SeededRandom): Pro
   return near.address().port;
 }
 
+/** Caps the backoff. A stream gives up after a number of attempts, so a stall does not break it. */
+const quickRetries: typeof realClock = { ...realClock, setTimer: (delayMs, task) => realClock.setTimer(Math.min(delayMs, 40), task) };
+
 async function peers(violations: WireViolation[], permille = 0): Promise<(sid: Sid) => Promise<Transport>> {
   const ports = await udpPorts(VOTERS.length);
   const random = new SeededRandom(5);
@@ -75,7 +78,7 @@ async function peers(violations: WireViolation[], permille = 0): Promise<(sid: S
   return async (sid) => {
     const servers = views.get(sid) as Map<Sid, { host: string; port: number }>;
     const clock = realClock;
-    const bytes = await udpPeers({ sid, servers, clock, random: realRandom });
+    const bytes = await udpPeers({ sid, servers, clock: quickRetries, random: realRandom });
     return framed(bytes, { sid, ensembleId: 'test', clock, random: realRandom, onViolation: (violation) => violations.push(violation) });
   };
 }
@@ -100,6 +103,7 @@ test('three servers survive a leader failure with 5 % each of lost, duplicated a
 test('a peer that is given by name is looked up once for each stream', async () => {
   const [port1, port2] = (await udpPorts(2)) as [number, number];
   const lookup = vi.spyOn(dns, 'lookup');
+  closers.push(syncBuiltinESMExports, () => lookup.mockRestore());
   syncBuiltinESMExports();
   const servers = new Map([1, 2].map((sid) => [sid, { host: 'localhost', port: sid === 1 ? port1 : port2 }]));
   const both = await Promise.all([1, 2].map((sid) => udpPeers({ sid, servers, clock: realClock, random: realRandom })));
@@ -121,8 +125,6 @@ test('a peer that is given by name is looked up once for each stream', async () 
   channel.send(new Uint8Array(lengthOfAll));
   await arrived;
   expect(lookup.mock.calls.filter(([host]) => host === 'localhost')).toHaveLength(1);
-  lookup.mockRestore();
-  syncBuiltinESMExports();
 });
 
 test('an oversized datagram is dropped', async () => {

@@ -104,7 +104,7 @@ function withOrigin(origin: string): WebSocketConstructor {
 
 async function client(listener: Listener, constructor: WebSocketConstructor = WebSocket): Promise<Client> {
   const connector = websocketConnector([`ws://${listener.address}/`], { WebSocket: constructor });
-  const made = await Client.connect({ connector, signal: AbortSignal.timeout(2_000) });
+  const made = await Client.connect({ connector });
   closers.push(() => made.close());
   return made;
 }
@@ -154,12 +154,12 @@ describe('a client', () => {
 });
 
 test('startServer opens a WebSocket port and releases it', async () => {
-  const server = await startServer({ memory: true, tickTimeMs: 50, client: false, webSocket: { port: 0 } });
+  const server = await startServer({ memory: true, client: false, webSocket: { port: 0 } });
   closers.push(() => server.close());
   await server.ready();
   const url = `ws://${server.webSocketAddress}/`;
   const connector = websocketConnector([url], { WebSocket });
-  const one = await Client.connect({ connector, signal: AbortSignal.timeout(5_000) });
+  const one = await Client.connect({ connector });
   await one.create('/a', '');
   await server.close();
   await one.close({ signal: AbortSignal.timeout(10) }).catch(() => {});
@@ -181,7 +181,7 @@ describe('a listener rejects', () => {
     const silent = connectSocket(listener.port, listener.host);
     silent.on('error', () => {});
     await once(silent.resume(), 'close');
-    expect(listener.connectionCount).toBe(0);
+    await until(() => listener.connectionCount === 0);
   });
 
   test('plain HTTP requests, and connections beyond its limit', async () => {

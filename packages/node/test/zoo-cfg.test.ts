@@ -194,6 +194,10 @@ describe('an ensemble', () => {
     });
   });
 
+  test('reports only an empty myid, although it hides the client port too', () => {
+    expect(() => read({ 'zoo.cfg': `dataDir=/d\n${SERVERS}`, '/d/myid': '' })).toThrow(/^\/d\/myid: .*, not ""$/);
+  });
+
   test('may have its servers in a file of their own, and groups with weights', () => {
     const { config } = read({
       'zoo.cfg': 'dataDir=/d\nclientPort=2181\ndynamicConfigFile=/dyn\ngroup.1=1:2\ngroup.2=3\nweight.3=5\n',
@@ -245,6 +249,13 @@ describe('errors name the line and what to do', () => {
   test.each<[string, string]>([
     ['clientPort=1', 'zoo.cfg: dataDir is missing'],
     ['dataDir=/d', 'zoo.cfg: clientPort is missing'],
+    ['dataDir=\nclientPort=1', 'zoo.cfg:1: dataDir is empty'],
+    ['dataDir=“/d”\nclientPort=1', 'zoo.cfg:1: the quotes around “/d”'],
+    ['dataDir=/d ; the fast disk\nclientPort=1', 'zoo.cfg:1: a comment after a value'],
+    ['dataDir=C:\\zk\\data\nclientPort=1', 'zoo.cfg:1: a backslash is an escape character, so dataDir reads as "C:zkdata"'],
+    ['dataDir=/d\nclientPort=1\nadmin.serverAddress=', 'zoo.cfg:3: admin.serverAddress is empty'],
+    ['dataDir=/d\nclientPort=1\nsslQuorum=yes', 'zoo.cfg:3: sslQuorum must be true or false, not "yes"'],
+    ['dataDir=/d\nclientPort=1\nSERVER.23=a:1:2', 'zoo.cfg:3: SERVER.23 is no key of ZooKeeper: it is called server.23'],
     ['dataDir=/d\nclientPort=99999', 'zoo.cfg:2: clientPort must be a whole number from 1 to 65535, not "99999"'],
     ['dataDir=/d\nclientPort=1\n\ntickTime=2s', 'zoo.cfg:4: tickTime must be a whole number from 1 to 60000, not "2s"'],
     ['dataDir=/d\nclientPort=1\nreadonlymode.enabled=yes', 'zoo.cfg:3: readonlymode.enabled must be true or false, not "yes"'],
@@ -267,7 +278,7 @@ describe('errors name the line and what to do', () => {
     const text = 'datadir=/d\nclientPort=2181 # the usual one\ntickTime="2000"\nspeed=9';
     const refusals = [
       'zoo.cfg:1: datadir is no key of ZooKeeper: it is called dataDir',
-      'zoo.cfg:2: a comment behind a value is part of it: give the comment a line of its own',
+      'zoo.cfg:2: a comment after a value is part of the value: put the comment on its own line',
       'zoo.cfg:3: the quotes around "2000" are part of the value: leave them out',
       'zoo.cfg:4: speed is no key of ZooKeeper: remove it',
       'zoo.cfg: dataDir is missing: the directory for what must survive',
@@ -354,4 +365,8 @@ test('an unknown four-letter word is left out, with a note', () => {
   const { config, notes } = read('dataDir=/d\nclientPort=1\nadmin.enableServer=false\n4lw.commands.whitelist=ruok, sync');
   expect(config).toMatchObject({ words: ['ruok'] });
   expect(notes[0]).toMatch(/^sync in 4lw\.commands\.whitelist changes nothing: there are ruok, /);
+});
+
+test.each(['C:/zk', 'C:\\zk'])('the Windows path %s is accepted if its backslashes are doubled', (dataDir) => {
+  expect(read(`dataDir=${dataDir.replaceAll('\\', '\\\\')}\nclientPort=1`).config).toMatchObject({ dataDir });
 });

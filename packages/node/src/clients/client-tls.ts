@@ -68,7 +68,7 @@ export function tlsOptions(tls: ClientTls, handshakeTimeoutMs: number): TlsOptio
 }
 
 /** Returns true if the client presented a certificate that failed verification. */
-export function isStranger(socket: TLSSocket): boolean {
+export function hasUntrustedCertificate(socket: TLSSocket): boolean {
   return !socket.authorized && socket.getPeerX509Certificate() !== undefined;
 }
 

@@ -1,4 +1,5 @@
 /** ZooKeeper's client port over WebSocket, for clients in browsers. */
+
 import { createServer, type IncomingMessage } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { Duplex } from 'node:stream';
@@ -6,10 +7,11 @@ import type { TLSSocket } from 'node:tls';
 import { withCurrentTls } from '@quorate/connect';
 import { WebSocketServer } from 'ws';
 import { streamOf } from '../sockets/websocket-stream.js';
-import { type ClientTls, isStranger, tlsOptions } from './client-tls.js';
+import { type ClientTls, hasUntrustedCertificate, tlsOptions } from './client-tls.js';
 import { HANDSHAKE_TIMEOUT_MS, WEBSOCKET_MESSAGE_BYTES_MAX } from './limits.js';
 import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOptions, newLinks, newListenerShare } from './listen.js';
 import { originOf } from './stream-link.js';
+import { TlsFailures } from './tls-failures.js';
 
 export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'words'> {
   /**
@@ -45,7 +47,11 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
   checkListenOptions(options);
   checkOrigins(options.origins);
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, origins = [], tls } = options;
-  const times = { headersTimeout: handshakeTimeoutMs, requestTimeout: handshakeTimeoutMs, connectionsCheckingInterval: 1_000 };
+  const times = {
+    headersTimeout: handshakeTimeoutMs,
+    requestTimeout: handshakeTimeoutMs,
+    connectionsCheckingInterval: Math.min(1_000, handshakeTimeoutMs),
+  };
   const server =
     tls === undefined
       ? createServer(times)
@@ -53,6 +59,7 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
           tlsOptions(tls, handshakeTimeoutMs),
         );
   const share = newListenerShare();
+  const failures = new TlsFailures(share.counts, options.log);
   const begin = newLinks(acceptor, options, share);
   // Compression would cost memory per client, and message lengths could leak secrets.
   const sockets = new WebSocketServer({
@@ -68,13 +75,13 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => {});
     if (!isAllowed(request.headers.origin, origins)) return refuse(socket, '403 Forbidden');
-    if (tls !== undefined && isStranger(request.socket as TLSSocket)) {
-      share.counts.handshakesFailed++;
+    if (tls !== undefined && hasUntrustedCertificate(request.socket as TLSSocket)) {
+      failures.record(request.socket as TLSSocket);
       return refuse(socket, '403 Forbidden');
     }
     sockets.handleUpgrade(request, socket, head, (webSocket) => begin(streamOf(webSocket), originOf(request.socket)));
   });
-  server.on('tlsClientError', () => share.counts.handshakesFailed++);
+  server.on('tlsClientError', (error: Error, socket: TLSSocket) => failures.record(socket, error));
   return bind(server, options, share);
 }
 

@@ -1,9 +1,12 @@
 /** ZooKeeper's client port over TCP, for an ensemble or a server in this process. */
+
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { TLSSocket } from 'node:tls';
 import { type ClientLink, checkWholeOption } from '@quorate/server';
+import type { Logger } from '../monitoring/server-log.js';
 import { listenAt } from '../sockets/listen-port.js';
-import { type ClientTls, checkClientTls, isStranger, TLS_HANDSHAKE, tlsServer } from './client-tls.js';
+import { type ClientTls, checkClientTls, hasUntrustedCertificate, TLS_HANDSHAKE, tlsServer } from './client-tls.js';
 import { ConnectionsByAddress } from './connections-by-address.js';
 import { EventFrames } from './event-frames.js';
 import { FlushScheduler } from './flush-scheduler.js';
@@ -13,6 +16,7 @@ import { type ListenerCounts, noCounts } from './listener-counts.js';
 import { isBeyond, openFilesMax, openForClients } from './open-files.js';
 import { ReadTurns } from './read-turns.js';
 import { type LinkOrigin, type LinkPort, originOf, plainAddress, StreamLink } from './stream-link.js';
+import { TlsFailures } from './tls-failures.js';
 
 /** ZooKeeper's client port. */
 export const CLIENT_PORT = 2181;
@@ -50,6 +54,8 @@ export interface ListenOptions {
   readonly connectionsPerAddressMax?: number | undefined;
   /** The TLS settings; no TLS by default. */
   readonly tls?: ClientTls | undefined;
+  /** The logger for failed TLS handshakes. Each cause is logged at most once a minute. */
+  readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
    * unknown word. By default no word is answered.
@@ -159,12 +165,13 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
     begin(socket, originOf(socket));
   };
   const secure = tls === undefined ? undefined : tlsServer(tls, handshakeTimeoutMs);
-  const refuse = (socket: Socket): void => {
-    share.counts.handshakesFailed++;
+  const failures = new TlsFailures(share.counts, options.log);
+  const refuse = (socket: TLSSocket, error?: Error): void => {
+    failures.record(socket, error);
     socket.destroy();
   };
-  secure?.on('secureConnection', (socket) => (isStranger(socket) ? refuse(socket) : link(socket)));
-  secure?.on('tlsClientError', (_error, socket) => refuse(socket));
+  secure?.on('secureConnection', (socket) => (hasUntrustedCertificate(socket) ? refuse(socket) : link(socket)));
+  secure?.on('tlsClientError', (error, socket) => refuse(socket, error));
   return (socket) => {
     if (socket.destroyed) return;
     if (secure === undefined) link(socket);

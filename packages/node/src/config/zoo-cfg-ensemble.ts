@@ -20,6 +20,8 @@ export interface Ensemble {
   readonly config: Pick<ServerConfig, 'sid' | 'servers' | 'groups'>;
   /** This server's client address; undefined if its line has none. */
   readonly client: ClientPlace | undefined;
+  /** True if an error hides which `server.N` line is this server's, and so its client address. */
+  readonly isUnknown?: boolean;
 }
 
 interface Member extends ServerAddress {
@@ -33,12 +35,12 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
   const groups = takeGroups(keys);
   const isAlone = lines.length === 1;
   const members = lines.map((entry) => memberOf(keys, entry, isAlone)).filter((member) => member !== undefined);
-  if (members.length < lines.length || lines.length === 0) return { config: {}, client: undefined };
+  if (members.length < lines.length || lines.length === 0) return { config: {}, client: undefined, isUnknown: lines.length > 0 };
   const sid = isAlone ? members[0]?.sid : dataDir === undefined ? undefined : readMyid(keys, dataDir);
   const own = members.find((member) => member.sid === sid);
   if (own === undefined) {
     if (sid !== undefined) keys.refuseFile(undefined, `server.${sid} is missing: myid says that it is this one`);
-    return { config: {}, client: undefined };
+    return { config: {}, client: undefined, isUnknown: true };
   }
   if (peerType !== undefined) checkPeerType(keys, peerType, own);
   const servers = members.map(({ client: _client, ...address }) => address);

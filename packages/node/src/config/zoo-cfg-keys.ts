@@ -42,6 +42,10 @@ const SYSTEM = 'zookeeper.';
 /** Keys that must not repeat: a second `server.N` is a numbering mistake, not an override. */
 const IS_SERVER = /^server\.\d+$/;
 
+const IS_PATH = /(?:Dir|File|Path|\.location)$/;
+/** Keys that must not be empty. An empty host would bind every address. */
+const NEEDS_VALUE = /(?:dataDir|Address|httpHost)$/;
+
 export class ZooCfgKeys {
   readonly #file: string;
   readonly #read: ReadFile;
@@ -73,12 +77,16 @@ export class ZooCfgKeys {
     }
   }
 
-  /** Rejects quotes and trailing comments, which Java would read as part of the value. */
+  /** Rejects values that Java's syntax reads differently from what the author meant. */
   #checkValue(entry: Entry): void {
     const { key, value } = entry;
     if (key.endsWith('password')) return;
-    if (/^(["']).*\1$/.test(value)) this.refuse(entry, `the quotes around ${value} are part of the value: leave them out`);
-    else if (/\s(?:#|\/\/)/.test(value)) this.refuse(entry, `a comment behind a value is part of it: give the comment a line of its own`);
+    if (/^["'“„‘].*["'”“’]$/.test(value)) this.refuse(entry, `the quotes around ${value} are part of the value: leave them out`);
+    else if (/\s(?:#|\/\/)/.test(value) || (IS_PATH.test(key) && /\s;/.test(value)))
+      this.refuse(entry, 'a comment after a value is part of the value: put the comment on its own line');
+    else if (value === '' && NEEDS_VALUE.test(key)) this.refuse(entry, `${key} is empty: give it a value, or remove the line`);
+    else if (IS_PATH.test(key) && /^[a-z]:[^\\/]/i.test(value))
+      this.refuse(entry, `a backslash is an escape character, so ${key} reads as ${JSON.stringify(value)}: write / or \\\\ instead`);
   }
 
   /** Consumes a key and returns its entry. */
@@ -109,7 +117,10 @@ export class ZooCfgKeys {
   }
 
   flag(key: string): boolean | undefined {
-    const entry = this.take(key);
+    return this.flagIn(this.take(key));
+  }
+
+  flagIn(entry: Entry | undefined): boolean | undefined {
     if (entry === undefined) return undefined;
     const value = entry.value.toLowerCase();
     if (value === 'true' || value === 'false') return value === 'true';
@@ -152,9 +163,10 @@ export class ZooCfgKeys {
 
   /** @throws ZooCfgError with all recorded errors and all unknown keys. */
   finish(withoutEffect: ReadonlySet<string>): void {
-    const known = [...this.#asked, ...withoutEffect, 'server.1', 'group.1', 'weight.1'];
+    const known = [...this.#asked, ...withoutEffect];
     for (const entry of this.#entries.values()) {
-      const meant = meantKey(entry.key, known);
+      const number = /\d{1,9}$/.exec(entry.key)?.[0] ?? '1';
+      const meant = meantKey(entry.key, known) ?? meantKey(entry.key, [`server.${number}`, `group.${number}`, `weight.${number}`]);
       if (meant === undefined) this.refuse(entry, `${entry.key} is no key of ZooKeeper: remove it`);
       // Some stock files misspell a key. That is harmless if the intended key has no effect.
       else if (withoutEffect.has(meant))

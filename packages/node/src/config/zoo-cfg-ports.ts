@@ -2,7 +2,7 @@
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { ServerConfig } from './server-config.js';
-import type { ClientPlace } from './zoo-cfg-ensemble.js';
+import type { Ensemble } from './zoo-cfg-ensemble.js';
 import type { ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
@@ -18,8 +18,7 @@ type Shared = Pick<ListenOptions, 'connectionsPerAddressMax' | 'connectionsMax'>
 
 type Ports = Pick<ServerConfig, 'client' | 'secureClient' | 'webSocket' | 'words' | 'admin' | 'metrics'>;
 
-/** @param own the client address in this server's `server.N` line. */
-export function takePorts(keys: ZooCfgKeys, own: ClientPlace | undefined): Ports {
+export function takePorts(keys: ZooCfgKeys, { client: own, isUnknown = false }: Ensemble): Ports {
   const shared: Shared = {
     connectionsPerAddressMax: unlimited(keys.number('maxClientCnxns', -1, ANY_NUMBER)),
     connectionsMax: unlimited(keys.number('maxCnxns', -1, ANY_NUMBER)),
@@ -30,7 +29,7 @@ export function takePorts(keys: ZooCfgKeys, own: ClientPlace | undefined): Ports
     keys.refuse(entry, `${own.entry.key} in line ${own.entry.line} says ${own.port}: say it once`);
   const host = keys.take('clientPortAddress')?.value ?? own?.host ?? EVERY_ADDRESS;
   const secureClient = takeSecurePort(keys, shared, host);
-  if (entry === undefined && own === undefined && secureClient === undefined)
+  if (entry === undefined && own === undefined && secureClient === undefined && !isUnknown)
     keys.refuseFile(undefined, 'clientPort is missing: 2181 is the usual one');
   return {
     client: port === undefined ? false : { ...shared, host, port },

@@ -23,7 +23,7 @@ export function takeClientTls(keys: ZooCfgKeys): ClientTls | undefined {
 export function takePeerTls(keys: ZooCfgKeys): PeerTls | undefined {
   const enabled = keys.take('sslQuorum');
   const { keyStore, trustStore } = takeStores(keys, 'ssl.quorum');
-  if (enabled?.value.toLowerCase() !== 'true') return undefined;
+  if (enabled === undefined || keys.flagIn(enabled) !== true) return undefined;
   if (keyStore !== undefined && trustStore !== undefined) return readIdentity(keys, keyStore, trustStore) as PeerTls | undefined;
   keys.refuse(enabled, 'needs ssl.quorum.keyStore.location and ssl.quorum.trustStore.location');
   return undefined;

@@ -53,7 +53,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     dataDir,
     ...ensemble.config,
     ...takePeers(keys),
-    ...takePorts(keys, ensemble.client),
+    ...takePorts(keys, ensemble),
     ...takeRules(keys),
   };
   takeFixed(keys);

@@ -17,7 +17,8 @@ export async function addresses(host = '127.0.0.1'): Promise<Map<Sid, PeerAddres
 
 /** Waits for a condition. The test runner's timeout is the only limit. */
 export async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await nextTurn();
+  // A timer leaves the processor to other tests, which spinning on `setImmediate` would not.
+  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 1));
 }
 
 /** Waits for bytes in flight, which cross the loopback within a few turns. */

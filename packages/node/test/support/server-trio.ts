@@ -34,7 +34,7 @@ export class ServerTrio {
   async start(sid: Sid): Promise<void> {
     const server = new Server({
       ...{ sid, config: CONFIG, storage: this.#stores.get(sid) as MemoryStorage, transport: await this.#transport(sid) },
-      ...{ clock: realClock, tickTimeMs: TICK_TIME_MS, initLimit: 10, syncLimit: 4 },
+      ...{ clock: realClock, tickTimeMs: TICK_TIME_MS, initLimit: 10, syncLimit: 6 },
       ...{ minSessionTimeoutMs: 4_000, maxSessionTimeoutMs: 60_000, onFailure: (error: Error) => this.failures.push(error) },
     });
     server.start();
@@ -92,7 +92,8 @@ export async function live(ensemble: ServerTrio): Promise<void> {
   const lost = ensemble.leader as Sid;
   await ensemble.stop(lost);
   await until(() => ensemble.leader !== undefined);
-  await client.connected();
+  // Unlike a write, a sync is retried if the client has not noticed the lost connection yet.
+  await client.sync();
   expect(client.session?.id).toBe(session?.id);
   await client.create('/a/e', '', { mode: CreateMode.EPHEMERAL });
   await ensemble.start(lost);

@@ -38,7 +38,7 @@ test('may-stop does not wait if waiting cannot help', async () => {
   const { port } = other.address() as AddressInfo;
   expect(await run('may-stop', String(port), '--wait', '50')).toEqual({
     code: 1,
-    text: `no: 127.0.0.1:${port} is no admin port of quorate: it answers 404\n`,
+    text: `no: 127.0.0.1:${port} is not a Quorate admin port: it answers 404\n`,
   });
   other.close();
 });
@@ -46,7 +46,7 @@ test('may-stop does not wait if waiting cannot help', async () => {
 test.each([
   [['a', 'b'], 'may-stop takes one admin port, not a b'],
   [['zk1'], 'may-stop takes a whole number, not "zk1"'],
-  [['zk1:70000'], 'zk1:70000 is no address: give HOST:PORT, like 127.0.0.1:8080'],
+  [['zk1:70000'], 'zk1:70000 is not an address: give HOST:PORT, like 127.0.0.1:8080'],
   [['--wait', 'long'], '--wait takes a whole number, not "long"'],
 ])('rejects %j', async (args, message) => {
   expect(await run('may-stop', ...args)).toEqual({ code: 2, text: `quorate: ${message}\n` });

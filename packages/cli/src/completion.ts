@@ -1,9 +1,9 @@
 /** `quorate completion`: builds bash and zsh completion from the option tables of the commands. */
 import { UsageError } from './io.js';
 
-export const COMPLETION_HELP = `quorate completion bash|zsh: prints what completes commands and options in a shell
+export const COMPLETION_HELP = `quorate completion bash|zsh: prints a shell completion script
 
-For bash, put this line into ~/.bashrc; for zsh, the same with zsh, after compinit, into ~/.zshrc:
+Add this line to ~/.bashrc. For zsh, write zsh instead, and add it to ~/.zshrc after compinit.
 
   source <(quorate completion bash)
 `;

@@ -8,13 +8,13 @@ import { bytesText, ProgressLine } from './progress.js';
 
 export const DOCTOR_HELP = `quorate doctor DIR [options]: says what is in a data directory, and what is wrong with it
 
-DIR is the store of a server of quorate, or the dataDir of one of Apache ZooKeeper. The server is stopped. Nothing changes.
+DIR is a Quorate store or an Apache ZooKeeper dataDir. Stop its server first. DIR is not modified.
 
-  --logs DIR           the dataLogDir of Apache ZooKeeper, where it is another
-  --progress           say how far it is, also where stderr is no terminal
-  --json               say it in JSON
+  --logs DIR           Apache ZooKeeper's dataLogDir, if it is separate
+  --progress           show progress even if stderr is not a terminal
+  --json               print the report as JSON
 
-It ends with 0 when the directory is sound, 1 when it is damaged, and 2 when it cannot be looked at.
+Exit code: 0 if the directory is sound, 1 if it is damaged, 2 if it cannot be examined.
 `;
 
 export const doctorOptions = { logs: { type: 'string' }, progress: { type: 'boolean' }, json: { type: 'boolean' } } as const;
@@ -50,7 +50,7 @@ function text(directory: string, { kind, verdict, findings, files, state }: Exam
     const { snapshotZxid, ensembleId } = state;
     if (verdict === 'DAMAGED') lines.push('  as far as it can be read:');
     if (kind === 'quorate')
-      lines.push(`  ensemble   ${ensembleId ?? 'none: its server has no vote until a leader has given it everything'}`);
+      lines.push(`  ensemble   ${ensembleId ?? 'none: its server cannot vote until it has synchronized with a leader'}`);
     if (state.voters !== undefined) lines.push(`  voters     ${state.voters.join(', ')}`);
     lines.push(`  epochs     accepted ${state.acceptedEpoch}, current ${state.currentEpoch}`);
     lines.push(`  snapshot   ${snapshotZxid === undefined ? 'none' : formatZxid(snapshotZxid)}`);
@@ -98,9 +98,9 @@ function startOf(directory: string, voters: readonly number[] | undefined): stri
 /** Returns the advice for a txn that crashes the server at every start. */
 function txnAdvice(zxid: Zxid, directory: string): string {
   return [
-    `A server ends at txn ${formatZxid(zxid)} at every start. Keep a copy of ${directory}.`,
-    'If the other servers of its ensemble serve, start this one with an empty directory: they give it everything.',
-    'If they all end at this txn, start them with a newer version; if none helps, go back to a backup that is older than the txn.',
+    `The server stops at txn ${formatZxid(zxid)} at every start. Keep a copy of ${directory}.`,
+    'If the other servers of its ensemble serve, start this one with an empty directory: it will copy their data.',
+    'If they all stop at this txn, start them with a newer version; if none helps, go back to a backup that is older than the txn.',
   ].join('\n');
 }
 
@@ -109,14 +109,14 @@ function storeAdvice(verdict: Verdict, directory: string, start: string): string
     case 'OK':
       return `Nothing is wrong: ${start}`;
     case 'CUT_TAIL':
-      return `Nothing is lost, because nobody was told that it was safe. The next start cuts it off: ${start}`;
+      return `Nothing is lost, because the unfinished write was never acknowledged. The next start removes it: ${start}`;
     case 'SPARED':
-      return `Nothing is lost, because something else tells the same. Look after the disk. The server goes on: ${start}`;
+      return `Nothing is lost, because other files hold the same data. Check the disk. The server can start: ${start}`;
     case 'DAMAGED':
       return [
-        `Keep a copy of ${directory}, and look after the disk.`,
-        `Start it: ${start}. It has no vote until the other servers, also damaged ones, have given it what it has lost, or a leader everything.`,
-        'Where all servers are started and none serves, nobody has all of it: put back a copy of the directory that is sound.',
+        `Keep a copy of ${directory}, and check the disk.`,
+        `Start it: ${start}. It cannot vote until it has recovered the lost data from a leader or from other servers, even damaged ones.`,
+        'If all servers run and none serves, none has the lost data: restore an intact copy of the directory.',
       ].join('\n');
   }
 }
@@ -127,13 +127,13 @@ function apacheAdvice(verdict: Verdict, directory: string): string {
     case 'OK':
       return `All of it can be imported: ${command}`;
     case 'CUT_TAIL':
-      return `What was not written to its end is left out, as Apache does: ${command}`;
+      return `The unfinished last write is skipped, as Apache would skip it: ${command}`;
     case 'SPARED':
       return `Nothing is lost, because the logs reach back to the snapshot before: ${command}`;
     case 'DAMAGED':
       return [
         'It cannot be imported. Take the directory of another server of the ensemble that has the highest last txn.',
-        'Where the digest alone is another and you know why: quorate import --ignore-digest',
+        'If only the digest differs and you know why: quorate import --ignore-digest',
       ].join('\n');
   }
 }

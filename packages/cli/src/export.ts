@@ -8,14 +8,14 @@ import { ProgressLine } from './progress.js';
 
 export const EXPORT_HELP = `quorate export --data DIR APACHE-DIR [options]: writes a data directory for Apache ZooKeeper
 
-DIR is the store of a server that is stopped; it stays as it is. APACHE-DIR is empty or not there yet; it is what dataDir names in
-zoo.cfg, and an ensemble of Apache needs its myid in it.
+DIR is the store of a stopped server, and is not modified. APACHE-DIR must be empty or absent.
+Use it as dataDir in zoo.cfg. For an ensemble, add a myid file to it.
 
   --data DIR           the store
-  --progress           say how far it is, also where stderr is no terminal
-  --json               say in JSON what was exported
+  --progress           show progress even if stderr is not a terminal
+  --json               print the summary as JSON
 
-It ends with 0 when it is done, 1 when it cannot be done, and 2 when the options are wrong.
+Exit code: 0 on success, 1 on failure, 2 for invalid options.
 `;
 
 export const exportOptions = { data: { type: 'string' }, progress: { type: 'boolean' }, json: { type: 'boolean' } } as const;
@@ -25,7 +25,7 @@ export async function exportDirectory(args: readonly string[], io: Io): Promise<
   const { values, positionals } = parseArgs({ args: [...args], options: exportOptions, allowPositionals: true });
   const [directory, ...more] = positionals;
   const { data: dataDir } = values;
-  if (dataDir === undefined) throw new UsageError('what shall be exported? Give --data DIR, the store of a server that is stopped');
+  if (dataDir === undefined) throw new UsageError('nothing to export: give --data DIR, the store of a server that is stopped');
   if (directory === undefined || more.length > 0)
     throw new UsageError('export takes one directory to write, which is empty or not there yet');
   checkDirectory(dataDir, 'give the store of a server that is stopped by --data DIR');

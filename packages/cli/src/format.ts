@@ -4,14 +4,16 @@ import { ensureFormatted, formatStore } from '@quorate/node';
 import { checkDataDirectory } from './given-directory.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
-export const FORMAT_HELP = `quorate format --data DIR --name NAME [--restore FILE]: prepares an empty directory, which exists, for a new ensemble
+export const FORMAT_HELP = `quorate format --data DIR --name NAME [--restore FILE]: prepares an existing, empty directory for a new ensemble
 
-It gives the ensemble a name, and with --restore something to begin with. Neither is needed: a new ensemble begins by itself when all of
-its voters are reached and none of them has ever been part of one. So preparing a new disk does no harm to an ensemble that exists: its
-server is given everything by the others. A store that has this name already stays as it is, so a script may format at each start.
+Formatting names the ensemble. It is optional: a new ensemble starts by itself once all voters are
+reachable and none has ever belonged to an ensemble. Formatting a member's replacement disk is
+harmless, because the server copies the data of the others. A store that already has this name is
+left unchanged, so a script may format at every start.
 
-With --restore the ensemble begins with what a backup holds: GET /commands/snapshot of an admin port of a server with
---admin-unrestricted. Give the file to one voter at least, and end the servers and the clients of the ensemble that was backed up first.
+With --restore the ensemble starts from a backup (GET /commands/snapshot on an admin port with
+--admin-unrestricted). First stop the servers and clients of the old ensemble. Then restore the file
+on at least one voter.
 `;
 
 export const formatOptions = { data: { type: 'string' }, name: { type: 'string' }, restore: { type: 'string' } } as const;

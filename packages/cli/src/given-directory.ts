@@ -9,7 +9,7 @@ import { UsageError } from './io.js';
 export function checkDirectory(directory: string, advice: string): string {
   const kind = orUsageError(() => statSync(directory, { throwIfNoEntry: false }), directory);
   if (kind === undefined) throw new UsageError(`there is no directory ${directory}: ${advice}`);
-  if (!kind.isDirectory()) throw new UsageError(`${directory} is no directory: ${advice}`);
+  if (!kind.isDirectory()) throw new UsageError(`${directory} is not a directory: ${advice}`);
   return directory;
 }
 

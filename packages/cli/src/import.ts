@@ -8,17 +8,17 @@ import { ProgressLine } from './progress.js';
 
 export const IMPORT_HELP = `quorate import APACHE-DIR --data DIR --name NAME [options]: takes over a data directory of Apache ZooKeeper
 
-APACHE-DIR is the dataDir of a server that is stopped, or a copy of it; nothing in it changes. DIR exists and is empty, and becomes
-the store of a voter of the new ensemble NAME.
+APACHE-DIR is the dataDir of a stopped server, or a copy, and is not modified. DIR must exist and be
+empty. It becomes the store of a voter of the new ensemble NAME.
 
   --data DIR           where the store is written
   --name NAME          the name of the ensemble, the same for all its servers
-  --logs DIR           the dataLogDir, if it is another; APACHE-DIR again, if it has no log and none is missing
-  --ignore-digest      take a tree whose digest is not what Apache said
-  --progress           say how far it is, also where stderr is no terminal
-  --json               say in JSON what was imported
+  --logs DIR           the dataLogDir, if it is separate; repeat APACHE-DIR if there really is no log
+  --ignore-digest      accept a tree whose digest differs from Apache's
+  --progress           show progress even if stderr is not a terminal
+  --json               print the summary as JSON
 
-It ends with 0 when the store can be used, 1 when it cannot, and 2 when the options are wrong.
+Exit code: 0 on success, 1 on failure, 2 for invalid options.
 `;
 
 export const importOptions = {
@@ -36,7 +36,7 @@ export async function importDirectory(args: readonly string[], io: Io): Promise<
   const [directory, ...more] = positionals;
   const { data: dataDir, name: ensembleId, logs: logDirectory, 'ignore-digest': ignoreDigest } = values;
   if (directory === undefined || more.length > 0) throw new UsageError('import takes one directory of Apache ZooKeeper');
-  if (dataDir === undefined) throw new UsageError('where shall the store be? Give --data DIR, which exists and is empty');
+  if (dataDir === undefined) throw new UsageError('no target directory: give --data DIR, which exists and is empty');
   if (ensembleId === undefined)
     throw new UsageError('import takes --name NAME: the name of the new ensemble, the same for all its servers');
   checkDataDirectory(dataDir);
@@ -45,9 +45,9 @@ export async function importDirectory(args: readonly string[], io: Io): Promise<
     () => line.end(),
   );
   const { snapshot, spared, logs, digests, lastZxid, acceptedEpoch, currentEpoch, znodes, sessions } = imported;
-  for (const { message } of spared) io.stderr.write(`not needed, and cannot be read: ${message}\n`);
+  for (const { message } of spared) io.stderr.write(`skipped an unreadable file that is not needed: ${message}\n`);
   for (const { file, offset } of logs.filter(({ torn }) => torn))
-    io.stderr.write(`${file} at byte ${offset}: what follows was not written to its end, and is left out\n`);
+    io.stderr.write(`${file} at byte ${offset}: the last write is incomplete, and is left out\n`);
   if (values.json === true) {
     const files = { snapshot, logs: logs.map(({ file }) => file) };
     const numbers = { lastZxid: formatZxid(lastZxid), acceptedEpoch, currentEpoch, znodes, sessions, digests };

@@ -15,12 +15,12 @@ const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
   quorate serve [zoo.cfg] [options]    run a server
   quorate format --data DIR --name NAME
                                        give a new ensemble a name, or a backup to begin with
-  quorate shell [options] [command]    speak with a server
+  quorate shell [options] [command]    run commands against a server
   quorate import APACHE-DIR …          take over a data directory of Apache ZooKeeper
   quorate export … APACHE-DIR          write one
   quorate doctor DIR                   say what is wrong with a data directory
   quorate may-stop [HOST:PORT]         say whether a server may be stopped now, or wait until it may
-  quorate completion bash|zsh          print what completes all of this in a shell
+  quorate completion bash|zsh          print a shell completion script
   quorate version
 
 quorate COMMAND --help says more.

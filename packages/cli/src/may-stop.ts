@@ -4,13 +4,13 @@ import { parseArgs } from 'node:util';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
-export const MAY_STOP_HELP = `quorate may-stop [HOST:PORT] [--wait SECONDS]: says whether a server may be stopped now, so that a quorum stays
+export const MAY_STOP_HELP = `quorate may-stop [HOST:PORT] [--wait SECONDS]: checks that a quorum remains if a server stops now
 
-HOST:PORT is the admin port of the server: 127.0.0.1:8080, unless another is given. A port alone is one of 127.0.0.1.
+HOST:PORT is the admin port of the server (default 127.0.0.1:8080). HOST: may be omitted.
 
-  --wait SECONDS       if it may not be stopped yet, ask again every second, for so long at most
+  --wait SECONDS       while the answer is "not yet", retry every second for up to SECONDS
 
-It ends with 0 if the server may be stopped, 1 if it may not or does not answer, and 2 if the options are wrong.
+Exit code: 0 if the server may be stopped, 1 if not or if it does not answer, 2 for invalid options.
 The answer is about one server: stop one at a time.
 `;
 
@@ -33,7 +33,7 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
   if (positionals.length > 1) throw new UsageError(`may-stop takes one admin port, not ${positionals.join(' ')}`);
   const { host = '127.0.0.1', port } = placeOf('may-stop', positionals[0] ?? '8080');
   const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-  if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is no address: give HOST:PORT, like 127.0.0.1:8080`);
+  if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is not an address: give HOST:PORT, like 127.0.0.1:8080`);
   const endMs = performance.now() + 1_000 * numberOf('--wait', values.wait ?? '0');
   for (let told = ''; ; ) {
     const { verdict, text } = await ask(address, io.stop);
@@ -57,7 +57,7 @@ async function ask(address: string, stop: AbortSignal): Promise<Answer> {
     if (response.status === 200) return { verdict: 'YES', text };
     if (response.status === 503) return { verdict: 'NOT_YET', text };
     if (response.status === 409) return { verdict: 'NEVER', text };
-    return { verdict: 'NEVER', text: `${address} is no admin port of quorate: it answers ${response.status}` };
+    return { verdict: 'NEVER', text: `${address} is not a Quorate admin port: it answers ${response.status}` };
   } catch (error) {
     // The server may be about to start, or too busy to answer.
     const { message, cause } = error as Error;

@@ -20,30 +20,31 @@ import { jsonLog } from './json-log.js';
 
 export const SERVE_HELP = `quorate serve [zoo.cfg] [options]: runs a ZooKeeper server until SIGINT or SIGTERM
 
-With zoo.cfg, and myid in its dataDir, the server is what they say; options go before them.
-A new ensemble needs no preparation: it begins when all of its voters are reached and all of their directories are empty.
+The server reads zoo.cfg, and myid in its dataDir. Options override the file. A new ensemble needs
+no preparation: it starts once all voters are reachable and all their directories are empty.
 
-  --data DIR           keep what must survive in DIR, which must exist
-  --create             begin a new server if DIR is empty; without it the server ends, because a directory that is not mounted is empty, too
-  --import             take over the data of Apache ZooKeeper in DIR, if that was not done before; its files stay as they are
-  --abandon-voters     go on without the other voters that DIR knows, when they are lost for ever: what only they have is lost,
-                       and they can come back with empty directories alone
+  --data DIR           store the data in DIR, which must exist
+  --create             start a new server if DIR is empty; off by default, because an unmounted
+                       directory also looks empty
+  --import             import the Apache ZooKeeper data in DIR, once; Apache's files are not modified
+  --abandon-voters     start without the other voters, if they are lost for good; writes that only
+                       they have are lost, and they can rejoin only with empty directories
   --memory             keep everything in memory: it is lost with the process
-  --host ADDRESS       address of the client port: 127.0.0.1, unless zoo.cfg says otherwise
-  --port N             client port: 2181; 0 for any free one
-  --sid N              the number of this server: 1
-  --tick-time MS       the unit of all times, in milliseconds: 2000
-  --words A,B          four-letter words that are answered: srvr; * for all
+  --host ADDRESS       address of the client port (default 127.0.0.1 without zoo.cfg)
+  --port N             client port (default 2181); 0 picks a free one
+  --sid N              the id of this server (default 1)
+  --tick-time MS       the unit of all timeouts, in milliseconds (default 2000)
+  --words A,B          four-letter words to answer besides srvr; * for all
   --admin-port N       open the admin port, on 127.0.0.1; HOST:N for another address
-  --admin-unrestricted  let whoever reaches it see everything, take backups and reset counters, too
+  --admin-unrestricted  let anyone on the admin port read all data, take backups and reset counters
   --metrics-port N     open a port for Prometheus, on 127.0.0.1; HOST:N for another address
   --websocket-port N   open a client port for WebSocket, on the address of the client port
-  --websocket-origins A,B  pages that may connect to it, like https://app.example: none; * for all
-  --insecure-peers     let servers speak without TLS over a network that other machines reach
+  --websocket-origins A,B  pages that may connect to it, like https://app.example (default none); * for all
+  --insecure-peers     allow peer ports without TLS on addresses other than loopback
   --audit              log who changes what
   --log                log to stderr, a line of JSON for each event
 
-It ends with 0 when it was reported to, 1 when it cannot go on, and 2 when the options or zoo.cfg are wrong.
+Exit code: 0 after a signal, 1 on failure, 2 if the options or zoo.cfg are invalid.
 `;
 
 export const serveOptions = {
@@ -198,7 +199,7 @@ function storeOf(
   if (memory === true) return { memory, dataDir: undefined };
   const dataDir = data ?? configured;
   if (dataDir === undefined || dataDir === '')
-    throw new UsageError('where shall the data be kept? Give --data DIR; or --memory, to lose everything with the process');
+    throw new UsageError('where should the data be stored? Give --data DIR; or --memory, to lose everything with the process');
   return { dataDir: checkDataDirectory(dataDir) };
 }
 

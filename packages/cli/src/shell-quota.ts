@@ -30,7 +30,7 @@ export async function setQuota({ client, values, args: [path = ''] }: Call): Pro
     const value = values[option];
     return typeof value === 'string' ? [[name, limitOf(short, value)] as const] : [];
   });
-  if (wanted.length === 0) throw new UsageError('setquota takes a limit at least: -n or -N for znodes, -b or -B for bytes');
+  if (wanted.length === 0) throw new UsageError('setquota needs at least one limit: -n or -N for znodes, -b or -B for bytes');
   checkPath(path);
   if ((await client.exists(path)) === undefined) throw new UsageError(`${path} does not exist: a quota is for a znode and all below it`);
   const before = await limitsAt(client, path);
@@ -81,7 +81,7 @@ async function limitsAt(client: Client, path: string) {
   const found = await ifThere(client.getData(limitsPathOf(path)));
   if (found === undefined) return undefined;
   const numbers = parseQuota(found.data);
-  if (numbers === undefined) throw new UsageError(`${limitsPathOf(path)} says nothing that can be read as a quota`);
+  if (numbers === undefined) throw new UsageError(`${limitsPathOf(path)} does not hold a valid quota`);
   return { numbers, version: found.stat.version };
 }
 

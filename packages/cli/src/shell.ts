@@ -10,20 +10,20 @@ import { complete } from './shell-completion.js';
 import { errorText, eventText } from './shell-text.js';
 import { wordsOf } from './shell-words.js';
 
-export const SHELL_HELP = `quorate shell [options] [command]: speaks with a ZooKeeper server
+export const SHELL_HELP = `quorate shell [options] [command]: runs commands against a ZooKeeper server
 
-Without a command it reads commands, a line each, from a terminal or from its input.
+Without a command it reads one command per line from the terminal or standard input.
 
-  -server HOST:PORT,…   where to connect: 127.0.0.1:2181
-  -timeout MS           the session timeout to ask for: 30000
-  -r                    put up with a server that can only read
+  -server HOST:PORT,…   the servers (default 127.0.0.1:2181)
+  -timeout MS           the requested session timeout (default 30000)
+  -r                    accept a read-only server
   --json                show each answer as a line of JSON
 
-Commands, beside help, history and quit:
+Commands, besides help, history and quit:
 
 ${[...commands.values()].map(({ usage }) => `  ${usage}\n`).join('')}
-It ends with 0 if that was done, 1 if it was not, and 2 if it makes no sense. If commands come from a file or another program,
-all of them are tried, and it ends as the first one that failed; at a terminal it ends with 0.
+Exit code: 0 on success, 1 if the command failed, 2 if it is invalid. A script runs to its end and
+exits with the code of its first failed command. A terminal session exits with 0.
 `;
 
 export const shellOptions = {

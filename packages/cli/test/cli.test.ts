@@ -62,10 +62,10 @@ describe('quorate', () => {
   test.each<[readonly string[], number, string]>([
     [[], 2, 'quorate serve'],
     [['nosuch'], 2, 'quorate: there is no command "nosuch": quorate help lists them'],
-    [['serve'], 2, 'quorate: where shall the data be kept? Give --data DIR; or --memory, to lose everything with the process'],
+    [['serve'], 2, 'quorate: where should the data be stored? Give --data DIR; or --memory, to lose everything with the process'],
     [['serve', '--data', '/no/such'], 2, 'quorate: there is no directory /no/such: make one, or give another by --data DIR'],
-    [['serve', '--data', ''], 2, 'quorate: where shall the data be kept?'],
-    [['serve', '--data', '/dev/null'], 2, 'quorate: /dev/null is no directory: make one, or give another by --data DIR'],
+    [['serve', '--data', ''], 2, 'quorate: where should the data be stored?'],
+    [['serve', '--data', '/dev/null'], 2, 'quorate: /dev/null is not a directory: make one, or give another by --data DIR'],
     [['serve', '--data', `/${'x'.repeat(300)}`], 2, 'cannot be used (ENAMETOOLONG: name too long, '],
     [
       ['format', '--data', '/no/such', '--name', 'x'],
@@ -163,7 +163,7 @@ describe('quorate serve', () => {
     const { code, out, err } = await run(['serve', '--memory', '--port', '0', file], { until: /serving/ });
     expect([code, err]).toEqual([
       0,
-      `${file}: autopurge.purgeInterval changes nothing: the server itself removes what it does not need any more\n`,
+      `${file}: autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically\n`,
     ]);
     expect(out).toMatch(/clients 127\.0\.0\.1:(?!2181)\d+\n/);
   });
@@ -405,7 +405,7 @@ Output stat for /a count=2,bytes=2
 quota for /a does not exist.
 /a has a child /a/b which has a quota
 -n takes a whole number of 1 or more, not "0"
-setquota takes a limit at least: -n or -N for znodes, -b or -B for bytes
+setquota needs at least one limit: -n or -N for znodes, -b or -B for bytes
 cannot set a quota under the path: /zookeeper/quota
 /none does not exist: a quota is for a znode and all below it
 `);

@@ -32,13 +32,13 @@ async function run(args: readonly string[]): Promise<{ readonly code: number; re
 
 test.each<[readonly string[], string]>([
   [['import'], 'quorate: import takes one directory of Apache ZooKeeper'],
-  [['import', APACHE], 'quorate: where shall the store be? Give --data DIR, which exists and is empty'],
+  [['import', APACHE], 'quorate: no target directory: give --data DIR, which exists and is empty'],
   [['import', APACHE, '--data', root], 'quorate: import takes --name NAME: the name of the new ensemble, the same for all its servers'],
-  [['export'], 'quorate: what shall be exported? Give --data DIR'],
+  [['export'], 'quorate: nothing to export: give --data DIR'],
   [['export', '--data', root], 'quorate: export takes one directory to write'],
   [['doctor'], 'quorate: doctor takes one data directory'],
   [['doctor', join(root, 'nowhere')], `quorate: there is no directory ${join(root, 'nowhere')}: give a data directory`],
-  [['doctor', import.meta.dirname], `quorate: ${import.meta.dirname} is no data directory`],
+  [['doctor', import.meta.dirname], `quorate: ${import.meta.dirname} is not a data directory`],
 ])('%j is a usage error', async (args, message) => {
   const ran = await run(args);
   expect([ran.code, ran.out]).toEqual([2, '']);
@@ -87,11 +87,11 @@ test('the doctor names the file, the byte, and what to do', async () => {
   writeFileSync(log, bytes);
   const { code, out } = await run(['doctor', directory]);
   expect(code).toBe(1);
-  expect(out).toContain(`verdict: DAMAGED\n  DAMAGED: ${log} at byte 16: the checksum of a record is another\nIt cannot be imported.`);
+  expect(out).toContain(`verdict: DAMAGED\n  DAMAGED: ${log} at byte 16: a record has a bad checksum\nIt cannot be imported.`);
   expect(await run(['import', directory, '--data', empty(), '--name', 'test'])).toEqual({
     code: 1,
     out: '',
-    err: `quorate: ${log} at byte 16: the checksum of a record is another\n`,
+    err: `quorate: ${log} at byte 16: a record has a bad checksum\n`,
   });
 });
 

@@ -23,10 +23,10 @@ export class CertificateError extends Error {
 }
 
 const REASONS: Readonly<Record<CertificateErrorCode, string>> = {
-  UNKNOWN_AUTHORITY: 'nobody whom tls.ca names has signed the certificate of this server',
+  UNKNOWN_AUTHORITY: 'no authority in tls.ca has signed the certificate of this server',
   WRONG_HOST: 'the certificate of this server does not name its host',
   EXPIRED: 'the certificate of this server has expired',
-  REFUSED: 'this server wants a certificate by tls.cert that it trusts',
+  REFUSED: 'this server requires a trusted client certificate in tls.cert',
 };
 
 /** Our code for each error code of OpenSSL and Node. */

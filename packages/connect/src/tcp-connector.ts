@@ -124,7 +124,7 @@ function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls }: 
     throw new TypeError(`responseBytesMax must be a whole number from 1 to ${FRAME_BYTES_LIMIT}, not ${String(responseBytesMax)}`);
   const isService = typeof text === 'string' && text.startsWith(DNS_SRV);
   const { servers: hosts, chroot } = parseConnectString(isService ? text.slice(DNS_SRV.length) : text);
-  if (isService && hosts.length > 1) throw new TypeError(`${JSON.stringify(text)}: a service stands for all servers, so name one alone`);
+  if (isService && hosts.length > 1) throw new TypeError(`${JSON.stringify(text)}: a service stands for all servers, so name only one`);
   const contextOf = tls === undefined ? undefined : secureContexts(tls);
   return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, contextOf };
 }

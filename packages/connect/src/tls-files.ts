@@ -114,5 +114,5 @@ export function withCurrentTls<S extends Server>(server: S, tls: RenewableTls, c
 }
 
 function warn(reason: string): void {
-  process.emitWarning(`a changed key or certificate cannot be used, and the one before stays in use: ${reason}`);
+  process.emitWarning(`a changed key or certificate cannot be used, so the previous one stays in use: ${reason}`);
 }

@@ -105,5 +105,5 @@ export class OpenedEnsemble implements AsyncDisposable {
 }
 
 function closedError(): EnsembleError {
-  return new EnsembleError('CLOSED', 'the place was closed: open another one by openEnsemble');
+  return new EnsembleError('CLOSED', 'the ensemble was closed: open another one by openEnsemble');
 }

@@ -263,7 +263,7 @@ export class RunningServer {
       return status.state === 'LOOKING' || (status.epoch > epoch && status.serving);
     };
     await this.#waitUntil(isOver, timeout.signal).catch(() => {});
-    if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'nobody has taken the leadership over');
+    if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
     timer.cancel();
   }
 
@@ -345,7 +345,7 @@ export class RunningServer {
     const { dataDir = 'the store' } = this.#config;
     this.#onFailure(
       new Error(
-        `${dataDir} cannot be served alone: it is empty, as one that is not mounted, or damaged; quorate doctor ${dataDir} says more. ` +
+        `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ` +
           'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create',
       ),
     );

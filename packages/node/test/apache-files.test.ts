@@ -497,7 +497,7 @@ describe('an examination', () => {
   });
 
   test('needs a data directory that is not in use', async () => {
-    await expect(examineDataDirectory({ directory: empty() })).rejects.toThrow('is no data directory');
+    await expect(examineDataDirectory({ directory: empty() })).rejects.toThrow('is not a data directory');
     await expect(examineDataDirectory({ directory: join(root, 'nowhere') })).rejects.toMatchObject({ code: 'ENOENT' });
     const directory = await imported();
     const disk = FileDisk.open(directory);

@@ -134,12 +134,10 @@ describe('a backup', () => {
     nonsense.writeInt32BE(0x7fff_ffff, 16);
     nonsense.writeUInt32BE(crc32(nonsense, 0, nonsense.length - 4), nonsense.length - 4);
     expect(() => readBackup(nonsense)).toThrow(
-      new TypeError(
-        'the backup is none that a server has written, though its checksum fits: a piece cannot have 2147483647 bytes at byte 20',
-      ),
+      new TypeError('the backup is malformed, although its checksum matches: a piece cannot have 2147483647 bytes at byte 20'),
     );
     const dataDir = await directory();
-    await expect(formatStore(dataDir, 'shop', bytes.subarray(1))).rejects.toThrow('no backup');
+    await expect(formatStore(dataDir, 'shop', bytes.subarray(1))).rejects.toThrow('not a backup');
     await formatStore(dataDir, 'shop', bytes);
     await expect(formatStore(dataDir, 'shop', bytes)).rejects.toThrow('has been in use');
   });

@@ -99,9 +99,9 @@ describe('a port for TLS', () => {
   });
 
   test('closes plain and silent connections', async () => {
-    const listener = await served();
+    const listener = await served({}, 20);
     expect(await ask(listener.address, 'ruok')).not.toContain('imok');
-    expect(await ask((await served({}, 20)).address, '')).toBe('');
+    expect(await ask(listener.address, '')).toBe('');
   });
 
   test('answers words', async () => {
@@ -133,7 +133,7 @@ describe('a client', () => {
     await expect(connect(listener.address, { tls: { ca: stranger.cert } })).rejects.toMatchObject({
       name: 'CertificateError',
       code: 'UNKNOWN_AUTHORITY',
-      message: expect.stringContaining(`${listener.address}: nobody whom tls.ca names has signed the certificate of this server`),
+      message: expect.stringContaining(`${listener.address}: no authority in tls.ca has signed the certificate of this server`),
     });
     await expect(connect(elsewhere.address, { tls: { ca: ca.cert } })).rejects.toThrow(
       'the certificate of this server does not name its host',
@@ -147,7 +147,7 @@ describe('a client', () => {
 
   test('gives up on a server that wants a certificate, if it has none', async () => {
     const listener = await served();
-    await expect(connect(listener.address, { tls: { ca: ca.cert } })).rejects.toThrow('this server wants a certificate by tls.cert');
+    await expect(connect(listener.address, { tls: { ca: ca.cert } })).rejects.toThrow('this server requires a trusted client certificate');
   });
 });
 
@@ -169,7 +169,7 @@ test('certificates are read again when their files change, at both ends', async 
   const listener = await served(tlsFiles(files));
   const own = tlsFiles(write('client', alice));
   const tls = { ...own, ca: ca.cert };
-  await expect(connect(listener.address, { tls })).rejects.toThrow('nobody whom tls.ca names has signed');
+  await expect(connect(listener.address, { tls })).rejects.toThrow('no authority in tls.ca has signed');
   write('server', server);
   expect(await idsOf(listener, tls)).toContain('x509:CN=alice,O=Example,C=DE');
   write('client', ca.sign('/CN=bob'));
@@ -228,7 +228,7 @@ test.each([
 test.each<[object, string]>([
   [{ key: 'x' }, 'tls.key must be a key as PEM'],
   [{ cert: 'x' }, 'tls.cert must be a certificate as PEM'],
-  [{ ca: undefined }, "tls.ca must be the certificates of those who sign for clients, as PEM; or say clientCertificates: 'NONE'"],
+  [{ ca: undefined }, "tls.ca must be the authorities that sign client certificates, as PEM; or set clientCertificates: 'NONE'"],
   [{ clientCertificates: 'MAYBE' }, 'tls.clientCertificates must be REQUIRED, OPTIONAL or NONE'],
 ])('%j is rejected', async (tls, message) => {
   await expect(served(tls as ClientTls)).rejects.toThrow(message);

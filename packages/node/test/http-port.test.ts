@@ -20,8 +20,8 @@ test.each([
   ['GET //', 'HTTP/1.1 200 OK', 'GET //'],
   ['GET //ready', 'HTTP/1.1 200 OK', 'GET //ready'],
   ['GET http://proxy.example/ready', 'HTTP/1.1 200 OK', 'GET /ready'],
-  ['GET http://[', 'HTTP/1.1 400 Bad Request', 'this is no path'],
-  ['OPTIONS *', 'HTTP/1.1 400 Bad Request', 'this is no path'],
+  ['GET http://[', 'HTTP/1.1 400 Bad Request', 'invalid path'],
+  ['OPTIONS *', 'HTTP/1.1 400 Bad Request', 'invalid path'],
 ])('%s', async (request, status, body) => {
   expect(await answerTo(request, echo)).toEqual([status, body]);
 });
@@ -30,7 +30,7 @@ test.each<[string, Answerer]>([
   ['throws', () => expect.unreachable()],
   ['rejects', () => Promise.reject(new Error('x'))],
 ])('a handler that %s yields status 500', async (_, answer) => {
-  expect(await answerTo('GET /', answer)).toEqual(['HTTP/1.1 500 Internal Server Error', 'this answer could not be made']);
+  expect(await answerTo('GET /', answer)).toEqual(['HTTP/1.1 500 Internal Server Error', 'internal error']);
 });
 
 test('an answer that cannot be sent ends the connection, and not the process', async () => {

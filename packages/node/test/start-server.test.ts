@@ -139,7 +139,7 @@ describe('a server with a directory', () => {
   test('refuses an empty directory by default', async () => {
     const dataDir = folder();
     const server = await started({ memory: undefined, dataDir });
-    expect((await server.ended)?.message).toContain('cannot be served alone: it is empty, as one that is not mounted');
+    expect((await server.ended)?.message).toContain('cannot be served alone: it is empty (is it mounted?)');
   });
 
   test('forms an ensemble of three over TCP', async () => {
@@ -213,7 +213,7 @@ describe('servers of an ensemble', () => {
 
 describe('options', () => {
   test.each<[unknown, string]>([
-    [{}, 'dataDir must be given, a directory for what must survive; or memory: true, to lose everything with the process'],
+    [{}, 'dataDir must be given, a directory for durable data; or memory: true, to lose everything with the process'],
     [{ memory: true, dataDir: '/x' }, 'dataDir, memory and storage exclude each other: a server has one store'],
     [{ memory: true, sid: 255 }, 'sid must be a whole number from 1 to 254, not 255'],
     [{ memory: true, tickTimeMs: 0 }, 'tickTimeMs must be a whole number from 1 to 60000, not 0'],

@@ -30,24 +30,24 @@ function told(file: string): readonly string[] {
 }
 
 const ADMIN = 'the admin port is closed unless admin.enableServer=true';
-const PURGE = 'autopurge.snapRetainCount, autopurge.purgeInterval change nothing: the server itself removes what it does not need any more';
+const PURGE = 'autopurge.snapRetainCount, autopurge.purgeInterval change nothing: the server removes old logs and snapshots automatically';
 const LOG_DIR = 'dataLogDir changes nothing: log and snapshots are in dataDir, so put that on the fast disk';
 const PRE_ALLOC = 'preAllocSize changes nothing: logs and snapshots have a format of their own';
 const RECONFIG = 'reconfigEnabled changes nothing: the ensemble cannot be changed while it runs';
 const JVM = 'metricsProvider.exportJvmInfo changes nothing: there is no JVM';
-const SASL = 'there is no SASL: let clients prove who they are by a digest or, with secureClientPort, by a certificate';
+const SASL = 'there is no SASL: authenticate clients with a digest, or with a certificate on secureClientPort';
 
 test.each<[string, readonly string[]]>([
   ['debian', ['accepted', ADMIN]],
   ['docker', ['accepted', LOG_DIR, PURGE]],
-  ['docker-three', ['accepted', 'tickTime in line 3 changes nothing: line 15 says it again', LOG_DIR, PURGE]],
+  ['docker-three', ['accepted', 'tickTime in line 3 changes nothing: line 15 overrides it', LOG_DIR, PURGE]],
   ['bitnami', ['accepted', PURGE, PRE_ALLOC, JVM]],
   [
     'bitnami-with-passwords',
     [
       `bitnami-with-passwords.cfg:5: ${SASL}`,
       `bitnami-with-passwords.cfg:6: ${SASL}`,
-      'bitnami-with-passwords.cfg:7: there is no SASL: let servers prove who they are by sslQuorum=true',
+      'bitnami-with-passwords.cfg:7: there is no SASL: authenticate servers with sslQuorum=true',
     ],
   ],
   ['confluent', ['accepted', LOG_DIR, 'jute.maxbuffer changes nothing: a request may have 1,048,575 bytes, and an answer any length']],
@@ -58,14 +58,14 @@ test.each<[string, readonly string[]]>([
       'accepted',
       LOG_DIR,
       ADMIN,
-      'autopurge.snapRetainCount changes nothing: the server itself removes what it does not need any more',
+      'autopurge.snapRetainCount changes nothing: the server removes old logs and snapshots automatically',
       'autopurge.purgeInteval changes nothing: ZooKeeper calls it autopurge.purgeInterval, and that changes nothing here',
     ],
   ],
-  ['clickhouse', ['accepted', LOG_DIR, 'initLimit is 10000 here, the longest there is', ADMIN, PURGE, PRE_ALLOC]],
+  ['clickhouse', ['accepted', LOG_DIR, 'initLimit is 10000 here, which is the maximum', ADMIN, PURGE, PRE_ALLOC]],
   ['hbase', ['accepted', ADMIN]],
   ['hbase-three', ['hbase-three.cfg:7: a server has a number from 1 to 254, here and in its myid, not 0']],
-  ['strimzi', ['accepted', 'autopurge.purgeInterval changes nothing: the server itself removes what it does not need any more', RECONFIG]],
+  ['strimzi', ['accepted', 'autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically', RECONFIG]],
   [
     'pravega',
     [

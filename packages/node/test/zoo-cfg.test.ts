@@ -172,7 +172,7 @@ describe('a standalone server', () => {
       requestThrottle: { requestsMax: 1000 },
     });
     expect(notes).toEqual([
-      'autopurge.purgeInterval changes nothing: the server itself removes what it does not need any more',
+      'autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically',
       'metricsProvider.exportJvmInfo changes nothing: there is no JVM',
     ]);
   });
@@ -220,8 +220,8 @@ describe('an ensemble', () => {
 
   test.each<[string, Readonly<Record<string, string>>, string]>([
     ['no myid', {}, '/d/myid: is missing'],
-    ['a myid that is no number', { '/d/myid': 'one' }, '/d/myid: holds the number of this server and nothing else, not "one"'],
-    ['a myid that no line has', { '/d/myid': '9' }, 'zoo.cfg: server.9 is missing: myid says that it is this one'],
+    ['a myid that is no number', { '/d/myid': 'one' }, '/d/myid: must hold only the number of this server, not "one"'],
+    ['a myid that no line has', { '/d/myid': '9' }, 'zoo.cfg: server.9 is missing: myid names it as this server'],
   ])('%s is refused', (_name, files, message) => {
     expect(() => read({ 'zoo.cfg': `dataDir=/d\nclientPort=1\n${SERVERS}`, ...files })).toThrow(message);
   });
@@ -255,20 +255,20 @@ describe('errors name the line and what to do', () => {
     ['dataDir=C:\\zk\\data\nclientPort=1', 'zoo.cfg:1: a backslash is an escape character, so dataDir reads as "C:zkdata"'],
     ['dataDir=/d\nclientPort=1\nadmin.serverAddress=', 'zoo.cfg:3: admin.serverAddress is empty'],
     ['dataDir=/d\nclientPort=1\nsslQuorum=yes', 'zoo.cfg:3: sslQuorum must be true or false, not "yes"'],
-    ['dataDir=/d\nclientPort=1\nSERVER.23=a:1:2', 'zoo.cfg:3: SERVER.23 is no key of ZooKeeper: it is called server.23'],
+    ['dataDir=/d\nclientPort=1\nSERVER.23=a:1:2', 'zoo.cfg:3: SERVER.23 is not a ZooKeeper key: it is called server.23'],
     ['dataDir=/d\nclientPort=99999', 'zoo.cfg:2: clientPort must be a whole number from 1 to 65535, not "99999"'],
     ['dataDir=/d\nclientPort=1\n\ntickTime=2s', 'zoo.cfg:4: tickTime must be a whole number from 1 to 60000, not "2s"'],
     ['dataDir=/d\nclientPort=1\nreadonlymode.enabled=yes', 'zoo.cfg:3: readonlymode.enabled must be true or false, not "yes"'],
-    ['dataDir=/d\nclientPort=1\nclientport=2', 'zoo.cfg:3: clientport is no key of ZooKeeper: it is called clientPort'],
+    ['dataDir=/d\nclientPort=1\nclientport=2', 'zoo.cfg:3: clientport is not a ZooKeeper key: it is called clientPort'],
     ['dataDir=/d\nserver.1=a:1', 'zoo.cfg:2: must be host:quorumPort:electionPort'],
-    ['dataDir=/d\nserver.1=a:1:2\nserver.1=b:1:2', 'zoo.cfg:3: server.1 stands in line 2 already'],
+    ['dataDir=/d\nserver.1=a:1:2\nserver.1=b:1:2', 'zoo.cfg:3: server.1 is already defined in line 2'],
     ['dataDir=/d\nserver.1=a:1:2:witness', 'zoo.cfg:2: the role of a server is participant or observer, not witness'],
     ['dataDir=/d\nserver.300=a:1:2', 'zoo.cfg:2: a server has a number from 1 to 254, here and in its myid, not 300'],
     ['dataDir=/d\nsecureClientPort=1', 'zoo.cfg:2: needs ssl.keyStore.location'],
     ['dataDir=/d\nsecureClientPort=1\nssl.keyStore.location=/k.jks', 'zoo.cfg:3: /k.jks cannot be used: no /k.jks'],
     ['dataDir=/d\nclientPort=1\nsslQuorum=true', 'zoo.cfg:3: needs ssl.quorum.keyStore.location and ssl.quorum.trustStore.location'],
     ['dataDir=/d\nclientPort=1\nmetricsProvider.className=x.Statsd', 'zoo.cfg:3: must be org.apache.zookeeper.metrics.prometheus'],
-    ['dataDir=/d\nclientPort=1\nauthProvider.1=x', 'zoo.cfg:3: no class of Java can be loaded: leave authProvider.1 out'],
+    ['dataDir=/d\nclientPort=1\nauthProvider.1=x', 'zoo.cfg:3: Java classes cannot be loaded: leave authProvider.1 out'],
   ])('%j', (text, message) => {
     expect(() => read(text)).toThrow(ZooCfgError);
     expect(() => read(text)).toThrow(message);
@@ -277,11 +277,11 @@ describe('errors name the line and what to do', () => {
   test('everything at once, in the order of the lines', () => {
     const text = 'datadir=/d\nclientPort=2181 # the usual one\ntickTime="2000"\nspeed=9';
     const refusals = [
-      'zoo.cfg:1: datadir is no key of ZooKeeper: it is called dataDir',
+      'zoo.cfg:1: datadir is not a ZooKeeper key: it is called dataDir',
       'zoo.cfg:2: a comment after a value is part of the value: put the comment on its own line',
       'zoo.cfg:3: the quotes around "2000" are part of the value: leave them out',
-      'zoo.cfg:4: speed is no key of ZooKeeper: remove it',
-      'zoo.cfg: dataDir is missing: the directory for what must survive',
+      'zoo.cfg:4: speed is not a ZooKeeper key: remove it',
+      'zoo.cfg: dataDir is missing: the directory for durable data',
     ];
     expect(() => read(text)).toThrow(refusals.join('\n'));
   });

@@ -48,7 +48,7 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   const { snapshot: stored, runs, mark } = image;
   // A store that was formatted and never served has an empty tree.
   if (stored === undefined && runs.length === 0 && mark === undefined)
-    throw new RangeError(`${dataDir} has nothing to export: it is no store, or an empty one`);
+    throw new RangeError(`${dataDir} has nothing to export: it is not a store, or it is empty`);
   const database = databaseOf(image);
   const { lastZxid, tree, sessions } = database;
   await mkdir(folder);

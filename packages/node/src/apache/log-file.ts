@@ -99,7 +99,7 @@ async function recordAt(log: LogBytes, file: string, offset: number): Promise<Ui
   if (record[RECORD_HEADER_BYTES + length] !== END_OF_RECORD) return undefined;
   const bytes = record.subarray(RECORD_HEADER_BYTES, RECORD_HEADER_BYTES + length);
   if (uint32(head, 0) !== 0 || uint32(head, 4) !== adler32(bytes))
-    throw new ApacheFileError('DAMAGED', { file, offset }, 'the checksum of a record is another');
+    throw new ApacheFileError('DAMAGED', { file, offset }, 'a record has a bad checksum');
   // Returning a view is safe, because every read allocates a new buffer.
   return bytes;
 }
@@ -109,7 +109,7 @@ function txnOf(bytes: Uint8Array, file: string, offset: number): DecodedTxn {
     return decodeApacheTxn(bytes);
   } catch (error) {
     if (!isProtocolError(error)) throw error;
-    throw new ApacheFileError('DAMAGED', { file, offset }, `a record is no txn: ${error.message}`);
+    throw new ApacheFileError('DAMAGED', { file, offset }, `a record is not a valid txn: ${error.message}`);
   }
 }
 
@@ -121,11 +121,7 @@ async function endAt(log: LogBytes, file: string, offset: number): Promise<LogEn
   // A record starts with four zeros, so the first non-zero byte may be inside a record.
   for (let at = Math.max(1, first - RECORD_HEADER_BYTES); at + RECORD_HEADER_BYTES + TXN_BYTES_MIN < rest.length; at++)
     if (isRecord(rest, at))
-      throw new ApacheFileError(
-        'DAMAGED',
-        { file, offset },
-        `a record cannot be read, and one that can stands behind it at byte ${offset + at}`,
-      );
+      throw new ApacheFileError('DAMAGED', { file, offset }, `an unreadable record is followed by a valid one at byte ${offset + at}`);
   return { offset, torn: true };
 }
 

@@ -49,7 +49,7 @@ export async function readSnapshotFile(file: string, zxid: Zxid, onBytes: (count
 export function readSnapshotBytes(bytes: Uint8Array, file: string, zxid: Zxid): ApacheSnapshot {
   const end = bytes.length - SEAL_BYTES;
   if (end < 0 || !isSeal(bytes.subarray(end), adler32(bytes.subarray(0, end))))
-    throw new ApacheFileError('DAMAGED', { file, offset: Math.max(0, end) }, 'the snapshot does not end with a seal for what it holds');
+    throw new ApacheFileError('DAMAGED', { file, offset: Math.max(0, end) }, 'the snapshot does not end with a valid checksum');
   const reader = JuteReader.sharing(bytes);
   try {
     const database = Database.readApache(reader, zxid);

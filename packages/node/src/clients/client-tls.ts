@@ -40,7 +40,7 @@ export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED' 
   if (!['REQUIRED', 'OPTIONAL', 'NONE'].includes(clientCertificates))
     throw new TypeError('tls.clientCertificates must be REQUIRED, OPTIONAL or NONE');
   if (clientCertificates !== 'NONE' && !isPem(ca))
-    throw new TypeError("tls.ca must be the certificates of those who sign for clients, as PEM; or say clientCertificates: 'NONE'");
+    throw new TypeError("tls.ca must be the authorities that sign client certificates, as PEM; or set clientCertificates: 'NONE'");
 }
 
 /**

@@ -127,7 +127,7 @@ export function checkServerConfig(config: ServerConfig): void {
 function checkStore({ dataDir, memory = false, storage }: ServerConfig): void {
   const given = [dataDir !== undefined, memory, storage !== undefined].filter(Boolean).length;
   if (given === 0)
-    throw new TypeError('dataDir must be given, a directory for what must survive; or memory: true, to lose everything with the process');
+    throw new TypeError('dataDir must be given, a directory for durable data; or memory: true, to lose everything with the process');
   if (given > 1) throw new TypeError('dataDir, memory and storage exclude each other: a server has one store');
 }
 
@@ -153,5 +153,5 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
     checkWholeOption(`servers: electionPort of server ${server.sid}`, server.electionPort, [1, 65_535]);
   }
   if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
-  if (servers.every(({ observer }) => observer === true)) throw new TypeError('servers: one at least must vote');
+  if (servers.every(({ observer }) => observer === true)) throw new TypeError('servers: at least one must vote');
 }

@@ -39,7 +39,7 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
   const sid = isAlone ? members[0]?.sid : dataDir === undefined ? undefined : readMyid(keys, dataDir);
   const own = members.find((member) => member.sid === sid);
   if (own === undefined) {
-    if (sid !== undefined) keys.refuseFile(undefined, `server.${sid} is missing: myid says that it is this one`);
+    if (sid !== undefined) keys.refuseFile(undefined, `server.${sid} is missing: myid names it as this server`);
     return { config: {}, client: undefined, isUnknown: true };
   }
   if (peerType !== undefined) checkPeerType(keys, peerType, own);
@@ -80,7 +80,7 @@ function readMyid(keys: ZooCfgKeys, dataDir: string): Sid | undefined {
     return undefined;
   }
   if (/^\d{1,3}$/.test(text)) return Number(text);
-  keys.refuseFile(file, `holds the number of this server and nothing else, not ${JSON.stringify(text)}`);
+  keys.refuseFile(file, `must hold only the number of this server, not ${JSON.stringify(text)}`);
   return undefined;
 }
 

@@ -18,18 +18,18 @@ interface FixedKeys {
 const withoutEffect: readonly FixedKeys[] = [
   {
     keys: 'autopurge.snapRetainCount autopurge.purgeInterval',
-    why: 'the server itself removes what it does not need any more',
+    why: 'the server removes old logs and snapshots automatically',
   },
   {
     keys: 'preAllocSize txnLogSizeLimitInKb snapSizeLimitInKb snapshot.compression.method snapshot.trust.empty serializeLastProcessedZxid.enabled',
     why: 'logs and snapshots have a format of their own',
   },
-  { keys: 'forceSync', why: 'what is acknowledged is on disk, always', same: ['yes'] },
+  { keys: 'forceSync', why: 'writes are always flushed before they are acknowledged', same: ['yes'] },
   { keys: 'skipACL', why: 'ACLs are always checked; a client that must see everything can use superDigest', same: ['no'] },
   { keys: 'leaderServes', why: 'a leader serves clients, too', same: ['yes'] },
   { keys: 'reconfigEnabled', why: 'the ensemble cannot be changed while it runs', same: ['false'] },
   { keys: 'standaloneEnabled', why: 'a server without other servers stands alone', same: ['true', 'false'] },
-  { keys: 'extendedTypesEnabled emulate353TTLNodes', why: 'znodes with a TTL are always there', same: ['true'] },
+  { keys: 'extendedTypesEnabled emulate353TTLNodes', why: 'TTL znodes are always enabled', same: ['true'] },
   { keys: 'syncEnabled observer.syncEnabled', why: 'an observer always writes what it applies', same: ['true'] },
   {
     keys: 'jute.maxbuffer jute.maxbuffer.extrasize',
@@ -50,7 +50,7 @@ const withoutEffect: readonly FixedKeys[] = [
   { keys: 'client.certReload sslQuorumReloadCertFiles', why: 'changed certificates are always read again', same: ['true', 'false'] },
   {
     keys: 'ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.quorum.protocol ssl.quorum.enabledProtocols ssl.quorum.ciphersuites fips-mode',
-    why: 'TLS 1.2 and 1.3 are spoken, with the ciphers of Node',
+    why: 'the server uses TLS 1.2 and 1.3 with the ciphers of Node',
     same: ['tlsv1.2', 'tlsv1.3', 'tlsv1.2,tlsv1.3', 'tlsv1.3,tlsv1.2'],
   },
   {
@@ -65,7 +65,7 @@ const withoutEffect: readonly FixedKeys[] = [
   },
   {
     keys: 'multiAddress.enabled multiAddress.reachabilityCheckTimeoutMs multiAddress.reachabilityCheckEnabled',
-    why: 'of several addresses of a server the first one is used',
+    why: 'only the first address of a server is used',
     same: ['false'],
   },
   { keys: 'audit.impl.class traceFile', why: 'the audit log goes where the log goes' },
@@ -101,7 +101,7 @@ const withoutEffect: readonly FixedKeys[] = [
       'observer.reconnectDelayMs observer.election.DelayMs fastleader.minNotificationInterval fastleader.maxNotificationInterval',
       'tcpKeepAlive clientTcpKeepAlive clientPortListenBacklog',
     ].join(' '),
-    why: 'connections have times of their own, and a server tries again for as long as it takes',
+    why: 'connection timeouts are fixed, and a server retries forever',
   },
   {
     keys: [
@@ -124,30 +124,30 @@ const withoutEffect: readonly FixedKeys[] = [
   },
 ];
 
-const SASL = 'there is no SASL: let clients prove who they are by a digest or, with secureClientPort, by a certificate';
+const SASL = 'there is no SASL: authenticate clients with a digest, or with a certificate on secureClientPort';
 
 const refused: readonly FixedKeys[] = [
   { keys: 'electionAlg', why: 'there is one election algorithm: leave electionAlg out', same: ['3'] },
   {
     keys: 'ssl.crl ssl.ocsp ssl.quorum.crl ssl.quorum.ocsp',
-    why: 'nobody is asked for revoked certificates: leave this out, and give certificates that end soon',
+    why: 'revocation is not checked: leave this out, and use short-lived certificates',
     same: ['false'],
   },
   { keys: 'ssl.authProvider', why: 'a certificate is checked in one way, by its authority: leave ssl.authProvider out', same: ['x509'] },
   {
     keys: 'ssl.context.supplier.class ssl.quorum.context.supplier.class',
-    why: 'no class of Java can be loaded: give the files by ssl.keyStore.location and ssl.trustStore.location',
+    why: 'Java classes cannot be loaded: give the files by ssl.keyStore.location and ssl.trustStore.location',
   },
   {
     keys: 'admin.forceHttps',
-    why: 'the admin port speaks HTTP alone: leave this out, and put a proxy with TLS before it',
+    why: 'the admin port speaks only HTTP: leave this out, and put a TLS proxy in front of it',
     same: ['false'],
   },
   {
     keys: 'metricsProvider.httpsPort',
-    why: 'metrics are served by HTTP alone: give metricsProvider.httpPort, and put a proxy with TLS before it',
+    why: 'metrics are served only over HTTP: give metricsProvider.httpPort, and put a TLS proxy in front of it',
   },
-  { keys: 'quorum.auth.enableSasl', why: 'there is no SASL: let servers prove who they are by sslQuorum=true', same: ['false'] },
+  { keys: 'quorum.auth.enableSasl', why: 'there is no SASL: authenticate servers with sslQuorum=true', same: ['false'] },
   { keys: 'requireClientAuthScheme sessionRequireClientSASLAuth', why: SASL, same: ['false', 'none'] },
   {
     keys: 'enforce.auth.enabled',
@@ -180,7 +180,7 @@ export function takeFixed(keys: ZooCfgKeys): void {
   for (const entry of keys.takeBeginning('authProvider.')) {
     if (entry.value.endsWith('.SASLAuthenticationProvider')) keys.refuse(entry, SASL);
     else if (!OWN_PROVIDERS.test(entry.value))
-      keys.refuse(entry, `no class of Java can be loaded: leave ${entry.key} out, and use the schemes digest, ip and x509`);
+      keys.refuse(entry, `Java classes cannot be loaded: leave ${entry.key} out, and use the schemes digest, ip and x509`);
   }
 }
 

@@ -69,8 +69,9 @@ export class ZooCfgKeys {
       const entry = { ...property, file };
       const before = this.#entries.get(name);
       if (before !== undefined && before.value !== entry.value) {
-        if (IS_SERVER.test(name)) this.refuse(entry, `${name} stands in line ${before.line} already: give each server a number of its own`);
-        else this.notes.push(`${before.key} in line ${before.line} changes nothing: line ${entry.line} says it again`);
+        if (IS_SERVER.test(name))
+          this.refuse(entry, `${name} is already defined in line ${before.line}: give each server a number of its own`);
+        else this.notes.push(`${before.key} in line ${before.line} changes nothing: line ${entry.line} overrides it`);
       }
       this.#checkValue(entry);
       this.#entries.set(name, entry);
@@ -167,11 +168,11 @@ export class ZooCfgKeys {
     for (const entry of this.#entries.values()) {
       const number = /\d{1,9}$/.exec(entry.key)?.[0] ?? '1';
       const meant = meantKey(entry.key, known) ?? meantKey(entry.key, [`server.${number}`, `group.${number}`, `weight.${number}`]);
-      if (meant === undefined) this.refuse(entry, `${entry.key} is no key of ZooKeeper: remove it`);
+      if (meant === undefined) this.refuse(entry, `${entry.key} is not a ZooKeeper key: remove it`);
       // Some stock files misspell a key. That is harmless if the intended key has no effect.
       else if (withoutEffect.has(meant))
         this.notes.push(`${entry.key} changes nothing: ZooKeeper calls it ${meant}, and that changes nothing here`);
-      else this.refuse(entry, `${entry.key} is no key of ZooKeeper: it is called ${meant}`);
+      else this.refuse(entry, `${entry.key} is not a ZooKeeper key: it is called ${meant}`);
     }
     const lineOf = ({ line = Number.MAX_SAFE_INTEGER }: Refusal): number => line;
     const [first, ...others] = this.#refusals

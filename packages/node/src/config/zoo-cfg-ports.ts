@@ -91,7 +91,7 @@ function takeAdmin(keys: ZooCfgKeys): Pick<ServerConfig, 'admin'> {
   if (enabled !== true) return {};
   if (!unrestricted) return { admin: { host: host ?? EVERY_ADDRESS, port } };
   if (host === undefined)
-    keys.notes.push('the admin port is open on 127.0.0.1 alone, because all of it is: admin.serverAddress names another address');
+    keys.notes.push('the admin port is open only on 127.0.0.1, because it is unrestricted: set admin.serverAddress to change that');
   return { admin: { ...(host !== undefined && { host }), port, unrestricted } };
 }
 

@@ -24,7 +24,7 @@ export function parseServerLine(text: string): ServerLine | string {
   const peer = addresses.includes(undefined) ? undefined : addresses[0];
   const client = clientText === undefined ? undefined : CLIENT.exec(clientText)?.groups;
   if (peer === undefined || more.length > 0 || (clientText !== undefined && client === undefined))
-    return `must be host:quorumPort:electionPort, perhaps with :observer and ;clientPort behind it, not ${JSON.stringify(text)}`;
+    return `must be host:quorumPort:electionPort, optionally followed by :observer and ;clientPort, not ${JSON.stringify(text)}`;
   const role = addresses.find((address) => address?.role !== undefined)?.role ?? 'participant';
   if (!/^(?:participant|observer)$/i.test(role)) return `the role of a server is participant or observer, not ${role}`;
   const ports = [peer.quorum, peer.election, client?.port].map(Number);

@@ -43,7 +43,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
   if (dynamic !== undefined) keys.add(dynamic.value);
   keys.take('version');
   const dataDir = keys.take('dataDir')?.value;
-  if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for what must survive');
+  if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for durable data');
   const dataLogDir = keys.take('dataLogDir')?.value;
   const isElsewhere = dataLogDir !== undefined && dataLogDir !== dataDir;
   if (isElsewhere) keys.notes.push('dataLogDir changes nothing: log and snapshots are in dataDir, so put that on the fast disk');
@@ -80,7 +80,7 @@ function takeTimes(keys: ZooCfgKeys): ServerConfig {
 function takeTicks(keys: ZooCfgKeys, key: string): number | undefined {
   const ticks = keys.number(key, 1, ANY_NUMBER);
   if (ticks === undefined || ticks <= TICKS_MAX) return ticks;
-  keys.notes.push(`${key} is ${TICKS_MAX} here, the longest there is`);
+  keys.notes.push(`${key} is ${TICKS_MAX} here, which is the maximum`);
   return TICKS_MAX;
 }
 

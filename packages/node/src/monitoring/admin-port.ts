@@ -101,10 +101,10 @@ function answerCommand(view: ServerView, method: string, name: string, { access,
       `${name} is closed here: admin.unrestricted opens it, or --admin-unrestricted, or quorate.adminUnrestricted=true in zoo.cfg`,
     );
   const allowed = access === 'CHANGE' ? ['POST'] : ['GET', 'HEAD'];
-  if (!allowed.includes(method)) return refused(405, name, `${name} is asked for by ${allowed[0]}`);
+  if (!allowed.includes(method)) return refused(405, name, `${name} requires ${allowed[0]}`);
   // The text is ZooKeeper's.
   if (!always && !isRunning(view)) return refused(503, name, 'This ZooKeeper instance is not currently serving requests');
-  if (name === SNAPSHOT) return method === 'GET' ? backup(view) : refused(405, name, `${name} is asked for by GET`);
+  if (name === SNAPSHOT) return method === 'GET' ? backup(view) : refused(405, name, `${name} requires GET`);
   return json(200, { ...run(view), command: name, error: null });
 }
 

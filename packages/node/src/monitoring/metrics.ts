@@ -24,7 +24,7 @@ export class Metrics {
     for (const counter of SERVER_COUNTERS) this.#addCounter(counter);
     new Gauge({
       name: 'connection_token_deficit',
-      help: 'what the bucket of the connection throttle lacks now, in tokens',
+      help: 'tokens missing from the bucket of the connection throttle',
       registers: [this.#registry],
       collect() {
         this.set(view.server.connectionThrottling?.deficit ?? 0);
@@ -48,7 +48,7 @@ export class Metrics {
 
   async answer(method: string, path: string): Promise<HttpAnswer> {
     if (path !== '/metrics') return { status: 404, type: 'text/plain', body: 'the metrics are at /metrics\n' };
-    if (method !== 'GET' && method !== 'HEAD') return { status: 405, type: 'text/plain', body: 'metrics are asked for by GET\n' };
+    if (method !== 'GET' && method !== 'HEAD') return { status: 405, type: 'text/plain', body: 'metrics require GET\n' };
     this.#update();
     return { status: 200, type: this.#registry.contentType, body: await this.#registry.metrics() };
   }
@@ -77,7 +77,7 @@ class FiredWatchesSummary extends Summary {
   readonly #read: () => FiredWatches;
 
   constructor(registry: Registry, name: string, read: () => FiredWatches) {
-    super({ name, help: 'connections that were told of an event', registers: [registry], percentiles: [] });
+    super({ name, help: 'connections notified of an event', registers: [registry], percentiles: [] });
     this.#read = read;
   }
 

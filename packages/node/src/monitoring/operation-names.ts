@@ -1,6 +1,6 @@
 import { OpCode, type Request } from '@quorate/protocol';
 
-/** What `cons` calls the last request of a connection (`FinalRequestProcessor`). */
+/** The names that `cons` shows for a connection’s last request (`FinalRequestProcessor`). */
 const names: Readonly<Record<number, string>> = {
   [OpCode.create]: 'CREA',
   [OpCode.create2]: 'CREA',
@@ -32,7 +32,7 @@ const names: Readonly<Record<number, string>> = {
   [OpCode.closeSession]: 'CLOS',
 } satisfies Record<Exclude<Request['type'], typeof OpCode.auth>, string>;
 
-/** Four letters, or a few more; `UNKN` for what has none. */
+/** Returns the short name of an opcode, or `UNKN` if it has none. */
 export function operationName(type: number): string {
   return names[type] ?? 'UNKN';
 }

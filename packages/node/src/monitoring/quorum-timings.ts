@@ -45,17 +45,14 @@ export class QuorumTimings {
     const counter = (name: string, help: string): Counter => new Counter({ name, help, registers: [registry] });
     const until = 'from the proposal of txns until';
     this.#quorums = observedSummary(registry, 'quorum_ack_latency', `leader: ${until} a quorum has them, in milliseconds`);
-    this.#acks = observedSummary(
-      registry,
-      'ack_latency',
-      `leader: ${until} the server of this sid says that it has them, in milliseconds`,
-      ['key'],
-    );
+    this.#acks = observedSummary(registry, 'ack_latency', `leader: ${until} the learner with this sid acknowledges them, in milliseconds`, [
+      'key',
+    ]);
     this.#proposals = counter('proposal_count', 'leader: txns that were proposed');
     this.#commits = counter('commit_count', 'leader: txns that were committed');
-    this.#diffs = counter('diff_count', 'leader: learners that were given what they lacked as txns, or told to drop some');
+    this.#diffs = counter('diff_count', 'leader: learners synchronized by DIFF or TRUNC');
     this.#snaps = counter('snap_count', 'leader: learners that were given a snapshot');
-    this.#revalidations = counter('revalidate_count', 'leader: questions of learners about sessions');
+    this.#revalidations = counter('revalidate_count', 'leader: session revalidations requested by learners');
     this.#proposalsReceived = counter('learner_proposal_received_count', 'learner: txns that the leader has proposed');
     this.#commitsReceived = counter('learner_commit_received_count', 'learner: txns that the leader has committed');
   }

@@ -20,10 +20,10 @@ const ofServer = (name: string, help: string, read: (counts: ServerView['server'
 export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('connection_request_count', 'handshakes that clients have begun', (counts) => counts.connectionRequests),
   ofServer('connection_revalidate_count', 'handshakes of clients that came with a session', (counts) => counts.connectionRevalidations),
-  ofServer('connection_drop_count', 'connections of clients that ended without the server’s doing', (counts) => counts.connectionsDropped),
+  ofServer('connection_drop_count', 'client connections that ended without the server closing them', (counts) => counts.connectionsDropped),
   {
     name: 'connection_rejected',
-    help: 'connections that were ended at once: one too many, or turned away by the connection throttle',
+    help: 'connections rejected by a connection limit or the connection throttle',
     read: ({ server, links }) => server.counts.connectionsRejected + links().rejected,
   },
   {
@@ -31,17 +31,17 @@ export const SERVER_COUNTERS: readonly ServerCounter[] = [
     help: 'connections that got no session in time',
     read: ({ server, links }) => server.counts.handshakesExpired + links().handshakesExpired,
   },
-  { name: 'unsuccessful_handshake', help: 'clients that TLS has not let in', read: ({ links }) => links().handshakesFailed },
+  { name: 'unsuccessful_handshake', help: 'clients that failed the TLS handshake', read: ({ links }) => links().handshakesFailed },
   { name: 'bytes_received_count', help: 'bytes that came from clients', read: ({ links }) => links().bytesReceived },
   ofServer(
     'stale_sessions_expired',
-    'sessions that this server, as the leader or of its own, has ended for their silence',
+    'sessions that this server expired, as the leader or as the owner of local sessions',
     (counts) => counts.sessionsExpired,
   ),
   ofServer('throttled_ops', 'requests that were answered THROTTLED_OP', (counts) => counts.requestsThrottled),
   ofServer('request_throttle_wait_count', 'requests that had to wait because too much was under way', (counts) => counts.requestsHeldBack),
-  ofServer('large_requests_rejected', 'requests that were too much of large ones', (counts) => counts.largeRequestsRejected),
-  ofServer('auth_failed_count', 'clients that have tried to prove something and failed', (counts) => counts.authFailures),
+  ofServer('large_requests_rejected', 'large requests rejected by the request throttle', (counts) => counts.largeRequestsRejected),
+  ofServer('auth_failed_count', 'failed authentication attempts', (counts) => counts.authFailures),
 ];
 
 /** The number of watchers per event, exported to Prometheus as summaries without quantiles. */

@@ -28,11 +28,7 @@ export class ServerTimings implements StoreMeter {
     this.#status = new StatusTimings(registry);
     this.#quorum = new QuorumTimings(registry);
     this.#flushes = observedSummary(registry, 'fsynctime', 'flushes of the files of the store, in milliseconds');
-    this.#snapshots = observedSummary(
-      registry,
-      'snapshottime',
-      'from the beginning of a snapshot until it is safe, while the server goes on, in milliseconds',
-    );
+    this.#snapshots = observedSummary(registry, 'snapshottime', 'time to write a snapshot in the background, in milliseconds');
     this.#loads = observedSummary(registry, 'dbinittime', 'reading the store at the start, in milliseconds');
     this.#loadedTxns = observedSummary(registry, 'startup_txns_loaded', 'txns that were read at the start');
   }
@@ -41,10 +37,8 @@ export class ServerTimings implements StoreMeter {
   countsOf({ counts }: Server): void {
     const latencies = (name: string, help: string, read: () => ReturnType<typeof counts.reads.read>): void =>
       void new CountedSummary(this.#registry, { name, help, clock: this.#clock, read });
-    latencies('readlatency', 'from the coming of a request that changes nothing to its reply, in milliseconds', () => counts.reads.read());
-    latencies('updatelatency', 'from the coming of a request that changes something to its reply, in milliseconds', () =>
-      counts.updates.read(),
-    );
+    latencies('readlatency', 'from the arrival of a read to its reply, in milliseconds', () => counts.reads.read());
+    latencies('updatelatency', 'from the arrival of a write to its reply, in milliseconds', () => counts.updates.read());
   }
 
   /** Wraps a disk to time its flushes. */

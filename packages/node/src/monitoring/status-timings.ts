@@ -18,11 +18,11 @@ export class StatusTimings {
 
   constructor(registry: Registry) {
     const help = 'from the first message of its history until this server serves, in milliseconds';
-    this.#elections = observedSummary(registry, 'election_time', 'from the beginning of a look for a leader to its end, in milliseconds');
+    this.#elections = observedSummary(registry, 'election_time', 'duration of elections, in milliseconds');
     this.#followerSyncs = observedSummary(registry, 'follower_sync_time', `follower: ${help}`);
     this.#observerSyncs = observedSummary(registry, 'observer_sync_time', `observer: ${help}`);
     this.#unavailable = observedSummary(registry, 'unavailable_time', 'how long this server took no requests, in milliseconds');
-    this.#lookingCount = new Counter({ name: 'looking_count', help: 'looks for a leader that have begun', registers: [registry] });
+    this.#lookingCount = new Counter({ name: 'looking_count', help: 'elections started', registers: [registry] });
   }
 
   onStatus(state: ServerState, serving: boolean, nowMs: number): void {

@@ -14,7 +14,7 @@ export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
   if (host === '*' || isIP(host) !== 0) return;
   for (let waitedMs = 0; waitedMs < WAIT_MS_MAX; waitedMs += PAUSE_MS) {
     if (await isKnown(host)) return;
-    if (waitedMs === 0) process.emitWarning(`no name service knows ${host} yet, which is this server: it waits for that`);
+    if (waitedMs === 0) process.emitWarning(`waiting for ${host}, the name of this server, to resolve`);
     await new Promise<void>((resolve) => clock.setTimer(PAUSE_MS, resolve));
   }
 }

@@ -42,7 +42,7 @@ export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpP
   const host = options.bindHost ?? own.host;
   if (tls === undefined && !insecurePeers && !isLoopback(host))
     throw new TypeError(
-      `other machines reach ${host}, and without TLS any of them could say that it is a server: give { tls }, or { insecurePeers: true } where the network itself keeps strangers out`,
+      `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
     );
   await ownNameKnown(host, options.clock);
   const streams = new TcpPeerStreams(options);

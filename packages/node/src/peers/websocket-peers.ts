@@ -59,7 +59,7 @@ export async function websocketPeers(options: WebsocketPeersOptions): Promise<By
   };
   if (tls === undefined && !insecurePeers && !isLoopback(host))
     throw new TypeError(
-      `other machines reach ${host}, and without TLS any of them could say that it is a server: give { tls }, or { insecurePeers: true } where the network itself keeps strangers out`,
+      `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
     );
   const peers = new WebsocketPeers(urls, tls);
   await peers.bind(host, port);

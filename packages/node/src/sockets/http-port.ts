@@ -65,11 +65,11 @@ async function respond(request: IncomingMessage, response: ServerResponse, answe
 
 async function answerTo({ method = '', url = '' }: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
   const path = pathOf(url);
-  if (path === undefined) return { status: 400, type: 'text/plain', body: 'this is no path\n' };
+  if (path === undefined) return { status: 400, type: 'text/plain', body: 'invalid path\n' };
   try {
     return await answer(method, path);
   } catch {
-    return { status: 500, type: 'text/plain', body: 'this answer could not be made\n' };
+    return { status: 500, type: 'text/plain', body: 'internal error\n' };
   }
 }
 

@@ -86,7 +86,7 @@ export function readBackup(backup: Uint8Array | string): Backup {
 function readSource(source: Source): Backup {
   const isLongEnough = source.length >= HEADER_BYTES + 2 * INT_BYTES;
   if (!isLongEnough || source.int(0) !== MAGIC)
-    throw new TypeError('this is no backup of a server: get one by the command snapshot of its admin port');
+    throw new TypeError('this is not a backup: get one from /commands/snapshot on the admin port');
   const version = source.int(INT_BYTES);
   if (version !== VERSION) throw new TypeError(`a backup of version ${version}; version ${VERSION} is known`);
   const end = source.length - INT_BYTES;
@@ -124,7 +124,7 @@ function piecesOf(source: Source, end: number): Uint8Array[] {
 }
 
 function notWritten(reason: string): TypeError {
-  return new TypeError(`the backup is none that a server has written, though its checksum fits: ${reason}`);
+  return new TypeError(`the backup is malformed, although its checksum matches: ${reason}`);
 }
 
 function readFully(descriptor: number, at: number, length: number): Uint8Array {

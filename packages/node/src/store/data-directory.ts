@@ -64,7 +64,7 @@ export interface ExaminedState {
   readonly digest: string;
 }
 
-const TORN = 'what follows was not written to its end';
+const TORN = 'the last write is incomplete';
 const READ_BYTES = 1024 * 1024;
 
 /**
@@ -79,7 +79,7 @@ export async function examineDataDirectory(options: ApacheDirectoryOptions): Pro
   if (names.some((name) => /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name)))
     return await examineStore(directory, names, onProgress);
   if (await isApacheDirectory(directory)) return await examineApache(options);
-  throw new RangeError(`${directory} is no data directory: there are files neither of ours nor of Apache ZooKeeper's in it`);
+  throw new RangeError(`${directory} is not a data directory: it has no Quorate or Apache ZooKeeper files`);
 }
 
 async function examineStore(directory: string, names: readonly string[], onProgress: OnProgress | undefined): Promise<Examination> {

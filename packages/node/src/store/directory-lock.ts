@@ -80,7 +80,7 @@ function listen(path: string): Promise<Server> {
       reject(
         taken
           ? new DiskError('LOCKED', `another process is about to use this directory: ${path}`)
-          : new DiskError('IO', `a directory is locked by a socket in it, and there can be none at ${path}: ${cause.message}`, { cause }),
+          : new DiskError('IO', `cannot create the lock socket ${path}: ${cause.message}`, { cause }),
       );
     });
     // Workers of node:cluster would share the socket, and all of them would hold the lock.

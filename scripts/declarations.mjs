@@ -61,7 +61,7 @@ export function filesIn(folder) {
  * @param {string} file @param {(specifier: string) => string} change
  */
 export function withImports(file, change) {
-  // `from './x.js'`, `import './x.js'` and `import('./x.js')`.
+  // Matches `from SPECIFIER`, `import SPECIFIER` and `import(SPECIFIER)`.
   return readFileSync(file, 'utf8').replace(
     /(\bfrom |\bimport |\bimport\()(['"])([^'"\n]+)\2/g,
     (_, before, quote, specifier) => before + quote + change(specifier) + quote,

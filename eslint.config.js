@@ -85,14 +85,6 @@ function importsOf(folder, { kind, imports, libraries = [] }) {
   };
 }
 
-/**
- * The folders of packages/ whose comments keep the rules below. Add one here once its comments do.
- */
-const plainlyCommented = [
-  ...['ports/src', 'recipes/src', 'recipes/test', 'session/src'],
-  ...['testkit/src/recipes', 'testkit/src/scenario'],
-];
-
 export default defineConfig(
   { ignores: ['**/dist/', '**/coverage/', '**/*.d.ts'] },
   {
@@ -134,7 +126,9 @@ export default defineConfig(
     rules: { 'no-restricted-properties': ['error', ...randomness, ...inexactMath] },
   },
   {
-    files: plainlyCommented.map((folder) => `packages/${folder}/**/*.ts`),
+    files: ['**/*.{ts,js,mjs}'],
+    // The programs of a release stay as they were.
+    ignores: ['checks/repository/releases/*/**'],
     plugins: { quorate: { rules: { 'plain-comments': plainComments } } },
     rules: { 'quorate/plain-comments': 'error' },
   },

@@ -15,7 +15,7 @@ import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
 import { trySuitesAndGuides } from './suites.ts';
-import { tryTypes } from './types.ts';
+import { tryRepositoryTypes, tryTypes } from './types.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { values } = parseArgs({ options: { all: { type: 'boolean', default: false } } });
@@ -71,6 +71,7 @@ async function tryConnectAlone(packages: Packed): Promise<void> {
 async function tryRepository(): Promise<void> {
   const { folder, seconds } = await install(join(work, 'from-git'), { quorate: `git+${pathToFileURL(root).href}` });
   await run(folder, 'npx', '--no-install', 'quorate', 'version');
+  await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
   console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
   if (!values.all) return;

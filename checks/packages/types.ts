@@ -57,3 +57,10 @@ export async function tryTypes(folder: string, compiler: string, major: number):
     await run(place, process.execPath, join(compiler, 'bin/tsc'), '-p', '.');
   }
 }
+
+/** Checks that the repository's own package has types under node10, which ignores `exports`. */
+export async function tryRepositoryTypes(folder: string, compiler: string): Promise<void> {
+  writeFileSync(join(folder, 'node10.ts'), `${PROGRAM}export { Client } from 'quorate/client';\n`);
+  const settings = '--strict --noEmit --target es2022 --module commonjs --moduleResolution node10'.split(' ');
+  await run(folder, process.execPath, join(compiler, 'bin/tsc'), ...settings, 'node10.ts');
+}

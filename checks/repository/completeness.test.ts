@@ -29,8 +29,8 @@ test('every opcode has a request type, a client call and tests', () => {
   const notRequests = ['notification', 'deleteContainer', 'sasl', 'createSession', 'error'];
   const requestsExcept = (...others: string[]) => all.filter((name) => ![...notRequests, ...others].includes(name));
   const opcodesExcept = (...others: string[]) => requestsExcept(...others).map((name) => `OpCode.${name}`);
-  for (const file of ['src/requests.ts', 'test/golden.test.ts', 'test/arbitraries.ts'])
-    expectIn(`packages/protocol/${file}`, opcodesExcept());
+  for (const file of ['src/requests.ts', 'test/golden.test.ts']) expectIn(`packages/protocol/${file}`, opcodesExcept());
+  expectIn('packages/testkit/src/fast-check/client-requests.ts', opcodesExcept());
   // Apache ZooKeeper does not have this operation.
   expectIn('checks/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
   // The client cannot reconfigure, and it lists children with getChildren2.

@@ -22,8 +22,8 @@ const examples = pages.flatMap((page) => {
   });
 });
 
-// Every package can be imported from examples/, and the other tools ignore node_modules.
-const place = join(root, 'examples/node_modules/.pages');
+// Every package can be imported from checks/, and the other tools ignore node_modules.
+const place = join(root, 'checks/node_modules/.pages');
 afterAll(() => rmSync(place, { recursive: true, force: true }));
 
 /** Runs the programs in sequence in one child process, and returns the output of each. */

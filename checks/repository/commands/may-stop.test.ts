@@ -20,6 +20,8 @@ test('a server may stop if a quorum remains, and --wait waits for that', async (
   expect(await waiting.code).toBe(0);
 
   await trio.stop(2, 3);
+  // Server 1 needs a moment to notice that the others are gone.
+  while ((await run('may-stop', trio.adminPort(1))).code === 0);
   const alone = new Command('may-stop', trio.adminPort(1), '--wait', '50');
   await alone.says(/^not yet: there is no leader/m);
   expect(await alone.stop()).toBe(1);

@@ -188,11 +188,11 @@ function checkHistory(history: readonly Entry[], clients: readonly Wanderer[]): 
   return { begun };
 }
 
-const SEEDS = Number(process.env['SEEDS'] ?? runs(25));
+const SEEDS = Number(process.env['SEEDS'] ?? 25);
 
 describe('under random faults', () => {
   it.each<[string, Partial<ServerOptions>, number]>([
-    ['', {}, SEEDS],
+    ['', {}, runs(SEEDS)],
     [', with local sessions and read-only servers', { localSessions: true, localSessionsUpgrading: true, readOnlyMode: true }, SEEDS / 2],
   ])(`what clients are told is the history%s`, { timeout: 600_000 }, (_name, options, seeds) => {
     const seen: Seen = { readOnly: 0, begun: 0, localWrites: 0 };

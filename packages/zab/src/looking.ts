@@ -9,6 +9,7 @@ import { assert } from '@quorate/protocol';
 import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
 import { canElect, elect, isAheadOf, isCandidate, isPowerless, ownVote } from './candidates.js';
 import type { Sid } from './config.js';
+import { foreignReason, isForeign } from './ensemble-id.js';
 import { Founding, isBelowFounders } from './founding.js';
 import type { ChannelId, TimerName } from './io.js';
 import type { EarlyLearner } from './learners.js';
@@ -343,6 +344,8 @@ export class Looking implements Role {
   onLearnerMessage(channel: ChannelId, message: Message): void {
     const learner = this.state.early.get(channel);
     if (learner !== undefined && (message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO') && learner.info === undefined) {
+      const { ensembleId } = this.#peer.state;
+      if (isForeign(ensembleId, message.ensembleId)) return this.#dismiss(channel, foreignReason(message, ensembleId));
       this.#dismissOlder(learner.from);
       learner.info = message;
       this.#decide();

@@ -465,6 +465,16 @@ describe('Rule 9', () => {
   });
 
   test.each([
+    ['test', 'LEADING'],
+    ['other', 'LOOKING'],
+  ])('an early learner counts only if it is of the same ensemble: %s', (ensembleId, state) => {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(1);
+    joinAs(ensemble, 1, { from: 2, channel: 50 })({ type: 'FOLLOWERINFO', acceptedEpoch: 0, ensembleId });
+    expect(ensemble.peer(1).status.state).toBe(state);
+  });
+
+  test.each([
     ['joins', 'has', makeZxid(1, 1), 'FOLLOWING'],
     ['does not join', 'lacks', makeZxid(1, 0), 'LOOKING'],
   ])('Rule 9: our server %s an Apache leader of an earlier round that %s its txns', (_joins, _has, zxid, state) => {

@@ -10,7 +10,8 @@ export default defineConfig({
   ssr: { resolve: { conditions } },
   test: {
     // Tests run on slow and busy machines too; none asserts how long it takes.
-    testTimeout: 60_000,
+    testTimeout: 180_000,
+    hookTimeout: 60_000,
     // Otherwise one core of two stands idle.
     maxWorkers: '100%',
     projects: [

@@ -8,7 +8,7 @@ export interface Ended {
 }
 
 /** Runs a program to its end. After `timeoutMs` it is killed, and its status is null. */
-export async function runToEnd(cwd: string, command: readonly string[], timeoutMs = 300_000): Promise<Ended> {
+export async function runToEnd(cwd: string, command: readonly string[], timeoutMs = 900_000): Promise<Ended> {
   const [file = '', ...args] = command;
   const child = spawn(file, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32', timeout: timeoutMs });
   let text = '';

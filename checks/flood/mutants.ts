@@ -12,8 +12,8 @@ const MEMORY = 'packages/node/src/clients/link-memory.ts';
 export const MUTANTS: readonly Mutant[] = [
   mutant('any-number-of-an-address', 'an address may have any number of connections', {
     file: LISTEN,
-    find: ` || !addresses.enter(address)) socket.destroy();`,
-    replace: `) socket.destroy();`,
+    find: ` || !addresses.enter(address)`,
+    replace: ``,
   }),
   mutant('any-number', 'a listener takes any number of connections', {
     file: LISTEN,
@@ -27,8 +27,9 @@ export const MUTANTS: readonly Mutant[] = [
   }),
   mutant('no-deadline', 'a handshake has no timeout', {
     file: LINK,
-    find: `setTimeout(() => this.destroy(), limits.handshakeTimeoutMs)`,
-    replace: `setTimeout(() => {}, limits.handshakeTimeoutMs)`,
+    find: `this.destroy();
+    }, limits.handshakeTimeoutMs)`,
+    replace: `}, limits.handshakeTimeoutMs)`,
   }),
   mutant('any-handshake', 'a handshake may be as long as any request', {
     file: LINK,
@@ -66,7 +67,8 @@ export const MUTANTS: readonly Mutant[] = [
     },
     {
       file: LINK,
-      find: `if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver)) this.#waitForTurn();`,
+      find: `if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver))
+          this.#waitForTurn();`,
       replace: `{}`,
     },
   ),

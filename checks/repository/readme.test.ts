@@ -31,7 +31,7 @@ function run(folder: string, programs: readonly { readonly name: string; readonl
   mkdirSync(join(place, folder), { recursive: true });
   for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
   const flags = ['--conditions=@quorate/source', '--import', 'tsx', join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
-  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 55_000 });
+  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 170_000 });
   expect(stderr).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);
   return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));

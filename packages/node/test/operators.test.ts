@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { ACTIONS, type Action, Operators } from './support/operators.js';
 
 /** The number of random sequences. Set `OPERATOR_RUNS=20000` for a longer run. */
-const RUNS = Number(process.env.OPERATOR_RUNS ?? 100);
+const RUNS = Number(process.env.OPERATOR_RUNS ?? runs(300));
 
 const action: fc.Arbitrary<Action> = fc.record({
   type: fc.constantFrom(...ACTIONS),

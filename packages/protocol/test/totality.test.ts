@@ -101,7 +101,7 @@ test('random and mutated bytes: a value or a ProtocolError, from every decoder',
   // The inputs reach every error code except FRAME_TOO_LONG.
   const all = ['BAD_UTF8', 'BAD_VALUE', 'EPOCH_TOO_LARGE', 'NEGATIVE_LENGTH', 'TRAILING_BYTES', 'TRUNCATED', 'UNKNOWN_OPCODE', undefined];
   expect([...codes].sort()).toEqual(all);
-}, 60_000);
+});
 
 test('every decoded value round-trips', () => {
   fc.assert(

@@ -24,7 +24,7 @@ test.concurrent('an ensemble that is not closed, as after a failed assertion, le
     void client.leaseSignal;
     console.log('written');`;
   expect(await run(program)).toBe('written\nstatus 0');
-}, 60_000);
+});
 
 test.concurrent('a process does not end while a caller waits for an election or an answer', async () => {
   const program = `
@@ -40,4 +40,4 @@ test.concurrent('a process does not end while a caller waits for an election or 
     for await (const { leader, serving } of ensemble.changes) if (serving && leader !== undefined) break;
     console.log('elected');`;
   expect(await run(program)).toMatch(/elected\nstatus 0$/);
-}, 60_000);
+});

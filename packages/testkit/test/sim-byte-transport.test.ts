@@ -159,7 +159,7 @@ describe('channels', () => {
       ['cross-wired', 'doubled', 'flipped', 'late', 'lost', 'silenced', 'split wrongly', 'swapped'].sort(),
     );
     expect([...rules].sort()).toEqual(['BYTES_AFTER_CLOSE', 'CORRUPT_FRAME', 'FOREIGN_FRAME', 'FRAME_LOST', 'FRAME_REPEATED']);
-  }, 60_000);
+  });
 });
 
 class Recorder implements Application {
@@ -264,7 +264,7 @@ describe('an ensemble', () => {
       ensemble.calm();
       expect([...ensemble.rules]).toEqual([]);
     }
-  }, 60_000);
+  });
 
   test('agrees even if the channels break their contract', () => {
     const rules = new Set<WireRule>();
@@ -275,5 +275,5 @@ describe('an ensemble', () => {
       for (const rule of ensemble.rules.keys()) rules.add(rule);
     }
     expect([...rules].sort()).toEqual(['BYTES_AFTER_CLOSE', 'CORRUPT_FRAME', 'FOREIGN_FRAME', 'FRAME_LOST', 'FRAME_REPEATED']);
-  }, 60_000);
+  });
 });

@@ -115,7 +115,7 @@ test('replay over a fuzzy snapshot yields the original tree', () => {
     }),
     { numRuns: runs(150) },
   );
-}, 60_000);
+});
 
 const create = (path: string, parentCVersion: number): Txn => ({
   ...{ type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion },

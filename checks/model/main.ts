@@ -2,7 +2,7 @@
  * `npm run check:model` explores every interleaving of small ensembles of the shipped core
  * (docs/model-checking.md). By default it runs all scopes, in two processes.
  *
- *     --short     all scopes but the longest
+ *     --short     all scopes but the first
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
  *     --mutants [--only ZK-4646,ZK-4643]     injects known bugs, which must all be found
@@ -22,7 +22,7 @@ import { CHILD, type ModelTask, runModel } from './run.ts';
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const BASE: Scope = { ...NONE, servers: 3, txns: 1, crashes: 1, elections: 2, from: 'elected', orders: 'one' };
 
-/** The default scopes. The first is the longest, and `--short` skips it. */
+/** The default scopes. The first is a long one, and `--short` skips it. */
 const SCOPES: readonly Scope[] = [
   BASE,
   { ...BASE, crashes: 0, from: 'start' },

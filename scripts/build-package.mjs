@@ -6,6 +6,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { banner } from './banner.mjs';
 import { filesIn, folders, run, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -33,6 +34,7 @@ async function buildCode() {
     platform: 'node',
     target: 'es2022',
     bundle: true,
+    banner,
     splitting: true,
     alias: sources,
     external: Object.keys({ ...dependencies, ...peerDependencies }),

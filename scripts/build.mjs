@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { banner } from './banner.mjs';
 import { folders, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -21,6 +22,7 @@ async function buildPackage(folder) {
   /** @type {import('esbuild').BuildOptions} */
   const options = {
     bundle: true,
+    banner,
     platform: 'node',
     target: 'es2022',
     // Development dependencies are bundled.

@@ -15,6 +15,15 @@ test('fails', async () => {
 });
 `;
 
+/** A test that needs `Symbol.asyncDispose`, which Jest 29 lacks. */
+const DISPOSING = `
+test('disposes', async () => {
+  const ensemble = await require('quorate').Ensemble.start();
+  if (typeof Symbol.asyncDispose !== 'symbol') throw new Error('Symbol.asyncDispose is missing');
+  await ensemble[Symbol.asyncDispose]();
+});
+`;
+
 /** The time after which a runner counts as hung. A normal run takes a few seconds. */
 const HANGING_MS = 60_000;
 
@@ -29,7 +38,7 @@ export interface Runner {
 /** Runs the passing tests, and then adds a failing one. The runner must exit both times. */
 export async function tryRunner(folder: string, { name, command, preamble = '' }: Runner): Promise<void> {
   const code = preamble + (/^```javascript\n([^]*?)^```/m.exec(readFileSync(page, 'utf8'))?.[1] ?? '');
-  writeFileSync(join(folder, 'passing.test.js'), code);
+  writeFileSync(join(folder, 'passing.test.js'), code + DISPOSING);
   writeFileSync(join(folder, 'failing.test.js'), code + FAILING);
   const passing = await runToEnd(folder, [...command, './passing.test.js'], HANGING_MS);
   if (passing.status !== 0) throw new Error(`${name}: tests fail that should pass\n${passing.text}`);

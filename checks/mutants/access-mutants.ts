@@ -354,8 +354,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_FRONT,
-        find: 'answerLocally(host.database.tree, watches, pending, request)',
-        replace: 'answerLocally(host.database.tree, watches, { ...pending, authIds: pending.port.authIds }, request)',
+        find: 'answerLocally(tree, watches, pending, request)',
+        replace: 'answerLocally(tree, watches, { ...pending, authIds: pending.port.authIds }, request)',
       },
     ],
     test: { file: 'packages/server/test/client-port.test.ts', name: 'does not apply to earlier requests that are still waiting' },

@@ -19,7 +19,7 @@ const NO_RECENCY_CHECK: Edit = {
 /** Disables the leader's way to bring back a voter that has promised a later epoch. */
 const NEVER_GIVES_WAY: Edit = {
   file: ESTABLISHMENT,
-  find: "return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch;",
+  find: "return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch && !this.#isBystander(learner);",
   replace: "return stage === 'INFORMED' && counts && acceptedEpoch < 0;",
 };
 
@@ -74,8 +74,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: 'votes ? state.acceptedEpoch : state.currentEpoch',
-        replace: 'votes ? 0 : -1',
+        find: 'participates ? state.acceptedEpoch : state.currentEpoch',
+        replace: 'participates ? 0 : -1',
       },
       LOW_EPOCH,
     ],

@@ -216,8 +216,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: DATABASE,
-        find: 'return new Database(tree, SessionTable.deserialize(sessions), {',
-        replace: 'return new Database(tree, undefined, {',
+        find: 'new Database(tree, SessionTable.deserialize(sessions), {',
+        replace: 'new Database(tree, undefined, {',
       },
     ],
   },

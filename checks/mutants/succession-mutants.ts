@@ -33,8 +33,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
       { file: ESTABLISHMENT, find: 'learner.counts = !learner.observes;', replace: 'learner.counts = true;' },
       {
         file: LEARNERS,
-        find: 'return hasQuorum(this.#config, (sid) => counted.has(sid));',
-        replace: 'return counted.size * 2 > this.#config.voters.length || hasQuorum(this.#config, (sid) => counted.has(sid));',
+        find: 'hasQuorum(config, (sid) => counted.has(sid))',
+        replace: 'counted.size * 2 > config.voters.length || hasQuorum(config, (sid) => counted.has(sid))',
       },
     ],
   },
@@ -46,7 +46,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 9,
     edits: [
       { file: CONFIG, find: '!config.voters.includes(sid) || config.neverLead', replace: 'config.neverLead' },
-      { file: PEER, find: '&& !damaged && this.config.voters.includes(this.sid);', replace: '&& !damaged;' },
+      { file: PEER, find: ' && this.shouldParticipate(this.sid);', replace: ';' },
+      { file: PEER, find: ' && this.membership.isVoter(this.sid);', replace: ';' },
       { file: PEER_STATE, find: 'marked: mark === image.mark && countsBy(mark),', replace: 'marked: true,' },
     ],
   },
@@ -113,8 +114,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: PEER,
-        find: 'return (durable.marked || founding?.greatest !== undefined) && !damaged && this.config.voters.includes(this.sid);',
-        replace: 'return this.config.voters.includes(this.sid);',
+        find: 'return (durable.marked || founding?.greatest !== undefined) && !damaged && this.shouldParticipate(this.sid);',
+        replace: 'return this.shouldParticipate(this.sid);',
       },
     ],
   },
@@ -135,9 +136,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: '      this.state.serving = true;\n',
-        replace:
-          '      if (!state.durable.marked && config.voters.includes(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });\n      this.state.serving = true;\n',
+        find: 'if (this.state.serving) this.#mark();',
+        replace: 'this.#mark();',
       },
     ],
   },
@@ -147,7 +147,13 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'decision 7',
     level: 'zab',
     rule: 25,
-    edits: [{ file: SUCCESSION, find: ' || (learner.serves && !learner.counts && this.#term.isVoter(learner)),', replace: ',' }],
+    edits: [
+      {
+        file: SUCCESSION,
+        find: ' || (learner.serves && !learner.counts && this.#term.peer.shouldParticipate(learner.sid)),',
+        replace: ',',
+      },
+    ],
     expects: 'Liveness',
   },
   {
@@ -156,7 +162,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'decision 7',
     level: 'zab',
     rule: 25,
-    edits: [{ file: FOLLOWING, find: '    if (!this.#peer.votes) return;\n    if (lastZxid', replace: '    if (lastZxid' }],
+    edits: [{ file: FOLLOWING, find: '    if (!this.#peer.participates) return;\n    if (lastZxid', replace: '    if (lastZxid' }],
   },
   {
     id: 'vote-unnoticed',
@@ -303,7 +309,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'decision 8',
     level: 'zab',
     rule: 27,
-    edits: [{ file: SUCCESSION, find: 'return serves && counts && mayLead', replace: 'void counts;\n    return serves && mayLead' }],
+    edits: [{ file: SUCCESSION, find: 'return serves && counts && ', replace: 'void counts;\n    return serves && ' }],
     survives: 'rare, and it ends in an election: the target must have lost its store and not yet regained its vote',
   },
   // Bulk

@@ -133,6 +133,7 @@ function responseWithin(chroot: string, response: Response): Response {
     case OpCode.addWatch:
     case OpCode.whoAmI:
     case OpCode.sasl:
+    case OpCode.reconfig:
       return response;
     default:
       return unreachable(response);

@@ -5,6 +5,7 @@
  * do. The mark makes every server decode and apply them by those rules, even after a restart or if
  * another Quorate server passed them on.
  */
+import { OpCode } from './opcode.js';
 
 /** The offset of a txn's type, after the session, the xid, the zxid and the time. */
 const TYPE_OFFSET = 28;
@@ -24,6 +25,12 @@ export function markApacheTxn(bytes: Uint8Array): Uint8Array {
 export function isApacheTxn(bytes: Uint8Array): boolean {
   if (bytes.length < TYPE_OFFSET + 4) return false;
   return isMarkedType(new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(TYPE_OFFSET));
+}
+
+/** Returns whether a txn changes the configuration, with or without the mark. */
+export function isReconfigTxn(bytes: Uint8Array): boolean {
+  // No other type of txn ends in this byte.
+  return bytes[TYPE_OFFSET + 3] === OpCode.reconfig;
 }
 
 /** Returns whether the type of a txn has the mark. */

@@ -10,7 +10,7 @@ export {
   readAclList,
   writeAclList,
 } from './acl.js';
-export { isApacheTxn, markApacheTxn } from './apache-txn.js';
+export { isApacheTxn, isReconfigTxn, markApacheTxn } from './apache-txn.js';
 export { assert, InvariantError, maybe, unreachable } from './assert.js';
 export { decodeClientMessage, encodeClientMessage, readClientMessage, writeClientMessage } from './client-messages.js';
 export type { Codec } from './codec.js';
@@ -24,6 +24,15 @@ export {
 } from './connect.js';
 export { CRC32_START, crc32, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText } from './crc32.js';
 export { CreateMode, createModeFromFlag, hasTtl, isEphemeral, isSequential } from './create-mode.js';
+export {
+  CONFIG_LENGTH_MAX,
+  CONFIG_PATH,
+  type EnsembleConfig,
+  formatConfig,
+  type Group,
+  membersOf,
+  parseConfig,
+} from './ensemble-config.js';
 export { CONTAINER_OWNER, isTtl, sessionOf, TTL_MS_MAX, ttlOf, ttlOwner } from './ephemeral-owner.js';
 export { ErrorCode, type ErrorName, errorName, isZooKeeperError, ZooKeeperError, type ZooKeeperErrorOptions } from './errors.js';
 export { FRAME_BYTES_MAX, FrameSplitter, frame, type SkippedFrame } from './frame.js';
@@ -90,11 +99,13 @@ export type {
   MultiResponse,
   OpResult,
   ReadResult,
+  ReconfigResponse,
   Response,
   StatResponse,
   SyncResponse,
   WhoAmIResponse,
 } from './responses.js';
+export { formatServerLine, type MemberAddress, parseServerLine, type ServerLine } from './server-line.js';
 export { decodeServerMessage, encodeServerMessage, writeServerMessage } from './server-messages.js';
 export { formatSessionId } from './session-id.js';
 export { STAT_BYTES, type Stat, statCodec } from './stat.js';

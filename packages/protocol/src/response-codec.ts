@@ -36,8 +36,8 @@ import { statCodec } from './stat.js';
 
 /** Reads the reply body for a request of this type. Returns undefined if it has none. */
 export function readResponse(reader: JuteReader, opcode: number): Response | undefined {
-  // The cast makes the compiler demand a case for every request that can succeed.
-  const type = opcode as Exclude<Request['type'], typeof OpCode.reconfig> | Response['type'];
+  // The cast makes the compiler demand a case for every request.
+  const type = opcode as Request['type'] | Response['type'];
   switch (type) {
     case OpCode.create:
       return createCodec.read(reader);
@@ -54,6 +54,8 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
       return { type: OpCode.setACL, stat: statCodec.read(reader) };
     case OpCode.getData:
       return getDataCodec.read(reader);
+    case OpCode.reconfig:
+      return { ...getDataCodec.read(reader), type };
     case OpCode.getACL:
       return getAclCodec.read(reader);
     case OpCode.getChildren:
@@ -108,6 +110,8 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
       return statCodec.write(writer, response.stat);
     case OpCode.getData:
       return getDataCodec.write(writer, response);
+    case OpCode.reconfig:
+      return getDataCodec.write(writer, { ...response, type: OpCode.getData });
     case OpCode.getACL:
       return getAclCodec.write(writer, response);
     case OpCode.getChildren:

@@ -35,6 +35,11 @@ export interface GetDataResponse {
   readonly stat: Stat;
 }
 
+/** The text of the new configuration, and the Stat of `/zookeeper/config`. */
+export interface ReconfigResponse extends Omit<GetDataResponse, 'type'> {
+  readonly type: typeof OpCode.reconfig;
+}
+
 /** The ACL of a znode and its Stat. */
 export interface GetAclResponse {
   readonly type: typeof OpCode.getACL;
@@ -133,6 +138,7 @@ export type Response =
   | Create2Response
   | StatResponse
   | GetDataResponse
+  | ReconfigResponse
   | GetAclResponse
   | GetChildrenResponse
   | GetChildren2Response

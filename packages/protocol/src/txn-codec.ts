@@ -34,7 +34,7 @@ import type {
 export function encodeTxn(header: TxnHeader, txn: Txn, digest?: TxnDigest, writer = new JuteWriter()): Uint8Array {
   assert(header.type === txn.type, 'the header of a txn names the type of its body');
   writer.clear();
-  headerCodec.write(writer, header);
+  headerCodec.write(writer, txn.type === OpCode.setData && txn.isReconfig === true ? { ...header, type: OpCode.reconfig } : header);
   writeTxn(writer, txn);
   if (digest !== undefined) digestCodec.write(writer, digest);
   return writer.cut();
@@ -69,11 +69,15 @@ export function decodeApacheTxn(bytes: Uint8Array): DecodedTxn {
 function readApacheTxn(reader: JuteReader, header: TxnHeader): DecodedTxn {
   const type = withoutMark(header.type);
   reader.acceptSurrogates();
-  // A reconfig txn has a setData record, and the tree treats it as a write to /zookeeper/config.
-  return { ...readBody(reader, { ...header, type: type === OpCode.reconfig ? OpCode.setData : type }), fromApache: true };
+  return { ...readBody(reader, { ...header, type }), fromApache: true };
 }
 
 function readBody(reader: JuteReader, header: TxnHeader): DecodedTxn {
+  if (header.type === OpCode.reconfig) {
+    // A reconfig txn has a setData record, and the tree treats it as a write to /zookeeper/config.
+    const decoded = readBody(reader, { ...header, type: OpCode.setData });
+    return { ...decoded, txn: { ...(decoded.txn as SetDataTxn), isReconfig: true } };
+  }
   const txn = readTxn(reader, header.type);
   const digest = reader.remaining === DIGEST_BYTES ? digestCodec.read(reader) : undefined;
   reader.finish();

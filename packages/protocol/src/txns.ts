@@ -78,6 +78,8 @@ export interface SetDataTxn {
   readonly data: Uint8Array | null;
   /** The new version. */
   readonly version: number;
+  /** True if the data is the ensemble's next configuration. The encoded type is then reconfig. */
+  readonly isReconfig?: true;
 }
 
 /** Replaces a znode's ACL (record `SetACLTxn`). */

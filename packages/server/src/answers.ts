@@ -33,8 +33,9 @@ export function isAnswerTo({ xid, request }: PendingRequest, { cxid }: TxnHeader
       return request.type === txn.type && txn.path.startsWith(request.path);
     case OpCode.createContainer:
       return makesContainer(request) && txn.path.startsWith(request.path);
-    case OpCode.delete:
     case OpCode.setData:
+      return txn.isReconfig === true ? request.type === OpCode.reconfig : request.type === OpCode.setData && txn.path === request.path;
+    case OpCode.delete:
     case OpCode.setACL:
       return request.type === txn.type && request.path === txn.path;
     case OpCode.multi:
@@ -56,7 +57,7 @@ function makesContainer(request: Request): request is Request & { readonly path:
 }
 
 /** Returns the body of the reply to a write. */
-export function responseTo(request: Request | undefined, { err, path, stat, results }: TxnResult): Response | undefined {
+export function responseTo(request: Request | undefined, txn: Txn, { err, path, stat, results }: TxnResult): Response | undefined {
   if (err !== ErrorCode.OK || request === undefined || !isWrite(request)) return undefined;
   switch (request.type) {
     case OpCode.create:
@@ -74,8 +75,10 @@ export function responseTo(request: Request | undefined, { err, path, stat, resu
     case OpCode.multi:
       assert(results !== undefined, 'a multi has results');
       return { type: OpCode.multi, results };
-    case OpCode.delete:
     case OpCode.reconfig:
+      assert(txn.type === OpCode.setData && stat !== undefined, 'a reconfig txn writes /zookeeper/config');
+      return { type: OpCode.reconfig, data: txn.data, stat };
+    case OpCode.delete:
     case OpCode.closeSession:
       return undefined;
     default:

@@ -32,6 +32,16 @@ export interface ChosenOptions {
    * absent (`readonlymode.enabled`).
    */
   readonly readOnlyMode?: boolean | undefined;
+  /**
+   * True if clients may change the members while the ensemble runs; false when absent. The leader
+   * then records the configuration in the log, and the given members count only for a first start.
+   */
+  readonly reconfigEnabled?: boolean | undefined;
+  /**
+   * True if a single server is standalone: it cannot be reconfigured, and an ensemble cannot shrink
+   * below two voters. False when absent, but true in a zoo.cfg.
+   */
+  readonly standaloneEnabled?: boolean | undefined;
   /** The time between scans for expired containers and TTL znodes; 60,000 ms when absent. */
   readonly containerCheckIntervalMs?: number | undefined;
   /** The limit on deletions of containers and TTL znodes per minute; 10,000 when absent. */

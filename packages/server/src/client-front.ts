@@ -64,8 +64,8 @@ export interface ClientFrontOptions {
   readonly clock: Clock;
   readonly ids: SessionIds;
   readonly tickTimeMs: number;
-  /** True for the only server of an ensemble. */
-  readonly isAlone: boolean;
+  /** Returns true for the only server of an ensemble. */
+  readonly isAlone: () => boolean;
   /** Returns true if this server has heard votes from a quorum since it lost its leader. */
   readonly hearsQuorum: () => boolean;
   readonly minSessionTimeoutMs: number;
@@ -74,7 +74,7 @@ export interface ClientFrontOptions {
   readonly localSessionsUpgrading: boolean;
   readonly readOnlyMode: boolean;
   readonly superDigest: string | undefined;
-  /** The data of `/zookeeper/config`; undefined to use the data in the tree. */
+  /** The data of `/zookeeper/config` until a configuration is recorded; by default the tree's. */
   readonly members: Uint8Array | undefined;
   readonly requestThrottle: RequestThrottle | undefined;
   readonly connectionThrottle: ConnectionThrottle | undefined;
@@ -268,7 +268,7 @@ export class ClientFront {
       return;
     }
     session.forwarded.shift();
-    const response = responseTo(first.request, result);
+    const response = responseTo(first.request, txn, result);
     session.port.finish(first, zxid, result.err, response);
     this.#onWrite(clientId, first, { zxid, err: errorOf(result.err, response) });
   }
@@ -443,7 +443,8 @@ export class ClientFront {
       },
       answer(pending: PendingRequest, request: Request): LocalAnswer {
         const { host, watches, members } = front.#options;
-        return withMembers(answerLocally(host.database.tree, watches, pending, request), request, members);
+        const { tree, config } = host.database;
+        return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
       },
       authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined {
         return authenticate(ids, { scheme, auth, superDigest: front.#options.superDigest });

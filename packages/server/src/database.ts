@@ -1,5 +1,9 @@
 /** The replicated state of one server (tree and sessions) and its snapshots (`ZKDatabase`). */
 import {
+  CONFIG_LENGTH_MAX,
+  CONFIG_PATH,
+  decodeUtf8,
+  formatConfig,
   formatZxid,
   InvariantError,
   JuteReader,
@@ -13,12 +17,20 @@ import {
 } from '@quorate/protocol';
 import { SessionTable } from '@quorate/session';
 import { agree, type ChangeListener, DataTree, type DataTreeOptions, formatDigest, type TxnResult } from '@quorate/tree';
-import { piecesOf } from './pieces.js';
+import { type Config, readConfig, type Snapshot } from '@quorate/zab';
+import { readPayload } from './payload.js';
+import { headOf, joined, piecesOf } from './pieces.js';
 
 const FORMAT_VERSION = 2;
 
 /** The same format, for a tree that is still fuzzy. */
 const FORMAT_VERSION_FUZZY = 3;
+
+/** The text of a recorded configuration, followed by one of the formats above. */
+const FORMAT_VERSION_CONFIG = 4;
+
+/** A bound on the version and that text. A character has at most three bytes. */
+const CONFIG_HEAD_BYTES_MAX = 8 + 3 * CONFIG_LENGTH_MAX;
 
 /** The start of an Apache snapshot (`FileHeader`): "ZKSN", a version and an unused number. */
 const APACHE_MAGIC = 0x5a4b534e;
@@ -29,6 +41,11 @@ const SESSION_BYTES = 12;
 export class Database {
   readonly tree: DataTree;
   readonly sessions: SessionTable;
+  /**
+   * The last configuration that the history has recorded, if any. Clear it if this state is to
+   * begin another ensemble.
+   */
+  config: Config | undefined;
 
   /** True if the tree came from an Apache snapshot and may already contain parts of later txns. */
   #fuzzy: boolean;
@@ -85,6 +102,7 @@ export class Database {
       sessions.remove(clientId);
       tree.endSession(clientId);
     }
+    this.config = configOfTxn(txn) ?? this.config;
     return result;
   }
 
@@ -126,6 +144,10 @@ export class Database {
    */
   snapshot(): Iterable<Uint8Array> {
     const writer = new JuteWriter();
+    if (this.config !== undefined) {
+      writer.int(FORMAT_VERSION_CONFIG);
+      writer.string(formatConfig(this.config));
+    }
     writer.int(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION);
     writer.buffer(this.sessions.serialize());
     // The tree comes last and has no length prefix, because its length is not known in advance.
@@ -140,14 +162,31 @@ export class Database {
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
     const reader = JuteReader.sharing(bytes);
-    const version = reader.int();
+    const { version, config } = readHead(reader);
     if (version === APACHE_MAGIC) return Database.readApache(JuteReader.sharing(bytes), zxid, options);
     if (version !== FORMAT_VERSION && version !== FORMAT_VERSION_FUZZY)
       throw new ProtocolError('BAD_VALUE', `the snapshot has the unknown version ${version}`);
     const sessions = reader.buffer();
     if (sessions === null) throw new ProtocolError('BAD_VALUE', 'the snapshot has no session table');
     const tree = DataTree.deserialize(bytes.subarray(bytes.length - reader.remaining), options);
-    return new Database(tree, SessionTable.deserialize(sessions), { fuzzy: version === FORMAT_VERSION_FUZZY });
+    const database = new Database(tree, SessionTable.deserialize(sessions), { fuzzy: version === FORMAT_VERSION_FUZZY });
+    database.config = config;
+    return database;
+  }
+
+  /**
+   * Returns the configuration that a snapshot records, if any.
+   *
+   * @param readsApache true to look into an Apache snapshot, which means reading its whole tree.
+   * @throws ProtocolError if the snapshot is malformed.
+   */
+  static configOf({ pieces, zxid }: Snapshot, readsApache: boolean): Config | undefined {
+    const { version, config } = readHead(JuteReader.sharing(headOf(pieces, CONFIG_HEAD_BYTES_MAX)));
+    if (version !== APACHE_MAGIC || !readsApache) return config;
+    const { tree } = Database.deserialize(joined(pieces), zxid, { digest: false });
+    const node = tree.find(CONFIG_PATH);
+    const found = node === undefined ? undefined : configOfData(tree.data(node));
+    return found?.version === 0 ? undefined : found;
   }
 
   /**
@@ -171,6 +210,24 @@ export class Database {
     }
     return new Database(DataTree.readApache(reader, zxid, options), sessions, { fuzzy: true });
   }
+}
+
+/** Returns the configuration that a txn sets, if any. */
+export function configOfTxn(txn: Txn): Config | undefined {
+  return txn.type === OpCode.setData && txn.isReconfig === true ? configOfData(txn.data) : undefined;
+}
+
+function configOfData(data: Uint8Array | null): Config | undefined {
+  return data === null ? undefined : readPayload(data, (bytes) => readConfig(decodeUtf8(bytes)));
+}
+
+/** Reads a snapshot's configuration, if it has one, and the format of the rest. */
+function readHead(reader: JuteReader): { readonly version: number; readonly config?: Config } {
+  const version = reader.int();
+  if (version !== FORMAT_VERSION_CONFIG) return { version };
+  const config = readConfig(reader.string());
+  if (config === undefined) throw new ProtocolError('BAD_VALUE', 'the configuration in the snapshot is malformed');
+  return { version: reader.int(), config };
 }
 
 function* concat(first: Iterable<Uint8Array>, second: Iterable<Uint8Array>): Generator<Uint8Array> {

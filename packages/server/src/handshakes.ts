@@ -42,8 +42,8 @@ export interface HandshakeOptions {
   readonly host: HandshakeHost;
   readonly ids: SessionIds;
   readonly clock: Clock;
-  /** True for the only server of an ensemble. */
-  readonly isAlone: boolean;
+  /** Returns true for the only server of an ensemble. */
+  readonly isAlone: () => boolean;
   /** True if new sessions are local. */
   readonly localSessions: boolean;
   readonly minSessionTimeoutMs: number;
@@ -219,7 +219,7 @@ export class Handshakes {
    * in a restart or a wipe. In an ensemble, a server that is ahead might still know it.
    */
   #isOver(session: bigint): boolean {
-    return this.#options.isAlone && session !== 0n && !this.#isAlive(session);
+    return this.#options.isAlone() && session !== 0n && !this.#isAlive(session);
   }
 
   #isAlive(session: bigint): boolean {

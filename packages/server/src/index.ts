@@ -2,6 +2,7 @@
 export {
   type Completion,
   type Config,
+  checkConfig,
   type FoundingOptions,
   type Group,
   type Hindrance,
@@ -24,6 +25,7 @@ export { apacheState } from './apache-state.js';
 export type { SessionEnd, WriteOutcome } from './audit.js';
 export type { ChosenOptions } from './chosen-options.js';
 export type { ClientLink, ClientPort } from './client-port.js';
+export { configReader } from './config-reader.js';
 export type { ConnectionThrottle, ConnectionThrottling } from './connection-throttle.js';
 export { Database } from './database.js';
 export { type ClientWrite, isWrite } from './forwarded-request.js';

@@ -18,8 +18,8 @@ export const SILENT_STEPS = 5;
 export interface LeaderWaitOptions {
   readonly clock: Clock;
   readonly tickTimeMs: number;
-  /** True for a single server. Its clients wait, because they have no other address. */
-  readonly isAlone: boolean;
+  /** Returns true for a single server. Its clients wait, because they have no other address. */
+  readonly isAlone: () => boolean;
   /** Returns true if this server has heard votes from a quorum since it lost its leader. */
   readonly hearsQuorum: () => boolean;
   /** Called when the time is over and the server still does not serve. */
@@ -29,22 +29,21 @@ export interface LeaderWaitOptions {
 export class LeaderWait {
   readonly #options: LeaderWaitOptions;
   #timer: Timer | undefined;
-  #isOver: boolean;
+  /** True at first: a server that has never served may have a whole snapshot to receive. */
+  #isOver = true;
 
   constructor(options: LeaderWaitOptions) {
     this.#options = options;
-    // A server that has never served may have a whole snapshot to receive first.
-    this.#isOver = !options.isAlone;
   }
 
   /** True if clients should go to another server. */
   get isOver(): boolean {
-    return this.#isOver;
+    return this.#isOver && !this.#options.isAlone();
   }
 
   /** Begins the wait, unless it has begun: the server has lost its leader. */
   begin(): void {
-    if (this.#options.isAlone || this.#isOver || this.#timer !== undefined) return;
+    if (this.#options.isAlone() || this.#isOver || this.#timer !== undefined) return;
     this.#scheduleStep(1);
   }
 

@@ -16,24 +16,35 @@ import {
   assert,
   ErrorCode,
   encodeTxn,
+  formatConfig,
   JuteWriter,
   makeZxid,
   OpCode,
+  type ReconfigRequest,
   type Txn,
   type TxnDigest,
   type TxnHeader,
   type Zxid,
 } from '@quorate/protocol';
 import { SessionTracker } from '@quorate/session';
-import type { Sid } from '@quorate/zab';
+import type { Config, Sid } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';
 import { ContainerSweep, isOver } from './container-sweep.js';
 import type { Database } from './database.js';
 import { Fifo } from './fifo.js';
 import type { ForwardedRequest, LocalOrigin } from './forwarded-request.js';
 import { PendingChanges } from './pending-changes.js';
-import { errorTxn, prepare, prepareCloseSession, prepareDeleteContainer, type TreeWrite } from './prepare.js';
+import {
+  errorTxn,
+  mayReconfigure,
+  prepare,
+  prepareCloseSession,
+  prepareConfig,
+  prepareDeleteContainer,
+  type TreeWrite,
+} from './prepare.js';
 import type { QuotaPolicy } from './quota.js';
+import { checkReconfig, type ReconfigPolicy } from './reconfig.js';
 import type { ServerCounts } from './server-counts.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from './session-messages.js';
 
@@ -51,6 +62,8 @@ export interface LeadershipOptions {
   readonly quotas: QuotaPolicy;
   /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
   readonly containerNeverUsedMaxMs: number;
+  /** The rules for changing the members. Without them, the members are fixed. */
+  readonly reconfig?: ReconfigPolicy | undefined;
   /** Sends a session message to a server, which may be this one. */
   readonly tell: (to: Sid, message: SessionMessage) => void;
 }
@@ -254,6 +267,31 @@ export class Leadership {
     return true;
   }
 
+  /** Proposes the initial configuration, unless one is recorded or the leader is paused. */
+  recordConfig(): void {
+    const { database, reconfig } = this.#options;
+    if (this.#waiting !== undefined || reconfig === undefined || database.config !== undefined || reconfig.isChanging()) return;
+    this.#proposeConfig(NO_SESSION, NO_CXID, reconfig.initial);
+  }
+
+  /** Proposes a configuration for the server's owner. Returns the code of a refusal, or OK. */
+  reconfigure(config: Config): number {
+    const { database, reconfig } = this.#options;
+    if (reconfig === undefined) return ErrorCode.RECONFIG_DISABLED;
+    if (this.#waiting !== undefined) return ErrorCode.RECONFIG_IN_PROGRESS;
+    this.recordConfig();
+    const request = { joiningServers: null, leavingServers: null, newMembers: formatConfig(config), curConfigId: BigInt(config.version) };
+    const next = checkReconfig({ type: OpCode.reconfig, ...request }, database.config, reconfig);
+    if (typeof next === 'number') return next;
+    this.#proposeConfig(NO_SESSION, NO_CXID, next);
+    return ErrorCode.OK;
+  }
+
+  /** Proposes a txn that changes nothing. */
+  proposeNoOp(): void {
+    this.#propose(NO_SESSION, NO_CXID, errorTxn(ErrorCode.OK));
+  }
+
   /** Removes and returns this leader's proposal for `zxid`, which is being delivered. */
   takePrepared(zxid: Zxid): Prepared | undefined {
     const first = this.#prepared.peek();
@@ -303,8 +341,22 @@ export class Leadership {
     if (typeof txn !== 'number') this.#propose(NO_SESSION, NO_CXID, txn);
   }
 
-  #proposeWrite({ session, cxid, authIds, local }: ForwardedRequest, request: TreeWrite): void {
-    const { broadcast, clock, quotas } = this.#options;
+  #processReconfig({ session, cxid, authIds }: ForwardedRequest, request: ReconfigRequest, policy: ReconfigPolicy): void {
+    const next = checkReconfig(request, this.#options.database.config, policy);
+    if (typeof next === 'number') this.#propose(session, cxid, errorTxn(next));
+    else if (mayReconfigure(this.#changes, authIds)) this.#proposeConfig(session, cxid, next);
+    else this.#propose(session, cxid, errorTxn(ErrorCode.NO_AUTH));
+  }
+
+  #proposeConfig(session: bigint, cxid: number, config: Config): void {
+    const stamp = { zxid: this.#options.broadcast.nextZxid, time: this.#options.clock.wallNow() };
+    this.#propose(session, cxid, prepareConfig(this.#changes, config, stamp), stamp.time);
+  }
+
+  #proposeWrite(forwarded: ForwardedRequest, request: TreeWrite): void {
+    const { session, cxid, authIds, local } = forwarded;
+    const { broadcast, clock, quotas, reconfig } = this.#options;
+    if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
     const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas };

@@ -5,9 +5,19 @@
  * A write goes from `ClientFront` to `Leadership` and returns as a delivered txn. Each server
  * applies the txn and fires its own watches. The server that received the request replies.
  */
-import { assert, type DecodedTxn, decodeTxn, InvariantError, isApacheTxn, isProtocolError, OpCode, type Zxid } from '@quorate/protocol';
+import {
+  assert,
+  type DecodedTxn,
+  decodeTxn,
+  InvariantError,
+  isApacheTxn,
+  isProtocolError,
+  membersOf,
+  OpCode,
+  type Zxid,
+} from '@quorate/protocol';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
-import type { Application, Run, Sid, Status } from '@quorate/zab';
+import type { Application, Config, Run, Sid, Status } from '@quorate/zab';
 import type { SessionEnd } from './audit.js';
 import type { Broadcast } from './broadcast.js';
 import { ClientFront, type ClientFrontOptions } from './client-front.js';
@@ -19,6 +29,7 @@ import { Leadership } from './leadership.js';
 import { readPayload } from './payload.js';
 import { joined } from './pieces.js';
 import type { QuotaPolicy } from './quota.js';
+import type { ReconfigPolicy } from './reconfig.js';
 import { ServerCounts } from './server-counts.js';
 import { decodeSessionMessage, decodeTouches, encodeTouches } from './session-messages.js';
 import { Syncs } from './syncs.js';
@@ -32,6 +43,8 @@ export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader
   readonly tree: DataTreeOptions;
   readonly quotas: QuotaPolicy;
   readonly containerNeverUsedMaxMs: number;
+  readonly reconfig?: ReconfigPolicy | undefined;
+  readonly onConfig?: ((config: Config) => void) | undefined;
   readonly onStatus: (status: Status) => void;
   readonly onSessionEnd?: ((end: SessionEnd) => void) | undefined;
   readonly onPassedOver?: ((zxid: Zxid, error: Error) => void) | undefined;
@@ -79,6 +92,11 @@ export class Member implements Application {
     return this.#leader.leadership;
   }
 
+  /** The leader's methods that change the members; undefined unless this server leads. */
+  get reconfigurer(): Pick<Leadership, 'recordConfig' | 'reconfigure' | 'proposeNoOp'> | undefined {
+    return this.#leadership;
+  }
+
   accept(link: ClientLink): ClientPort {
     return this.#front.accept(link);
   }
@@ -105,10 +123,17 @@ export class Member implements Application {
   // Application: callbacks from Zab
 
   deliver(run: Run): void {
+    const { config } = this.#database;
     this.#front.during(() => {
       for (let i = 0; i < run.payloads.length; i++) this.#deliverOne((run.zxid + i) as Zxid, run.payloads[i] as Uint8Array);
       this.#front.onRunApplied();
     });
+    this.#reportConfig(config);
+  }
+
+  #reportConfig(before: Config | undefined): void {
+    const { config } = this.#database;
+    if (config !== undefined && config.version !== before?.version) this.#options.onConfig?.(config);
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -120,11 +145,14 @@ export class Member implements Application {
    * closes its connections. Clients catch up through setWatches when they reconnect.
    */
   restore(pieces: readonly Uint8Array[], zxid: Zxid): void {
+    const { config } = this.#database;
     this.#front.during(() => {
       this.#database = Database.deserialize(joined(pieces), zxid, this.#options.tree);
+      if (this.#options.reconfig?.enabled === true) this.#database.config ??= Database.configOf({ pieces, zxid }, true);
       this.#watches.reset(this.#database.tree);
       this.#front.onRestored();
     });
+    this.#reportConfig(config);
   }
 
   onStatus(status: Status): void {
@@ -201,9 +229,16 @@ export class Member implements Application {
       this.#leadership.resume(status.epoch);
     } else {
       if (status.state === 'LEADING') this.#leader.leadership = this.#newLeadership(status.epoch);
+      if (this.#recordsConfig) this.#leader.leadership?.recordConfig();
       this.#front.onTermBegun();
     }
     this.#front.runAll();
+  }
+
+  /** True if clients may reconfigure. A standalone server refuses that, as in ZooKeeper. */
+  get #recordsConfig(): boolean {
+    const { reconfig } = this.#options;
+    return reconfig?.enabled === true && !(reconfig.standaloneEnabled && membersOf(reconfig.initial).length === 1);
   }
 
   #newLeadership(epoch: number): Leadership {
@@ -220,6 +255,7 @@ export class Member implements Application {
       containersPerMinuteMax,
       containerNeverUsedMaxMs,
       quotas,
+      reconfig: this.#options.reconfig,
       tell: (to, message) => this.#leader.tell(to, message),
     });
   }

@@ -2,17 +2,16 @@
  * `/zookeeper/config`, from which clients learn the servers' addresses
  * (`ZKDatabase.initConfigInZKDatabase`).
  *
- * Each server answers from its own configuration, so imported data does not send clients back to
- * the old ensemble.
+ * Until the history records a configuration, each server answers from its own. So imported data
+ * does not send clients back to the old ensemble.
  */
-import { OpCode, type Request } from '@quorate/protocol';
+import { CONFIG_PATH, OpCode, type Request } from '@quorate/protocol';
 import type { LocalAnswer } from './reads.js';
-
-const PATH = '/zookeeper/config';
 
 /** Substitutes `members`, if known, for the data in a reply to getData of that znode. */
 export function withMembers(answer: LocalAnswer, request: Request, members: Uint8Array | undefined): LocalAnswer {
   const { err, response } = answer;
-  if (members === undefined || request.type !== OpCode.getData || request.path !== PATH || response?.type !== OpCode.getData) return answer;
+  if (members === undefined || request.type !== OpCode.getData || request.path !== CONFIG_PATH || response?.type !== OpCode.getData)
+    return answer;
   return { err, response: { ...response, data: members, stat: { ...response.stat, dataLength: members.length } } };
 }

@@ -124,6 +124,7 @@ function listBytes(paths: readonly string[]): number {
 export function responseBytes(response: Response | undefined): number {
   switch (response?.type) {
     case OpCode.getData:
+    case OpCode.reconfig:
       return response.data?.length ?? 0;
     case OpCode.getChildren:
     case OpCode.getChildren2:

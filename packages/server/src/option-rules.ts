@@ -20,6 +20,8 @@ const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
   localSessions: checkBoolean,
   localSessionsUpgrading: checkBoolean,
   readOnlyMode: checkBoolean,
+  reconfigEnabled: checkBoolean,
+  standaloneEnabled: checkBoolean,
   digest: checkBoolean,
   enforceQuota: checkBoolean,
   requestThrottle: positiveNumbers([], ['bytesMax', 'requestsMax', 'waitMsMax', 'largeRequestBytes', 'largeRequestsBytesMax']),

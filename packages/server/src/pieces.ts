@@ -20,3 +20,10 @@ export function joined(pieces: readonly Uint8Array[]): Uint8Array {
   }
   return bytes;
 }
+
+/** Concatenates the first pieces, up to the one that reaches `bytes`. */
+export function headOf(pieces: readonly Uint8Array[], bytes: number): Uint8Array {
+  let count = 0;
+  for (let length = 0; count < pieces.length && length < bytes; count++) length += (pieces[count] as Uint8Array).length;
+  return joined(pieces.slice(0, count));
+}

@@ -10,13 +10,17 @@ import {
   assert,
   type CheckRequest,
   type CloseSessionTxn,
+  CONFIG_PATH,
   CONTAINER_OWNER,
   CreateMode,
   type CreateRequest,
   type CreateTtlRequest,
   createModeFromFlag,
   type DeleteRequest,
+  type EnsembleConfig,
   ErrorCode,
+  encodeUtf8,
+  formatConfig,
   hasTtl,
   isEphemeral,
   isSequential,
@@ -64,12 +68,12 @@ type Outcome = Txn | number;
 const NO_OWNER = 0n;
 
 /** Znodes that are there from the start and cannot be deleted (`ZKDatabase.isSpecialPath`). */
-const SPECIAL_PATHS: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']);
+const SPECIAL_PATHS: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', CONFIG_PATH]);
 
 /** Returns the txn for a request and records its changes. A refusal becomes an error txn. */
 export function prepare(changes: PendingChanges, request: TreeWrite, context: PrepareContext): Txn {
   if (request.type === OpCode.multi) return prepareMulti(changes, request, context);
-  // Membership is fixed, as in ZooKeeper without `reconfigEnabled`.
+  // If reconfiguration is enabled, the leader calls `prepareConfig` instead.
   if (request.type === OpCode.reconfig) return errorTxn(ErrorCode.RECONFIG_DISABLED);
   const outcome = request.type === OpCode.setACL ? prepareSetAcl(changes, request, context) : prepareOp(changes, request, context);
   return typeof outcome === 'number' ? errorTxn(outcome) : outcome;
@@ -100,6 +104,26 @@ export function prepareDeleteContainer(changes: PendingChanges, path: string, zx
   if (!isContainerOrTtl(node.ephemeralOwner)) return ErrorCode.BAD_VERSION;
   recordDeletion(changes, node, zxid);
   return { type: OpCode.deleteContainer, path };
+}
+
+/** Returns true if a client may change the configuration. By default only the superuser may. */
+export function mayReconfigure(changes: PendingChanges, authIds: AuthIds): boolean {
+  const node = changes.find(CONFIG_PATH);
+  return node !== undefined && permits(node.acl, Permission.WRITE, authIds);
+}
+
+/** Returns the txn that sets a configuration. As in ZooKeeper, the znode's version becomes −1. */
+export function prepareConfig(changes: PendingChanges, config: EnsembleConfig, { zxid, time }: Pick<PrepareContext, 'zxid' | 'time'>): Txn {
+  const node = changes.find(CONFIG_PATH);
+  assert(node !== undefined, 'every tree has /zookeeper/config');
+  const data = encodeUtf8(formatConfig({ ...config, version: zxid }));
+  const draft = changes.draft(node, zxid);
+  changes.setData(draft, data);
+  draft.version = -1;
+  draft.mzxid = zxid;
+  draft.mtime = time;
+  changes.record(draft);
+  return { type: OpCode.setData, path: CONFIG_PATH, data, version: -1, isReconfig: true };
 }
 
 export function errorTxn(err: number): Txn {

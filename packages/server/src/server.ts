@@ -3,7 +3,7 @@
  * does no I/O itself; the clock, transport and storage are passed in.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { ErrorCode, membersOf, type Zxid } from '@quorate/protocol';
 import { SessionIds } from '@quorate/session';
 import type { DataTree } from '@quorate/tree';
 import {
@@ -24,6 +24,7 @@ import {
 import type { SessionEnd, WriteOutcome } from './audit.js';
 import type { ChosenOptions } from './chosen-options.js';
 import type { ClientLink, ClientPort } from './client-port.js';
+import { configReader } from './config-reader.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connection-throttle.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './container-sweep.js';
 import { Member } from './member.js';
@@ -34,6 +35,7 @@ import type { WatchEntry, WatchSummary } from './watch-events.js';
 
 export interface ServerOptions extends ChosenOptions {
   readonly sid: Sid;
+  /** The configuration that counts until the history records one. */
   readonly config: Config;
   readonly transport: Transport;
   readonly storage: Storage;
@@ -47,7 +49,7 @@ export interface ServerOptions extends ChosenOptions {
   readonly limits?: Partial<Limits>;
   /**
    * The data of `/zookeeper/config`: the server list in ZooKeeper's format, as UTF-8. The znode is
-   * empty when absent.
+   * empty when absent. A recorded configuration replaces it.
    */
   readonly members?: Uint8Array;
   /** The rate limit for new connections, with its source of randomness; none when absent. */
@@ -60,6 +62,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly hashSeed?: number;
   /** Called on every change of status. */
   readonly onStatus?: (status: Status) => void;
+  /** Called when a configuration is applied. A server that catches up may report old ones first. */
+  readonly onConfig?: (config: Config) => void;
   /** Called when read-only mode begins. The status shows when it ends. */
   readonly onReadOnly?: () => void;
   /** Called when a write is answered or loses its connection. For audit logs; must not throw. */
@@ -105,10 +109,10 @@ export class Server {
     if (!(minSessionTimeoutMs > 0 && minSessionTimeoutMs <= maxSessionTimeoutMs)) {
       throw new TypeError('minSessionTimeoutMs must be above 0 and not above maxSessionTimeoutMs');
     }
-    const { sid, clock, superDigest } = options;
+    const { sid, clock, superDigest, reconfigEnabled = false, standaloneEnabled = false } = options;
     const onFailure = (error: Error): void => this.#fail(error);
     const server = this;
-    const isAlone = options.config.voters.length + (options.config.observers?.length ?? 0) === 1;
+    const isStandalone = membersOf(options.config).length === 1 && (standaloneEnabled || !reconfigEnabled);
     const turnClock = new TurnClock(clock);
     this.#member = new Member({
       sid,
@@ -127,12 +131,12 @@ export class Server {
       clock: turnClock,
       ids: new SessionIds({ sid, wallMs: clock.wallNow() }),
       tickTimeMs: this.#tickTimeMs,
-      isAlone,
-      hearsQuorum: () => hasQuorum(options.config, (peer) => peer === sid || this.#heard.has(peer)),
+      isAlone: () => membersOf(this.config).every((member) => member === sid),
+      hearsQuorum: () => hasQuorum(this.config, (peer) => peer === sid || this.#heard.has(peer)),
       minSessionTimeoutMs,
       maxSessionTimeoutMs,
       // A standalone server has no local sessions, as in ZooKeeper.
-      localSessions: !isAlone && (options.localSessions ?? false),
+      localSessions: !isStandalone && (options.localSessions ?? false),
       localSessionsUpgrading: options.localSessionsUpgrading ?? false,
       readOnlyMode: options.readOnlyMode ?? false,
       superDigest,
@@ -144,6 +148,14 @@ export class Server {
       tree: { digest: options.digest ?? true, hashSeed: options.hashSeed ?? 0 },
       quotas: { enforce: options.enforceQuota ?? false, onExcess: (excess) => options.onQuotaExcess?.(excess) },
       containerNeverUsedMaxMs: options.containerNeverUsedMaxMs ?? CONTAINER_NEVER_USED_MAX_MS,
+      reconfig: {
+        enabled: reconfigEnabled,
+        standaloneEnabled,
+        initial: options.config,
+        isChanging: () => this.#replica.isChanging,
+        isQuorumReady: (config) => this.#replica.isQuorumReady(config),
+      },
+      onConfig: options.onConfig,
       onStatus: (status) => {
         if (status.serving) this.#heard.clear();
         options.onStatus?.(status);
@@ -162,6 +174,7 @@ export class Server {
       storage,
       clock,
       application: this.#member,
+      reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
       ...(initLimit !== undefined && { initLimit }),
       ...(syncLimit !== undefined && { syncLimit }),
@@ -185,6 +198,16 @@ export class Server {
   /** The voters that have this epoch's history; empty without a leader. Up to half a tick old. */
   get members(): readonly Sid[] {
     return this.#replica.members;
+  }
+
+  /** The newest configuration that this server knows to be committed. It may not be applied yet. */
+  get config(): Config {
+    return this.#replica.config;
+  }
+
+  /** The servers that could vote in a new configuration. Empty except on the serving leader. */
+  get readyServers(): readonly Sid[] {
+    return this.#replica.readyServers;
   }
 
   /** Why this server finds no leader; undefined if it has one, or it is too early to say. */
@@ -324,6 +347,26 @@ export class Server {
    */
   handOver(to?: Sid): boolean {
     return this.#replica.handOver(to);
+  }
+
+  /**
+   * Records the initial configuration in the log, if this server is the serving leader and has none.
+   * From then on other servers can get ready to vote. `reconfigEnabled` does this by itself.
+   */
+  recordConfig(): void {
+    this.#member.reconfigurer?.recordConfig();
+  }
+
+  /**
+   * Proposes a configuration, regardless of ACLs and `reconfigEnabled`. `onConfig` reports it once
+   * it is committed. Like any proposal, it may be lost if the leader fails.
+   *
+   * @param config the new members, with the `version` of the configuration that they replace.
+   * @returns `ErrorCode.OK`, the code that would refuse a reconfig request, or CONNECTION_LOSS if
+   * this server does not lead.
+   */
+  reconfigure(config: Config): number {
+    return this.#member.reconfigurer?.reconfigure(config) ?? ErrorCode.CONNECTION_LOSS;
   }
 
   /** Expires a session now. Returns false unless this server leads and the session is open. */

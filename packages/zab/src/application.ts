@@ -1,5 +1,6 @@
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
+import type { ConfigReader } from './config-history.js';
 import type { Run } from './log.js';
 
 /**
@@ -47,6 +48,19 @@ export interface Application {
    * before that call.
    */
   onSynced?(tag: number): void;
+}
+
+/**
+ * An application's part in changing the members. A configuration is one of its txns, and its
+ * snapshots keep the last one. The first such txn must repeat the configuration in force. Before
+ * any later one, check `Replica.isChanging` and `Replica.isQuorumReady`.
+ */
+export interface Reconfiguration extends ConfigReader {
+  /**
+   * Proposes a txn that changes nothing. The leader needs one in each epoch: in a log it proves that
+   * the last change is complete, and its ACK proves that a joining server can vote.
+   */
+  proposeNoOp(): void;
 }
 
 /** The state of a server as ZooKeeper names it. */

@@ -1,5 +1,6 @@
 /** BROADCAST, the leader's side: proposals, acknowledgements and commits (class `Leader`). */
-import { COUNTER_MAX, counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
+import { assert, COUNTER_MAX, counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
+import { hasSameQuorums } from './config.js';
 import { isForwarded, type Learner } from './learners.js';
 import type { Message } from './messages.js';
 import type { Term } from './term.js';
@@ -31,7 +32,10 @@ export class Broadcast {
 
   propose(payloads: readonly Uint8Array[]): void {
     const run = { zxid: this.nextZxid, payloads };
+    const { membership } = this.#term.peer;
+    const { committed } = membership;
     this.#term.peer.append(run);
+    assert(membership.committed === committed, 'the application proposes one change of the configuration at a time');
     const message: Message = { type: 'PROPOSAL', run };
     for (const learner of this.#term.learners.all) if (isForwarded(learner) && !learner.observes) this.#term.send(learner, message);
   }
@@ -41,6 +45,7 @@ export class Broadcast {
     const { log, lastCommitted } = this.#term.peer.state;
     if (zxid > log.lastZxid) return false;
     learner.acked = zxid;
+    learner.marked = true;
     // An ACK of a committed txn cannot commit anything new.
     if (zxid > lastCommitted) this.commitAcked();
     return true;
@@ -51,8 +56,13 @@ export class Broadcast {
     const { state, learners, peer } = this.#term;
     if (state.stage !== 'BROADCAST' && state.stage !== 'DRAINING') return;
     const reached = learners.reachedByQuorum(peer.state.durable.lastZxid, ({ acked }) => acked) as Zxid;
+    const { committed } = peer.membership;
     // Counter 0 stands for the history that was committed when the epoch was established.
     if (reached > peer.state.lastCommitted && counterOf(reached) !== 0) this.commit(reached);
+    if (peer.membership.committed === committed) return;
+    state.reconfigured ||= !hasSameQuorums(committed, peer.membership.committed);
+    // Later txns no longer need the old quorum.
+    this.commitAcked();
   }
 
   commit(zxid: Zxid): void {

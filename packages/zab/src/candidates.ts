@@ -11,30 +11,34 @@
  * Apache servers are recognized by their notifications.
  */
 import type { Zxid } from '@quorate/protocol';
-import { hasQuorum, mayLead, type Sid } from './config.js';
+import { hasQuorum, type Sid } from './config.js';
 import { isBelowFounders } from './founding.js';
 import type { Vote } from './messages.js';
 import type { Peer } from './peer.js';
 
 /** Returns true if server `sid` can be elected, to lead or to offer its history. */
 export function isCandidate(peer: Peer, sid: Sid): boolean {
-  const { config, state } = peer;
+  const { membership, state } = peer;
   const { apaches } = state;
-  if (!mayLead(config, sid)) return false;
+  if (!membership.mayLead(sid, sid === peer.sid ? membership.own : membership.all)) return false;
   // Trust other Quorate servers: each votes for itself only if it is a candidate.
   return apaches.size === 0 || apaches.has(sid) || sid !== peer.sid || state.offersHistory || isQuorumWithoutApaches(peer);
 }
 
-/** Returns true if the votes of `supporters` are enough to elect `leader`. */
-export function elect({ config, sid, state }: Peer, leader: Sid, supporters: ReadonlySet<Sid>): boolean {
+/**
+ * Returns true if the votes of `supporters` are enough to elect `leader`. If the leader's log has a
+ * pending change, only the leader itself waits for a quorum of the new voters too.
+ */
+export function elect({ config, membership, sid, state }: Peer, leader: Sid, supporters: ReadonlySet<Sid>): boolean {
   const { apaches, offersHistory } = state;
   const allCount = apaches.has(leader) || leader !== sid || offersHistory;
-  return hasQuorum(config, (voter) => supporters.has(voter) && (allCount || !apaches.has(voter)));
+  const supports = (voter: Sid): boolean => supporters.has(voter) && (allCount || !apaches.has(voter));
+  return (leader === sid ? membership.own : [config]).every((each) => hasQuorum(each, supports));
 }
 
 /** Returns true if the vote is for an Apache server whose history is behind this server's. */
-export function isAheadOf({ config, sid, state, votes }: Peer, vote: Vote): boolean {
-  if (!votes || !mayLead(config, sid) || !state.apaches.has(vote.leader)) return false;
+export function isAheadOf({ membership, sid, state, votes }: Peer, vote: Vote): boolean {
+  if (!votes || !membership.mayLead(sid) || !state.apaches.has(vote.leader)) return false;
   const { currentEpoch, log } = state;
   return currentEpoch > vote.peerEpoch || (currentEpoch === vote.peerEpoch && log.lastZxid > vote.zxid);
 }
@@ -61,5 +65,5 @@ export function ownVote(peer: Peer): Vote {
 
 /** Returns true for a voter that cannot be elected: it has no weight, or too few can follow it. */
 export function isPowerless(peer: Peer, sid: Sid): boolean {
-  return peer.config.voters.includes(sid) && !isCandidate(peer, sid);
+  return peer.membership.isVoter(sid) && !isCandidate(peer, sid);
 }

@@ -1,3 +1,7 @@
+import { type EnsembleConfig, formatConfig, type Group, parseConfig } from '@quorate/protocol';
+
+export type { Group };
+
 /** The number of a server in its ensemble (`myid`): a whole number from 1 to 254. */
 export type Sid = number;
 
@@ -5,28 +9,12 @@ export type Sid = number;
  * The members of an ensemble and its quorum rule. Every quorum check takes this versioned value, so
  * that counting stays in one place.
  */
-export interface Config {
-  readonly version: number;
-  readonly voters: readonly Sid[];
-  /** Servers that follow without a vote. Default: none. */
-  readonly observers?: readonly Sid[];
-  /**
-   * Weighted groups of voters, like ZooKeeper's `group.N` and `weight.N` (class
-   * `QuorumHierarchical`). Each voter belongs to exactly one group. A quorum needs more than half
-   * of the weight in more than half of the groups; groups of weight 0 are ignored. Default: a
-   * simple majority.
-   */
-  readonly groups?: readonly Group[];
+export interface Config extends EnsembleConfig {
   /**
    * Voters whose votes count but which are never elected, such as Quorate servers in an ensemble
    * with Apache servers. Default: none.
    */
   readonly neverLead?: readonly Sid[];
-}
-
-/** A group of voters. Weights are non-negative integers. */
-export interface Group {
-  readonly weights: ReadonlyMap<Sid, number>;
 }
 
 /** Returns true if the voters that satisfy `isMember` form a quorum. */
@@ -117,4 +105,23 @@ export function checkConfig({ voters, observers = [], groups, neverLead = [] }: 
   }
   for (const sid of voters) if (!grouped.has(sid)) throw new RangeError(`server ${sid} votes and is in no group`);
   if (weightOfAll === 0) throw new RangeError('at least one voter needs a weight above 0, or nobody can be elected');
+}
+
+/** Parses and checks a text from another server or a client. Returns undefined if it is wrong. */
+export function readConfig(text: string): Config | undefined {
+  if (text === '') return undefined;
+  try {
+    const config = parseConfig(text);
+    checkConfig(config);
+    return config;
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns true if two configs have the same voters, groups and weights. */
+export function hasSameQuorums(a: Config, b: Config): boolean {
+  const rule = ({ voters, groups = [] }: Config): string => formatConfig({ version: 0, voters, groups });
+  return rule(a) === rule(b);
 }

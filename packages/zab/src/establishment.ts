@@ -28,6 +28,7 @@ export class Establishment {
     if (acceptedEpoch >= EPOCH_MAX) return this.#term.dismiss(learner, `${type} reports epoch ${acceptedEpoch}, and no later epoch exists`);
     learner.observes = type === 'OBSERVERINFO';
     learner.counts = !learner.observes;
+    learner.marked = !learner.observes;
     learner.acceptedEpoch = acceptedEpoch;
     learner.stage = 'INFORMED';
     state.highestEpochSeen = Math.max(state.highestEpochSeen, acceptedEpoch);
@@ -67,6 +68,7 @@ export class Establishment {
     state.epoch = epoch;
     state.historyEpoch = peer.state.currentEpoch;
     state.stage = 'PROMISING';
+    state.reconfigured = false;
     peer.nameEnsemble();
     peer.saveAcceptedEpoch(state.epoch);
   }
@@ -82,6 +84,7 @@ export class Establishment {
   #invite(learner: Learner): void {
     const { state, peer } = this.#term;
     if (learner.stage !== 'INFORMED' || this.mustWait(learner)) return;
+    if (this.#isBystander(learner)) return;
     // A learner that connects during an epoch change is invited once the change is complete.
     if (state.established && state.stage !== 'BROADCAST' && !learner.serves) return;
     learner.stage = 'INVITED';
@@ -89,8 +92,17 @@ export class Establishment {
   }
 
   /** Returns true for a voter that cannot follow this epoch because it has promised a later one. */
-  mustWait({ stage, counts, acceptedEpoch }: Learner): boolean {
-    return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch;
+  mustWait(learner: Learner): boolean {
+    const { stage, counts, acceptedEpoch } = learner;
+    return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch && !this.#isBystander(learner);
+  }
+
+  /**
+   * Returns true for a marked non-voter while this leader is not established. It must not depose the
+   * leader. Nor may it be overwritten yet: it may vote in a configuration that this leader missed.
+   */
+  #isBystander(learner: Learner): boolean {
+    return !this.#term.state.established && learner.counts && !this.#term.isVoter(learner);
   }
 
   /** Invites and synchronizes every learner that is ready, in the first quorum or later. */

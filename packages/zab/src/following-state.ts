@@ -23,6 +23,8 @@ export interface FollowingState {
   readonly elected: Vote;
   readonly channel: ChannelId;
   stage: Stage;
+  /** True if this server introduced itself with OBSERVERINFO. */
+  readonly joinedAsObserver: boolean;
   /** The leader's epoch; 0 until LEADERINFO arrives. */
   epoch: number;
   /** False if this server had already promised this epoch. A promise must not count twice. */
@@ -60,11 +62,12 @@ export interface SyncReply {
 }
 
 /** Returns the state of a learner that has just opened its channel. */
-export function beginFollowing(elected: Vote, channel: ChannelId): FollowingState {
+export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserver: boolean): FollowingState {
   return {
     elected,
     channel,
     stage: 'DISCOVERY',
+    joinedAsObserver,
     epoch: 0,
     counted: true,
     planned: false,

@@ -10,15 +10,17 @@
  *
  * An observer has no vote. It receives committed txns by INFORM and acknowledges only NEWLEADER.
  * Like a follower, it flushes a txn before it applies it. A voter with an unmarked store observes
- * until its leader begins the next epoch.
+ * until its leader begins the next epoch. If the members can change, every server earns a mark in
+ * that way, and then acknowledges proposals. The leader alone decides whose ACKs count.
  *
  * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
  * while this server keeps serving.
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
-import { mayLead, type Sid } from './config.js';
+import type { Sid } from './config.js';
 import { foreignReason, isForeign } from './ensemble-id.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
+import { countsBy } from './founding-plan.js';
 import type { ChannelId, TimerName } from './io.js';
 import { lastZxidOf, type Run } from './log.js';
 import type { Message, Notification, Vote } from './messages.js';
@@ -40,7 +42,7 @@ export class Following implements Role {
 
   static begin(peer: Peer, elected: Vote): Following {
     peer.state.channelsOpened++;
-    return new Following(peer, beginFollowing(elected, peer.state.channelsOpened));
+    return new Following(peer, beginFollowing(elected, peer.state.channelsOpened, !peer.participates));
   }
 
   clone(peer: Peer): Following {
@@ -60,11 +62,11 @@ export class Following implements Role {
   }
 
   enter(): void {
-    const { state, timing, votes } = this.#peer;
+    const { state, timing, participates } = this.#peer;
     this.#peer.setStatus({ state: this.name, leader: this.#leader, epoch: state.currentEpoch, serving: false });
     this.#peer.effects.push({ type: 'openToLeader', to: this.#leader, channel: this.state.channel });
     const { acceptedEpoch, ensembleId } = state;
-    this.#send({ type: votes ? 'FOLLOWERINFO' : 'OBSERVERINFO', acceptedEpoch, ensembleId });
+    this.#send({ type: participates ? 'FOLLOWERINFO' : 'OBSERVERINFO', acceptedEpoch, ensembleId });
     this.#peer.setTimer('init', leaderWaitMs(timing, state.failedTries));
   }
 
@@ -134,13 +136,13 @@ export class Following implements Role {
   }
 
   #onLeaderInfo(epoch: number, ensembleId: string): void {
-    const { state, votes, timing } = this.#peer;
+    const { state, participates, timing } = this.#peer;
     const { stage } = this.state;
     if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#rejectOutOfOrder('LEADERINFO');
     if (isForeign(state.ensembleId, ensembleId)) return this.#reject(foreignReason({ type: 'LEADERINFO', ensembleId }, state.ensembleId));
-    // A leader whose epoch is below this server's promise has been superseded. A non-voter's
+    // A leader whose epoch is below this server's promise has been superseded. An observer's
     // promise is not binding, so it follows any leader that is not older than its history.
-    const epochMin = Math.max(votes ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
+    const epochMin = Math.max(participates ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
     if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
     if (ensembleId !== '') state.ensembleId = ensembleId;
     this.state.isApaches = ensembleId === '';
@@ -232,6 +234,7 @@ export class Following implements Role {
     }
     this.#peer.commit(zxid);
     this.#deliver();
+    this.#reportVote();
   }
 
   /**
@@ -245,30 +248,39 @@ export class Following implements Role {
 
   #onUpToDate(): void {
     if (this.state.stage !== 'ACKED') return this.#rejectOutOfOrder('UPTODATE');
-    const { state, config, sid } = this.#peer;
+    const { state } = this.#peer;
     assert(state.durable.currentEpoch === this.state.epoch, 'a server serves in the epoch that it has acknowledged');
     this.state.stage = 'BROADCAST';
     this.state.syncs = this.state.syncs.map(({ tag, zxid }) => ({ tag, zxid: zxid ?? state.lastCommitted }));
-    if (this.state.serving) {
-      // A quorum of other servers established this epoch after this server joined. Any promise that
-      // this server has forgotten is now obsolete, so it may vote again.
-      if (!state.durable.marked && config.voters.includes(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
-    } else {
-      this.state.serving = true;
-      // An Apache leader never begins an epoch for this purpose. In its ensemble, a server regains
-      // its vote as soon as it is synchronized.
-      if (!state.durable.marked && this.state.isApaches && this.#peer.founding !== undefined && config.voters.includes(sid))
-        this.#peer.saveMark({ ensembleId: state.ensembleId });
-    }
+    // A quorum of other servers established this epoch after this server joined. Any promise that
+    // this server has forgotten is now obsolete, so it may vote again.
+    if (this.state.serving) this.#mark();
+    this.state.serving = true;
+    this.#markUnderApache();
     this.#deliver();
     this.#reportServing();
   }
 
+  #mark(): void {
+    const { state, sid } = this.#peer;
+    if (!countsBy(state.mark) && this.#peer.shouldParticipate(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
+  }
+
+  /** Marks a synchronized store at once, because an Apache leader begins no epoch for that. */
+  #markUnderApache(): void {
+    if (this.state.isApaches && this.#peer.founding !== undefined) this.#mark();
+  }
+
+  /** Reports that a durable mark or a new configuration has given or taken this server's vote. */
+  #reportVote(): void {
+    if (this.state.stage === 'BROADCAST' && this.#peer.votes !== this.#peer.status.votes) this.#reportServing();
+  }
+
   /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
-    const { sid, config } = this.#peer;
+    const { sid, membership } = this.#peer;
     if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
-    if (!mayLead(config, leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
+    if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
     if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');
     this.#peer.acceptSuccessor(leader);
   }
@@ -315,11 +327,10 @@ export class Following implements Role {
         return;
       case 'BROADCAST':
         this.#acknowledge();
-        // The mark may have just become durable. An Apache leader counts this server only after it
-        // reconnects as a voter.
-        if (this.#peer.votes === this.#peer.status.votes) return;
-        if (this.state.isApaches) this.#peer.becomeLooking();
-        else this.#reportServing();
+        this.#markUnderApache();
+        // An Apache leader counts this server only after it reconnects with its mark.
+        if (current.isApaches && current.joinedAsObserver && this.#peer.participates) this.#peer.becomeLooking();
+        else this.#reportVote();
         return;
       case 'DISCOVERY':
       case 'SYNCHRONIZATION':
@@ -353,7 +364,7 @@ export class Following implements Role {
    */
   #acknowledge(): void {
     const { lastZxid } = this.#peer.state.durable;
-    if (!this.#peer.votes) return;
+    if (!this.#peer.participates) return;
     if (lastZxid <= this.state.lastAcked) return;
     this.state.lastAcked = lastZxid;
     this.#send({ type: 'ACK', zxid: lastZxid });

@@ -40,7 +40,7 @@ export class Founding {
   /** The founding in progress; undefined if this server is no founder or all have agreed. */
   get #state(): FoundingState | undefined {
     const { founding } = this.#peer.state;
-    return founding?.greatest === undefined ? founding : undefined;
+    return founding?.greatest === undefined && !this.#peer.membership.isDynamic ? founding : undefined;
   }
 
   get #others(): readonly Sid[] {

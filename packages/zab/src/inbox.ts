@@ -30,9 +30,9 @@ export class Inbox {
     this.#proposals.push(payload);
   }
 
-  /** The number of proposals that the core has not received yet. */
-  get proposalCount(): number {
-    return this.#proposals.length;
+  /** The proposals that the core has not received yet. */
+  get proposals(): readonly Uint8Array[] {
+    return this.#proposals;
   }
 
   /** Queues the input `paused` behind all pending proposals. */

@@ -7,7 +7,7 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Status } from './application.js';
-import type { Sid } from './config.js';
+import type { Config, Sid } from './config.js';
 import type { Run } from './log.js';
 import type { Message, Notification } from './messages.js';
 import type { Mark, Snapshot } from './storage.js';
@@ -65,6 +65,8 @@ export type Input =
   | { readonly type: 'handOver'; readonly to: Sid | undefined };
 
 export type Effect =
+  /** Transport: the configurations whose members this server must reach from now on. */
+  | { readonly type: 'setConfigs'; readonly configs: readonly Config[] }
   /** Transport: send an election message. It may be lost. */
   | { readonly type: 'notify'; readonly to: Sid; readonly notification: Notification }
   /**

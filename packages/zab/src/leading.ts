@@ -6,7 +6,7 @@
  * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
  * - `succession.ts` ends an epoch without an election.
  */
-import { counterOf, epochOf, formatZxid, unreachable, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol';
 import { Broadcast } from './broadcast.js';
 import type { Sid } from './config.js';
 import { foreignReason, isForeign } from './ensemble-id.js';
@@ -199,6 +199,7 @@ export class Leading implements Role {
     if (epoch > 0 && !established && ahead !== undefined)
       return this.#stepDownFor(ahead, `FOLLOWERINFO reports epoch ${ahead.acceptedEpoch}, which is above ${epoch}`);
     this.#establishment.advance();
+    this.#succession.pauseIfReconfigured();
     if (stage === 'DISCOVERY') this.#noteProgress();
     // Send the first heartbeat right after the first LEADERINFO. A learner that has seen a
     // heartbeat detects a silent leader sooner.
@@ -275,6 +276,9 @@ export class Leading implements Role {
     learner.acked = zxid;
     if (this.state.stage === 'SYNCHRONIZATION') this.#advance();
     else this.#establishment.admit(learner);
+    // A joining server need not wait for the next heartbeat to earn its mark. A new epoch would
+    // dismiss other learners that are still being synchronized.
+    if (this.#peer.membership.isDynamic && !this.#term.learners.some(isJoining)) this.#pauseIfDue();
   }
 
   onDurable(count: number): void {
@@ -287,6 +291,7 @@ export class Leading implements Role {
   #deliver(): void {
     this.#peer.deliver();
     this.#barrier.answer();
+    if (this.state.reconfigured) this.#succession.pauseIfReconfigured();
     this.#succession.drain();
   }
 
@@ -310,10 +315,15 @@ export class Leading implements Role {
     return this.state.established ? this.#term.learners.members : [];
   }
 
+  /** The servers that could vote in a new configuration, including this server. */
+  get ready(): readonly Sid[] {
+    return this.#term.learners.ready;
+  }
+
   /** The number of learners that have the history of this epoch. */
   get synchronized(): { readonly followers: number; readonly observers: number } {
     const all = this.#term.learners.all.filter(isSynchronized);
-    const observers = all.filter(({ observes }) => observes).length;
+    const observers = all.filter((learner) => learner.observes || !this.#term.isVoter(learner)).length;
     return { followers: all.length - observers, observers };
   }
 
@@ -336,8 +346,21 @@ export class Leading implements Role {
     }
     this.#barrier.beginRound();
     this.#peer.setTimer('tick', timing.tickTimeMs / 2);
-    if (this.state.stage === 'BROADCAST' && this.#succession.isDue()) this.#succession.pause();
+    this.#callAbsentMembers();
+    this.#pauseIfDue();
     this.#checkQuorum();
+  }
+
+  #pauseIfDue(): void {
+    if (this.state.stage === 'BROADCAST' && this.#succession.isDue()) this.#succession.pause();
+  }
+
+  /** Notifies the members that do not follow. All servers that they know may have been replaced. */
+  #callAbsentMembers(): void {
+    const { membership, config, sid } = this.#peer;
+    if (!membership.isDynamic) return;
+    for (const member of membersOf(config))
+      if (member !== sid && this.#term.learners.of(member) === undefined) this.#peer.notify(member, 'LEADING', this.vote);
   }
 
   #onPing(learner: Learner, round: number, payload: Uint8Array): void {

@@ -2,6 +2,7 @@
 import type { Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, quorumValue, type Sid } from './config.js';
 import type { ChannelId } from './io.js';
+import type { Membership } from './membership.js';
 import type { Message } from './messages.js';
 
 /** A learner that connected before this server learned that it was elected. */
@@ -41,14 +42,16 @@ export interface Learner {
   acked: Zxid;
   /** The last round of heartbeats that it has answered. */
   round: number;
-  /** The member list last sent to it. Empty if none was sent: a real list includes the leader. */
+  /** The member list last sent to it. Empty if none was sent. */
   told: readonly Sid[];
   /** True once this leader has sent it UPTODATE, in any epoch. Its requests are then accepted. */
   serves: boolean;
   /** True if it joined without a vote. It then receives only committed txns. */
   observes: boolean;
-  /** True if quorums count it. A voter that joined without a vote counts from the next epoch. */
+  /** True if quorums count it, if it is a voter. After OBSERVERINFO that takes a new epoch. */
   counts: boolean;
+  /** True once its mark is known to be durable: it sent FOLLOWERINFO or acknowledged a txn. */
+  marked: boolean;
   /** True once it has been sent DIFF, TRUNC or SNAP in this epoch. */
   planned: boolean;
   /** True if it is sent a snapshot in this epoch. It may stall while it restores the snapshot. */
@@ -73,22 +76,21 @@ export function isJoining({ stage }: Learner): boolean {
   return stage === 'INVITED' || stage === 'PROMISED' || stage === 'SNAPSHOT' || stage === 'LOG' || stage === 'SYNCHRONIZING';
 }
 
-/** All open learner channels. Every quorum counts the leader too, which has no channel. */
+/** All open learner channels. Quorums also count the leader, if it is a voter. */
 export class Learners {
   readonly #self: Sid;
-  readonly #config: Config;
+  readonly #membership: Membership;
   readonly #byChannel: Map<ChannelId, Learner>;
   /** The values of `#byChannel`, cached because every broadcast iterates over them. */
   #all: readonly Learner[];
   /** Scratch space for `reachedByQuorum`: one value per voter. */
-  readonly #values: Float64Array;
+  #values = new Float64Array(0);
 
-  constructor(self: Sid, config: Config, byChannel: Map<ChannelId, Learner>) {
+  constructor(self: Sid, membership: Membership, byChannel: Map<ChannelId, Learner>) {
     this.#self = self;
-    this.#config = config;
+    this.#membership = membership;
     this.#byChannel = byChannel;
     this.#all = [...byChannel.values()];
-    this.#values = new Float64Array(config.voters.length);
   }
 
   /** The current learners. The array is never modified, so a loop over it may remove learners. */
@@ -120,6 +122,7 @@ export class Learners {
       serves: false,
       observes: false,
       counts: false,
+      marked: false,
       planned: false,
       restores: false,
       sent: 0 as Zxid,
@@ -141,7 +144,12 @@ export class Learners {
     return [
       this.#self,
       ...this.#all.filter((learner) => learner.counts && learner.serves && isSynchronized(learner)).map(({ sid }) => sid),
-    ];
+    ].filter((sid) => this.#membership.isVoter(sid));
+  }
+
+  /** The servers that could vote in a new configuration, even after a restart. */
+  get ready(): readonly Sid[] {
+    return [this.#self, ...this.#all.filter(({ serves, counts, marked }) => serves && counts && marked).map(({ sid }) => sid)];
   }
 
   some(isMeant: (learner: Learner) => boolean): boolean {
@@ -153,7 +161,7 @@ export class Learners {
   quorumOf(isCounted: (learner: Learner) => boolean): boolean {
     const counted = new Set([this.#self]);
     for (const learner of this.#all) if (learner.counts && isCounted(learner)) counted.add(learner.sid);
-    return hasQuorum(this.#config, (sid) => counted.has(sid));
+    return this.#membership.quorums.every((config) => hasQuorum(config, (sid) => counted.has(sid)));
   }
 
   /**
@@ -161,13 +169,20 @@ export class Learners {
    * learner's is `valueOf(learner)`. A disconnected voter has no value.
    */
   reachedByQuorum(own: number, valueOf: (learner: Learner) => number): number {
-    const { voters } = this.#config;
+    const { committed, history } = this.#membership;
+    const reached = this.#reachedIn(committed, own, valueOf);
+    return history.pending === undefined ? reached : Math.min(reached, this.#reachedIn(history.pending, own, valueOf));
+  }
+
+  #reachedIn(config: Config, own: number, valueOf: (learner: Learner) => number): number {
+    const { voters } = config;
+    if (this.#values.length !== voters.length) this.#values = new Float64Array(voters.length);
     for (let i = 0; i < voters.length; i++) {
       const sid = voters[i] as Sid;
       const learner = this.of(sid);
       if (sid === this.#self) this.#values[i] = own;
       else this.#values[i] = learner?.counts === true ? valueOf(learner) : Number.NEGATIVE_INFINITY;
     }
-    return quorumValue(this.#config, this.#values);
+    return quorumValue(config, this.#values);
   }
 }

@@ -101,8 +101,9 @@ export class Looking implements Role {
   }
 
   onNotification(from: Sid, notification: Notification): void {
-    const { config, sid } = this.#peer;
+    const { config, membership, sid } = this.#peer;
     const { state, vote } = notification;
+    this.#updateStale(from, notification);
     noteHeard(this.state.attendance, config, from, notification);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
     // candidate for which this server is voting.
@@ -110,9 +111,23 @@ export class Looking implements Role {
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
-    if (!config.voters.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification);
+    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification);
     else if (state === 'LOOKING') this.#onLooking(from, notification);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
+  }
+
+  /**
+   * Tells a server about a configuration that it has missed, even if this server has no vote any
+   * more. It does so once per resend, so that two servers cannot answer each other forever.
+   */
+  #updateStale(from: Sid, { configs }: Notification): void {
+    const { heard, calls } = this.state.attendance;
+    if (heard.get(from)?.call !== calls && this.#peer.membership.isAheadOf(configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
+  }
+
+  /** The vote to send. A non-voter only asks who leads, so it sends a vote that cannot win. */
+  get #publicVote(): Vote {
+    return this.#votes ? this.state.vote : ownVote(this.#peer);
   }
 
   /** The reasons why no leader is found; undefined while it is too early to say. */
@@ -232,13 +247,13 @@ export class Looking implements Role {
 
   /** Ends the round if the votes allow it. */
   #decide(): void {
-    const { config, timing } = this.#peer;
+    const { membership, timing } = this.#peer;
     if (this.#isFollowed()) return this.#lead();
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.received) if (sameVote(notification.vote, this.state.vote)) supporters.add(from);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
-    if (config.voters.every((voter) => this.state.received.has(voter))) {
+    if (membership.electors.every((voter) => this.state.received.has(voter))) {
       this.#conclude();
       return;
     }
@@ -322,9 +337,8 @@ export class Looking implements Role {
 
   #announce(): void {
     this.state.announced = true;
-    // A non-voter only asks who leads, so it announces a vote that cannot win.
-    const vote = this.#votes ? this.state.vote : ownVote(this.#peer);
-    for (const voter of this.#peer.config.voters) if (voter !== this.#peer.sid) this.#peer.notify(voter, 'LOOKING', vote);
+    const vote = this.#publicVote;
+    for (const voter of this.#peer.membership.electors) if (voter !== this.#peer.sid) this.#peer.notify(voter, 'LOOKING', vote);
     this.#peer.setTimer('election', backOffMs(this.#peer.timing, this.state.resends));
   }
 

@@ -7,9 +7,11 @@
  * the log is lost too, the server must also rule out that it helped to commit a later txn. It can
  * do so once every quorum includes a peer that reports no later txn.
  */
-import type { Zxid } from '@quorate/protocol';
+import { membersOf, type Zxid } from '@quorate/protocol';
 import { hasQuorum, type Sid } from './config.js';
+import { afterAppend } from './config-history.js';
 import type { ChannelId, TimerName } from './io.js';
+import type { Run } from './log.js';
 import { endOf, isProven, type MendingState, mended } from './mending-state.js';
 import type { Message } from './messages.js';
 import type { Peer } from './peer.js';
@@ -29,8 +31,7 @@ export class Mending {
   }
 
   get #others(): readonly Sid[] {
-    const { voters, observers = [] } = this.#peer.config;
-    return [...voters, ...observers].filter((sid) => sid !== this.#peer.sid);
+    return [...new Set(this.#peer.membership.own.flatMap(membersOf))].filter((sid) => sid !== this.#peer.sid);
   }
 
   begin(): void {
@@ -90,18 +91,22 @@ export class Mending {
   }
 
   #mendIfComplete(state: MendingState): void {
-    if (state.closed.includes(false) || !this.#endIsKnown(state)) return;
+    if (state.closed.includes(false)) return;
     const runs = mended(state, this.#peer.state.log.lastZxid);
     // The store contradicts itself, so it stays as it is.
     if (runs === undefined) return;
+    if (!this.#endIsKnown(state, runs)) return;
     state.ordered = true;
     this.end();
     this.#peer.mend(runs);
   }
 
   /** Returns true if this server cannot have helped to commit a txn beyond its known history. */
-  #endIsKnown({ salvage, ends }: MendingState): boolean {
-    const { config, sid, state } = this.#peer;
+  #endIsKnown({ salvage, ends }: MendingState, runs: readonly Run[]): boolean {
+    const { membership, configReader, sid, state } = this.#peer;
+    // The first lost txn needed a quorum of the last configuration before it, committed or not.
+    const { committed, pending } = runs.reduce((history, run) => afterAppend(history, configReader, run), membership.history);
+    const config = pending ?? committed ?? membership.initial;
     const own = endOf(salvage, state.log.lastZxid);
     const mayHaveMore = (other: Sid): boolean => other === sid || (ends.get(other) ?? Number.POSITIVE_INFINITY) > own;
     return salvage.endIsKnown || !hasQuorum(config, mayHaveMore);

@@ -22,6 +22,17 @@ export interface Notification {
   readonly vote: Vote;
   /** True if the sender is an Apache server, which cannot serve under a Quorate leader. */
   readonly isApache?: true;
+  /** The sender's configurations. Absent until its history has recorded one. */
+  readonly configs?: ConfigNews;
+}
+
+/** A server's configurations, in the text of `/zookeeper/config`. An empty text means none. */
+export interface ConfigNews {
+  readonly ensembleId: string;
+  /** The newest configuration that the sender knows to be committed. */
+  readonly committed: string;
+  /** A later configuration in the sender's log. */
+  readonly pending: string;
 }
 
 export type Message =

@@ -1,10 +1,12 @@
 /** The state of a server that every role shares, as one plain record. */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
+import type { ConfigHistory } from './config-history.js';
 import { beginFounding, type FoundingState } from './founding.js';
 import { countsBy } from './founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
+import type { MembershipState } from './membership.js';
 import { beginMending, type MendingState, type Question } from './mending-state.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
 
@@ -17,6 +19,7 @@ export interface PeerState {
   electionEpoch: number;
   /** The history, including txns that are not durable yet. */
   readonly log: Log;
+  readonly membership: MembershipState;
   /** The highest zxid known to be committed. Invariant: lastDelivered <= lastCommitted. */
   lastCommitted: Zxid;
   /** The last txn delivered. Invariant while serving: lastDelivered <= durable.lastZxid. */
@@ -75,7 +78,7 @@ export type LaneOrder =
  * @param mark the store's new mark, if it changes at this start.
  * @throws RangeError if the image is inconsistent, so that Zab cannot have written it.
  */
-export function recoverState(image: StoredImage, mark = image.mark): PeerState {
+export function recoverState(image: StoredImage, mark: Mark | undefined, configs: ConfigHistory): PeerState {
   const base = image.snapshot?.zxid ?? (0 as Zxid);
   const log = new Log(base);
   for (const run of image.runs) {
@@ -95,6 +98,7 @@ export function recoverState(image: StoredImage, mark = image.mark): PeerState {
     currentEpoch: image.currentEpoch,
     electionEpoch: 0,
     log,
+    membership: { history: configs, heard: undefined, proposed: new Map() },
     lastCommitted: base,
     lastDelivered: base,
     ensembleId: mark?.ensembleId ?? '',

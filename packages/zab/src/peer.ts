@@ -13,8 +13,9 @@ import type { Status } from './application.js';
 import type { Hindrance } from './attendance.js';
 import { ownVote } from './candidates.js';
 import { type Config, checkConfig, type Sid } from './config.js';
+import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './config-history.js';
 import { empty } from './empty.js';
-import { foundedName, nameOf } from './ensemble-id.js';
+import { foundedName, isForeign, nameOf } from './ensemble-id.js';
 import { Following } from './following.js';
 import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
@@ -23,6 +24,7 @@ import type { EarlyLearner } from './learners.js';
 import type { Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Looking } from './looking.js';
+import { Membership } from './membership.js';
 import type { Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
@@ -32,7 +34,10 @@ import { suspicionLength, type Timing } from './timing.js';
 
 export interface PeerOptions {
   readonly sid: Sid;
+  /** The configuration that counts until the history records one. */
   readonly config: Config;
+  /** The reader of configurations in the history. Without it, the members never change. */
+  readonly configReader?: ConfigReader | undefined;
   readonly timing: Timing;
   readonly limits: Limits;
   readonly image: StoredImage;
@@ -45,7 +50,8 @@ export interface PeerOptions {
 
 export class Peer {
   readonly sid: Sid;
-  readonly config: Config;
+  readonly membership: Membership;
+  readonly configReader: ConfigReader | undefined;
   readonly timing: Timing;
   readonly limits: Limits;
   readonly founding: FoundingOptions | undefined;
@@ -56,9 +62,10 @@ export class Peer {
   #role: Role | undefined;
   #status: Status;
 
-  private constructor({ sid, config, timing, limits, founding }: Omit<PeerOptions, 'image'>, state: PeerState) {
+  private constructor({ sid, config, configReader, timing, limits, founding }: Omit<PeerOptions, 'image'>, state: PeerState) {
     this.sid = sid;
-    this.config = config;
+    this.membership = new Membership(config, state, this.effects);
+    this.configReader = configReader;
     this.timing = timing;
     this.limits = limits;
     this.founding = founding;
@@ -74,10 +81,14 @@ export class Peer {
    * @throws VotersAbandonedError if the config drops too many of the voters recorded in the store.
    */
   static recover(options: PeerOptions): Peer {
-    const { config, image, founding } = options;
+    const { sid, config, configReader, image, founding } = options;
     checkConfig(config);
-    const mark = founding === undefined ? image.mark : markAtStart(image, config, founding);
-    const peer = new Peer(options, recoverState(image, mark));
+    const configs = configsOf(configReader, image.snapshot, image.runs);
+    // A recorded configuration overrides the given one. A single voter founds without observers.
+    const isRecorded = (configs.committed ?? configs.pending) !== undefined;
+    const keepsMark = isRecorded || (config.voters.length === 1 && config.voters[0] !== sid);
+    const mark = founding === undefined || keepsMark ? image.mark : markAtStart(image, config, founding);
+    const peer = new Peer(options, recoverState(image, mark, configs));
     if (mark !== image.mark) peer.saveMark(mark);
     return peer;
   }
@@ -85,7 +96,8 @@ export class Peer {
   /** Returns an independent copy of this server, for the model checker. Called between steps. */
   clone(): Peer {
     assert(this.effects.length === 0, 'effects are drained before a copy is made');
-    const peer = new Peer(this, clonePlain(this.state));
+    const { sid, membership, configReader, timing, limits, founding } = this;
+    const peer = new Peer({ sid, config: membership.initial, configReader, timing, limits, founding }, clonePlain(this.state));
     peer.#role = this.#role?.clone(peer);
     peer.#status = this.#status;
     return peer;
@@ -100,13 +112,28 @@ export class Peer {
     return this.#status;
   }
 
-  /**
-   * True if this server has a vote. It must be a voter in the config and have an undamaged store.
-   * Either the store is marked, or all founders have agreed.
-   */
+  /** The newest configuration that this server knows to be committed. */
+  get config(): Config {
+    return this.membership.newest;
+  }
+
+  /** True if this server has a vote: it is a voter, and it participates. */
   get votes(): boolean {
+    return this.participates && this.membership.isVoter(this.sid);
+  }
+
+  /**
+   * True if this server makes binding promises and acknowledges proposals. Its store must be
+   * undamaged. Either the store is marked, or all founders have agreed.
+   */
+  get participates(): boolean {
     const { durable, damaged, founding } = this.state;
-    return (durable.marked || founding?.greatest !== undefined) && !damaged && this.config.voters.includes(this.sid);
+    return (durable.marked || founding?.greatest !== undefined) && !damaged && this.shouldParticipate(this.sid);
+  }
+
+  /** Returns true for a voter, and for any server that a reconfiguration could make a voter. */
+  shouldParticipate(sid: Sid): boolean {
+    return this.membership.isDynamic || this.membership.isVoter(sid);
   }
 
   /** True if the store holds no txn beyond its ensemble's initial history. */
@@ -142,12 +169,11 @@ export class Peer {
     switch (input.type) {
       case 'start':
         this.effects.push({ type: 'status', status: this.#status });
+        this.membership.publish();
         this.becomeLooking();
         return;
       case 'notification':
-        if (input.notification.isApache === true) this.state.apaches.add(input.from);
-        else this.state.apaches.delete(input.from);
-        this.role.onNotification(input.from, input.notification);
+        this.#onNotification(input.from, input.notification);
         return;
       case 'learnerOpened':
         this.role.onLearnerOpened(input.from, input.channel);
@@ -221,6 +247,21 @@ export class Peer {
     }
   }
 
+  #onNotification(from: Sid, notification: Notification): void {
+    const { isApache, configs } = notification;
+    if (isApache === true) this.state.apaches.add(from);
+    else this.state.apaches.delete(from);
+    if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
+      if (isForeign(this.state.ensembleId, configs.ensembleId)) return;
+      if (this.membership.hear(from, configs)) {
+        // The election so far was among the wrong servers.
+        this.state.failedTries = 0;
+        this.becomeLooking();
+      }
+    }
+    this.role.onNotification(from, notification);
+  }
+
   /** Appends the founding id to a new ensemble's name, to tell apart ensembles of the same name. */
   nameEnsemble(): void {
     const { state, founding } = this;
@@ -269,6 +310,7 @@ export class Peer {
     if (status.serving) {
       this.state.failedTries = 0;
       this.state.suspects.clear();
+      this.membership.settle();
     }
     this.#status = status;
     this.effects.push({ type: 'status', status });
@@ -278,14 +320,20 @@ export class Peer {
 
   append(run: Run): void {
     this.#cutDamage();
-    this.state.log.append(run);
+    this.#appendInMemory(run);
     this.#order({ type: 'append', lastZxid: lastZxidOf(run) }, { type: 'append', run });
+  }
+
+  #appendInMemory(run: Run): void {
+    this.state.log.append(run);
+    this.membership.update(afterAppend(this.membership.history, this.configReader, run));
   }
 
   truncate(zxid: Zxid): void {
     assert(zxid >= this.state.lastDelivered, 'what was delivered is never cut off');
     this.#repair();
     this.state.log.truncate(zxid);
+    this.membership.update(afterTruncate(this.membership.history, zxid));
     this.#order({ type: 'truncate', lastZxid: zxid }, { type: 'truncate', zxid });
   }
 
@@ -298,6 +346,7 @@ export class Peer {
     this.#repair();
     log.reset(snapshot.zxid);
     for (const run of runs) log.append(run);
+    this.membership.update(configsOf(this.configReader, snapshot, runs));
     this.#order({ type: 'installSnapshot', snapshot, lastZxid: log.lastZxid }, { type: 'installSnapshot', snapshot, runs });
   }
 
@@ -312,7 +361,7 @@ export class Peer {
     assert(epoch <= this.state.durable.acceptedEpoch, 'currentEpoch follows a durable promise');
     // Save the mark before currentEpoch, so that a store which has joined an epoch always names its
     // ensemble. This write turns a founder into a regular voter.
-    if (this.votes && (this.founding !== undefined || !countsBy(this.state.mark))) this.#renewMark();
+    if (this.participates && (this.founding !== undefined || !countsBy(this.state.mark))) this.#renewMark();
     this.state.currentEpoch = epoch;
     this.#order({ type: 'saveCurrentEpoch', epoch }, { type: 'saveCurrentEpoch', epoch });
   }
@@ -321,7 +370,7 @@ export class Peer {
   mend(runs: readonly Run[]): void {
     const { log } = this.state;
     assert(this.state.damaged && this.state.durable.marked, 'only a damaged store that still has its mark is mended');
-    for (const run of runs) log.append(run);
+    for (const run of runs) this.#appendInMemory(run);
     this.#order({ type: 'mend', lastZxid: log.lastZxid }, { type: 'mend', runs });
   }
 
@@ -337,7 +386,7 @@ export class Peer {
   /** The mark that this server saves once it has a leader's history. */
   get ownMark(): Mark {
     const { ensembleId, mark, founding } = this.state;
-    if (this.founding === undefined) return { ensembleId };
+    if (this.founding === undefined || this.membership.isDynamic) return { ensembleId };
     // A joining server contributes no history. A backup in its store is not part of the ensemble's
     // initial history.
     const joins = !countsBy(mark) && founding?.greatest === undefined;
@@ -347,7 +396,7 @@ export class Peer {
 
   #renewMark(): void {
     const { mark } = this.state;
-    const { ensembleId, voters = [] } = this.ownMark;
+    const { ensembleId, voters } = this.ownMark;
     const isSame = countsBy(mark) && mark?.ensembleId === ensembleId && String(mark.voters) === String(voters);
     if (!isSame) this.saveMark(this.ownMark);
   }
@@ -368,6 +417,7 @@ export class Peer {
   commit(zxid: Zxid): void {
     assert(zxid <= this.state.log.lastZxid, 'only what is in the log can be committed');
     if (zxid > this.state.lastCommitted) this.state.lastCommitted = zxid;
+    this.membership.update(afterCommit(this.membership.history, zxid));
   }
 
   /** Delivers the txns that are committed and locally durable. Only a serving role calls this. */
@@ -388,7 +438,9 @@ export class Peer {
   // Other effects
 
   notify(to: Sid, state: Notification['state'], vote: Vote): void {
-    this.effects.push({ type: 'notify', to, notification: { state, electionEpoch: this.state.electionEpoch, vote } });
+    const notification = { state, electionEpoch: this.state.electionEpoch, vote };
+    const configs = this.membership.news;
+    this.effects.push({ type: 'notify', to, notification: configs === undefined ? notification : { ...notification, configs } });
   }
 
   setTimer(name: TimerName, ms: number): void {

@@ -9,10 +9,10 @@
 
 import type { Clock, Timer } from '@quorate/ports';
 import { assert, unreachable, type Zxid } from '@quorate/protocol';
-import type { Application, Status } from './application.js';
+import type { Application, Reconfiguration, Status } from './application.js';
 import type { Hindrance } from './attendance.js';
 import { Channels, type Rejection } from './channels.js';
-import type { Config, Sid } from './config.js';
+import { type Config, hasQuorum, type Sid } from './config.js';
 import { empty } from './empty.js';
 import type { FoundingOptions } from './founding-plan.js';
 import { Inbox } from './inbox.js';
@@ -28,7 +28,10 @@ import type { Transport } from './transport.js';
 
 export interface ReplicaOptions {
   readonly sid: Sid;
+  /** The configuration that counts until the history records one. */
   readonly config: Config;
+  /** The application's part in changing the members. Without it, they never change. */
+  readonly reconfiguration?: Reconfiguration | undefined;
   readonly transport: Transport;
   readonly storage: Storage;
   readonly clock: Clock;
@@ -132,6 +135,32 @@ export class Replica {
     return this.#leading?.synchronized;
   }
 
+  /** The newest configuration that this server knows to be committed. */
+  get config(): Config {
+    return this.#peer?.config ?? this.#options.config;
+  }
+
+  /** Serving leader: true from the proposal of a configuration until its delivery. */
+  get isChanging(): boolean {
+    const { committed, pending } = this.#peer?.membership.history ?? {};
+    if (((pending ?? committed)?.version ?? 0) > this.#applied) return true;
+    return this.#inbox.proposals.some((payload) => this.#options.reconfiguration?.inTxn(payload) !== undefined);
+  }
+
+  /**
+   * Serving leader: the servers that could vote in a new configuration, members or not. They are
+   * connected and synchronized, and their stores are marked. Empty on any other server.
+   */
+  get readyServers(): readonly Sid[] {
+    return this.#leading?.ready ?? [];
+  }
+
+  /** Serving leader: returns true if the ready servers are a quorum of `config` with a leader. */
+  isQuorumReady(config: Config): boolean {
+    const ready = this.readyServers;
+    return hasQuorum(config, (sid) => ready.includes(sid)) && ready.some((sid) => this.#peer?.membership.mayLead(sid, [config]));
+  }
+
   /** The last txn that the application has. */
   get lastDelivered(): Zxid {
     return this.#applied;
@@ -140,7 +169,7 @@ export class Replica {
   /** Serving leader: the zxid that the next `propose` takes. */
   get nextZxid(): Zxid {
     assert(this.#leading !== undefined, 'only a serving leader proposes');
-    return (this.#leading.nextZxid + this.#inbox.proposalCount) as Zxid;
+    return (this.#leading.nextZxid + this.#inbox.proposals.length) as Zxid;
   }
 
   /** Reads the storage and joins the ensemble. */
@@ -222,7 +251,8 @@ export class Replica {
     const { sid, config, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, limits, transport, application, founding } = this.#options;
     try {
       const timing = { tickTimeMs, initLimit, syncLimit };
-      this.#peer = Peer.recover({ sid, config, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
+      const configReader = this.#options.reconfiguration;
+      this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
       if (image.snapshot !== undefined) {
         application.restore(image.snapshot.pieces, image.snapshot.zxid);
         this.#applied = image.snapshot.zxid;
@@ -317,6 +347,9 @@ export class Replica {
       case 'notify':
         this.#options.transport.notify(effect.to, effect.notification);
         return;
+      case 'setConfigs':
+        this.#options.transport.setConfigs?.(effect.configs);
+        return;
       case 'openToLeader':
         this.#channels.openToLeader(effect.to, effect.channel);
         return;
@@ -395,6 +428,8 @@ export class Replica {
     else this.#inbox.dropProposals();
     this.#leading = status.serving && role instanceof Leading ? role : undefined;
     this.#options.application.onStatus(status);
+    if (!this.#stopped && this.#leading !== undefined && this.#peer?.membership.isDynamic === true)
+      this.#options.reconfiguration?.proposeNoOp();
   }
 
   #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {

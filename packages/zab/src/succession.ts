@@ -3,15 +3,17 @@
  * voter that has the whole history. In both cases it first pauses the application and commits all
  * pending proposals.
  *
- * The leader begins a new epoch in three cases:
+ * The leader begins a new epoch in four cases:
  *
+ * - The quorums have changed. A txn of the next epoch proves in each log that the change is
+ *   complete. If the leader may no longer lead, it hands over instead.
  * - The txn counter is about to run out.
  * - A voter has promised a later epoch and cannot follow this one.
  * - A voter has returned without its store. It has forgotten its promises, so it counts again only
  *   in an epoch that a quorum of other servers promised after its return.
  */
 import type { Zxid } from '@quorate/protocol';
-import { mayLead, type Sid } from './config.js';
+import type { Sid } from './config.js';
 import type { Establishment } from './establishment.js';
 import { isJoining, type Learner } from './learners.js';
 import type { Term } from './term.js';
@@ -33,6 +35,12 @@ export class Succession {
     peer.setStatus({ state: 'LEADING', leader: peer.sid, epoch: state.epoch, serving: false });
   }
 
+  /** Pauses if a new configuration demands another epoch or another leader. */
+  pauseIfReconfigured(): void {
+    const { state, peer } = this.#term;
+    if (state.stage === 'BROADCAST' && (state.reconfigured || !peer.membership.mayLead(peer.sid))) this.pause();
+  }
+
   /** Starts to drain the pending proposals, now that the application has paused. */
   onPaused(): void {
     const { state, peer } = this.#term;
@@ -47,6 +55,9 @@ export class Succession {
   drain(): void {
     const { state, learners, peer } = this.#term;
     if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;
+    // A change may have removed the requested successor, or this leader.
+    if (state.reconfigured && !learners.some((learner) => this.#maySucceed(learner, state.handOver?.to))) state.handOver = undefined;
+    if (!peer.membership.mayLead(peer.sid)) state.handOver ??= { to: undefined };
     if (state.handOver !== undefined) return this.#chooseSuccessor(state.handOver.to);
     for (const learner of learners.all) {
       if (isJoining(learner)) this.#term.dismiss(learner);
@@ -60,13 +71,14 @@ export class Succession {
     learner.stage = 'INFORMED';
     learner.promised = false;
     learner.acked = -1 as Zxid;
-    if (this.#term.isVoter(learner)) learner.observes = false;
+    if (this.#term.peer.shouldParticipate(learner.sid)) learner.observes = false;
   }
 
   /** Returns true if a voter needs a new epoch in order to follow or to regain its vote. */
   isDue(): boolean {
     return this.#term.learners.some(
-      (learner) => this.#establishment.mustWait(learner) || (learner.serves && !learner.counts && this.#term.isVoter(learner)),
+      (learner) =>
+        this.#establishment.mustWait(learner) || (learner.serves && !learner.counts && this.#term.peer.shouldParticipate(learner.sid)),
     );
   }
 
@@ -84,7 +96,7 @@ export class Succession {
   }
 
   #maySucceed({ sid, serves, counts }: Learner, to: Sid | undefined): boolean {
-    return serves && counts && mayLead(this.#term.peer.config, sid) && (to === undefined || to === sid);
+    return serves && counts && this.#term.peer.membership.mayLead(sid) && (to === undefined || to === sid);
   }
 
   /** Hands over to a server that has acknowledged everything. If none has, the next ACK retries. */

@@ -31,6 +31,8 @@ export interface TermState extends ReadBarrierState {
   established: boolean;
   /** True if the application has been told to stop proposing. The input `paused` follows. */
   pausing: boolean;
+  /** True if a change of the quorums has been committed in this epoch, which must then end. */
+  reconfigured: boolean;
   /** The requested hand-over, if any. If `to` is undefined, any voter may take over. */
   handOver: { readonly to: Sid | undefined } | undefined;
   /** In HANDOVER: the next leader. */
@@ -51,6 +53,7 @@ export function newTermState(elected: Vote): TermState {
     historyEpoch: 0,
     established: false,
     pausing: false,
+    reconfigured: false,
     handOver: undefined,
     successor: 0,
     historyOrders: 0,
@@ -68,7 +71,7 @@ export class Term {
   constructor(peer: Peer, state: TermState) {
     this.peer = peer;
     this.state = state;
-    this.learners = new Learners(peer.sid, peer.config, state.learners);
+    this.learners = new Learners(peer.sid, peer.membership, state.learners);
   }
 
   send({ channel }: Learner, message: Message): void {
@@ -81,8 +84,8 @@ export class Term {
     this.peer.effects.push({ type: 'closeToLearner', channel, reason });
   }
 
-  /** Returns true if the config lists the learner as a voter, even if it joined without a vote. */
+  /** Returns true if this leader's history lists the learner as a voter, marked or not. */
   isVoter({ sid }: Learner): boolean {
-    return this.peer.config.voters.includes(sid);
+    return this.peer.membership.quorums.some(({ voters }) => voters.includes(sid));
   }
 }

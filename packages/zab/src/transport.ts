@@ -1,4 +1,4 @@
-import type { Sid } from './config.js';
+import type { Config, Sid } from './config.js';
 import type { Message, Notification } from './messages.js';
 
 /**
@@ -27,6 +27,13 @@ export interface Transport {
    * handler receives only `onClose`. Never call the handler before this method has returned.
    */
   open(to: Sid, handler: ChannelHandler): Channel;
+  /**
+   * Receives the members and their addresses whenever they change. The first configuration is the
+   * newest committed one, and any others are proposed. Keep open channels, and keep accepting and
+   * answering other servers: they may be joining or leaving. Only needed for reconfiguration, and
+   * only if the transport cannot reach every sid by itself.
+   */
+  setConfigs?(configs: readonly Config[]): void;
   /** Closes every channel and reports nothing more. */
   stop(): void;
 }

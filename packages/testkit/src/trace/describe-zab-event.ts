@@ -61,6 +61,8 @@ export function describeEffect(effect: Effect, all: boolean, nameOf: LearnerName
   switch (effect.type) {
     case 'notify':
       return all ? `-> S${effect.to} ${describeNotification(effect.notification)}` : undefined;
+    case 'setConfigs':
+      return `knows the voters ${effect.configs.map(({ voters }) => voters.join(',')).join(' and ')}`;
     case 'openToLeader':
       return `opens channel ${effect.channel} to leader S${effect.to}`;
     case 'sendToLeader':

@@ -23,7 +23,7 @@ import type { ServerState } from '../application.js';
 import type { Sid } from '../config.js';
 import type { Standing } from '../founding-plan.js';
 import type { Run } from '../log.js';
-import type { Message, Notification, Vote } from '../messages.js';
+import type { ConfigNews, Message, Notification, Vote } from '../messages.js';
 
 /** The longest name of an ensemble, in bytes of UTF-8. */
 export const ENSEMBLE_ID_BYTES_MAX = 1024;
@@ -93,13 +93,14 @@ export function decodeMessage(bytes: Uint8Array): Message {
 
 /** Encodes a notification into a new array. */
 export function encodeNotification(notification: Notification, writer = new JuteWriter()): Uint8Array {
-  const { state, electionEpoch, vote } = notification;
+  const { state, electionEpoch, vote, configs } = notification;
   writer.clear();
   writer.int(STATES.indexOf(state));
   writeSafeInteger(writer, electionEpoch);
   writer.int(vote.leader);
   writer.zxid(vote.zxid);
   writer.int(vote.peerEpoch);
+  if (configs !== undefined) writeConfigNews(writer, configs);
   return writer.finish();
 }
 
@@ -112,8 +113,20 @@ export function decodeNotification(bytes: Uint8Array): Notification {
   const electionEpoch = reader.longNumber();
   // A non-voter sends the empty vote: its own sid, zxid −1 or −2^63, and epoch −1.
   const vote: Vote = { leader: readSid(reader), zxid: reader.zxid(), peerEpoch: readEpoch(reader, -1) };
+  const configs = reader.remaining > 0 ? readConfigNews(reader) : undefined;
   reader.finish();
-  return { state, electionEpoch, vote };
+  return { state, electionEpoch, vote, ...(configs !== undefined && { configs }) };
+}
+
+/** Appends configurations to a notification. Without them it has the bytes of release 0.1.0. */
+export function writeConfigNews(writer: JuteWriter, { ensembleId, committed, pending }: ConfigNews): void {
+  writeEnsembleId(writer, ensembleId);
+  writer.string(committed);
+  writer.string(pending);
+}
+
+export function readConfigNews(reader: JuteReader): ConfigNews {
+  return { ensembleId: readEnsembleId(reader), committed: reader.string(), pending: reader.string() };
 }
 
 /** @throws RangeError if the name is longer than `ENSEMBLE_ID_BYTES_MAX`. */

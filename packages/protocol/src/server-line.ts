@@ -1,16 +1,24 @@
 /**
- * The value of `server.N`: `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, with
- * IPv6 addresses in brackets.
+ * The value of `server.N` in a configuration (`QuorumPeer.QuorumServer`):
+ * `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, with IPv6 addresses in brackets.
  */
-export interface ServerLine {
+
+/** The addresses of a member of an ensemble. */
+export interface MemberAddress {
   readonly host: string;
+  /** The port on which a leader accepts learners, usually 2888. */
   readonly quorumPort: number;
+  /** The port for elections, usually 3888. */
   readonly electionPort: number;
-  readonly observer: boolean;
-  readonly client: { readonly host: string | undefined; readonly port: number } | undefined;
+  /** The address for clients, if known. Without a host, the server listens on all addresses. */
+  readonly client?: { readonly host?: string | undefined; readonly port: number } | undefined;
 }
 
-const HOST = String.raw`(?:\[(?<v6>[^\]]+)\]|(?<name>[^:[\];|]+))`;
+export interface ServerLine extends MemberAddress {
+  readonly observer: boolean;
+}
+
+const HOST = String.raw`(?:\[(?<v6>[^\]\s,=]+)\]|(?<name>[^:[\];|\s,=]+))`;
 const PEER = new RegExp(String.raw`^${HOST}:(?<quorum>\d{1,5}):(?<election>\d{1,5})(?::(?<role>\w+))?$`);
 const CLIENT = new RegExp(String.raw`^(?:${HOST}:)?(?<port>\d{1,5})$`);
 
@@ -37,4 +45,14 @@ export function parseServerLine(text: string): ServerLine | string {
     observer: role.toLowerCase() === 'observer',
     client: client === undefined ? undefined : { host: client.v6 ?? client.name, port: clientPort },
   };
+}
+
+/** Formats the value as ZooKeeper does. */
+export function formatServerLine({ host, quorumPort, electionPort, observer, client }: ServerLine): string {
+  const peer = `${bracketed(host)}:${quorumPort}:${electionPort}:${observer ? 'observer' : 'participant'}`;
+  return client === undefined ? peer : `${peer};${bracketed(client.host ?? '0.0.0.0')}:${client.port}`;
+}
+
+function bracketed(host: string): string {
+  return host.includes(':') ? `[${host}]` : host;
 }

@@ -1,0 +1,64 @@
+/** The checks of a reconfig request, in ZooKeeper's order (`PrepRequestProcessor.pRequest2Txn`). */
+import { CONFIG_LENGTH_MAX, ErrorCode, formatConfig, type MemberAddress, membersOf, type ReconfigRequest } from '@quorate/protocol';
+import { type Config, readConfig } from '@quorate/zab';
+
+/** A leader's settings for reconfiguration, and its questions to Zab. */
+export interface ReconfigPolicy {
+  /** True if clients may change the configuration. */
+  readonly enabled: boolean;
+  /** True if a single server is standalone, so that an ensemble needs two voters. */
+  readonly standaloneEnabled: boolean;
+  /** The configuration that counts until the history records one. */
+  readonly initial: Config;
+  isChanging(): boolean;
+  isQuorumReady(config: Config): boolean;
+}
+
+/**
+ * Returns the configuration that a request asks for, or the code of its refusal.
+ *
+ * @param current the last configuration that was applied; undefined if none is recorded.
+ */
+export function checkReconfig(request: ReconfigRequest, current: Config | undefined, policy: ReconfigPolicy): Config | number {
+  if (policy.isChanging()) return ErrorCode.RECONFIG_IN_PROGRESS;
+  if (current === undefined) return ErrorCode.UNIMPLEMENTED;
+  const { newMembers, curConfigId } = request;
+  if (curConfigId !== -1n && curConfigId !== BigInt(current.version)) return ErrorCode.BAD_VERSION;
+  const next = newMembers === null ? changed(current, request) : readConfig(newMembers.replaceAll(',', '\n'));
+  if (next === undefined || !hasUsableAddresses(next, current)) return ErrorCode.BAD_ARGUMENTS;
+  // The stored text is longer than the request's, and every server must be able to read it.
+  if (formatConfig({ ...next, version: Number.MAX_SAFE_INTEGER }).length > CONFIG_LENGTH_MAX) return ErrorCode.BAD_ARGUMENTS;
+  if (policy.standaloneEnabled && next.voters.length < 2) return ErrorCode.BAD_ARGUMENTS;
+  return policy.isQuorumReady(next) ? next : ErrorCode.NEW_CONFIG_NO_QUORUM;
+}
+
+/** Applies an incremental request. Returns undefined if it is malformed or there are groups. */
+function changed(current: Config, { joiningServers, leavingServers }: ReconfigRequest): Config | undefined {
+  const leaving = new Set(itemsOf(leavingServers).map(Number));
+  // ZooKeeper takes the sid from the end of any key, and demands a client port.
+  const joining = itemsOf(joiningServers).map((item) => item.replace(/^(?:[^=]*\.)?/, 'server.'));
+  const isLine = (line: string): boolean => !/[\r\n]/.test(line) && (current.addresses === undefined || line.includes(';'));
+  if (current.groups !== undefined || ![...leaving].every(Number.isInteger) || !joining.every(isLine)) return undefined;
+  const staying = (sids: readonly number[] = []): number[] => sids.filter((sid) => !leaving.has(sid));
+  const rest = { ...current, voters: staying(current.voters), observers: staying(current.observers) };
+  return readConfig([formatConfig(rest), ...joining].join('\n'));
+}
+
+function itemsOf(list: string | null): string[] {
+  return (list ?? '')
+    .split(',')
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+}
+
+/** Returns true if the ensemble needs no addresses, or each member has ports of its own. */
+function hasUsableAddresses(next: Config, current: Config): boolean {
+  if (current.addresses === undefined) return next.addresses === undefined;
+  if (next.addresses?.size !== membersOf(next).length) return false;
+  const ports = [...next.addresses.values()].flatMap(portsOf);
+  return new Set(ports).size === ports.length;
+}
+
+function portsOf({ host, quorumPort, electionPort, client }: MemberAddress): string[] {
+  return [quorumPort, electionPort, ...(client === undefined ? [] : [client.port])].map((port) => `${host} ${port}`);
+}

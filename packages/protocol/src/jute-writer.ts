@@ -8,6 +8,10 @@ const CAPACITY_KEPT_MAX = 64 * 1024;
 
 /** The size of the arrays that records share after `cut`. */
 const SHARED_BYTES = 32 * 1024;
+
+/** Room for the fields after a large value. Without it, the next int would double the array. */
+const TRAILER_BYTES = 256;
+
 const NOTHING = new Uint8Array(0);
 
 /**
@@ -187,7 +191,7 @@ export class JuteWriter {
   /** Moves the current record to a new array. Records returned by `cut` stay in the old one. */
   #grow(end: number): void {
     const least = this.#start > 0 ? SHARED_BYTES : Math.max(this.#bytes.length * 2, this.#expected);
-    const bytes = new Uint8Array(Math.max(end - this.#start, least));
+    const bytes = new Uint8Array(Math.max(end - this.#start + TRAILER_BYTES, least));
     bytes.set(this.#bytes.subarray(this.#start, this.#position));
     this.#bytes = bytes;
     this.#view = undefined;

@@ -222,3 +222,13 @@ test('expected bytes are skipped if they come next, and only there', () => {
   expect(reader.skip(hex('04'))).toBe(true);
   expect(reader.remaining).toBe(0);
 });
+
+test('a record with a large value holds little more memory than its length', () => {
+  const writer = new JuteWriter();
+  for (let round = 0; round < 3; round++) {
+    writer.string('/path');
+    writer.buffer(new Uint8Array(1_000_000));
+    writer.int(round);
+    expect(writer.cut().buffer.byteLength).toBeLessThan(1_001_000);
+  }
+});

@@ -10,7 +10,10 @@ export interface ChosenOptions {
   readonly initLimit?: number | undefined;
   /** Ticks of silence after which a server counts as gone, 1 to 10,000; 5 when absent. */
   readonly syncLimit?: number | undefined;
-  /** A server saves a snapshot after this many txns; 100,000 when absent. */
+  /**
+   * The number of txns between snapshots. The default is 100,000, or more for a state of over 100
+   * MB. Large txns trigger a snapshot sooner.
+   */
   readonly snapshotEvery?: number | undefined;
   /** The shortest session timeout that a client gets, in milliseconds; 2 ticks when absent. */
   readonly minSessionTimeoutMs?: number | undefined;

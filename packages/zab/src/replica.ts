@@ -22,6 +22,7 @@ import { DEFAULT_LIMITS, type Limits } from './limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Peer } from './peer.js';
 import { SnapshotReader } from './snapshot-reader.js';
+import { SnapshotSchedule } from './snapshot-schedule.js';
 import { startTransport } from './start-transport.js';
 import type { Storage, StoredImage } from './storage.js';
 import type { Transport } from './transport.js';
@@ -42,7 +43,10 @@ export interface ReplicaOptions {
   readonly initLimit?: number;
   /** Ticks of silence after which a peer counts as gone. Default: 5. */
   readonly syncLimit?: number;
-  /** The number of delivered txns between snapshots. Default: 100,000. */
+  /**
+   * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
+   * 100 MB. Large txns trigger a snapshot sooner.
+   */
   readonly snapshotEvery?: number;
   /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
   readonly founding?: FoundingOptions | undefined;
@@ -73,7 +77,7 @@ export class Replica {
   readonly #application: Application;
   readonly #onInput: ReplicaOptions['onInput'];
   readonly #onEffect: ReplicaOptions['onEffect'];
-  readonly #snapshotEvery: number;
+  readonly #snapshots: SnapshotSchedule;
   #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   /** The leader role, for as long as the application has been told that it leads and serves. */
@@ -89,7 +93,6 @@ export class Replica {
   #txnsLeft = 0;
   /** The last txn that the application was given. */
   #applied = 0 as Zxid;
-  #deliveredSinceSnapshot = 0;
   #savingSnapshot = false;
   readonly #timers = new Map<TimerName, Timer>();
   /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
@@ -103,7 +106,7 @@ export class Replica {
     this.#application = options.application;
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
-    this.#snapshotEvery = options.snapshotEvery ?? 100_000;
+    this.#snapshots = new SnapshotSchedule(options.snapshotEvery);
     this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
   }
 
@@ -256,6 +259,7 @@ export class Replica {
       if (image.snapshot !== undefined) {
         application.restore(image.snapshot.pieces, image.snapshot.zxid);
         this.#applied = image.snapshot.zxid;
+        this.#snapshots.onRestored(image.snapshot.pieces);
       }
       startTransport(transport, {
         onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
@@ -342,7 +346,7 @@ export class Replica {
         this.#applied = lastZxidOf(effect.run);
         this.#application.deliver(effect.run);
         this.#txnsLeft -= effect.run.payloads.length;
-        this.#countDelivered(effect.run.payloads.length);
+        this.#countDelivered(effect.run);
         return;
       case 'notify':
         this.#options.transport.notify(effect.to, effect.notification);
@@ -388,7 +392,7 @@ export class Replica {
         return;
       case 'restore':
         this.#applied = effect.snapshot.zxid;
-        this.#deliveredSinceSnapshot = 0;
+        this.#snapshots.onRestored(effect.snapshot.pieces);
         this.#application.restore(effect.snapshot.pieces, effect.snapshot.zxid);
         return;
       case 'status':
@@ -465,13 +469,12 @@ export class Replica {
     this.#schedule();
   };
 
-  #countDelivered(count: number): void {
-    this.#deliveredSinceSnapshot += count;
-    if (this.#deliveredSinceSnapshot < this.#snapshotEvery || this.#savingSnapshot) return;
-    this.#deliveredSinceSnapshot = 0;
+  #countDelivered(run: Run): void {
+    this.#snapshots.onDelivered(run.payloads);
+    if (!this.#snapshots.isDue || this.#savingSnapshot) return;
     this.#savingSnapshot = true;
     const zxid = this.#applied;
-    this.#options.storage.saveSnapshot(zxid, this.#options.application.snapshot(), (error) => {
+    this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#application.snapshot()), (error) => {
       this.#savingSnapshot = false;
       if (error !== undefined) this.#fail(error);
       else this.#enqueue({ type: 'snapshotSaved', zxid });

@@ -86,6 +86,12 @@ const NO_CXID = 0;
 /** The session id of a txn that belongs to no session. */
 const NO_SESSION = 0n;
 
+/**
+ * The most sessions that expire in one turn. Thousands at once would block the leader for so long
+ * that its followers elect another.
+ */
+export const EXPIRY_BATCH_MAX = 64;
+
 export class Leadership {
   readonly #options: LeadershipOptions;
   readonly #changes: PendingChanges;
@@ -99,6 +105,11 @@ export class Leadership {
   #epoch: number;
   /** How many sessions have moved in this epoch. */
   #moves = 0;
+  /**
+   * The next batch of a mass expiry, which begins once the txn `after` is applied. It uses the time
+   * of the last tick, because later touches by this server's clients have not been collected.
+   */
+  #nextExpiry: { readonly after: Zxid; readonly nowMs: number } | undefined;
   /**
    * Tasks queued during a pause; undefined if not paused. The servers' limits on outstanding
    * requests bound its length.
@@ -241,12 +252,16 @@ export class Leadership {
   tick(): void {
     if (this.#waiting !== undefined) return;
     const nowMs = this.#observeTime();
-    for (const session of this.#tracker.expired(nowMs)) {
-      this.#options.counts.sessionsExpired++;
-      this.#proposeClose(session, NO_CXID);
-    }
+    this.#expireBatch(nowMs);
     const wallMs = this.#options.clock.wallNow();
     for (const path of this.#sweep.take(this.#options.database.tree, { nowMs, wallMs })) this.#deleteContainer(path, wallMs);
+  }
+
+  #expireBatch(nowMs: number): void {
+    const sessions = this.#tracker.expired(nowMs, EXPIRY_BATCH_MAX);
+    this.#options.counts.sessionsExpired += sessions.length;
+    for (const session of sessions) this.#proposeClose(session, NO_CXID);
+    if (sessions.length === EXPIRY_BATCH_MAX) this.#nextExpiry = { after: this.#lastProposed, nowMs };
   }
 
   /**
@@ -300,10 +315,11 @@ export class Leadership {
     return first;
   }
 
-  /** Releases the state that was kept until this txn was applied. */
-  onApplied({ clientId }: TxnHeader, txn: Txn): void {
+  /** Releases the state that was kept until this txn was applied, and continues a mass expiry. */
+  onApplied({ clientId, zxid }: TxnHeader, txn: Txn): void {
     this.#changes.onApplied();
     if (txn.type === OpCode.closeSession) this.#tracker.close(clientId);
+    if (zxid === this.#nextExpiry?.after && this.#waiting === undefined) this.#expireBatch(this.#nextExpiry.nowMs);
   }
 
   #createSession(from: Sid, session: bigint, timeOut: number): void {

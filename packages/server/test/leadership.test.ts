@@ -1,7 +1,7 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { Database } from '../src/database.ts';
-import { Leadership } from '../src/leadership.ts';
+import { EXPIRY_BATCH_MAX, Leadership } from '../src/leadership.ts';
 import { ServerCounts } from '../src/server-counts.ts';
 import type { SessionMessage } from '../src/session-messages.ts';
 
@@ -74,6 +74,49 @@ describe('a request of a local session', () => {
     leader.take(2, create(7n, 1, true));
     expect(told).toEqual([]);
     expect(types()).toEqual([OpCode.error, OpCode.createSession, OpCode.create]);
+  });
+});
+
+describe('the expiry of many sessions', () => {
+  const COUNT = 2 * EXPIRY_BATCH_MAX + 3;
+
+  function overdue() {
+    const { leader, time, tickAt } = leadership(Array.from({ length: COUNT }, (_, i) => BigInt(i + 1)));
+    for (let ms = TICK_MS; ms <= 600; ms += TICK_MS) tickAt(ms);
+    /** Applies the txns proposed so far, and returns their number. */
+    const commit = (): number => {
+      const batch = Array.from({ length: COUNT }, (_, i) => leader.takePrepared(makeZxid(1, i + 1)) ?? []).flat();
+      for (const { header, txn } of batch) leader.onApplied(header, txn);
+      return batch.length;
+    };
+    return { leader, time, commit };
+  }
+
+  it('proceeds in batches, without waiting for a tick', () => {
+    const { commit } = overdue();
+    expect([commit(), commit(), commit(), commit()]).toEqual([EXPIRY_BATCH_MAX, EXPIRY_BATCH_MAX, 3, 0]);
+  });
+
+  it('spares a session whose client returns before its batch', () => {
+    const { leader, commit } = overdue();
+    leader.touch([{ id: BigInt(COUNT), timeOut: 500 }]);
+    expect(commit() + commit() + commit()).toBe(COUNT - 1);
+  });
+
+  it('leaves a session that falls due meanwhile to the next tick', () => {
+    const { leader, time, commit } = overdue();
+    leader.hold(1, [{ id: BigInt(COUNT), timeOut: 50, stamp: 0 }]);
+    time.now += TICK_MS;
+    expect(commit() + commit() + commit()).toBe(COUNT - 1);
+  });
+
+  it('stops during a pause, and continues with the next tick', () => {
+    const { leader, commit } = overdue();
+    leader.pause();
+    expect([commit(), commit()]).toEqual([EXPIRY_BATCH_MAX, 0]);
+    leader.resume(1);
+    leader.tick();
+    expect([commit(), commit()]).toEqual([EXPIRY_BATCH_MAX, 3]);
   });
 });
 

@@ -136,11 +136,18 @@ export class SessionTracker<Owner = number> {
   /**
    * Returns the sessions whose time is over, those of the earliest bucket first. Each session is
    * returned once, and is closing from then on.
+   *
+   * @param countMax the most sessions to return. The others stay open, and a touch renews them.
    */
-  expired(nowMs: number): bigint[] {
+  expired(nowMs: number, countMax = Number.POSITIVE_INFINITY): bigint[] {
     const due = [...this.buckets.keys()].filter((expiresAt) => expiresAt <= nowMs).sort((a, b) => a - b);
     const ids: bigint[] = [];
-    for (const expiresAt of due) ids.push(...(this.buckets.get(expiresAt) as Set<bigint>));
+    for (const expiresAt of due) {
+      for (const id of this.buckets.get(expiresAt) as Set<bigint>) {
+        if (ids.length >= countMax) break;
+        ids.push(id);
+      }
+    }
     for (const id of ids) this.beginClosing(id);
     return ids;
   }

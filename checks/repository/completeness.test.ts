@@ -33,10 +33,10 @@ test('every opcode has a request type, a client call and tests', () => {
   expectIn('packages/testkit/src/fast-check/client-requests.ts', opcodesExcept());
   // Apache ZooKeeper does not have this operation.
   expectIn('checks/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
-  // The client cannot reconfigure, and it lists children with getChildren2.
+  // The client lists children with getChildren2.
   // A `case` only classifies an opcode, so it does not count.
   const client = read('packages/client/src').map((text) => text.replaceAll(/case OpCode\.\w+/g, ''));
-  expectIn('packages/client/src', opcodesExcept('reconfig', 'getChildren'), client);
+  expectIn('packages/client/src', opcodesExcept('getChildren'), client);
 });
 
 test('every recipe is exported, documented and tested', () => {

@@ -6,8 +6,33 @@
  * way back. This happens at the connection, so all other code knows only the client's own paths. A
  * valid path has no `..`, so no path leads out of the chroot.
  */
-import { type CreateMode, isSequential, OpCode, type Request, type Response, type ServerMessage, unreachable } from '@quorate/protocol';
+import {
+  CONFIG_PATH,
+  type CreateMode,
+  isSequential,
+  OpCode,
+  type Request,
+  type Response,
+  type ServerMessage,
+  unreachable,
+} from '@quorate/protocol';
 import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
+
+/**
+ * The internal name of `/zookeeper/config` in a client with a chroot. It is not a valid path, so it
+ * differs from every znode below the chroot.
+ */
+export const OUTER_CONFIG_PATH = `/..${CONFIG_PATH}`;
+
+/** Returns the path by which a client reads the configuration. */
+export function configPath(chroot: string | undefined): string {
+  return chroot === undefined ? CONFIG_PATH : OUTER_CONFIG_PATH;
+}
+
+/** Returns a path as the application sees it in events and errors. */
+export function shownPath(path: string): string {
+  return path === OUTER_CONFIG_PATH ? CONFIG_PATH : path;
+}
 
 /** Returns a connector to the same servers that applies the chroot. */
 export function chrootConnector(connector: Connector, chroot: string): Connector {
@@ -20,6 +45,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
       const connection = connector.connect(index, {
         onOpen: () => handler.onOpen(),
         onMessage: (message) => {
+          if (message.kind === 'event' && message.path === CONFIG_PATH) handler.onMessage({ ...message, path: OUTER_CONFIG_PATH });
           const own = messageWithin(chroot, message);
           if (own !== undefined) handler.onMessage(own);
         },
@@ -91,7 +117,7 @@ function watchesBelow(chroot: string, { dataWatches, existWatches, childWatches 
 
 /**
  * Returns a message as the client must get it: without the chroot in its paths. Returns undefined
- * for an event outside of the chroot. Servers that keep to the protocol send no such event.
+ * for an event outside of the chroot.
  */
 function messageWithin(chroot: string, message: ServerMessage): ServerMessage | undefined {
   switch (message.kind) {
@@ -145,6 +171,7 @@ function isWithin(chroot: string, path: string): boolean {
 }
 
 function addChroot(chroot: string, path: string): string {
+  if (path === OUTER_CONFIG_PATH) return CONFIG_PATH;
   return path === '/' ? chroot : chroot + path;
 }
 

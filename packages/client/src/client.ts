@@ -30,7 +30,9 @@ import {
   type WatchOptions,
 } from './arguments.js';
 import { CatchUp } from './catch-up.js';
+import { configPath } from './chroot.js';
 import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
+import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './config-calls.js';
 import { notConnectedError, withCallersLine } from './failure-reasons.js';
 import { follow, followedChildren, followedData, followedStat } from './follow.js';
 import { type MultiResults, multiRequest, type Operation } from './multi.js';
@@ -436,6 +438,41 @@ export class Client extends SessionHolder {
       checkString('scheme', scheme);
       return this.dispatch.authenticate({ type: OpCode.auth, authType: 0, scheme, auth: givenBytes('auth', auth) }, options);
     });
+  }
+
+  /**
+   * Returns the members of the ensemble, also under a chroot. Like any read, it may lag behind the
+   * leader. The version is 0 for a static ensemble. There are no voters if the server publishes no
+   * configuration, like a standalone one.
+   *
+   * @throws ZooKeeperError MARSHALLING_ERROR if `/zookeeper/config` holds something else.
+   */
+  config(options?: WatchOptions): Promise<StoredConfig> {
+    return attempt(() => {
+      signalOf(options, takes('config', 'watch'));
+      checkWatch(options?.watch);
+      const request = { type: OpCode.getData, path: configPath(this.dispatch.chroot), watch: options?.watch !== undefined };
+      return this.dispatch.submit(new ConfigCall(request, options?.watch), options);
+    });
+  }
+
+  /**
+   * Changes the members of the ensemble, and returns the new configuration. Start joining servers
+   * first. After CONNECTION_LOSS the call is not retried: `sync` and `config` show the outcome.
+   *
+   * @throws ZooKeeperError RECONFIG_DISABLED unless the servers have `reconfigEnabled`.
+   * @throws ZooKeeperError NO_AUTH unless this client may write `/zookeeper/config`.
+   * @throws ZooKeeperError BAD_VERSION if the current version is not `fromConfig`.
+   * @throws ZooKeeperError RECONFIG_IN_PROGRESS if another change is not complete yet.
+   * @throws ZooKeeperError NEW_CONFIG_NO_QUORUM if too few of the new voters follow the leader.
+   * @throws ZooKeeperError UNIMPLEMENTED if the server is standalone.
+   *
+   * @example
+   * const { version: fromConfig } = await client.config();
+   * await client.reconfig({ joining: ['server.4=zk4:2888:3888;2181'], leaving: [1], fromConfig });
+   */
+  reconfig(change: ConfigChange, options?: CallOptions): Promise<StoredConfig> {
+    return attempt(() => this.dispatch.submit(new ConfigCall(reconfigRequest(change)), options));
   }
 
   #createProtected(request: CreateRequest | CreateTtlRequest, options: CallOptions | undefined): Promise<Created> {

@@ -7,7 +7,7 @@ import type { AuthRequest, Request } from '@quorate/protocol';
 import { type CallOptions, checkBoolean, signalOf } from './arguments.js';
 import type { AuthCall } from './auth-list.js';
 import type { Call } from './call.js';
-import { requestBelow } from './chroot.js';
+import { requestBelow, shownPath } from './chroot.js';
 import { calls } from './client-log.js';
 import type { ClientMachine } from './client-machine.js';
 import { type CallTerms, PromiseCall, type Select } from './promise-call.js';
@@ -61,7 +61,7 @@ export class Dispatch {
     };
     if (!calls.hasSubscribers) return send();
     const { request } = call;
-    const path = 'path' in request ? request.path : undefined;
+    const path = 'path' in request ? shownPath(request.path) : undefined;
     return calls.tracePromise(send, { operation: operationOf(request), path, sessionId: this.machine.sessionId });
   }
 

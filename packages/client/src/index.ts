@@ -18,6 +18,7 @@ export { CALLS_MAX, type ClientMachineOptions } from './client-machine-options.j
 export { type ClientOptions, CONNECT_TIMEOUT_MS, SESSION_TIMEOUT_MS } from './client-options.js';
 export type { SessionIdentity } from './client-session.js';
 export { type ClientState, type FinalState, isConnected, isFinal } from './client-state.js';
+export type { ConfigChange, StoredConfig } from './config-calls.js';
 export { type ConnectString, parseConnectString, type ServerAddress } from './connect-string.js';
 export type { Connection, ConnectionHandler, Connector } from './connection.js';
 export { EVENTS_KEPT_MAX, EventStream } from './event-stream.js';

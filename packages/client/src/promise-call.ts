@@ -10,6 +10,7 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol';
 import { Call } from './call.js';
+import { shownPath } from './chroot.js';
 import { operationOf } from './requests.js';
 import { changesNothing, type Failures, type Retries, type RetryRule, WHILE_IT_LIVES } from './retries.js';
 import type { SkippedReply } from './server-message-reader.js';
@@ -118,7 +119,7 @@ export class PromiseCall<T> extends Call {
   /** Handles an error number with which the server has answered. */
   protected onError(number: number): void {
     const code = errorName(number);
-    this.reject(code === undefined ? this.error('SYSTEM_ERROR', `the server answered ${number}`) : this.error(code, this.#explain(code)));
+    this.reject(code === undefined ? this.error('SYSTEM_ERROR', `the server answered ${number}`) : this.error(code, this.explain(code)));
   }
 
   #tooLargeError({ skipped: { bytes, bytesMax } }: SkippedReply): ZooKeeperError {
@@ -130,7 +131,7 @@ export class PromiseCall<T> extends Call {
   }
 
   /** Returns a hint which znode is missing: for a create that is the parent. */
-  #explain(code: ErrorName): string | undefined {
+  protected explain(code: ErrorName): string | undefined {
     if (code !== 'NO_NODE' || !('path' in this.request)) return undefined;
     const chroot = this.terms?.chroot;
     const isCreate = operationOf(this.request) === 'create';
@@ -149,7 +150,7 @@ export class PromiseCall<T> extends Call {
 
   protected error(code: ErrorName, explanation: string | undefined, cause?: Error): ZooKeeperError {
     const operation = operationOf(this.request);
-    const path = 'path' in this.request ? this.request.path : undefined;
+    const path = 'path' in this.request ? shownPath(this.request.path) : undefined;
     const message = `${operation}${path === undefined ? '' : ` ${path}`}: ${code}${explanation === undefined ? '' : `, ${explanation}`}`;
     return new ZooKeeperError(code, message, { path, operation, cause });
   }

@@ -187,12 +187,13 @@ export function requestBytesAtMost(request: Request): number {
       return fixedBytes(request.path) + aclBytesAtMost(request.acl);
     case OpCode.auth:
       return fixedBytes(request.scheme) + request.auth.length;
+    case OpCode.reconfig:
+      return fixedBytes([request.joiningServers, request.leavingServers, request.newMembers].join(''));
     case OpCode.ping:
     case OpCode.whoAmI:
     case OpCode.closeSession:
     case OpCode.setWatches:
     case OpCode.setWatches2:
-    case OpCode.reconfig:
       // These requests either have no body or are not made by application calls.
       return 32;
     default:

@@ -21,6 +21,7 @@ import {
   WatcherType,
   type Zxid,
 } from '@quorate/protocol';
+import { OUTER_CONFIG_PATH, shownPath } from './chroot.js';
 
 /**
  * The type of an event, by the names of ZooKeeper's `EventType`: what happened to a znode, or that
@@ -147,6 +148,7 @@ export class WatchRegistry {
     // A recursive watch gets no events about children: such an event belongs to a watch of another
     // kind (ZOOKEEPER-4475).
     if (type === 'NODE_CHILDREN_CHANGED' || this.#recursive.size === 0) return fired;
+    if (path === OUTER_CONFIG_PATH) return fired;
     for (let at = path; ; at = parentOf(at)) {
       collect(this.#recursive, at, fired);
       if (at === '/') return fired;
@@ -214,7 +216,7 @@ export class WatchRegistry {
  */
 export function watchEventOf(message: EventMessage): (WatchEvent & { readonly type: NodeEventType }) | undefined {
   const type = eventTypes.get(message.type);
-  return type === undefined ? undefined : { type, path: message.path, zxid: message.zxid };
+  return type === undefined ? undefined : { type, path: shownPath(message.path), zxid: message.zxid };
 }
 
 const eventTypes: ReadonlyMap<number, NodeEventType> = new Map([

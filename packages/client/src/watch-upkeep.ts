@@ -91,7 +91,7 @@ export class WatchUpkeep {
   onEvent(message: EventMessage): void {
     const event = watchEventOf(message);
     if (event === undefined) return;
-    for (const watcher of this.#registry.fire(event.type, event.path)) callListener(this.#clock, watcher, event);
+    for (const watcher of this.#registry.fire(event.type, message.path)) callListener(this.#clock, watcher, event);
   }
 
   /** Unsubscribes a watcher from a persistent watch. */

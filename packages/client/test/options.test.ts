@@ -36,6 +36,8 @@ const calls: Record<string, () => unknown> = {
   getEphemerals: () => client.getEphemerals('/', misspelt),
   getAllChildrenNumber: () => client.getAllChildrenNumber('/', misspelt),
   childrenPages: () => client.childrenPages('/', misspelt).next(),
+  config: () => client.config(misspelt),
+  reconfig: () => client.reconfig({ leaving: [1] }, misspelt),
   whoAmI: () => client.whoAmI(misspelt),
   sync: () => client.sync('/', misspelt),
   addAuth: () => client.addAuth('digest', 'a:b', misspelt),

@@ -1,158 +1,106 @@
 /**
- * `npm run bench:compare` puts Apache ZooKeeper and Quorate under the same load, in alternating
- * rounds. Each server is a process. By default each side has one server and uses no disk. Needs
- * Debian's zookeeper and default-jre-headless.
+ * `npm run bench:compare` puts Quorate and its peers under the same load, in alternating rounds,
+ * and prints Markdown tables. Each server is a process. Needs Linux, and Debian's zookeeper and
+ * default-jre-headless.
  *
- *     --quick       a short run: 8 sessions with 100 outstanding requests each
- *     read create   only these workloads, out of read, write, create and mixed
- *     --durable     three servers on disk; also measures start-up and failover
- *     --load 8x16 --load 1x1 --rounds 9 --seconds 3 --json FILE
+ *     writes memory …   parts to run; see `RATES` and `EVENTS`. Default: writes memory start
+ *     --peer NAME       zookeeper (default), etcd, or the path of another build of our command
+ *     --node PATH       also runs Quorate on this Node executable
+ *     --quick           a short run
+ *     --rounds 10 --ms 1000 --warmup-ms 10000 --json FILE
+ *
+ * For other loads, name workloads instead of parts: read, write, create, mixed or syncRead.
+ *
+ *     --load 8x16       sessions × outstanding requests; 8x16@leader or @follower for one server
+ *     --durable         three servers on disk instead of one in memory
+ *
+ * `--peer`, `--node` and `--load` may be repeated.
  */
+import { existsSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
-import {
-  type Contestant,
-  createZnodes,
-  LoadGenerator,
-  startApache,
-  startDurableApache,
-  startDurableOurs,
-  startOurs,
-} from './compare/contestants.js';
-import { type Lifetime, lifetimeOfApache, lifetimeOfOurs } from './compare/lifetimes.js';
-import { type Load, type LoadResult, type Work, works } from './compare/order.js';
-import { type Cost, median, Report } from './report.js';
+import { ONE_IN_MEMORY, THREE_DURABLE } from './compare/cluster.js';
+import { Contest } from './compare/contest.js';
+import { apache, type Contestant, etcd, quorate } from './compare/contestants.js';
+import { compareFreeze, compareRestart, compareStartAndKill } from './compare/lifetimes.js';
+import { compareSessions } from './compare/many-sessions.js';
+import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
+import { compareRates, type RateRow } from './compare/rates.js';
 
-const ALL_LOADS = ['8x100', '8x16', '1x1'];
+type Parts = Readonly<Record<string, (contest: Contest, isQuick: boolean) => Promise<void>>>;
 
-/** The warm-up before the first round. Java's JIT compiler takes seconds. */
-const FIRST_WARMUP_MS = 5_000;
-const FIRST_WARMUP_QUICK_MS = 1_000;
+/** The parts that print tables of their own. */
+const RATES: Parts = {
+  writes: (contest) => compareRates(contest, THREE_DURABLE, rowsOf(['write', 'create'], ['8x100', '8x16', '1x1@leader', '1x1@follower'])),
+  memory: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['read', 'write', 'create'], ['8x100'])),
+  shapes: (contest) =>
+    compareRates(contest, THREE_DURABLE, [
+      ...rowsOf(['read'], ['8x100']),
+      ...rowsOf(['syncRead'], ['8x16']),
+      ...rowsOf(['write'], ['8x100@leader', '1x100@leader', '1x1@leader']),
+    ]),
+};
 
-interface Options {
-  readonly works: readonly Work[];
-  readonly loads: readonly Load[];
-  readonly rounds: number;
-  readonly warmupMs: number;
-  readonly timeMs: number;
-  readonly firstWarmupMs: number;
-  readonly json: string | undefined;
-  /** True for three servers on each side, with their files on disk. */
-  readonly durable: boolean;
-}
+/** The parts that share one table. */
+const EVENTS: Parts = {
+  start: compareStartAndKill,
+  frozen: compareFreeze,
+  sessions: compareSessions,
+  million: (contest, isQuick) => compareRestart(contest, isQuick ? 64_000 : 1_000_000),
+};
 
-function readOptions(): Options {
+async function compare(): Promise<boolean> {
   const { values, positionals } = parseArgs({
     options: {
+      peer: { type: 'string', multiple: true, default: ['zookeeper'] },
+      node: { type: 'string', multiple: true, default: [] },
       quick: { type: 'boolean', default: false },
-      load: { type: 'string', multiple: true },
       rounds: { type: 'string' },
-      seconds: { type: 'string' },
+      ms: { type: 'string' },
+      'warmup-ms': { type: 'string' },
       json: { type: 'string' },
+      load: { type: 'string', multiple: true, default: ['8x100'] },
       durable: { type: 'boolean', default: false },
     },
     allowPositionals: true,
   });
-  const { quick, load = quick ? ['8x100'] : ALL_LOADS, rounds = quick ? '3' : '5' } = values;
-  const timeMs = values.seconds === undefined ? (quick ? 500 : 2_000) : whole('seconds', values.seconds, 1) * 1_000;
-  const all = Object.keys(works) as Work[];
-  const unknown = positionals.find((name) => !all.includes(name as Work));
-  if (unknown !== undefined) throw new RangeError(`unknown workload '${unknown}'; choose from ${all.join(', ')}`);
-  return {
-    works: positionals.length === 0 ? all : (positionals as Work[]),
-    loads: load.map(readLoad),
+  const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '2000' : '10000' } = values;
+  const names = positionals.length > 0 ? positionals : ['writes', 'memory', 'start'];
+  const known = Object.keys({ ...RATES, ...EVENTS, ...works });
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new RangeError(`unknown part or workload '${unknown}'; choose from ${known.join(', ')}`);
+  const contest = new Contest({
+    contestants: [...values.peer.map(peerOf), quorate(), ...values.node.map((node) => quorate({ node: resolve(node) }))],
     rounds: whole('rounds', rounds, 1),
-    warmupMs: timeMs / 4,
-    timeMs,
-    firstWarmupMs: quick ? FIRST_WARMUP_QUICK_MS : FIRST_WARMUP_MS,
-    json: values.json,
-    durable: values.durable,
-  };
+    timeMs: whole('ms', ms, 100),
+    warmupMs: whole('warmup-ms', warmupMs, 0),
+  });
+  const workloads = names.filter((name): name is Work => name in works);
+  if (workloads.length > 0) await compareRates(contest, values.durable ? THREE_DURABLE : ONE_IN_MEMORY, rowsOf(workloads, values.load));
+  for (const name of names) await RATES[name]?.(contest, quick);
+  if (names.some((name) => name in EVENTS)) contest.printHead('less is better');
+  for (const name of names) await EVENTS[name]?.(contest, quick);
+  if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);
+  return true;
+}
+
+function peerOf(name: string): Contestant {
+  if (name === 'zookeeper') return apache();
+  if (name === 'etcd') return etcd();
+  if (!existsSync(name)) throw new RangeError(`--peer is zookeeper, etcd or the path of a quorate command, not "${name}"`);
+  return { ...quorate({ program: resolve(name) }), name, isOurs: false };
+}
+
+function rowsOf(workloads: readonly Work[], loads: readonly string[]): RateRow[] {
+  return loads.map(readLoad).flatMap((load) => workloads.map((work) => ({ work, ...load })));
 }
 
 function readLoad(text: string): Load {
-  const [sessions, outstanding] = (/^(\d+)x(\d+)$/.exec(text)?.slice(1) ?? []).map(Number);
-  if (!sessions || !outstanding) throw new RangeError(`--load is sessions x outstanding, like 8x100, not "${text}"`);
-  return { sessions, outstanding };
+  const [, sessions, outstanding, on = 'all'] = /^([1-9]\d*)x([1-9]\d*)(?:@(leader|follower))?$/.exec(text) ?? [];
+  const load = { sessions: Number(sessions), outstanding: Number(outstanding), on: on as Load['on'] };
+  if (load.sessions <= SESSIONS_MAX && load.outstanding <= OUTSTANDING_MAX) return load;
+  throw new RangeError(`--load is like 8x100 or 1x1@follower, and at most ${SESSIONS_MAX}x${OUTSTANDING_MAX}, not "${text}"`);
 }
 
-async function compare(options: Options): Promise<boolean> {
-  const contestants: Contestant[] = [];
-  const generator = new LoadGenerator();
-  try {
-    for (const start of options.durable ? [startDurableApache, startDurableOurs] : [startApache, startOurs])
-      contestants.push(await start());
-    for (const contestant of contestants) await createZnodes(contestant);
-    console.log(
-      `Node ${process.versions.node}. Rates are medians of ${options.rounds} alternating rounds; compare them only within one run.`,
-    );
-    const report = new Report();
-    for (const load of options.loads)
-      for (const work of options.works) await measure({ work, load, options, contestants, generator, report });
-    if (options.durable) await measureLifetimes(options.rounds, report);
-    if (options.json !== undefined) report.save(options.json);
-    return true;
-  } finally {
-    await Promise.all([generator, ...contestants].map((running) => running.close()));
-  }
-}
-
-interface Measurement {
-  readonly work: Work;
-  readonly load: Load;
-  readonly options: Options;
-  readonly contestants: readonly Contestant[];
-  readonly generator: LoadGenerator;
-  readonly report: Report;
-}
-
-/** Alternates between the contestants, so that other load on the machine affects both. */
-async function measure({ work, load, options, contestants, generator, report }: Measurement): Promise<void> {
-  const { rounds, warmupMs, timeMs, firstWarmupMs } = options;
-  const results: LoadResult[][] = contestants.map(() => []);
-  for (let round = 0; round < rounds; round++) {
-    for (const [index, { ports, pids }] of contestants.entries()) {
-      const order = { ports, pids, work, ...load, timeMs, warmupMs: round === 0 ? firstWarmupMs : warmupMs };
-      results[index]?.push(await generator.run(order));
-    }
-  }
-  const [theirs, ours] = results as [LoadResult[], LoadResult[]];
-  const [{ name: theirName }, { name: ourName }] = contestants as [Contestant, Contestant];
-  const baseline = { name: theirName, ...summary(theirs) };
-  report.heading(`${works[work]}, 100 B, ${load.sessions} × ${load.outstanding}`, baseline);
-  const ratios = ours.map(({ perSecond }, round) => perSecond / (theirs[round] as LoadResult).perSecond);
-  const { perSecond, cost } = summary(ours);
-  const rates = ours.map((result) => result.perSecond);
-  report.rate(ourName, perSecond, baseline, { ...spread(rates), timesBaseline: median(ratios), times: spread(ratios), cost });
-}
-
-async function measureLifetimes(rounds: number, report: Report): Promise<void> {
-  const theirs: Lifetime[] = [];
-  const ours: Lifetime[] = [];
-  for (let round = 0; round < rounds; round++) {
-    theirs.push(await lifetimeOfApache());
-    ours.push(await lifetimeOfOurs());
-  }
-  for (const [key, title] of [
-    ['bootMs', 'three processes started to first write'] as const,
-    ['failoverMs', 'leader killed to first write'] as const,
-  ]) {
-    console.log(`\n${title}`);
-    for (const [name, lifetimes] of [['Apache ZooKeeper 3.8.0', theirs] as const, ['Quorate', ours] as const])
-      report.amount(`${name}, median of ${rounds}`, median(lifetimes.map((lifetime) => lifetime[key])), 'ms');
-    const ratios = ours.map((lifetime, round) => lifetime[key] / (theirs[round] as Lifetime)[key]);
-    const { low, high } = spread(ratios);
-    console.log(`  ${median(ratios).toPrecision(2)} of theirs (${low.toPrecision(2)} to ${high.toPrecision(2)})`);
-  }
-}
-
-function summary(results: readonly LoadResult[]): { perSecond: number; cost: Cost } {
-  const middle = (key: keyof LoadResult): number => median(results.map((result) => result[key]));
-  return { perSecond: middle('perSecond'), cost: { p50Ms: middle('p50Ms'), p99Ms: middle('p99Ms'), cpuUs: middle('cpuUs') } };
-}
-
-function spread(values: readonly number[]): { low: number; high: number } {
-  return { low: Math.min(...values), high: Math.max(...values) };
-}
-
-await command(() => compare(readOptions()));
+await command(compare);

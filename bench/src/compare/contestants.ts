@@ -1,121 +1,111 @@
-/** Starts the measured servers and the load generator, each as a process that `close` ends. */
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+/** The servers that are compared. Each runs with its default settings. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { connect } from '@quorate/node';
-import { startApache as launchApache } from '../../../checks/harness/apache.ts';
-import { foundEnsemble } from '../../../checks/harness/server-processes.ts';
-import { createFolder, DATA_BYTES, FOLDER, type LoadOrder, type LoadResult, ZNODES, znode } from './order.js';
+import { JAR, srvr } from '../../../checks/harness/apache.ts';
+import type { Launcher, Member, Setup } from './cluster.js';
+import { etcdLeads } from './etcd.js';
+import type { Protocol } from './order.js';
 
-/** The tmpfs of Linux. */
-const MEMORY_FOLDER = '/dev/shm';
-const SESSIONS_MAX = 64;
-export const DURABLE_SERVERS = 3;
-/** The start-up timeout of a Quorate server. */
-export const START_MS_MAX = 30_000;
-/** The bundled `quorate` command. The path is relative to bench/dist. */
-export const QUORATE = fileURLToPath(new URL('compare/quorate.js', import.meta.url));
+/** The number of ticks without a heartbeat after which a follower gives up its leader. */
+const SYNC_LIMIT = 5;
 
-export interface Contestant {
-  readonly name: string;
-  readonly ports: readonly number[];
-  readonly pids: readonly number[];
-  close(): Promise<void>;
+export interface Contestant extends Launcher {
+  readonly protocol: Protocol;
+  readonly isOurs: boolean;
 }
 
-/**
- * Starts Apache ZooKeeper with default JVM flags. It flushes every txn, but its files are in
- * memory, so a flush is almost free.
- */
-export async function startApache(): Promise<Contestant> {
-  const inMemory = existsSync(MEMORY_FOLDER);
-  const { servers, close } = await launchApache(1, { under: inMemory ? MEMORY_FOLDER : tmpdir(), java: [], settings: ['tickTime=2000'] });
+/** Returns the path of a file in bench/dist. */
+export function built(file: string): string {
+  return fileURLToPath(new URL(file, import.meta.url));
+}
+
+interface QuorateOptions {
+  /** The Node executable. */
+  readonly node?: string | undefined;
+  readonly nodeOptions?: readonly string[];
+  /** Another build of the `quorate` command. */
+  readonly program?: string | undefined;
+}
+
+export function quorate({ node = process.execPath, nodeOptions = [], program }: QuorateOptions = {}): Contestant {
+  const command = [node, ...nodeOptions, program ?? built('compare/quorate.js'), 'serve'];
   return {
-    name: `Apache ZooKeeper 3.8.0, files ${inMemory ? 'on tmpfs' : 'on disk'}`,
-    ports: servers.map(({ port }) => port),
-    pids: servers.map(({ pid }) => pid),
-    close,
+    name: `Quorate on Node ${versionOf(node, 'give the path of a Node executable')}`,
+    protocol: 'zookeeper',
+    isOurs: true,
+    configure: (member, members, setup) => [...command, writeZooCfg(member, members, setup), ...(setup.durable ? [] : ['--memory'])],
+    leads: zookeeperLeads,
   };
 }
 
-/** Starts three Apache servers with default settings, which flush every txn to disk. */
-export async function startDurableApache(): Promise<Contestant> {
-  const { servers, close } = await launchApache(DURABLE_SERVERS, { under: tmpdir(), java: [], settings: ['tickTime=2000'] });
-  const ports = servers.map(({ port }) => port);
-  return { name: 'Apache ZooKeeper 3.8.0, three servers, on disk', ports, pids: servers.map(({ pid }) => pid), close };
-}
-
-/** Starts three `quorate serve` processes with their files on disk. */
-export async function startDurableOurs(): Promise<Contestant> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-durable-'));
-  const servers = await foundEnsemble({ program: QUORATE, folder, servers: DURABLE_SERVERS, settings: ['tickTime=2000'] });
-  const close = async (): Promise<void> => {
-    await Promise.all(servers.map((server) => server.kill()));
-    await rm(folder, { recursive: true, force: true });
+export function apache(): Contestant {
+  if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
+  return {
+    name: 'ZooKeeper',
+    protocol: 'zookeeper',
+    isOurs: false,
+    configure: (member, members, setup) => {
+      const main = members.length === 1 ? 'ZooKeeperServerMain' : 'quorum.QuorumPeerMain';
+      return ['java', '-cp', JAR, `org.apache.zookeeper.server.${main}`, writeZooCfg(member, members, setup)];
+    },
+    leads: zookeeperLeads,
   };
-  try {
-    await Promise.all(servers.map((server) => server.start(START_MS_MAX)));
-  } catch (error) {
-    await close();
-    throw error;
-  }
-  const ports = servers.map(({ port }) => port);
-  return { name: 'Quorate, three servers, on disk', ports, pids: servers.map(({ pid }) => pid as number), close };
 }
 
-export async function startOurs(): Promise<Contestant> {
-  const child = forkBuilt('served.js');
-  const port = (await nextMessage(child)) as number;
-  return { name: 'Quorate, one server, in memory', ports: [port], pids: [child.pid as number], close: () => end(child) };
+/** Returns etcd. Its default election timeout of a second equals `SYNC_LIMIT` ticks of 200 ms. */
+export function etcd(): Contestant {
+  const url = (port: number): string => `http://127.0.0.1:${port}`;
+  return {
+    name: `etcd ${versionOf('etcd', "install Debian's etcd-server")}`,
+    protocol: 'etcd',
+    isOurs: false,
+    configure: ({ sid, home, port, peerPort }, members) => [
+      'etcd',
+      `--name=${sid}`,
+      `--data-dir=${join(home, 'data')}`,
+      `--listen-client-urls=${url(port)}`,
+      `--advertise-client-urls=${url(port)}`,
+      `--listen-peer-urls=${url(peerPort)}`,
+      `--initial-advertise-peer-urls=${url(peerPort)}`,
+      `--initial-cluster=${members.map((member) => `${member.sid}=${url(member.peerPort)}`).join()}`,
+      '--logger=zap',
+      '--log-level=error',
+    ],
+    leads: etcdLeads,
+  };
 }
 
-/** Creates the znodes that the workloads use. */
-export async function createZnodes({ ports }: Contestant): Promise<void> {
-  await using client = await connect(ports.map((port) => `127.0.0.1:${port}`).join());
-  await client.create(FOLDER);
-  const paths = Array.from({ length: ZNODES }, (_, index) => znode(index));
-  await Promise.all(paths.map((path) => client.create(path, new Uint8Array(DATA_BYTES))));
-  await Promise.all(Array.from({ length: SESSIONS_MAX }, (_, session) => client.create(createFolder(session))));
+/** Returns the major and minor version of a program. @throws RangeError if it cannot be run. */
+function versionOf(file: string, advice: string): string {
+  const version = /\d+\.\d+/.exec(spawnSync(file, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0];
+  if (version === undefined) throw new RangeError(`cannot run ${file}: ${advice}`);
+  return version;
 }
 
-export class LoadGenerator {
-  readonly #process = forkBuilt('load.js');
-
-  async run(order: LoadOrder): Promise<LoadResult> {
-    if (order.sessions > SESSIONS_MAX) throw new RangeError(`at most ${SESSIONS_MAX} sessions`);
-    this.#process.send(order);
-    return (await nextMessage(this.#process)) as LoadResult;
-  }
-
-  close(): Promise<void> {
-    return end(this.#process);
-  }
+/** Writes the configuration that ZooKeeper and Quorate share, and returns its path. */
+function writeZooCfg({ sid, home, port }: Member, members: readonly Member[], { tickTimeMs }: Setup): string {
+  const dataDir = join(home, 'data');
+  mkdirSync(dataDir);
+  writeFileSync(join(dataDir, 'myid'), String(sid));
+  const servers = members.map((member) => `server.${member.sid}=127.0.0.1:${member.peerPort}:${member.electionPort}`);
+  const lines = [
+    `dataDir=${dataDir}`,
+    `clientPort=${port}`,
+    'clientPortAddress=127.0.0.1',
+    'maxClientCnxns=0',
+    'admin.enableServer=false',
+    `tickTime=${tickTimeMs}`,
+    ...(members.length > 1 ? ['initLimit=10', `syncLimit=${SYNC_LIMIT}`, ...servers] : []),
+  ];
+  const file = join(home, 'zoo.cfg');
+  writeFileSync(file, `${lines.join('\n')}\n`);
+  return file;
 }
 
-/** Forks a bundle. The path is relative to bench/dist. */
-function forkBuilt(file: string): ChildProcess {
-  return fork(fileURLToPath(new URL(`compare/${file}`, import.meta.url)));
-}
-
-/** Resolves with the child's next message. Rejects if it exits; it prints the reason itself. */
-function nextMessage(child: ChildProcess): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    const onExit = (code: number | null): void => reject(new Error(`${child.spawnargs.join(' ')} has ended with the status ${code}`));
-    child.once('exit', onExit);
-    child.once('message', (message) => {
-      child.off('exit', onExit);
-      resolve(message);
-    });
-  });
-}
-
-async function end(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null) return;
-  const gone = once(child, 'exit');
-  child.disconnect();
-  await gone;
+async function zookeeperLeads(port: number): Promise<boolean | undefined> {
+  // A voter of a new ensemble may report itself as an observer until it has its vote.
+  const mode = /^Mode: (leader|follower|standalone)$/m.exec(await srvr(port))?.[1];
+  return mode === undefined ? undefined : mode !== 'follower';
 }

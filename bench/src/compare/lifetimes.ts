@@ -1,54 +1,52 @@
-/** Measures how soon an ensemble accepts a write after its start and after losing its leader. */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { srvr, startApache } from '../../../checks/harness/apache.ts';
-import { foundEnsemble } from '../../../checks/harness/server-processes.ts';
-import { DURABLE_SERVERS, QUORATE, START_MS_MAX } from './contestants.js';
-import { firstWrite } from './first-write.js';
+/** Measures how soon servers accept a write after their start and after losing their leader. */
+import { Cluster, type Setup, THREE_DURABLE } from './cluster.js';
+import { type Contest, withClusters } from './contest.js';
+import type { Contestant } from './contestants.js';
+import { msUntilWrite } from './first-write.js';
+import { populate } from './load.js';
 
-export interface Lifetime {
-  /** The time from starting three processes to the first write. */
-  readonly bootMs: number;
-  /** The time from killing the leader with SIGKILL to the next write. */
+const FROZEN_TICK_MS = 200;
+
+interface Lifetime {
+  readonly startMs: number;
   readonly failoverMs: number;
 }
 
-export async function lifetimeOfApache(): Promise<Lifetime> {
-  let bootMs: Promise<number> | undefined;
-  const onLaunched = (ports: readonly number[]): void => {
-    bootMs = msUntil(firstWrite(ports));
-  };
-  const { servers, close } = await startApache(DURABLE_SERVERS, { under: tmpdir(), java: [], settings: ['tickTime=2000'], onLaunched });
-  try {
-    const [leader, ...others] = servers;
-    const boot = (await bootMs) as number;
-    process.kill(leader?.pid as number, 'SIGKILL');
-    return { bootMs: boot, failoverMs: await msUntil(firstWrite(others.map(({ port }) => port))) };
-  } finally {
-    await close();
-  }
+export async function compareStartAndKill(contest: Contest): Promise<void> {
+  const results = await contest.rounds(contest.options.contestants, (contestant) => lifetimeOf(contestant, THREE_DURABLE, 'SIGKILL'));
+  contest.printRow('three new processes: start to first write', ' ms', results, ({ startMs }) => startMs);
+  contest.printRow('leader killed to next write', ' ms', results, ({ failoverMs }) => failoverMs);
 }
 
-export async function lifetimeOfOurs(): Promise<Lifetime> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-durable-'));
-  const servers = await foundEnsemble({ program: QUORATE, folder, servers: DURABLE_SERVERS, settings: ['tickTime=2000'] });
-  try {
-    const serving = Promise.all(servers.map((server) => server.start(START_MS_MAX)));
-    const bootMs = await msUntil(firstWrite(servers.map(({ port }) => port)));
-    await serving;
-    const modes = await Promise.all(servers.map(({ port }) => srvr(port)));
-    const leader = servers[modes.findIndex((text) => text.includes('Mode: leader'))];
-    void leader?.kill();
-    return { bootMs, failoverMs: await msUntil(firstWrite(servers.filter((server) => server !== leader).map(({ port }) => port))) };
-  } finally {
-    await Promise.all(servers.map((server) => server.kill()));
-    await rm(folder, { recursive: true, force: true });
-  }
+export async function compareFreeze(contest: Contest): Promise<void> {
+  const setup = { ...THREE_DURABLE, tickTimeMs: FROZEN_TICK_MS };
+  const results = await contest.rounds(contest.options.contestants, (contestant) => lifetimeOf(contestant, setup, 'SIGSTOP'));
+  contest.printRow(`leader frozen to next write, ticks of ${FROZEN_TICK_MS} ms`, ' ms', results, ({ failoverMs }) => failoverMs);
 }
 
-async function msUntil(event: Promise<void>): Promise<number> {
-  const start = performance.now();
-  await event;
-  return performance.now() - start;
+async function lifetimeOf(contestant: Contestant, setup: Setup, signal: NodeJS.Signals): Promise<Lifetime> {
+  const { protocol } = contestant;
+  await using cluster = await Cluster.create(contestant, setup);
+  const startMs = await msUntilWrite(protocol, cluster.ports, () => cluster.start());
+  await cluster.serving();
+  const failoverMs = await msUntilWrite(protocol, cluster.ports.slice(1), () => process.kill(cluster.pids[0] as number, signal));
+  return { startMs, failoverMs };
+}
+
+/** Fills one durable server, and then kills and restarts it in each round. */
+export async function compareRestart(contest: Contest, znodes: number): Promise<void> {
+  await withClusters(contest.zookeepers, { ...THREE_DURABLE, servers: 1 }, async (clusterOf) => {
+    const fill = async (cluster: Cluster): Promise<void> => {
+      await populate(cluster.ports[0] as number, znodes);
+      await cluster.stop();
+    };
+    await Promise.all(contest.zookeepers.map(clusterOf).map(fill));
+    const results = await contest.rounds(contest.zookeepers, async (contestant) => {
+      const cluster = clusterOf(contestant);
+      const ms = await msUntilWrite(contestant.protocol, cluster.ports, () => cluster.start());
+      await cluster.stop();
+      return ms;
+    });
+    contest.printRow(`one server with ${znodes.toLocaleString('en')} znodes: start to first write`, ' ms', results, (ms) => ms);
+  });
 }

@@ -3,21 +3,20 @@
  * only the error code of each reply.
  */
 import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
-import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode } from '@quorate/protocol';
+import type { Socket } from 'node:net';
+import { OpCode } from '@quorate/protocol';
 import type { Latencies } from './latencies.js';
 import type { Requests } from './requests.js';
+import { ERR_OFFSET, frameOf, openSession } from './session.js';
 
 const LENGTH_BYTES = 4;
-/** The error code follows the xid and the zxid. */
-const ERR_OFFSET = LENGTH_BYTES + 12;
 const NOTHING = Buffer.alloc(0);
 
 export class LoadSession {
   readonly #socket: Socket;
-  readonly #outstanding: number;
+  #outstanding = 0;
   /** The send times of the requests in flight. Replies arrive in order, so a ring suffices. */
-  readonly #sentAt: Float64Array;
+  #sentAt = new Float64Array(0);
   #oldest = 0;
   #waiting = 0;
   /** The start of an incomplete reply. */
@@ -29,27 +28,16 @@ export class LoadSession {
   #latencies: Latencies | undefined;
   #done: (() => void) | undefined;
 
-  private constructor(socket: Socket, outstanding: number) {
+  private constructor(socket: Socket) {
     this.#socket = socket;
-    this.#outstanding = outstanding;
-    this.#sentAt = new Float64Array(outstanding);
+    socket.on('data', (chunk) => this.#readReplies(chunk));
+    socket.on('close', () => {
+      if (this.#waiting > 0) throw new Error(`the server has closed a connection with ${this.#waiting} outstanding requests`);
+    });
   }
 
-  static async open(port: number, outstanding: number): Promise<LoadSession> {
-    const socket = connect({ port, host: '127.0.0.1', noDelay: true });
-    const wanted = {
-      protocolVersion: 0,
-      lastZxidSeen: NO_ZXID,
-      timeOut: 30_000,
-      sessionId: 0n,
-      passwd: new Uint8Array(16),
-      readOnly: false,
-    };
-    socket.write(encodeConnectRequest({ kind: 'connect', ...wanted }));
-    await once(socket, 'data');
-    const session = new LoadSession(socket, outstanding);
-    socket.on('data', (chunk) => session.#readReplies(chunk));
-    return session;
+  static async open(port: number): Promise<LoadSession> {
+    return new LoadSession(await openSession(port));
   }
 
   /** The number of requests sent in the last run. */
@@ -58,8 +46,11 @@ export class LoadSession {
   }
 
   /** Sends `count` requests, or fewer after `stop`, and resolves when all are answered. */
-  async run(requests: Requests, latencies?: Latencies, count = Infinity): Promise<void> {
+  async run(requests: Requests, outstanding: number, latencies?: Latencies, count = Infinity): Promise<void> {
     this.#requests = requests;
+    this.#outstanding = outstanding;
+    this.#sentAt = new Float64Array(outstanding);
+    this.#oldest = 0;
     this.#latencies = latencies;
     this.#left = count;
     this.#sent = 0;
@@ -75,7 +66,8 @@ export class LoadSession {
   }
 
   async close(): Promise<void> {
-    this.#socket.end(encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.closeSession } }));
+    this.#latencies = undefined;
+    this.#socket.end(frameOf({ type: OpCode.closeSession }));
     await once(this.#socket, 'close');
   }
 

@@ -1,54 +1,77 @@
-/** The load generator process. It runs orders from its parent, and exits with the parent. */
-import { existsSync, readFileSync } from 'node:fs';
+/** The load generator. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { OpCode } from '@quorate/protocol';
+import { EtcdSession, type EtcdWork } from './etcd.js';
 import { Latencies } from './latencies.js';
 import { LoadSession } from './load-session.js';
-import type { LoadOrder, LoadResult } from './order.js';
-import { deletesOf, requestsOf } from './requests.js';
+import { createFolder, FOLDER, type LoadOrder, type LoadResult, type Protocol, SESSIONS_MAX, ZNODES, znode } from './order.js';
+import { processorMs } from './processes.js';
+import { create, deletesOf, requestsOf } from './requests.js';
+import { call, dial, openSession } from './session.js';
 
-process.on('disconnect', () => process.exit());
-process.on('message', (order: LoadOrder) => {
-  void load(order).then((result) => process.send?.(result));
-});
+/** The number of outstanding requests for work that is not measured. */
+const BULK = 200;
 
-async function load({ ports, pids, work, sessions: count, outstanding, warmupMs, timeMs }: LoadOrder): Promise<LoadResult> {
+interface Running {
+  /** Resolves when the session has stopped and cleaned up. */
+  readonly ended: Promise<void>;
+  stop(): void;
+}
+
+/** Creates the znodes or keys that the workloads use. */
+export async function prepare(protocol: Protocol, port: number): Promise<void> {
+  if (protocol === 'etcd') return new EtcdSession(dial(port), 'write').run(BULK, undefined, ZNODES);
+  const socket = await openSession(port);
+  await call(socket, create(FOLDER));
+  for (let index = 0; index < ZNODES; index++) await call(socket, create(znode(index)));
+  for (let session = 0; session < SESSIONS_MAX; session++) await call(socket, create(createFolder(session)));
+  await call(socket, { type: OpCode.closeSession });
+  socket.destroy();
+}
+
+/** Creates `count` znodes in a prepared server, spread over `SESSIONS_MAX` parents. */
+export async function populate(port: number, count: number): Promise<void> {
+  const fill = async (index: number): Promise<void> => {
+    const session = await LoadSession.open(port);
+    await session.run(requestsOf('create', index), BULK, undefined, Math.ceil(count / SESSIONS_MAX));
+    await session.close();
+  };
+  const together = 8;
+  for (let first = 0; first < SESSIONS_MAX; first += together)
+    await Promise.all(Array.from({ length: together }, (_, i) => fill(first + i)));
+}
+
+export async function load(order: LoadOrder): Promise<LoadResult> {
+  const { ports, pids, protocol, work, warmupMs, timeMs } = order;
   const latencies = new Latencies();
-  const sessions = await Promise.all(
-    Array.from({ length: count }, (_, index) => LoadSession.open(ports[index % ports.length] as number, outstanding)),
-  );
-  const runs = Promise.all(sessions.map((session, index) => session.run(requestsOf(work, index), latencies)));
+  const sessionPorts = Array.from({ length: order.sessions }, (_, index) => ports[index % ports.length] as number);
+  const sessions = protocol === 'etcd' ? runEtcd(sessionPorts, order, latencies) : await runZooKeeper(sessionPorts, order, latencies);
   await sleep(warmupMs);
   latencies.clear();
   const start = performance.now();
-  const processorBefore = processorsMs(pids);
+  const processorBefore = processorMs(pids);
   await sleep(timeMs);
-  const perSecond = (latencies.count * 1_000) / (performance.now() - start);
-  const cpuUs = ((processorsMs(pids) - processorBefore) * 1_000) / latencies.count;
-  const result = { perSecond, cpuUs, p50Ms: latencies.quantileMs(0.5), p99Ms: latencies.quantileMs(0.99) };
+  const operations = latencies.count / (protocol === 'zookeeper' && work === 'syncRead' ? 2 : 1);
+  const perSecond = (operations * 1_000) / (performance.now() - start);
+  const result = { perSecond, cpuUs: ((processorMs(pids) - processorBefore) * 1_000) / operations, p99Ms: latencies.quantileMs(0.99) };
   for (const session of sessions) session.stop();
-  await runs;
-  // Delete the new znodes, so that every round starts with the same tree.
-  if (work === 'create') await Promise.all(sessions.map((session, index) => session.run(deletesOf(index), undefined, session.sent)));
-  await Promise.all(sessions.map((session) => session.close()));
+  await Promise.all(sessions.map(({ ended }) => ended));
   return result;
 }
 
-/** Linux counts in hundredths of a second. */
-const MS_PER_CLOCK_TICK = 10;
-/** Field indexes in /proc/PID/stat, counted after the program name, which may contain spaces. */
-const USER_TIME = 11;
-const SYSTEM_TIME = 12;
-
-function processorsMs(pids: readonly number[]): number {
-  return pids.reduce((sum, pid) => sum + processorMs(pid), 0);
+async function runZooKeeper(ports: readonly number[], { work, outstanding }: LoadOrder, latencies: Latencies): Promise<Running[]> {
+  const run = async (session: LoadSession, index: number): Promise<void> => {
+    // A sync and its read are two requests.
+    await session.run(requestsOf(work, index), outstanding * (work === 'syncRead' ? 2 : 1), latencies);
+    // Delete the new znodes, so that every round starts with the same tree.
+    if (work === 'create') await session.run(deletesOf(index), BULK, undefined, session.sent);
+    await session.close();
+  };
+  const sessions = await Promise.all(ports.map((port) => LoadSession.open(port)));
+  return sessions.map((session, index) => ({ ended: run(session, index), stop: () => session.stop() }));
 }
 
-/** Returns the CPU time that a process has used. */
-function processorMs(pid: number): number {
-  const file = `/proc/${pid}/stat`;
-  if (!existsSync(file)) return Number.NaN;
-  const fields = readFileSync(file, 'utf8')
-    .replace(/^.*\) /s, '')
-    .split(' ');
-  return (Number(fields[USER_TIME]) + Number(fields[SYSTEM_TIME])) * MS_PER_CLOCK_TICK;
+function runEtcd(ports: readonly number[], { work, outstanding }: LoadOrder, latencies: Latencies): Running[] {
+  const sessions = ports.map((port) => new EtcdSession(dial(port), work as EtcdWork));
+  return sessions.map((session) => ({ ended: session.run(outstanding, latencies), stop: () => session.stop() }));
 }

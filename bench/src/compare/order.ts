@@ -1,4 +1,6 @@
-/** The messages to and from the load generator process. */
+/** The input and the output of the load generator. */
+
+export type Protocol = 'zookeeper' | 'etcd';
 
 /** The workloads. Every value has 100 bytes. */
 export const works = {
@@ -6,6 +8,7 @@ export const works = {
   write: 'setData',
   create: 'create',
   mixed: '70 % getData, 30 % setData',
+  syncRead: 'sync and getData',
 } as const;
 export type Work = keyof typeof works;
 
@@ -13,9 +16,15 @@ export type Work = keyof typeof works;
 export interface Load {
   readonly sessions: number;
   readonly outstanding: number;
+  /** The servers that the sessions connect to. */
+  readonly on: 'all' | 'leader' | 'follower';
 }
 
+export const SESSIONS_MAX = 64;
+export const OUTSTANDING_MAX = 300;
+
 export interface LoadOrder extends Load {
+  readonly protocol: Protocol;
   /** The servers' client ports. Sessions are spread over them. */
   readonly ports: readonly number[];
   /** The servers' processes. */
@@ -28,13 +37,12 @@ export interface LoadOrder extends Load {
 
 export interface LoadResult {
   readonly perSecond: number;
-  readonly p50Ms: number;
   readonly p99Ms: number;
-  /** The CPU time of all servers per operation, in microseconds, or NaN if it is unavailable. */
+  /** The CPU time of all servers per operation, in microseconds. */
   readonly cpuUs: number;
 }
 
-/** The parent creates `ZNODES` znodes in this folder, and a subfolder per session for creates. */
+/** The folder with `ZNODES` znodes, and with a subfolder per session for creates. */
 export const FOLDER = '/compare';
 export const ZNODES = 1_000;
 export const DATA_BYTES = 100;

@@ -22,6 +22,8 @@ export function requestsOf(work: Work, session: number): Requests {
       return new Circle(session, (path) => setData(path));
     case 'mixed':
       return new Circle(session, (path, index) => (index % 10 < READS_OF_TEN ? getData(path) : setData(path)));
+    case 'syncRead':
+      return new Circle(session, (path, index) => (index % 2 === 0 ? { type: OpCode.sync, path } : getData(path)));
     case 'create':
       return new Numbered((path) => create(path), session);
   }
@@ -36,11 +38,11 @@ function getData(path: string): Request {
   return { type: OpCode.getData, path, watch: false };
 }
 
-function setData(path: string): Request {
+export function setData(path: string): Request {
   return { type: OpCode.setData, path, data: DATA, version: -1 };
 }
 
-function create(path: string): Request {
+export function create(path: string): Request {
   return { type: OpCode.create, path, data: DATA, acl: OPEN_ACL_UNSAFE, flags: 0 };
 }
 

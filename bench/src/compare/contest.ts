@@ -1,0 +1,90 @@
+/** Runs contestants in alternating rounds, and prints their figures as rows of a Markdown table. */
+import { Cluster, type Setup } from './cluster.js';
+import type { Contestant } from './contestants.js';
+import { prepare } from './load.js';
+import { median, rounded, tableHead, tableRow } from './table.js';
+
+/** The result of each round, for each contestant that took part. */
+export type Results<T> = ReadonlyMap<Contestant, readonly T[]>;
+
+export interface ContestOptions {
+  readonly contestants: readonly Contestant[];
+  readonly rounds: number;
+  /** The measured time of one round under load. */
+  readonly timeMs: number;
+  /** The time under load before a table's first round. Java's JIT compiler takes seconds. */
+  readonly warmupMs: number;
+}
+
+export class Contest {
+  readonly options: ContestOptions;
+  /** The printed rows, with the figure of each round. */
+  readonly rows: { table: string; row: string; unit: string; rounds: Record<string, readonly number[]> }[] = [];
+  readonly #pairs: readonly (readonly [ours: Contestant, peer: Contestant])[];
+  #table = '';
+
+  constructor(options: ContestOptions) {
+    this.options = options;
+    const peers = options.contestants.filter(({ isOurs }) => !isOurs);
+    this.#pairs = options.contestants.filter(({ isOurs }) => isOurs).flatMap((ours) => peers.map((peer) => [ours, peer] as const));
+  }
+
+  /** The contestants that have sessions and znodes. */
+  get zookeepers(): readonly Contestant[] {
+    return this.options.contestants.filter(({ protocol }) => protocol === 'zookeeper');
+  }
+
+  /** Measures each contestant once per round. Every second round has the reverse order. */
+  async rounds<T>(contestants: readonly Contestant[], measure: (contestant: Contestant) => Promise<T>): Promise<Results<T>> {
+    const results = new Map(contestants.map((contestant): [Contestant, T[]] => [contestant, []]));
+    for (let round = 0; round < this.options.rounds; round++)
+      for (const contestant of round % 2 === 0 ? contestants : contestants.toReversed())
+        results.get(contestant)?.push(await measure(contestant));
+    return results;
+  }
+
+  printHead(title: string): void {
+    this.#table = title;
+    const ratios = this.#pairs.map(([ours, peer]) => `${ours.name} ÷ ${peer.name}`);
+    console.log(tableHead([title, ...this.options.contestants.map(({ name }) => name), ...ratios]));
+  }
+
+  /** Prints each contestant's median, and the median and range of the ratios within a round. */
+  printRow<T>(title: string, unit: string, results: Results<T>, figureOf: (result: T) => number): void {
+    const figures = new Map([...results].map(([contestant, rounds]) => [contestant, rounds.map(figureOf)]));
+    const medians = this.options.contestants.map((contestant) => {
+      const rounds = figures.get(contestant);
+      return rounds === undefined ? '–' : `${rounded(median(rounds))}${unit}`;
+    });
+    console.log(tableRow([title, ...medians, ...this.#pairs.map(([ours, peer]) => ratioText(figures.get(ours), figures.get(peer)))]));
+    const rounds = Object.fromEntries([...figures].map(([{ name }, values]) => [name, values]));
+    this.rows.push({ table: this.#table, row: title, unit: unit.trim(), rounds });
+  }
+}
+
+function ratioText(ours: readonly number[] | undefined, theirs: readonly number[] | undefined): string {
+  if (ours === undefined || theirs === undefined) return '–';
+  const ratios = ours.map((figure, round) => figure / (theirs[round] as number));
+  return `**${rounded(median(ratios), 2)}** (${rounded(Math.min(...ratios), 2)} to ${rounded(Math.max(...ratios), 2)})`;
+}
+
+/** Keeps a prepared cluster of each contestant running during `work`. */
+export async function withClusters(
+  contestants: readonly Contestant[],
+  setup: Setup,
+  work: (clusterOf: (contestant: Contestant) => Cluster) => Promise<void>,
+): Promise<void> {
+  const clusters = new Map<Contestant, Cluster>();
+  try {
+    for (const contestant of contestants) {
+      const cluster = await Cluster.create(contestant, setup);
+      clusters.set(contestant, cluster);
+      cluster.start();
+      await cluster.serving();
+      await prepare(contestant.protocol, cluster.ports[0] as number);
+    }
+    await work((contestant) => clusters.get(contestant) as Cluster);
+  } finally {
+    for (const cluster of clusters.values()) await cluster[Symbol.asyncDispose]();
+  }
+}

@@ -1,0 +1,50 @@
+/** Opens ZooKeeper sessions on plain sockets, without the cost of a client library. */
+import { connect, type Socket } from 'node:net';
+import { encodeClientMessage, encodeConnectRequest, NO_ZXID, type Request } from '@quorate/protocol';
+
+/** The offset of a reply's error code, after the length, the xid and the zxid. */
+export const ERR_OFFSET = 16;
+
+export const HANDSHAKE = encodeConnectRequest({
+  kind: 'connect',
+  protocolVersion: 0,
+  lastZxidSeen: NO_ZXID,
+  timeOut: 40_000,
+  sessionId: 0n,
+  passwd: new Uint8Array(16),
+  readOnly: false,
+});
+
+export function dial(port: number): Socket {
+  return connect({ port, host: '127.0.0.1', noDelay: true });
+}
+
+export async function openSession(port: number): Promise<Socket> {
+  const socket = dial(port);
+  await exchange(socket, HANDSHAKE);
+  return socket;
+}
+
+/** Sends a request with a short reply, and returns the reply. @throws Error if it failed. */
+export async function call(socket: Socket, request: Request): Promise<Buffer> {
+  const reply = await exchange(socket, frameOf(request));
+  const err = reply.readInt32BE(ERR_OFFSET);
+  if (err !== 0) throw new Error(`the server has answered with the error ${err}`);
+  return reply;
+}
+
+export function frameOf(request: Request): Uint8Array {
+  return encodeClientMessage({ kind: 'request', xid: 1, request });
+}
+
+/** Sends bytes and returns the next chunk. On loopback a short reply arrives in one chunk. */
+export function exchange(socket: Socket, bytes: Uint8Array): Promise<Buffer> {
+  return new Promise((resolve, reject) => {
+    const onClose = (): void => reject(new Error('the server has closed the connection'));
+    socket.once('close', onClose).once('data', (chunk) => {
+      socket.off('close', onClose);
+      resolve(chunk);
+    });
+    socket.write(bytes);
+  });
+}

@@ -87,5 +87,8 @@ export const LEARNER_TRIES = 5;
 export const PEER_RETRY_MS_MIN = 50;
 export const PEER_RETRY_MS_MAX = 1_000;
 
+/** The time for which a peer's connection may wait for this server to read its store. */
+export const EARLY_PEER_MS_MAX = 500;
+
 /** The limit on open connections to a peer port, per server of the ensemble. */
 export const CONNECTIONS_PER_PEER_MAX = 8;

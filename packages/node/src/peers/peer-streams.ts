@@ -4,7 +4,7 @@ import { createServer as createTlsServer, TLSSocket } from 'node:tls';
 import { withCurrentTls } from '@quorate/connect';
 import type { Clock, Random } from '@quorate/ports';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, PeerStreams, Sid } from '@quorate/zab';
-import { CONNECTIONS_PER_PEER_MAX, LEARNER_TRIES, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
+import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { listenAt } from '../sockets/listen-port.js';
 import { ownNameKnown } from './own-name.js';
 import type { PeerAddress } from './peer-address.js';
@@ -61,6 +61,8 @@ export class TcpPeerStreams implements PeerStreams {
   readonly #sockets = new Set<PeerSocket>();
   /** All accepted sockets, including those still in the TLS handshake. */
   readonly #raw = new Set<Socket>();
+  /** The connections that arrived before `start`. */
+  readonly #early = new Map<Socket, ChannelPurpose>();
   #accept: ((stream: AcceptedStream) => ByteChannelHandler) | undefined;
   #stopped = false;
 
@@ -76,6 +78,10 @@ export class TcpPeerStreams implements PeerStreams {
 
   start(accept: (stream: AcceptedStream) => ByteChannelHandler): void {
     this.#accept = accept;
+    process.nextTick(() => {
+      for (const [socket, purpose] of this.#early) if (!this.#stopped && !socket.destroyed) this.#acceptSocket(socket, purpose);
+      this.#early.clear();
+    });
   }
 
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler): ByteChannel {
@@ -125,11 +131,7 @@ export class TcpPeerStreams implements PeerStreams {
 
   /** Accepts a connection. With TLS, its certificate has already been verified. */
   #acceptSocket(socket: Socket, purpose: ChannelPurpose): void {
-    if (this.#accept === undefined) {
-      // This server has not started yet.
-      socket.destroy();
-      return;
-    }
+    if (this.#accept === undefined) return this.#holdUntilStart(socket, purpose);
     const stream = this.#newSocket();
     const mayBe = (sid: Sid): boolean => {
       const address = this.#options.servers.get(sid);
@@ -144,6 +146,22 @@ export class TcpPeerStreams implements PeerStreams {
     };
     stream.handle(this.#accept(accepted));
     stream.carry(tuned(socket));
+  }
+
+  /**
+   * Keeps a connection open while this server reads its store. Servers often start together, and a
+   * rejected peer would back off for longer than a small store takes to read.
+   */
+  #holdUntilStart(socket: Socket, purpose: ChannelPurpose): void {
+    this.#early.set(socket, purpose);
+    const timer = this.#options.clock.setTimer(EARLY_PEER_MS_MAX, () => {
+      if (this.#early.has(socket)) socket.destroy();
+    });
+    socket.on('error', () => {});
+    socket.once('close', () => {
+      timer.cancel();
+      this.#early.delete(socket);
+    });
   }
 
   #newSocket(): PeerSocket {

@@ -12,12 +12,22 @@ const RECOVERY = 'packages/log/src/recovery.ts';
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
-    find: `(callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    find: `(callback) => this.#flush(callback)`,
     replace: `(callback) => setImmediate(() => callback(null, undefined))`,
+  }),
+  mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
+    file: DISK,
+    find: `() => fs.fdatasyncSync(this.#descriptor)`,
+    replace: `() => {}`,
+  }),
+  mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
+    file: DISK,
+    find: `fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    replace: `setImmediate(() => callback(null, undefined))`,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
-    find: `(callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    find: `(callback) => this.#flush(callback)`,
     replace: `(callback) => {
       setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20);
       callback(null, undefined);
@@ -29,7 +39,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant('write-behind', 'a write completes before it reaches the kernel', {
     file: DISK,
-    find: `    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#writeFrom(bytes, 0, offset, callback));`,
+    find: `    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#write(bytes, offset, callback));`,
     replace: `    this.#call<undefined>(done as Answered<undefined>, (callback) => {
       const copy = bytes.slice();
       const write = () => this.#writeFrom(copy, 0, offset, () => {});

@@ -12,6 +12,8 @@ import { readSystemCalls, type SystemCall } from './system-calls.ts';
 
 const SERVERS = 3;
 const WRITES = 50;
+/** The size of every second write. It is too large to be flushed in the event loop. */
+const LARGE_BYTES = 20_000;
 /** strace slows a server down. */
 const START_MS_MAX = 60_000;
 const SETTINGS: readonly string[] = ['tickTime=4000'];
@@ -81,7 +83,8 @@ function pathOf({ sid }: ServeProcess, write: number): string {
 
 async function writeOneByOne(server: ServeProcess): Promise<void> {
   await using client = await connect(`127.0.0.1:${server.port}`, { sessionTimeoutMs: 60_000 });
-  for (let write = 0; write < WRITES; write++) await client.create(pathOf(server, write));
+  for (let write = 0; write < WRITES; write++)
+    await client.create(pathOf(server, write), new Uint8Array(write % 2 === 0 ? 0 : LARGE_BYTES));
 }
 
 interface Way {

@@ -30,6 +30,8 @@ no preparation: it starts once all voters are reachable and all their directorie
   --abandon-voters     start without the other voters, if they are lost for good; writes that only
                        they have are lost, and they can rejoin only with empty directories
   --memory             keep everything in memory: it is lost with the process
+  --no-blocking-flush  always flush in the thread pool: single writes take longer, but reads and
+                       heartbeats never wait for the disk
   --host ADDRESS       address of the client port (default 127.0.0.1 without zoo.cfg)
   --port N             client port (default 2181); 0 picks a free one
   --sid N              the id of this server (default 1)
@@ -53,6 +55,7 @@ export const serveOptions = {
   import: { type: 'boolean' },
   'abandon-voters': { type: 'boolean' },
   memory: { type: 'boolean' },
+  'no-blocking-flush': { type: 'boolean' },
   host: { type: 'string' },
   port: { type: 'string' },
   sid: { type: 'string' },
@@ -136,6 +139,7 @@ function configOf(args: readonly string[], io: Io): Served {
       ...(file !== undefined && { autocreate: config.autocreate ?? true }),
       ...(values.create === true && { autocreate: true }),
       ...(values['abandon-voters'] === true && { abandonVoters: true }),
+      blockingFlush: values['no-blocking-flush'] !== true,
       ...storeOf(config.dataDir, data, memory),
       ...(sid !== undefined && { sid: numberOf('--sid', sid) }),
       ...(tickTime !== undefined && { tickTimeMs: numberOf('--tick-time', tickTime) }),

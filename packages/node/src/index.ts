@@ -38,5 +38,5 @@ export { ensureFormatted, formatStore } from './server-parts.js';
 export { ListenError, type ListenErrorCode } from './sockets/listen-error.js';
 export { RunningServer, type RunningStatus, startServer } from './start-server.js';
 export { type Examination, type ExaminedState, examineDataDirectory, type Finding, type Verdict } from './store/data-directory.js';
-export { FileDisk } from './store/file-disk.js';
+export { FileDisk, type FileDiskOptions } from './store/file-disk.js';
 export type { OnProgress, WorkProgress } from './store/work-progress.js';

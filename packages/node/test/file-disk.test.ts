@@ -19,16 +19,18 @@ let places = 0;
 const nextPlace = (): string => join(root, 'store', String(places++));
 const lock = (disk: Disk): Promise<DiskError | undefined> => new Promise((resolve) => disk.lock(resolve));
 
-describe('FileDisk', () => {
+describe.each([false, true])('FileDisk with blockingFlush %s', (blockingFlush) => {
   diskContract({
     describe,
     test,
     place: async () => {
       const directory = nextPlace();
-      return { open: () => FileDisk.open(directory), settle: () => {} };
+      return { open: () => FileDisk.open(directory, { blockingFlush }), settle: () => {} };
     },
   });
+});
 
+describe('FileDisk', () => {
   test('locks a directory whose path is too long for a socket', async () => {
     const directory = join(root, 'long'.repeat(30));
     const disk = FileDisk.open(directory);

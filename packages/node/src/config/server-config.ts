@@ -50,6 +50,12 @@ export interface ServerConfig extends ChosenOptions {
   readonly groups?: readonly Group[] | undefined;
   /** The directory for durable data. Either this or `memory` is required. */
   readonly dataDir?: string | undefined;
+  /**
+   * True to run small writes and their flushes in the event loop for as long as the disk is fast.
+   * Single writes complete sooner, but a disk that stalls blocks the whole process. False by
+   * default; `quorate serve` sets it.
+   */
+  readonly blockingFlush?: boolean | undefined;
   /** True to keep all data in memory. It is lost when the process exits. */
   readonly memory?: boolean | undefined;
   /**
@@ -98,7 +104,7 @@ export interface ServerConfig extends ChosenOptions {
   readonly storage?: (() => Storage) | undefined;
 }
 
-const booleans: ReadonlySet<string> = new Set(['memory', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
+const booleans: ReadonlySet<string> = new Set(['memory', 'blockingFlush', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
 const functions: ReadonlySet<string> = new Set(['transport', 'storage']);
 /** Options whose fields are validated by the code that uses them. */
 const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);

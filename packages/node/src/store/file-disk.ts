@@ -2,7 +2,8 @@
 import * as fs from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished } from '@quorate/ports';
+import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished, realClock } from '@quorate/ports';
+import { BlockingBudget } from './blocking-budget.js';
 import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.js';
 
 /** The size of one write of zeros, in bytes. */
@@ -14,7 +15,20 @@ const ZEROS_BYTES = 1024 * 1024;
  */
 const SOCKET_DIRECTORY_BYTES_MAX = 90;
 
+/** The most unflushed bytes for which a write or a flush may block the event loop. */
+const BLOCKING_BYTES_MAX = 16 * 1024;
+
+export interface FileDiskOptions {
+  /**
+   * True to run small writes and their flushes in the event loop for as long as the device is fast;
+   * false by default. Writes complete sooner, but a call that stalls blocks the whole process.
+   */
+  readonly blockingFlush?: boolean | undefined;
+}
+
 export class FileDisk implements Disk {
+  /** Undefined if no call may block. */
+  readonly #budget: BlockingBudget | undefined;
   readonly #directory: string;
   /** The directory's file descriptor, while it is locked. */
   #descriptor: number | undefined;
@@ -28,7 +42,8 @@ export class FileDisk implements Disk {
   readonly released: Promise<void>;
   #onReleased!: () => void;
 
-  private constructor(directory: string) {
+  private constructor(directory: string, { blockingFlush = false }: FileDiskOptions) {
+    this.#budget = blockingFlush ? new BlockingBudget(realClock) : undefined;
     this.#directory = resolve(directory);
     this.released = new Promise((done) => {
       this.#onReleased = done;
@@ -41,8 +56,8 @@ export class FileDisk implements Disk {
    *
    * A flush is an fdatasync, so it is as reliable as the file system and the device.
    */
-  static open(directory: string): FileDisk {
-    return new FileDisk(directory);
+  static open(directory: string, options: FileDiskOptions = {}): FileDisk {
+    return new FileDisk(directory, options);
   }
 
   lock(done: Finished): void {
@@ -96,6 +111,8 @@ export class FileDisk implements Disk {
         }
         const file = new File(descriptor, {
           call: (answered, begin) => this.#call(name, answered, begin),
+          // Another call, such as the flush of a snapshot, could keep the device busy for long.
+          budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
           isClosed: () => this.#closed,
           onClosed: () => this.#open.delete(file),
         });
@@ -164,6 +181,8 @@ type Callback<T> = (error: Error | null, result: T | undefined) => void;
 
 interface FileOwner {
   call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void;
+  /** Returns the budget for the current call, or undefined if it must not block. */
+  budget(): BlockingBudget | undefined;
   /** Returns true if the disk is closed, so that results are no longer needed. */
   isClosed(): boolean;
   onClosed(): void;
@@ -174,6 +193,7 @@ class File implements DiskFile {
   readonly #descriptor: number;
   readonly #owner: FileOwner;
   readonly #calls: (() => void)[] = [];
+  #unflushedBytes = 0;
   #closing = false;
   #ended = false;
 
@@ -206,7 +226,15 @@ class File implements DiskFile {
   }
 
   write(offset: number, bytes: Uint8Array, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#writeFrom(bytes, 0, offset, callback));
+    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#write(bytes, offset, callback));
+  }
+
+  #write(bytes: Uint8Array, offset: number, callback: Callback<undefined>): void {
+    this.#unflushedBytes += bytes.length;
+    const write = (): void => {
+      for (let at = 0; at < bytes.length; ) at += fs.writeSync(this.#descriptor, bytes, at, bytes.length - at, offset + at);
+    };
+    if (!this.#tryBlocking(write, callback)) this.#writeFrom(bytes, 0, offset, callback);
   }
 
   /** Writes the remaining bytes, continuing after short writes. */
@@ -233,6 +261,7 @@ class File implements DiskFile {
   #writeZeros(from: number, to: number, callback: Callback<undefined>): void {
     if (from >= to || this.#owner.isClosed()) return callback(null, undefined);
     const zeros = new Uint8Array(Math.min(ZEROS_BYTES, to - from));
+    this.#unflushedBytes += zeros.length;
     this.#writeFrom(zeros, 0, from, (error) => {
       if (error) return callback(error, undefined);
       this.#writeZeros(from + zeros.length, to, callback);
@@ -240,7 +269,22 @@ class File implements DiskFile {
   }
 
   flush(done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) => fs.fdatasync(this.#descriptor, (error) => callback(error, undefined)));
+    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#flush(callback));
+  }
+
+  #flush(callback: Callback<undefined>): void {
+    if (!this.#tryBlocking(() => fs.fdatasyncSync(this.#descriptor), callback))
+      fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
+    this.#unflushedBytes = 0;
+  }
+
+  /** Schedules a call in the event loop. Returns false if the thread pool has to do the work. */
+  #tryBlocking(call: () => void, callback: Callback<undefined>): boolean {
+    const budget = this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
+    // The sockets go first. So a leader flushes while its proposal travels, and the requests of all
+    // other ready sockets share the next flush.
+    if (budget !== undefined) setImmediate(() => callback(budget.spend(call), undefined));
+    return budget !== undefined;
   }
 
   close(): void {

@@ -69,10 +69,14 @@ export class ServerStore {
     return this.#lastSnapshot;
   }
 
-  #open({ dataDir, storage, sid = 1 }: ServerConfig, log: Logger, meter: StoreMeter | undefined): readonly [Storage, Promise<void>] {
+  #open(
+    { dataDir, storage, blockingFlush, sid = 1 }: ServerConfig,
+    log: Logger,
+    meter: StoreMeter | undefined,
+  ): readonly [Storage, Promise<void>] {
     if (storage !== undefined) return [storage(), Promise.resolve()];
     if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
-    const disk = FileDisk.open(dataDir);
+    const disk = FileDisk.open(dataDir, { blockingFlush });
     const onNotice = (notice: Notice): void => {
       if (notice.type === 'snapshotSkipped') this.#skipped = notice.zxid;
       log.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);

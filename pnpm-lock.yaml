@@ -228,6 +228,18 @@ importers:
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
+      jks-js:
+        specifier: ^1.1.7
+        version: 1.1.7
+      node-forge:
+        specifier: ^1.4.0
+        version: 1.4.5
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+      ws:
+        specifier: ^8.18.0
+        version: 8.23.0
     devDependencies:
       quorate:
         specifier: workspace:*

@@ -39,7 +39,8 @@ export const packages = {
     imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'quorate', 'connect'],
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
   },
-  cli: { kind: 'node', imports: ['protocol', 'client', 'node'] },
+  // The command is bundled with the code of `node`, so it needs the same libraries.
+  cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },
 };
 
 /**

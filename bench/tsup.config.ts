@@ -1,4 +1,5 @@
 import { defineConfig } from 'tsup';
+import { buildCommand } from '../scripts/build-command.mjs';
 
 /** Bundles each process of the benchmarks, so that they measure built code without a loader. */
 export default defineConfig({
@@ -10,7 +11,6 @@ export default defineConfig({
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',
     'timeline/bare-server': 'bench/src/timeline/bare-server.ts',
-    'compare/quorate': 'packages/cli/src/bin.ts',
   },
   outDir: 'bench/dist',
   format: ['esm'],
@@ -21,6 +21,7 @@ export default defineConfig({
   esbuildOptions(options) {
     options.conditions = ['@quorate/source'];
   },
+  onSuccess: () => buildCommand('bench/dist'),
   clean: true,
   silent: true,
 });

@@ -7,6 +7,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { banner } from './banner.mjs';
+import { buildCommand } from './build-command.mjs';
 import { filesIn, folders, run, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -18,6 +19,7 @@ if (!existsSync('node_modules/esbuild') || !existsSync('node_modules/typescript'
 
 rmSync('dist', { recursive: true, force: true });
 await buildCode();
+await buildCommand('dist/esm');
 buildTypes();
 
 async function buildCode() {
@@ -27,7 +29,6 @@ async function buildCode() {
     entryPoints: {
       ...Object.fromEntries(folders.map((name) => [name, `packages/${name}/src/index.ts`])),
       ...Object.fromEntries(subpaths.map(({ folder, name, source }) => [`${folder}-${name}`, source])),
-      bin: 'packages/cli/src/bin.ts',
     },
     outdir: 'dist/esm',
     format: 'esm',
@@ -46,6 +47,8 @@ async function buildCode() {
       format: 'cjs',
       platform: 'node',
       target: 'es2022',
+      // Jest cannot run `import()` in CommonJS.
+      supported: { 'dynamic-import': false },
       define: { 'import.meta.url': '__filename' },
     });
     writeFileSync(`dist/cjs/${file}`, code);

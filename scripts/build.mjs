@@ -1,9 +1,10 @@
 /** Builds ES modules, CommonJS and declarations for every package, into `packages/NAME/dist`. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { banner } from './banner.mjs';
+import { buildCommand } from './build-command.mjs';
 import { folders, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -12,13 +13,13 @@ const declarations = 'node_modules/.cache/declarations';
 rmSync(declarations, { recursive: true, force: true });
 writeDeclarations(declarations);
 await Promise.all(folders.map(buildPackage));
+await buildCommand('packages/cli/dist');
 
 /** @param {string} folder */
 async function buildPackage(folder) {
   const home = join('packages', folder);
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
   const imported = ['index', ...subpaths.filter((subpath) => subpath.folder === folder).map(({ name }) => `${name}/index`)];
-  const entries = [...imported, 'bin'].filter((name) => existsSync(join(home, 'src', `${name}.ts`)));
   /** @type {import('esbuild').BuildOptions} */
   const options = {
     bundle: true,
@@ -30,12 +31,14 @@ async function buildPackage(folder) {
     outdir: join(home, 'dist'),
   };
   rmSync(join(home, 'dist'), { recursive: true, force: true });
-  await build({ ...options, entryPoints: entries.map((name) => join(home, 'src', `${name}.ts`)), format: 'esm', splitting: true });
+  await build({ ...options, entryPoints: imported.map((name) => join(home, 'src', `${name}.ts`)), format: 'esm', splitting: true });
   await build({
     ...options,
     entryPoints: imported.map((name) => join(home, 'src', `${name}.ts`)),
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
+    // Jest cannot run `import()` in CommonJS.
+    supported: { 'dynamic-import': false },
     define: { 'import.meta.url': '__filename' },
   });
   copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'), imported);

@@ -30,7 +30,7 @@ interface QuorateOptions {
 }
 
 export function quorate({ node = process.execPath, nodeOptions = [], program }: QuorateOptions = {}): Contestant {
-  const command = [node, ...nodeOptions, program ?? built('compare/quorate.js'), 'serve'];
+  const command = [node, ...nodeOptions, program ?? built('bin.js'), 'serve'];
   return {
     name: `Quorate on Node ${versionOf(node, 'give the path of a Node executable')}`,
     protocol: 'zookeeper',

@@ -13,19 +13,16 @@ import {
   type Transport,
   VotersAbandonedError,
 } from '@quorate/server';
-import { Registry } from 'prom-client';
 import { checkImported } from './apache/unimported-data.js';
 import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './clients/limits.js';
 import { type Listener, listen } from './clients/listen.js';
 import { listenWebSocket } from './clients/listen-websocket.js';
 import { sumOf } from './clients/listener-counts.js';
 import { checkServerConfig, type ServerConfig } from './config/server-config.js';
-import { answerAdmin } from './monitoring/admin-port.js';
 import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
 import { answerWord } from './monitoring/four-letter-words.js';
-import { Metrics } from './monitoring/metrics.js';
 import { channels, type Logger, silent } from './monitoring/server-log.js';
-import { ServerTimings } from './monitoring/server-timings.js';
+import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
@@ -69,10 +66,12 @@ const TICK_TIME_MS = 2_000;
 export async function startServer(config: ServerConfig): Promise<RunningServer> {
   checkServerConfig(config);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
+  // Optional parts are loaded on demand, because loading takes most of a server's start.
+  const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);
   const transport = await transportOf(config, config.log ?? silent);
   let running: RunningServer | undefined;
   try {
-    running = new RunningServer(config, transport);
+    running = new RunningServer(config, transport, timings);
     await running.open();
     return running;
   } catch (error) {
@@ -89,7 +88,6 @@ export class RunningServer {
   readonly #config: ServerConfig;
   readonly #clock: Clock = realClock;
   readonly #log: Logger;
-  readonly #registry = new Registry();
   /** Undefined if the server has no port for metrics. */
   readonly #timings: ServerTimings | undefined;
   readonly #store: ServerStore;
@@ -115,7 +113,7 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport) {
+  constructor(config: ServerConfig, transport: Transport, timings?: ServerTimings) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -123,7 +121,7 @@ export class RunningServer {
     this.ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
     });
-    if (config.metrics !== undefined) this.#timings = new ServerTimings(this.#registry, this.#clock);
+    this.#timings = timings;
     this.#store = new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server(this.#serverOptions(transport));
@@ -156,9 +154,13 @@ export class RunningServer {
     if (secureClient !== undefined) this.#secureClient = await listen(this.#server, { log, ...secureClient, words });
     if (webSocket !== undefined) this.#webSocket = await listenWebSocket(this.#server, { log, ...webSocket });
     const { admin, metrics } = this.#config;
-    if (admin !== undefined) this.#admin = await openHttpPort(admin, (method, path) => answerAdmin(this.#view, method, path));
+    if (admin !== undefined) {
+      const { answerAdmin } = await import('./monitoring/admin-port.js');
+      this.#admin = await openHttpPort(admin, (method, path) => answerAdmin(this.#view, method, path));
+    }
     if (metrics !== undefined) {
-      const source = new Metrics(this.#view, this.#registry);
+      const { Metrics } = await import('./monitoring/metrics.js');
+      const source = new Metrics(this.#view, this.#timings?.registry);
       this.#metrics = await openHttpPort(metrics, (method, path) => source.answer(method, path));
     }
     const { sid, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress } = this;

@@ -224,7 +224,7 @@ describe('store metrics', () => {
   test('the metrics have ZooKeeper’s names', async () => {
     const [registry, clock] = [new Registry(), new VirtualClock()];
     clock.advance(1_000);
-    const timings = new ServerTimings(registry, clock);
+    const timings = new ServerTimings(clock, registry);
     let flushed = (): void => {};
     const file = { flush: (done: () => void) => (flushed = done) };
     const disk = timings.disk({ create: (_name: string, done: (made: unknown) => void) => done(file) } as never);
@@ -282,7 +282,7 @@ describe('latencies that the server has counted', () => {
   test('are reported for reads and for updates', async () => {
     const [registry, clock] = [new Registry(), new VirtualClock()];
     const server = newServer(clock);
-    new ServerTimings(registry, clock).countsOf(server);
+    new ServerTimings(clock, registry).countsOf(server);
     server.counts.reads.add(1);
     for (let i = 0; i < 2; i++) server.counts.updates.add(10);
     expect(await valuesOf(registry)).toMatchObject({

@@ -1,12 +1,9 @@
 /** ZooKeeper's client port over WebSocket, for clients in browsers. */
 
-import { createServer, type IncomingMessage } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { withCurrentTls } from '@quorate/connect';
-import { WebSocketServer } from 'ws';
-import { streamOf } from '../sockets/websocket-stream.js';
 import { type ClientTls, hasUntrustedCertificate, tlsOptions } from './client-tls.js';
 import { HANDSHAKE_TIMEOUT_MS, WEBSOCKET_MESSAGE_BYTES_MAX } from './limits.js';
 import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOptions, newLinks, newListenerShare } from './listen.js';
@@ -46,6 +43,7 @@ export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'wor
 export async function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
   checkListenOptions(options);
   checkOrigins(options.origins);
+  const { createServer, createSecureServer, streamOf, WebSocketServer } = await import('../sockets/websocket-stream.js');
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, origins = [], tls } = options;
   const times = {
     headersTimeout: handshakeTimeoutMs,

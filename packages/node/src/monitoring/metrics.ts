@@ -3,7 +3,7 @@
  * prom-client.
  */
 import type { FiredWatches } from '@quorate/server';
-import { Counter, collectDefaultMetrics, Gauge, type Registry, Summary } from 'prom-client';
+import { Counter, collectDefaultMetrics, Gauge, Registry, Summary } from 'prom-client';
 import type { HttpAnswer } from '../sockets/http-port.js';
 import { FIRED_WATCHES, SERVER_COUNTERS, type ServerCounter } from './server-counters.js';
 import { monitorValues, type ServerView } from './server-view.js';
@@ -17,7 +17,7 @@ export class Metrics {
   readonly #gauges = new Map<string, Gauge>();
 
   /** @param registry may already hold other metrics, which are served too. */
-  constructor(view: ServerView, registry: Registry) {
+  constructor(view: ServerView, registry = new Registry()) {
     this.#view = view;
     this.#registry = registry;
     collectDefaultMetrics({ register: this.#registry });

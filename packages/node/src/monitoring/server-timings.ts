@@ -4,7 +4,7 @@
  */
 import type { Clock, Disk } from '@quorate/ports';
 import type { Server, ServerOptions, StoredImage } from '@quorate/server';
-import type { Registry, Summary } from 'prom-client';
+import { Registry, type Summary } from 'prom-client';
 import type { StoreMeter } from '../store/server-store.js';
 import { meteredDisk } from './metered-disk.js';
 import { QuorumTimings } from './quorum-timings.js';
@@ -12,7 +12,7 @@ import { StatusTimings } from './status-timings.js';
 import { CountedSummary, observedSummary } from './summaries.js';
 
 export class ServerTimings implements StoreMeter {
-  readonly #registry: Registry;
+  readonly registry: Registry;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #nowMs = (): number => this.#clock.now();
   readonly #status: StatusTimings;
@@ -22,8 +22,8 @@ export class ServerTimings implements StoreMeter {
   readonly #loads: Summary;
   readonly #loadedTxns: Summary;
 
-  constructor(registry: Registry, clock: Pick<Clock, 'now'>) {
-    this.#registry = registry;
+  constructor(clock: Pick<Clock, 'now'>, registry = new Registry()) {
+    this.registry = registry;
     this.#clock = clock;
     this.#status = new StatusTimings(registry);
     this.#quorum = new QuorumTimings(registry);
@@ -36,7 +36,7 @@ export class ServerTimings implements StoreMeter {
   /** Registers the latencies that the server records itself. Call it once the server exists. */
   countsOf({ counts }: Server): void {
     const latencies = (name: string, help: string, read: () => ReturnType<typeof counts.reads.read>): void =>
-      void new CountedSummary(this.#registry, { name, help, clock: this.#clock, read });
+      void new CountedSummary(this.registry, { name, help, clock: this.#clock, read });
     latencies('readlatency', 'from the arrival of a read to its reply, in milliseconds', () => counts.reads.read());
     latencies('updatelatency', 'from the arrival of a write to its reply, in milliseconds', () => counts.updates.read());
   }

@@ -2,16 +2,14 @@
  * A `ByteTransport` over WebSocket, for networks that allow only HTTP. `framed` turns it into a
  * `Transport`.
  */
-import { createServer, type IncomingMessage } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
+import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { withCurrentTls } from '@quorate/connect';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab';
-import { WebSocket, WebSocketServer } from 'ws';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { listenAt } from '../sockets/listen-port.js';
-import { streamOf } from '../sockets/websocket-stream.js';
+import type * as WebSockets from '../sockets/websocket-stream.js';
 import { isLoopback } from './peer-address.js';
 import { PeerSocket, tuned } from './peer-socket.js';
 import { type PeerTls, secureContext } from './peer-tls.js';
@@ -61,7 +59,7 @@ export async function websocketPeers(options: WebsocketPeersOptions): Promise<By
     throw new TypeError(
       `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
     );
-  const peers = new WebsocketPeers(urls, tls);
+  const peers = new WebsocketPeers(await import('../sockets/websocket-stream.js'), urls, tls);
   await peers.bind(host, port);
   return peers;
 }
@@ -76,28 +74,31 @@ function checkedUrl(text: string, isSecure: boolean): URL {
 class WebsocketPeers implements ByteTransport {
   readonly #urls: ReadonlyMap<Sid, URL>;
   readonly #tls: PeerTls | undefined;
-  readonly #server: ReturnType<typeof createServer>;
-  readonly #upgrades = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    maxPayload: MESSAGE_BYTES_MAX,
-    perMessageDeflate: false,
-  });
+  readonly #server: Server;
+  readonly #ws: typeof WebSockets;
+  readonly #upgrades: WebSockets.WebSocketServer;
   readonly #streams = new Set<PeerSocket>();
   /** All accepted sockets, including those not upgraded to WebSocket. */
   readonly #raw = new Set<Socket>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #stopped = false;
 
-  constructor(urls: ReadonlyMap<Sid, URL>, tls: PeerTls | undefined) {
+  constructor(ws: typeof WebSockets, urls: ReadonlyMap<Sid, URL>, tls: PeerTls | undefined) {
+    this.#ws = ws;
+    this.#upgrades = new ws.WebSocketServer({
+      noServer: true,
+      clientTracking: false,
+      maxPayload: MESSAGE_BYTES_MAX,
+      perMessageDeflate: false,
+    });
     this.#urls = urls;
     this.#tls = tls;
     const times = { headersTimeout: PEER_CONNECT_TIMEOUT_MS, requestTimeout: PEER_CONNECT_TIMEOUT_MS };
     this.#server =
       tls === undefined
-        ? createServer(times)
+        ? ws.createServer(times)
         : withCurrentTls(
-            createSecureServer({ ...secureContext(tls), ...times, requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }),
+            ws.createSecureServer({ ...secureContext(tls), ...times, requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }),
             tls,
             () => secureContext(tls),
           );
@@ -147,13 +148,13 @@ class WebsocketPeers implements ByteTransport {
       maxPayload: MESSAGE_BYTES_MAX,
       perMessageDeflate: false,
     };
-    const webSocket = new WebSocket(url, options);
+    const webSocket = new this.#ws.WebSocket(url, options);
     const onFailure = (): void => stream.giveUp();
     webSocket.on('error', onFailure);
     webSocket.once('upgrade', ({ socket }) => tuned(socket));
     webSocket.once('open', () => {
       webSocket.off('error', onFailure);
-      stream.carry(streamOf(webSocket));
+      stream.carry(this.#ws.streamOf(webSocket));
     });
   }
 
@@ -169,7 +170,7 @@ class WebsocketPeers implements ByteTransport {
     this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
       const stream = this.#newStream();
       stream.handle(accept(stream));
-      stream.carry(streamOf(webSocket));
+      stream.carry(this.#ws.streamOf(webSocket));
     });
   }
 

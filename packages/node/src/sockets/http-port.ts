@@ -1,5 +1,5 @@
 /** A small HTTP server that routes by method and path, with short timeouts. */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -37,6 +37,7 @@ export interface OpenHttpPort {
 
 /** @throws ListenError if the port cannot be bound. */
 export async function openHttpPort({ host = '127.0.0.1', port }: HttpPort, answer: Answerer): Promise<OpenHttpPort> {
+  const { createServer } = await import('node:http');
   const times = { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
   const server = createServer(times, (request, response) => {
     // Nothing awaits this promise, so a failure must not become an unhandled rejection.

@@ -1,5 +1,13 @@
+/**
+ * All that the WebSocket ports need from `ws` and Node's HTTP modules. Load it with `import()`, so
+ * that a server without such a port starts sooner.
+ */
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket } from 'ws';
+
+export { createServer } from 'node:http';
+export { createServer as createSecureServer } from 'node:https';
+export { WebSocket, WebSocketServer } from 'ws';
 
 /** Wraps the binary messages of a WebSocket as a byte stream. */
 export function streamOf(webSocket: WebSocket): Duplex {

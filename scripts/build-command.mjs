@@ -1,0 +1,25 @@
+import { readFileSync } from 'node:fs';
+import { banner } from './banner.mjs';
+import { sources } from './declarations.mjs';
+
+/**
+ * Bundles the `quorate` command with the code of all packages that it uses, so that it starts
+ * sooner. Parts that are loaded on demand, and third-party libraries, stay separate.
+ * @param {string} outdir the folder for `bin.js` and `command/`, relative to the repository.
+ */
+export async function buildCommand(outdir) {
+  const { build } = await import('esbuild');
+  await build({
+    entryPoints: ['packages/cli/src/bin.ts'],
+    outdir,
+    chunkNames: 'command/[name]-[hash]',
+    format: 'esm',
+    platform: 'node',
+    target: 'es2022',
+    bundle: true,
+    banner,
+    splitting: true,
+    alias: sources,
+    external: Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).dependencies),
+  });
+}

@@ -17,7 +17,7 @@ export default defineConfig({
   target: 'es2022',
   noExternal: [/.*/],
   // CommonJS libraries call `require`, which an ES module does not have.
-  banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+  banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
   esbuildOptions(options) {
     options.conditions = ['@quorate/source'];
   },

@@ -13,7 +13,7 @@
  * Exits with 1 if a test passes against Apache and fails against Quorate.
  */
 import { spawn } from 'node:child_process';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -23,7 +23,7 @@ import { command } from '../harness/command-line.ts';
 const HERE = import.meta.dirname;
 const GO_PACKAGE = 'github.com/samuel/go-zookeeper/zk';
 /**
- * The suites that use a server, except reconfiguration: our servers refuse it and have no sid 0.
+ * The suites that use a server, except reconfiguration: it needs a server with the sid 0.
  */
 const C_SUITES = ['simpleSystem', 'multi', 'clientretry', 'readOnly', 'logClientEnv'].map((name) => `Zookeeper_${name}`);
 
@@ -66,7 +66,7 @@ const SERVERS = ['apache', 'ours'] as const;
 function run(script: string, env: NodeJS.ProcessEnv, { isolated }: { readonly isolated: boolean }): Promise<string> {
   const namespaces = ['unshare', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const [file = '', ...args] = [...(isolated ? namespaces : []), 'sh', '-c'];
-  const lines = isolated ? `ip link set lo up && mount -t tmpfs tmpfs /tmp && ${script}` : script;
+  const lines = isolated ? `ip link set lo up && mount -t tmpfs tmpfs /tmp && cd "$SOURCES" && ${script}` : script;
   const child = spawn(file, [...args, lines], { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
@@ -88,7 +88,9 @@ async function main(): Promise<boolean> {
   if (only !== undefined && !(only in suites)) throw new RangeError(`--only is c or go, not "${only}"`);
   if (server !== undefined && !SERVERS.some((name) => name === server)) throw new RangeError(`--server is ours or apache, not "${server}"`);
   if (sources.startsWith('/tmp')) throw new RangeError('--sources must not be under /tmp, because the tests get a private /tmp');
-  await mkdir(sources, { recursive: true });
+  // The checkout may be under /tmp too, so the tests get a copy of all that they need.
+  await mkdir(join(sources, 'bin'), { recursive: true });
+  await copyFile(join(HERE, 'java'), join(sources, 'bin', 'java'));
   const quorate = await bundle(new URL('../../packages/cli/src/bin.ts', import.meta.url), { folder: sources });
   let good = true;
   for (const [name, suite] of Object.entries(suites)) {
@@ -97,7 +99,7 @@ async function main(): Promise<boolean> {
     const found = new Map<string, Outcomes>();
     for (const maker of SERVERS) {
       if (server !== undefined && server !== maker) continue;
-      const env = { SOURCES: sources, PATH: `${HERE}:${process.env['PATH']}`, ...(maker === 'ours' && { QUORATE: quorate }) };
+      const env = { SOURCES: sources, PATH: `${sources}/bin:${process.env['PATH']}`, ...(maker === 'ours' && { QUORATE: quorate }) };
       const output = await run(suite.run, env, { isolated: true });
       await writeFile(join(sources, `${name}-${maker}.log`), output);
       const outcomes = suite.outcomesOf(output);

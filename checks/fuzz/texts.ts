@@ -1,5 +1,7 @@
 /** Fuzz targets for text: configuration files, shell lines and connect strings. */
 
+import { formatConfig } from '@quorate/protocol';
+import { readConfig } from '@quorate/zab';
 import { UsageError } from '../../packages/cli/src/io.ts';
 import { wordsOf } from '../../packages/cli/src/shell-words.ts';
 import { parseConnectString } from '../../packages/client/src/connect-string.ts';
@@ -31,6 +33,11 @@ sslQuorum=false
 dynamicConfigFile=/dynamic
 `;
 
+const MEMBERS = [
+  'server.1=a:2888:3888;2181\nserver.2=[::1]:2888:3888:observer;[fe80::1]:2182\nversion=100000001',
+  'server.1=participant\nserver.2=participant\ngroup.1=1:2\nweight.1=2',
+];
+
 const PROPERTIES = 'a=1\n# b\n! c\n  d : 2\\\n  3\ne\\u0041\\ f\tg\nh\\=i=\\t\\n\\q\r\nj==k\n';
 
 const LINES = ['create -s "/a b" \'it is\' \\"x', 'set /a\\ b "c \\" d" \'\'', '  ls   -R /  '];
@@ -49,6 +56,7 @@ export function textTargets(): readonly FuzzTarget[] {
       read: (bytes) => readZooCfg('zoo.cfg', (path) => fileText(path, decoded(bytes))),
       typed: (error) => error instanceof ZooCfgError,
     },
+    { name: 'text: members of an ensemble', corpus: MEMBERS.map(encoded), read: (bytes) => readMembers(decoded(bytes)) },
     { name: 'text: java properties', corpus: [encoded(PROPERTIES)], read: (bytes) => parseProperties(decoded(bytes)) },
     {
       name: 'text: words of the shell',
@@ -63,6 +71,12 @@ export function textTargets(): readonly FuzzTarget[] {
       typed: isConnectFault,
     },
   ];
+}
+
+/** Reads a configuration as a leader does, and then its stored text as the followers do. */
+function readMembers(text: string): void {
+  const config = readConfig(text);
+  if (config !== undefined && readConfig(formatConfig(config)) === undefined) throw new Error('the stored text cannot be read');
 }
 
 /** Returns the content of the files that a zoo.cfg may refer to. */

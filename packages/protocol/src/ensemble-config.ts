@@ -49,7 +49,7 @@ export function formatConfig(config: EnsembleConfig): string {
   const weights = groups.flatMap((group) => [...group.weights]).sort(([a], [b]) => a - b);
   return [
     ...membersOf(config).map((sid) => `server.${sid}=${valueOf(sid)}`),
-    ...groups.map((group, index) => `group.${index + 1}=${[...group.weights.keys()].join(':')}`),
+    ...groups.map((group, index) => `group.${index + 1}=${[...group.weights.keys()].sort((a, b) => a - b).join(':')}`),
     ...weights.map(([sid, weight]) => `weight.${sid}=${weight}`),
     `version=${version.toString(16)}`,
   ].join('\n');
@@ -98,7 +98,7 @@ function addEntry(entries: Entries, line: string): string | undefined {
   const value = untrimmed.trim();
   if (kind === 'server') return addServer(entries, Number(digits), value);
   if (kind === 'group') {
-    if (!/^\d+(?::\d+)*$/.test(value)) return 'a group lists servers like 1:2:3';
+    if (!/^\d{1,9}(?::\d{1,9})*$/.test(value)) return 'a group lists servers like 1:2:3';
     entries.group.set(Number(digits), value.split(':').map(Number));
   } else if (kind === 'weight') {
     if (!/^\d{1,12}$/.test(value)) return 'a weight is a whole number from 0, with at most 12 digits';

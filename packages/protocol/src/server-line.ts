@@ -18,7 +18,7 @@ export interface ServerLine extends MemberAddress {
   readonly observer: boolean;
 }
 
-const HOST = String.raw`(?:\[(?<v6>[^\]\s,=]+)\]|(?<name>[^:[\];|\s,=]+))`;
+const HOST = String.raw`(?:\[(?<v6>[^[\]|\s,=]+)\]|(?<name>[^:[\];|\s,=]+))`;
 const PEER = new RegExp(String.raw`^${HOST}:(?<quorum>\d{1,5}):(?<election>\d{1,5})(?::(?<role>\w+))?$`);
 const CLIENT = new RegExp(String.raw`^(?:${HOST}:)?(?<port>\d{1,5})$`);
 

@@ -1,7 +1,18 @@
 /** Txns as Apache's servers write them. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeTxn, encodeTxn, isApacheTxn, JuteWriter, markApacheTxn, OpCode, type Txn, type TxnHeader, type Zxid } from '../src/index.js';
+import {
+  decodeTxn,
+  encodeTxn,
+  isApacheTxn,
+  isReconfigTxn,
+  JuteWriter,
+  markApacheTxn,
+  OpCode,
+  type Txn,
+  type TxnHeader,
+  type Zxid,
+} from '../src/index.js';
 import * as any from './arbitraries.js';
 
 const headerOf = (type: number): TxnHeader => ({ clientId: 1n, cxid: 2, zxid: 3 as Zxid, time: 4, type });
@@ -11,6 +22,7 @@ test('the mark is unambiguous and changes nothing else in a txn', () => {
     fc.property(any.headedTxn, ({ header, txn }) => {
       const bytes = encodeTxn(header, txn);
       expect([isApacheTxn(bytes), isApacheTxn(markApacheTxn(bytes))]).toEqual([false, true]);
+      expect([bytes, markApacheTxn(bytes)].some(isReconfigTxn)).toBe(false);
       expect(decodeTxn(markApacheTxn(bytes))).toEqual({ ...decodeTxn(bytes), fromApache: true });
     }),
     any.run,
@@ -33,5 +45,10 @@ test('a reconfig txn decodes as setData', () => {
   const data = encodeTxn(headerOf(OpCode.setData), { type: OpCode.setData, path: '/zookeeper/config', data: null, version: -1 });
   writer.int(OpCode.reconfig);
   data.set(writer.finish(), 28);
-  expect(decodeTxn(markApacheTxn(data)).txn).toMatchObject({ type: OpCode.setData, path: '/zookeeper/config' });
+  for (const bytes of [data, markApacheTxn(data)]) {
+    const { header, txn } = decodeTxn(bytes);
+    expect(isReconfigTxn(bytes)).toBe(true);
+    expect(txn).toMatchObject({ type: OpCode.setData, path: '/zookeeper/config', isReconfig: true });
+    expect(encodeTxn(header, txn)).toEqual(data);
+  }
 });

@@ -71,6 +71,7 @@ export const response: fc.Arbitrary<Response> = fc.oneof(
   fc.record({ type: fc.constantFrom(OpCode.create2, OpCode.createContainer, OpCode.createTTL), path: text, stat }),
   fc.record({ type: fc.constantFrom(OpCode.exists, OpCode.setData, OpCode.setACL), stat }),
   getDataResponse,
+  fc.record({ type: fc.constant(OpCode.reconfig), data: nullableBytes, stat }),
   fc.record({ type: fc.constant(OpCode.getACL), acl: acls, stat }),
   getChildrenResponse,
   fc.record({ type: fc.constant(OpCode.getChildren2), children: texts, stat }),

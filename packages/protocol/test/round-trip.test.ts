@@ -79,7 +79,7 @@ test('every reply round-trips', () => {
     }),
     { ...any.run, numRuns: runs(1500) },
   );
-  expect(seen.size).toBe(19);
+  expect(seen.size).toBe(20);
 });
 
 /** Returns true for a closeSession txn that does not list its ephemerals. */

@@ -22,8 +22,11 @@ export interface ReconfigPolicy {
 export function checkReconfig(request: ReconfigRequest, current: Config | undefined, policy: ReconfigPolicy): Config | number {
   if (policy.isChanging()) return ErrorCode.RECONFIG_IN_PROGRESS;
   if (current === undefined) return ErrorCode.UNIMPLEMENTED;
-  const { newMembers, curConfigId } = request;
+  const { joiningServers, leavingServers, newMembers, curConfigId } = request;
   if (curConfigId !== -1n && curConfigId !== BigInt(current.version)) return ErrorCode.BAD_VERSION;
+  // Like ZooKeeper by default, refuse a server with several addresses.
+  const text = newMembers ?? `${joiningServers ?? ''}${leavingServers ?? ''}`;
+  if (text.length > CONFIG_LENGTH_MAX || text.includes('|')) return ErrorCode.BAD_ARGUMENTS;
   const next = newMembers === null ? changed(current, request) : readConfig(newMembers.replaceAll(',', '\n'));
   if (next === undefined || !hasUsableAddresses(next, current)) return ErrorCode.BAD_ARGUMENTS;
   // The stored text is longer than the request's, and every server must be able to read it.
@@ -34,11 +37,11 @@ export function checkReconfig(request: ReconfigRequest, current: Config | undefi
 
 /** Applies an incremental request. Returns undefined if it is malformed or there are groups. */
 function changed(current: Config, { joiningServers, leavingServers }: ReconfigRequest): Config | undefined {
-  const leaving = new Set(itemsOf(leavingServers).map(Number));
+  const leaving = new Set(itemsOf(leavingServers).map((item) => (/^[+-]?\d+$/.test(item) ? Number(item) : Number.NaN)));
   // ZooKeeper takes the sid from the end of any key, and demands a client port.
   const joining = itemsOf(joiningServers).map((item) => item.replace(/^(?:[^=]*\.)?/, 'server.'));
   const isLine = (line: string): boolean => !/[\r\n]/.test(line) && (current.addresses === undefined || line.includes(';'));
-  if (current.groups !== undefined || ![...leaving].every(Number.isInteger) || !joining.every(isLine)) return undefined;
+  if (current.groups !== undefined || leaving.has(Number.NaN) || !joining.every(isLine)) return undefined;
   const staying = (sids: readonly number[] = []): number[] => sids.filter((sid) => !leaving.has(sid));
   const rest = { ...current, voters: staying(current.voters), observers: staying(current.observers) };
   return readConfig([formatConfig(rest), ...joining].join('\n'));
@@ -60,5 +63,9 @@ function hasUsableAddresses(next: Config, current: Config): boolean {
 }
 
 function portsOf({ host, quorumPort, electionPort, client }: MemberAddress): string[] {
-  return [quorumPort, electionPort, ...(client === undefined ? [] : [client.port])].map((port) => `${host} ${port}`);
+  const ports = [`${host} ${quorumPort}`, `${host} ${electionPort}`];
+  if (client === undefined) return ports;
+  // Two servers on one machine may use the same client port on different interfaces.
+  const sharesInterface = [undefined, '0.0.0.0', '::', host].includes(client.host);
+  return [...ports, sharesInterface ? `${host} ${client.port}` : `${host} ${client.host} ${client.port}`];
 }

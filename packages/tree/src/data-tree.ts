@@ -552,7 +552,7 @@ export class DataTree {
     const { path, version } = txn;
     const node = this.store.find(path);
     assert(node !== undefined, 'a changed znode exists');
-    assert(version === ((rows.int(node, Int.version) + 1) | 0), 'new data counts the version one up');
+    assert(txn.isReconfig === true || version === ((rows.int(node, Int.version) + 1) | 0), 'new data counts the version one up');
     const lengthBefore = rows.dataLength(node);
     this.store.setData(node, txn.data);
     rows.setInt(node, Int.version, version);

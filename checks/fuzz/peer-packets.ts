@@ -73,7 +73,7 @@ function listen(end: End, bytes: Uint8Array): void {
   let broken: WireViolation | undefined;
   const link = end({
     sid: 1,
-    peers: new Set([1, 2, 3]),
+    admits: (sid) => [1, 2, 3].includes(sid),
     clock: new VirtualClock(),
     answerTimeoutMs: 1_000,
     payloads: zookeeperPayloads,
@@ -107,9 +107,9 @@ export function hearLeader(bytes: Uint8Array): void {
 function hearElection(bytes: Uint8Array): void {
   const queue = new ByteQueue();
   queue.push(bytes);
-  const from = takeElectionHello(queue);
+  const from = takeElectionHello(queue)?.from;
   if (from === undefined) return;
-  while (takeNotification(queue, from) !== undefined);
+  while (takeNotification(queue, from, true) !== undefined);
 }
 
 function packetOf(message: Message): QuorumPacket {

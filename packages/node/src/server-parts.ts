@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LogStorage, type Notice } from '@quorate/log';
 import { type Random, realClock, realRandom } from '@quorate/ports';
-import { epochOf, type Zxid } from '@quorate/protocol';
+import { epochOf, formatConfig, type Zxid } from '@quorate/protocol';
 import {
   type Completion,
   type Config,
@@ -20,9 +20,8 @@ import {
 } from '@quorate/server';
 import { nameOf } from '@quorate/zab';
 import { checkImported } from './apache/unimported-data.js';
-import type { ServerConfig } from './config/server-config.js';
+import { isStandalone, type ServerConfig } from './config/server-config.js';
 import type { Logger } from './monitoring/server-log.js';
-import { configText } from './peers/peer-address.js';
 import { peerTransport } from './peers/peer-transport.js';
 import { readBackup, restoredName } from './store/backup-file.js';
 import { FileDisk } from './store/file-disk.js';
@@ -134,7 +133,8 @@ export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Co
   if (servers === undefined) return { version: 0, voters: [sid] };
   const sidsOf = (observing: boolean): Sid[] =>
     servers.filter(({ observer = false }) => observer === observing).map((server) => server.sid);
-  return { version: 0, voters: sidsOf(false), observers: sidsOf(true), ...(groups !== undefined && { groups }) };
+  const addresses = new Map(servers.map(({ sid: member, observer: _observer, ...address }) => [member, address]));
+  return { version: 0, voters: sidsOf(false), observers: sidsOf(true), addresses, ...(groups !== undefined && { groups }) };
 }
 
 /**
@@ -154,18 +154,15 @@ export function foundingOf(config: ServerConfig, random: Random): FoundingOption
 }
 
 /** Returns the members for `/zookeeper/config`, if their addresses are known. */
-export function membersOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
-  const { servers } = config;
-  if (servers === undefined) return {};
-  const text = configText(ensembleConfigOf(config), new Map(servers.map((server) => [server.sid, server])));
-  return { members: new TextEncoder().encode(text) };
+export function membersZnodeOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
+  return config.servers === undefined ? {} : { members: new TextEncoder().encode(formatConfig(ensembleConfigOf(config))) };
 }
 
 /** Creates the transport to the peers. A standalone server gets one that opens no ports. */
 export async function transportOf(config: ServerConfig, log: Logger): Promise<Transport> {
   const { sid = 1, servers = [], transport, peerHost, peerTls, insecurePeers } = config;
   if (transport !== undefined) return transport();
-  if (servers.length <= 1) return new MemoryNetwork({ clock: realClock }).transport(sid);
+  if (isStandalone(config)) return new MemoryNetwork({ clock: realClock }).transport(sid);
   return peerTransport({
     sid,
     config: ensembleConfigOf(config),
@@ -173,9 +170,11 @@ export async function transportOf(config: ServerConfig, log: Logger): Promise<Tr
     bindHost: peerHost,
     tls: peerTls,
     insecurePeers,
+    reconfigEnabled: config.reconfigEnabled,
     clock: realClock,
     random: realRandom,
     payloads: zookeeperPayloads,
+    onListenError: (err) => log.warn({ sid, err }, 'this server cannot listen at its configured address, and keeps its old ports'),
     onViolation: (violation) => log.warn({ sid, violation }, 'a peer was cut off'),
   });
 }

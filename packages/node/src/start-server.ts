@@ -3,8 +3,9 @@
  * `QuorumPeerMain`).
  */
 import { type Clock, realClock, realRandom, type Timer } from '@quorate/ports';
-import { formatZxid, InvariantError } from '@quorate/protocol';
+import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf } from '@quorate/protocol';
 import {
+  type Config,
   chosenOptions,
   type FoundingOptions,
   Server,
@@ -18,7 +19,7 @@ import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './clients/limits.js';
 import { type Listener, listen } from './clients/listen.js';
 import { listenWebSocket } from './clients/listen-websocket.js';
 import { sumOf } from './clients/listener-counts.js';
-import { checkServerConfig, type ServerConfig } from './config/server-config.js';
+import { checkServerConfig, isStandalone, type ServerConfig } from './config/server-config.js';
 import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import { channels, type Logger, silent } from './monitoring/server-log.js';
@@ -26,7 +27,7 @@ import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
-import { ensembleConfigOf, foundingOf, membersOf, transportOf } from './server-parts.js';
+import { ensembleConfigOf, foundingOf, membersZnodeOf, transportOf } from './server-parts.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 import { ServerStore } from './store/server-store.js';
 import { removeInitializeFile, sizesOf } from './store/store-files.js';
@@ -46,6 +47,8 @@ export interface RunningStatus {
    * Absent if it has a leader or has only just started looking.
    */
   readonly waitingFor?: string;
+  /** True if a reconfiguration has removed this server; otherwise absent. It still follows. */
+  readonly removed?: boolean;
 }
 
 const TICK_TIME_MS = 2_000;
@@ -105,6 +108,10 @@ export class RunningServer {
   #leadingSinceMs: number | undefined;
   /** The last reported reason for having no leader, and when it was reported. */
   #reported: { readonly text: string | undefined; readonly sinceMs: number } = { text: undefined, sinceMs: 0 };
+  /** The version of the last configuration that was logged. */
+  #configVersion = 0;
+  /** True if a recorded configuration has listed this server since it started. */
+  #wasMember = false;
   #waitingTimer: Timer | undefined;
   /**
    * Resolves when the server has stopped: with undefined after `close`, or with the fatal error.
@@ -176,8 +183,44 @@ export class RunningServer {
   get status(): RunningStatus {
     const { leader, epoch, serving } = this.#server.status;
     const { hindrance } = this.#server;
-    const waitingFor = hindrance && waitingText(hindrance, ensembleConfigOf(this.#config).voters.length);
-    return { sid: this.sid, mode: modeOf(this.#view), leader, epoch, serving, ...(waitingFor !== undefined && { waitingFor }) };
+    const waitingFor = hindrance && waitingText(hindrance, this.config.voters.length);
+    return {
+      sid: this.sid,
+      mode: modeOf(this.#view),
+      leader,
+      epoch,
+      serving,
+      ...(waitingFor !== undefined && { waitingFor }),
+      ...(this.#isRemoved && { removed: true }),
+    };
+  }
+
+  /** The newest configuration that this server knows to be committed. */
+  get config(): Config {
+    return this.#server.config;
+  }
+
+  /** The servers that could vote in a new configuration. Empty except on the serving leader. */
+  get readyServers(): readonly Sid[] {
+    return this.#server.readyServers;
+  }
+
+  /**
+   * Proposes a configuration, regardless of ACLs. `onConfig` reports it once it is committed. Like
+   * any proposal, it may be lost if the leader fails.
+   *
+   * @param config the new members, with the `version` of the configuration that they replace.
+   * @returns `ErrorCode.OK`, the code that would refuse a reconfig request, or CONNECTION_LOSS if
+   * this server does not lead.
+   */
+  reconfigure(config: Config): number {
+    if (this.#config.reconfigEnabled !== true) return ErrorCode.RECONFIG_DISABLED;
+    return isStandalone(this.#config) ? ErrorCode.UNIMPLEMENTED : this.#server.reconfigure(config);
+  }
+
+  /** Starts to hand the leadership to `to`, or to any voter. Returns false if it cannot. */
+  handOver(to?: Sid): boolean {
+    return this.#server.handOver(to);
   }
 
   /** The client port as `host:port`, for a connect string; undefined if there is none. */
@@ -209,7 +252,7 @@ export class RunningServer {
    * @throws the signal's reason, or the error that stopped the server.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    await this.#waitUntil(() => isReady(this.#server.status, this.#config), options.signal);
+    await this.#waitUntil(() => isReady(this.#server, this.sid), options.signal);
   }
 
   /**
@@ -279,9 +322,13 @@ export class RunningServer {
       // Clients choose the names of znodes, and must not know how they are hashed.
       hashSeed: realRandom.uint32(),
       founding: this.#founding,
-      ...membersOf(this.#config),
+      ...membersZnodeOf(this.#config),
       ...chosenOptions(this.#config, realRandom),
       onStatus: () => this.#onStatus(),
+      onConfig: (config) => {
+        this.#noteConfig();
+        this.#config.onConfig?.(config);
+      },
       onReadOnly: () => this.#onStatus(),
       onPassedOver: (zxid, err) =>
         this.#log.warn(
@@ -313,7 +360,26 @@ export class RunningServer {
     }
   }
 
+  /** True for a non-member that has been a member. A joining server starts with an empty store. */
+  get #isRemoved(): boolean {
+    return !membersOf(this.config).includes(this.sid) && (this.#wasMember || this.#store.found?.isEmpty === false);
+  }
+
+  /** Reports the configuration if it is new. It may come from the log or from another server. */
+  #noteConfig(): void {
+    const { sid, config } = this;
+    if (config.version === this.#configVersion) return;
+    this.#configVersion = config.version;
+    this.#wasMember ||= membersOf(config).includes(sid);
+    this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
+    if (this.#isRemoved)
+      this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');
+    if (channels.status.hasSubscribers) channels.status.publish({ sid, status: this.status });
+    this.#checkWaiters();
+  }
+
   #onStatus(): void {
+    this.#noteConfig();
     const { status } = this;
     this.#log.info(status, 'status');
     this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;
@@ -328,6 +394,7 @@ export class RunningServer {
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
     this.#waitingTimer = this.#clock.setTimer(tickTimeMs, () => {
       this.#watchWaiting();
+      this.#noteConfig();
       const { status } = this;
       const { waitingFor: text } = status;
       const nowMs = this.#clock.now();
@@ -341,7 +408,9 @@ export class RunningServer {
   /** Stops a standalone server that has no vote, because no other server could ever give it one. */
   #checkVote(): void {
     const { found } = this.#store;
-    if (found === undefined || ensembleConfigOf(this.#config).voters.length > 1) return;
+    if (found === undefined || this.config.voters.some((voter) => voter !== this.sid)) return;
+    // This server has filled its store from its peers, and is now the only voter left.
+    if (found.isEmpty && this.config.version > 0) return;
     const begins = found.mark !== undefined || (found.isEmpty && this.#founding.fromNothing !== false);
     if (begins && found.damage === undefined) return;
     const { dataDir = 'the store' } = this.#config;

@@ -26,8 +26,8 @@ test('each address of a peer gets enough time to survive a lost SYN', async () =
   const ended = vi.fn();
   const stream = new PeerSocket(ended);
   const carried = vi.spyOn(stream, 'carry');
-  const address = { host: 'peer.example', quorumPort: port, electionPort: port };
-  dial(stream, { address, port, tls: undefined, clock: realClock, random: realRandom, tries: 1 });
+  const address = { host: 'peer.example', port };
+  dial(stream, { address, tls: undefined, clock: realClock, random: realRandom, tries: 1 });
 
   await vi.waitFor(() => expect(carried.mock.calls.length + ended.mock.calls.length).toBe(1), 10_000);
   const wasEnded = ended.mock.calls.length > 0;

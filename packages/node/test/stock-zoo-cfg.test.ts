@@ -33,7 +33,7 @@ const ADMIN = 'the admin port is closed unless admin.enableServer=true';
 const PURGE = 'autopurge.snapRetainCount, autopurge.purgeInterval change nothing: the server removes old logs and snapshots automatically';
 const LOG_DIR = 'dataLogDir changes nothing: log and snapshots are in dataDir, so put that on the fast disk';
 const PRE_ALLOC = 'preAllocSize changes nothing: logs and snapshots have a format of their own';
-const RECONFIG = 'reconfigEnabled changes nothing: the ensemble cannot be changed while it runs';
+
 const JVM = 'metricsProvider.exportJvmInfo changes nothing: there is no JVM';
 const SASL = 'there is no SASL: authenticate clients with a digest, or with a certificate on secureClientPort';
 
@@ -65,7 +65,14 @@ test.each<[string, readonly string[]]>([
   ['clickhouse', ['accepted', LOG_DIR, 'initLimit is 10000 here, which is the maximum', ADMIN, PURGE, PRE_ALLOC]],
   ['hbase', ['accepted', ADMIN]],
   ['hbase-three', ['hbase-three.cfg:7: a server has a number from 1 to 254, here and in its myid, not 0']],
-  ['strimzi', ['accepted', 'autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically', RECONFIG]],
+  [
+    'strimzi',
+    [
+      'accepted',
+      'reconfigEnabled changes nothing: server.1 needs a host that others can reach, not 0.0.0.0',
+      'autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically',
+    ],
+  ],
   [
     'pravega',
     [
@@ -74,7 +81,6 @@ test.each<[string, readonly string[]]>([
       PURGE,
       'preAllocSize, snapSizeLimitInKb change nothing: logs and snapshots have a format of their own',
       'skipACL changes nothing: ACLs are always checked; a client that must see everything can use superDigest',
-      RECONFIG,
       JVM,
       'commitLogCount changes nothing: there are no such threads, queues and caches to tune',
     ],

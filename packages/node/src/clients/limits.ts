@@ -92,3 +92,6 @@ export const EARLY_PEER_MS_MAX = 500;
 
 /** The limit on open connections to a peer port, per server of the ensemble. */
 export const CONNECTIONS_PER_PEER_MAX = 8;
+
+/** The number of joining or removed servers for which a peer port has connections to spare. */
+export const NON_MEMBERS_MAX = 16;

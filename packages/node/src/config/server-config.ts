@@ -1,6 +1,8 @@
 /** The options of `startServer`, and their validation. */
+import { formatServerLine, type MemberAddress, parseServerLine } from '@quorate/protocol';
 import {
   type ChosenOptions,
+  type Config,
   checkChosenOption,
   checkOption,
   checkWholeOption,
@@ -14,7 +16,7 @@ import type { ListenOptions } from '../clients/listen.js';
 import type { WebsocketListenOptions } from '../clients/listen-websocket.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
-import type { PeerAddress } from '../peers/peer-address.js';
+import { isWildcard, type PeerAddress } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 
 /** One server of an ensemble and its address (`server.N=host:quorumPort:electionPort`). */
@@ -22,6 +24,8 @@ export interface ServerAddress extends PeerAddress {
   readonly sid: Sid;
   /** True if the server follows without voting; false by default. */
   readonly observer?: boolean | undefined;
+  /** The address that `/zookeeper/config` gives to clients; none by default. */
+  readonly client?: MemberAddress['client'];
 }
 
 /** A port for HTTP. */
@@ -44,7 +48,10 @@ export interface AdminConfig extends HttpPort {
 export interface ServerConfig extends ChosenOptions {
   /** The id of this server (`myid`), 1 to 254; 1 by default. */
   readonly sid?: Sid | undefined;
-  /** Every server of the ensemble, including this one. By default the server is standalone. */
+  /**
+   * Every server of the ensemble, including this one. By default the server is standalone. A
+   * configuration that the store has recorded overrides this list.
+   */
   readonly servers?: readonly ServerAddress[] | undefined;
   /** Weighted groups of voters. By default a simple majority is a quorum. */
   readonly groups?: readonly Group[] | undefined;
@@ -98,6 +105,8 @@ export interface ServerConfig extends ChosenOptions {
   readonly peerTls?: PeerTls | undefined;
   /** True to allow peer ports without TLS on addresses other than loopback; false by default. */
   readonly insecurePeers?: boolean | undefined;
+  /** Called when a configuration is applied. A server that catches up may report old ones first. */
+  readonly onConfig?: ((config: Config) => void) | undefined;
   /** Creates a custom transport to the peers, instead of TCP. */
   readonly transport?: (() => Transport) | undefined;
   /** Creates a custom store, instead of `dataDir` or `memory`. */
@@ -105,7 +114,7 @@ export interface ServerConfig extends ChosenOptions {
 }
 
 const booleans: ReadonlySet<string> = new Set(['memory', 'blockingFlush', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
-const functions: ReadonlySet<string> = new Set(['transport', 'storage']);
+const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onConfig']);
 /** Options whose fields are validated by the code that uses them. */
 const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);
 
@@ -126,8 +135,27 @@ export function checkServerConfig(config: ServerConfig): void {
     else throw new TypeError(`${name} is not an option of a server`);
   }
   checkStore(config);
+  if (config.reconfigEnabled === true && !isStandalone(config)) checkRecordable(config);
   for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
     if (port !== undefined) checkWholeOption(`${name}.port`, port.port, [0, 65_535]);
+}
+
+/** Returns true for a server that has no peers and cannot get any while it runs. */
+export function isStandalone({ servers = [], reconfigEnabled = false, standaloneEnabled = false }: ServerConfig): boolean {
+  return servers.length <= 1 && (standaloneEnabled || !reconfigEnabled);
+}
+
+/** Checks that the addresses can be recorded. Every server will then dial them as they are. */
+function checkRecordable({ servers }: ServerConfig): void {
+  if (servers === undefined) throw new TypeError('reconfigEnabled needs servers, with the address at which others reach this server');
+  for (const server of servers) {
+    const line = parseServerLine(formatServerLine({ ...server, observer: false }));
+    if (typeof line === 'string') throw new TypeError(`servers: server ${server.sid} ${line}`);
+    if (isWildcard(server.host))
+      throw new TypeError(
+        `servers: with reconfigEnabled, server ${server.sid} needs a host that others can reach, not ${server.host}; peerHost (quorumListenOnAllIPs) binds all addresses`,
+      );
+  }
 }
 
 function checkStore({ dataDir, memory = false, storage }: ServerConfig): void {
@@ -157,6 +185,7 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
     );
     checkWholeOption(`servers: quorumPort of server ${server.sid}`, server.quorumPort, [1, 65_535]);
     checkWholeOption(`servers: electionPort of server ${server.sid}`, server.electionPort, [1, 65_535]);
+    if (server.client !== undefined) checkWholeOption(`servers: client.port of server ${server.sid}`, server.client.port, [1, 65_535]);
   }
   if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
   if (servers.every(({ observer }) => observer === true)) throw new TypeError('servers: at least one must vote');

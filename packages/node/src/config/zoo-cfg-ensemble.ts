@@ -43,7 +43,10 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
     return { config: {}, client: undefined, isUnknown: true };
   }
   if (peerType !== undefined) checkPeerType(keys, peerType, own);
-  const servers = members.map(({ client: _client, ...address }) => address);
+  const servers = members.map(({ client, ...address }) => ({
+    ...address,
+    ...(client && { client: { host: client.host, port: client.port } }),
+  }));
   return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client: own.client };
 }
 

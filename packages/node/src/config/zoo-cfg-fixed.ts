@@ -27,8 +27,6 @@ const withoutEffect: readonly FixedKeys[] = [
   { keys: 'forceSync', why: 'writes are always flushed before they are acknowledged', same: ['yes'] },
   { keys: 'skipACL', why: 'ACLs are always checked; a client that must see everything can use superDigest', same: ['no'] },
   { keys: 'leaderServes', why: 'a leader serves clients, too', same: ['yes'] },
-  { keys: 'reconfigEnabled', why: 'the ensemble cannot be changed while it runs', same: ['false'] },
-  { keys: 'standaloneEnabled', why: 'a server without other servers stands alone', same: ['true', 'false'] },
   { keys: 'extendedTypesEnabled emulate353TTLNodes', why: 'TTL znodes are always enabled', same: ['true'] },
   { keys: 'syncEnabled observer.syncEnabled', why: 'an observer always writes what it applies', same: ['true'] },
   {

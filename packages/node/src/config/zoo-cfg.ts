@@ -6,7 +6,8 @@
  */
 import { readFileSync } from 'node:fs';
 import type { RequestThrottle } from '@quorate/server';
-import type { ServerConfig } from './server-config.js';
+import { isWildcard } from '../peers/peer-address.js';
+import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
 import { KEYS_WITHOUT_EFFECT, takeFixed } from './zoo-cfg-fixed.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
@@ -52,6 +53,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...takeTimes(keys),
     dataDir,
     ...ensemble.config,
+    ...takeReconfig(keys, ensemble.config),
     ...takePeers(keys),
     ...takePorts(keys, ensemble),
     ...takeRules(keys),
@@ -82,6 +84,20 @@ function takeTicks(keys: ZooCfgKeys, key: string): number | undefined {
   if (ticks === undefined || ticks <= TICKS_MAX) return ticks;
   keys.notes.push(`${key} is ${TICKS_MAX} here, which is the maximum`);
   return TICKS_MAX;
+}
+
+function takeReconfig(keys: ZooCfgKeys, { servers }: ServerConfig): ServerConfig {
+  const standaloneEnabled = keys.flag('standaloneEnabled') ?? true;
+  if (keys.flag('reconfigEnabled') !== true) return {};
+  const wildcard = servers?.find(({ host }) => isWildcard(host));
+  if (wildcard !== undefined) {
+    keys.notes.push(`reconfigEnabled changes nothing: server.${wildcard.sid} needs a host that others can reach, not ${wildcard.host}`);
+    return {};
+  }
+  const config = { reconfigEnabled: true, standaloneEnabled: standaloneEnabled || servers === undefined };
+  if (isStandalone({ ...config, servers }))
+    keys.notes.push('reconfigEnabled changes nothing: a single server needs its server.N line and standaloneEnabled=false');
+  return config;
 }
 
 function takePeers(keys: ZooCfgKeys): ServerConfig {

@@ -9,6 +9,7 @@
 import { counterOf, formatSessionId, formatZxid } from '@quorate/protocol';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
+import { ensembleConfigOf } from '../server-parts.js';
 import type { HttpAnswer } from '../sockets/http-port.js';
 import { writeBackup } from '../store/backup-file.js';
 import { configurationOf, confText, environmentOf, grouped } from './four-letter-words.js';
@@ -36,7 +37,7 @@ const commands: ReadonlyMap<string, AdminCommand> = new Map<string, AdminCommand
   ['dump', { access: 'READ', run: dump }],
   ['environment', { access: 'READ', always: true, run: () => Object.fromEntries(environmentOf()) }],
   ['hash', { access: 'OPEN', run: hash }],
-  ['initial_configuration', { access: 'READ', run: (view) => ({ initial_configuration: confText(view) }) }],
+  ['initial_configuration', { access: 'READ', run: (view) => ({ initial_configuration: confText(view, ensembleConfigOf(view.config)) }) }],
   ['is_read_only', { access: 'OPEN', run: ({ server }) => ({ read_only: server.isReadOnly }) }],
   ['last_snapshot', { access: 'OPEN', run: lastSnapshot }],
   ['leader', { access: 'OPEN', run: leader }],
@@ -80,9 +81,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 export function answerAdmin(view: ServerView, method: string, path: string): HttpAnswer {
   if (path === '/health') return plain(200, 'ok\n');
   if (path === '/ready')
-    return view.server.isReadOnly || isReady(view.server.status, view.config)
-      ? plain(200, `${modeOf(view)}\n`)
-      : plain(503, 'not serving\n');
+    return view.server.isReadOnly || isReady(view.server, view.server.sid) ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
   if (path === '/may-stop') return answerMayStop(view);
   if (path === '/commands' || path === '/commands/') return index();
   const asked = /^\/commands\/([a-z_]+)$/.exec(path)?.[1];
@@ -198,9 +197,9 @@ function lastSnapshot(view: ServerView): object {
 }
 
 function leader(view: ServerView): object {
-  const { server, config } = view;
+  const { server } = view;
   const known = server.status.leader;
-  const address = config.servers?.find(({ sid }) => sid === known);
+  const address = known === undefined ? undefined : server.config.addresses?.get(known);
   return { is_leader: known === server.sid, leader_id: known ?? -1, leader_ip: address?.host ?? '' };
 }
 
@@ -230,16 +229,16 @@ function serverStats(view: ServerView): object {
 }
 
 function votingView(view: ServerView): object {
-  const voters = isEnsemble(view) ? (view.config.servers ?? []).filter(({ observer }) => observer !== true) : [];
+  const { config } = view.server;
+  const voters = isEnsemble(view) ? [...(config.addresses ?? [])].filter(([sid]) => config.voters.includes(sid)) : [];
   return {
     current_config: Object.fromEntries(
-      voters.map(({ sid, host, quorumPort, electionPort }) => [
+      voters.map(([sid, { host, quorumPort, electionPort, client }]) => [
         sid,
         {
           server_addresses: [`${host}:${quorumPort}`],
           election_addresses: [`${host}:${electionPort}`],
-          // Each server knows only its own client address.
-          client_address: sid === view.server.sid ? clientAddressOf(view) : '',
+          client_address: sid === view.server.sid ? clientAddressOf(view) : client ? `${client.host ?? '0.0.0.0'}:${client.port}` : '',
           learner_type: 'participant',
         },
       ]),

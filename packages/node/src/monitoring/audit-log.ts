@@ -5,7 +5,16 @@
  *
  * Entries name the user of a digest id, but never its hash (CVE-2019-0201).
  */
-import { type Acl, CreateMode, createModeFromFlag, formatSessionId, type MultiOp, OpCode, unreachable } from '@quorate/protocol';
+import {
+  type Acl,
+  CONFIG_PATH,
+  CreateMode,
+  createModeFromFlag,
+  formatSessionId,
+  type MultiOp,
+  OpCode,
+  unreachable,
+} from '@quorate/protocol';
 import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server';
 import { permissionLetters } from './permission-letters.js';
 
@@ -58,7 +67,7 @@ function entryOf(request: ClientWrite | MultiOp): readonly What[] {
     case OpCode.setACL:
       return [{ operation: 'setAcl', znode: request.path, acl: aclText(request.acl) }];
     case OpCode.reconfig:
-      return [{ operation: 'reconfig' }];
+      return [{ operation: 'reconfig', znode: CONFIG_PATH }];
     case OpCode.multi:
     case OpCode.check:
     case OpCode.closeSession:

@@ -6,10 +6,9 @@
  * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
-import { formatSessionId, formatZxid } from '@quorate/protocol';
+import { formatConfig, formatSessionId, formatZxid } from '@quorate/protocol';
 import type { ConnectionInfo, WatchEntry } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
-import type { ServerAddress } from '../config/server-config.js';
 import { operationName } from './operation-names.js';
 import { FULL_VERSION } from './server-version.js';
 import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
@@ -125,14 +124,10 @@ function fullConnectionLine(info: ConnectionInfo): string {
   return ` ${connectionText(info)},${fields.join(',')})\n`;
 }
 
-/**
- * Returns the text of `conf` and `initial_configuration`. They are equal, because there is no
- * reconfiguration.
- */
-export function confText(view: ServerView): string {
+/** Returns the text of `conf`, or with the initial members that of `initial_configuration`. */
+export function confText(view: ServerView, members = view.server.config): string {
   const lines = configurationOf(view).map(([name, value]) => `${name}=${value}\n`);
-  const { servers = [] } = view.config;
-  const membership = isEnsemble(view) ? ['membership: \n', ...servers.map((server) => `${memberText(server)}\n`), 'version=0\n'] : [];
+  const membership = isEnsemble(view) ? [`membership: \n${formatConfig(members)}\n`] : [];
   return [...lines, ...membership].join('');
 }
 
@@ -142,7 +137,8 @@ export function configurationOf(view: ServerView): readonly (readonly [name: str
   const { sid = 1, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, client, dataDir = '' } = config;
   const { snapshots, log } = view.sizes();
   const perAddress = client === false ? undefined : client?.connectionsPerAddressMax;
-  const own = config.servers?.find((server) => server.sid === sid);
+  const { addresses, voters } = view.server.config;
+  const own = addresses?.get(sid) ?? config.servers?.find((server) => server.sid === sid);
   return [
     ['clientPort', ports.client ?? -1],
     ['secureClientPort', ports.secureClient ?? -1],
@@ -162,14 +158,9 @@ export function configurationOf(view: ServerView): readonly (readonly [name: str
           ['syncLimit', syncLimit],
           ['electionPort', own.electionPort],
           ['quorumPort', own.quorumPort],
-          ['peerType', own.observer === true ? 1 : 0],
+          ['peerType', voters.includes(sid) ? 0 : 1],
         ] as const)),
   ];
-}
-
-function memberText({ sid, host, quorumPort, electionPort, observer }: ServerAddress): string {
-  const address = host.includes(':') ? `[${host}]` : host;
-  return `server.${sid}=${address}:${quorumPort}:${electionPort}:${observer === true ? 'observer' : 'participant'}`;
 }
 
 function environmentText(): string {

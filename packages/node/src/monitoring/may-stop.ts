@@ -1,14 +1,13 @@
 /** The admin route `/may-stop`, which tells `quorate may-stop` if a server is safe to stop. */
 import type { Sid } from '@quorate/server';
 import { hasQuorum } from '@quorate/zab';
-import { ensembleConfigOf } from '../server-parts.js';
 import type { HttpAnswer } from '../sockets/http-port.js';
 import type { ServerView } from './server-view.js';
 import { waitingText } from './waiting-text.js';
 
 /** Returns 200 if a quorum remains without this server, 503 if not yet, and 409 if it never can. */
-export function answerMayStop({ server, config }: ServerView): HttpAnswer {
-  const ensemble = ensembleConfigOf(config);
+export function answerMayStop({ server }: ServerView): HttpAnswer {
+  const ensemble = server.config;
   const { voters } = ensemble;
   const { sid, members, hindrance } = server;
   const staysWith = (others: readonly Sid[]): boolean => hasQuorum(ensemble, (each) => each !== sid && others.includes(each));

@@ -1,8 +1,8 @@
 /** The state of a server, as the four-letter words, the admin port and the metrics show it. */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Server, Status } from '@quorate/server';
+import type { Server, Sid } from '@quorate/server';
 import type { ListenerCounts } from '../clients/listener-counts.js';
-import type { ServerConfig } from '../config/server-config.js';
+import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import type { LastSnapshot } from '../store/server-store.js';
 import { SERVER_COUNTERS } from './server-counters.js';
 import { FULL_VERSION } from './server-version.js';
@@ -36,12 +36,12 @@ export function isRunning({ server }: ServerView): boolean {
 }
 
 /**
- * Returns true if a server is serving and, unless it is an observer, can vote. A voter that lost
+ * Returns true if a server is serving and, if it is a voter, can vote. A voter that lost
  * its store serves briefly before it regains its vote. Replacing the next disk in that window would
  * leave two of three servers without a vote.
  */
-export function isReady({ serving, votes }: Status, { sid = 1, servers = [] }: ServerConfig): boolean {
-  return serving && (votes || servers.some((one) => one.sid === sid && one.observer === true));
+export function isReady({ status, config }: Pick<Server, 'status' | 'config'>, sid: Sid): boolean {
+  return status.serving && (status.votes || !config.voters.includes(sid));
 }
 
 /** Returns the mode of a server; undefined if it does not answer clients. */
@@ -54,7 +54,7 @@ export function modeOf(view: ServerView): Mode | undefined {
 }
 
 export function isEnsemble({ config }: ServerView): boolean {
-  return config.servers !== undefined && config.servers.length > 1;
+  return !isStandalone(config);
 }
 
 /** Returns the values of `mntr`. Omits ZooKeeper's metrics that have no exact equivalent here. */
@@ -86,14 +86,13 @@ export function monitorValues(view: ServerView): MonitorValues {
   ]);
 }
 
-function ensembleValues({ server, config, leadingSinceMs }: ServerView): (readonly [string, string | number])[] {
+function ensembleValues({ server, leadingSinceMs }: ServerView): (readonly [string, string | number])[] {
   const { state, serving } = server.status;
-  const voters = config.servers?.filter(({ observer }) => observer !== true).length ?? 1;
   const learners = server.synchronizedLearners;
   const { counts } = server;
   return [
     ['peer_state', state === 'LOOKING' ? 'looking' : `${state.toLowerCase()} - ${serving ? 'broadcast' : 'synchronization'}`],
-    ['quorum_size', voters],
+    ['quorum_size', server.config.voters.length],
     ...(learners === undefined
       ? []
       : ([

@@ -2,7 +2,7 @@
  * Peer addresses in ZooKeeper's format: `server.N=host:quorumPort:electionPort`, with IPv6
  * addresses in brackets.
  */
-import { hostPort } from '@quorate/connect';
+import { formatConfig, membersOf } from '@quorate/protocol';
 import type { Config, Sid } from '@quorate/server';
 
 export interface PeerAddress {
@@ -19,13 +19,27 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
+/** Returns true for a host that stands for all addresses of a machine, and cannot be dialled. */
+export function isWildcard(host: string): boolean {
+  return host === '*' || /^[0.:]+$/.test(host);
+}
+
+/** A host and one of its ports. */
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Parses `host:port`. Returns undefined if the text is anything else. */
+export function parseEndpoint(text: string): Endpoint | undefined {
+  const [, v6, name, digits] = /^(?:\[([\w:.%]+)\]|([\w.-]+)):(\d{1,5})$/.exec(text) ?? [];
+  const host = v6 ?? name;
+  const port = Number(digits);
+  return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
+}
+
 /** Formats the config of an ensemble as ZooKeeper does (`QuorumMaj.toString`). */
-export function configText({ version, voters, observers = [] }: Config, servers: ReadonlyMap<Sid, PeerAddress>): string {
-  const line = (sid: Sid, role: string): string => {
-    const address = servers.get(sid);
-    if (address === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);
-    return `server.${sid}=${hostPort(address.host, address.quorumPort)}:${address.electionPort}:${role}`;
-  };
-  const lines = [...voters.map((sid) => line(sid, 'participant')), ...observers.map((sid) => line(sid, 'observer'))];
-  return [...lines, `version=${version.toString(16)}`].join('\n');
+export function configText(config: Config, addresses: ReadonlyMap<Sid, PeerAddress>): string {
+  for (const sid of membersOf(config)) if (!addresses.has(sid)) throw new TypeError(`server ${sid} has no address: name it in servers`);
+  return formatConfig({ ...config, addresses });
 }

@@ -3,13 +3,12 @@ import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Clock, Random } from '@quorate/ports';
 import { ADDRESS_ATTEMPT_SHARE, PEER_CONNECT_TIMEOUT_MS, PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN } from '../clients/limits.js';
-import type { PeerAddress } from './peer-address.js';
+import type { Endpoint } from './peer-address.js';
 import { type PeerSocket, tuned } from './peer-socket.js';
 import { identityFault, type PeerTls, secureContext } from './peer-tls.js';
 
 export interface DialOptions {
-  readonly address: PeerAddress;
-  readonly port: number;
+  readonly address: Endpoint;
   readonly tls: PeerTls | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -40,8 +39,8 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
   });
 }
 
-function open({ address, port, tls }: DialOptions): Socket {
-  const { host } = address;
+function open({ address, tls }: DialOptions): Socket {
+  const { host, port } = address;
   const place = { host, port, autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE };
   if (tls === undefined) return connect(place);
   const checkServerIdentity = (_: string, certificate: Parameters<typeof identityFault>[1]) => identityFault(address, certificate);

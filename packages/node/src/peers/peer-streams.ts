@@ -1,30 +1,20 @@
-/** A server's election and quorum ports, and the streams over them. */
-import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer, TLSSocket } from 'node:tls';
-import { withCurrentTls } from '@quorate/connect';
+/** The streams between a server and its peers, over TCP or TLS. */
+import type { Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import type { Clock, Random } from '@quorate/ports';
-import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, PeerStreams, Sid } from '@quorate/zab';
-import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
-import { listenAt } from '../sockets/listen-port.js';
+import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
+import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
 import { ownNameKnown } from './own-name.js';
-import type { PeerAddress } from './peer-address.js';
-import { isLoopback } from './peer-address.js';
+import { type Endpoint, type PeerAddress, parseEndpoint } from './peer-address.js';
 import { dial } from './peer-dial.js';
+import { checkExposure, PeerPorts, type PeerPortsOptions } from './peer-ports.js';
 import { PeerSocket, tuned } from './peer-socket.js';
-import { isFrom, type PeerTls, secureContext } from './peer-tls.js';
+import { isFrom } from './peer-tls.js';
 
-export interface PeerStreamsOptions {
+export interface PeerStreamsOptions extends PeerPortsOptions {
   readonly sid: Sid;
   /** Every server of the ensemble, this one included. */
   readonly servers: ReadonlyMap<Sid, PeerAddress>;
-  /** The address to bind. Defaults to this server's host in `servers`. */
-  readonly bindHost?: string | undefined;
-  readonly tls?: PeerTls | undefined;
-  /**
-   * True to allow a non-loopback port without TLS; false by default. Anyone who can reach the port
-   * can then impersonate a server.
-   */
-  readonly insecurePeers?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -36,18 +26,16 @@ export interface PeerStreamsOptions {
  * @throws TypeError if this server has no address, or the ports would be exposed without TLS.
  */
 export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpPeerStreams> {
-  const { sid, servers, tls, insecurePeers = false } = options;
+  const { sid, servers } = options;
   const own = servers.get(sid);
   if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);
   const host = options.bindHost ?? own.host;
-  if (tls === undefined && !insecurePeers && !isLoopback(host))
-    throw new TypeError(
-      `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
-    );
+  if (own.quorumPort === own.electionPort) throw new TypeError(`server ${sid} needs two ports, but both are ${own.quorumPort}`);
+  checkExposure(host, options);
   await ownNameKnown(host, options.clock);
   const streams = new TcpPeerStreams(options);
   try {
-    await streams.bind(host, own);
+    await streams.bind(own);
   } catch (error) {
     streams.stop();
     throw error;
@@ -55,12 +43,22 @@ export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpP
   return streams;
 }
 
+/** The server at the other end of a stream. */
+interface Identity {
+  readonly sid: Sid;
+  /** Returns true if the other end may be the server at this address. */
+  matches(address: Pick<PeerAddress, 'host'>): boolean;
+}
+
 export class TcpPeerStreams implements PeerStreams {
   readonly #options: PeerStreamsOptions;
-  readonly #ports: Server[] = [];
-  readonly #sockets = new Set<PeerSocket>();
-  /** All accepted sockets, including those still in the TLS handshake. */
-  readonly #raw = new Set<Socket>();
+  readonly #ports: PeerPorts;
+  /** The open streams, each with the identity that a new configuration must confirm. */
+  readonly #sockets = new Map<PeerSocket, Identity | undefined>();
+  /** The addresses in each current configuration, the committed one first. */
+  #configs: readonly ReadonlyMap<Sid, PeerAddress>[];
+  /** The last known address of every server. A removed leader leads until it has handed over. */
+  readonly #addresses: Map<Sid, PeerAddress>;
   /** The connections that arrived before `start`. */
   readonly #early = new Map<Socket, ChannelPurpose>();
   #accept: ((stream: AcceptedStream) => ByteChannelHandler) | undefined;
@@ -69,11 +67,14 @@ export class TcpPeerStreams implements PeerStreams {
   /** Made by `bindPeerStreams`. */
   constructor(options: PeerStreamsOptions) {
     this.#options = options;
+    this.#configs = [options.servers];
+    this.#addresses = new Map(options.servers);
+    this.#ports = new PeerPorts(options, (socket, purpose) => this.#acceptSocket(socket, purpose));
+    this.#ports.limit(CONNECTIONS_PER_PEER_MAX * options.servers.size);
   }
 
-  async bind(host: string, { electionPort, quorumPort }: PeerAddress): Promise<void> {
-    await this.#listen(host, electionPort, 'ELECTION');
-    await this.#listen(host, quorumPort, 'LEARNER');
+  async bind(own: PeerAddress): Promise<void> {
+    await this.#ports.bind(own);
   }
 
   start(accept: (stream: AcceptedStream) => ByteChannelHandler): void {
@@ -84,58 +85,69 @@ export class TcpPeerStreams implements PeerStreams {
     });
   }
 
-  open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler): ByteChannel {
-    const { servers, tls, clock, random } = this.#options;
-    const address = servers.get(to);
+  open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
+    const { tls, clock, random } = this.#options;
+    const address = announced === undefined ? this.#endpointOf(to, purpose) : parseEndpoint(announced);
     const stream = this.#newSocket();
     stream.handle(handler);
     if (address === undefined || this.#stopped) {
       stream.destroy();
     } else {
-      const port = purpose === 'ELECTION' ? address.electionPort : address.quorumPort;
-      dial(stream, { address, port, tls, clock, random, tries: purpose === 'LEARNER' ? LEARNER_TRIES : 1 });
+      if (purpose === 'ELECTION') this.#sockets.set(stream, { sid: to, matches: ({ host }) => host === address.host });
+      dial(stream, { address, tls, clock, random, tries: purpose === 'LEARNER' ? LEARNER_TRIES : 1 });
     }
     return stream;
+  }
+
+  setConfigs(configs: readonly Config[]): void {
+    this.#configs = configs.map(({ addresses }) => addresses ?? this.#options.servers);
+    const members = new Map(this.#configs.toReversed().flatMap((addresses) => [...addresses]));
+    for (const [sid, address] of members) this.#addresses.set(sid, address);
+    // A server that connected under a free sid must not get the vote of the member that takes it.
+    for (const [stream, identity] of this.#sockets) if (identity !== undefined && !this.#allows(identity)) stream.destroy();
+    this.#ports.limit(CONNECTIONS_PER_PEER_MAX * (members.size + NON_MEMBERS_MAX));
+    const own = this.#addressesOf(this.#options.sid);
+    if (own.length > 0) this.#ports.move(own);
   }
 
   stop(): void {
     this.#stopped = true;
     this.#accept = undefined;
-    for (const port of this.#ports) port.close();
-    for (const stream of [...this.#sockets]) {
+    for (const stream of [...this.#sockets.keys()]) {
       stream.close();
       stream.destroy();
     }
-    for (const socket of this.#raw) socket.destroy();
+    this.#ports.stop();
   }
 
-  #listen(host: string, port: number, purpose: ChannelPurpose): Promise<void> {
-    const { tls, servers } = this.#options;
-    const take = (socket: Socket): void => this.#acceptSocket(socket, purpose);
-    const server =
-      tls === undefined
-        ? createServer(take)
-        : withCurrentTls(
-            createTlsServer({ ...secureContext(tls), requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, take),
-            tls,
-            () => secureContext(tls),
-          );
-    server.maxConnections = CONNECTIONS_PER_PEER_MAX * servers.size;
-    server.on('connection', (socket: Socket) => {
-      this.#raw.add(socket);
-      socket.once('close', () => this.#raw.delete(socket));
-    });
-    this.#ports.push(server);
-    return listenAt(server, host, port);
+  #endpointOf(sid: Sid, purpose: ChannelPurpose): Endpoint | undefined {
+    const address = this.#addresses.get(sid);
+    return address && { host: address.host, port: purpose === 'ELECTION' ? address.electionPort : address.quorumPort };
+  }
+
+  /** Returns a server's addresses in the current configurations; none if it is not a member. */
+  #addressesOf(sid: Sid): readonly PeerAddress[] {
+    return this.#configs.flatMap((addresses) => addresses.get(sid) ?? []);
+  }
+
+  /** Returns true if a member matches its address, or a non-member the one it announces, if any. */
+  #allows(identity: Identity, announced?: string): boolean {
+    const addresses = this.#addressesOf(identity.sid);
+    if (addresses.length > 0) return addresses.some((address) => identity.matches(address));
+    const endpoint = parseEndpoint(announced ?? '');
+    return endpoint === undefined || identity.matches(endpoint);
   }
 
   /** Accepts a connection. With TLS, its certificate has already been verified. */
   #acceptSocket(socket: Socket, purpose: ChannelPurpose): void {
     if (this.#accept === undefined) return this.#holdUntilStart(socket, purpose);
     const stream = this.#newSocket();
-    const mayBe = (sid: Sid): boolean => {
-      const address = this.#options.servers.get(sid);
-      return address !== undefined && (this.#options.tls === undefined || (socket instanceof TLSSocket && isFrom(socket, address)));
+    const mayBe = (sid: Sid, announced?: string): boolean => {
+      if (this.#options.tls === undefined) return true;
+      if (!(socket instanceof TLSSocket && socket.authorized)) return false;
+      const identity: Identity = { sid, matches: (address) => !socket.destroyed && isFrom(socket, address) };
+      this.#sockets.set(stream, identity);
+      return this.#allows(identity, announced);
     };
     const accepted: AcceptedStream = {
       purpose,
@@ -166,7 +178,7 @@ export class TcpPeerStreams implements PeerStreams {
 
   #newSocket(): PeerSocket {
     const stream = new PeerSocket((ended) => this.#sockets.delete(ended));
-    this.#sockets.add(stream);
+    this.#sockets.set(stream, undefined);
     return stream;
   }
 }

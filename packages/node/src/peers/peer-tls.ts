@@ -27,11 +27,11 @@ export function secureContext(tls: PeerTls): SecureContextOptions & { readonly r
 }
 
 /** Returns an error if the certificate does not name the host, otherwise undefined. */
-export function identityFault({ host }: PeerAddress, certificate: PeerCertificate): Error | undefined {
+export function identityFault({ host }: Pick<PeerAddress, 'host'>, certificate: PeerCertificate): Error | undefined {
   return checkServerIdentity(host, certificate);
 }
 
 /** Returns true if the peer's certificate is valid and names this address. */
-export function isFrom(socket: TLSSocket, address: PeerAddress): boolean {
+export function isFrom(socket: TLSSocket, address: Pick<PeerAddress, 'host'>): boolean {
   return socket.authorized && identityFault(address, socket.getPeerCertificate()) === undefined;
 }

@@ -6,6 +6,8 @@ import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
 
 export interface PeerTransportOptions extends PeerStreamsOptions {
   readonly config: Config;
+  /** The server's option of the same name. Servers that are not members may then connect. */
+  readonly reconfigEnabled?: boolean | undefined;
   /**
    * The payload format for an Apache leader: `zookeeperPayloads` for a `Server`. Without it this
    * server does not follow Apache leaders.
@@ -41,6 +43,7 @@ export async function peerTransport(options: PeerTransportOptions): Promise<Tran
     peers: [...config.voters, ...(config.observers ?? [])],
     electionAddress: hostPort(own.host, own.electionPort),
     configText: text,
+    reconfigEnabled: options.reconfigEnabled,
     clock,
     random,
     ...(payloads === undefined ? {} : { payloads }),

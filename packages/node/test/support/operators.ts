@@ -240,8 +240,7 @@ export class Operators {
 
   /** Records the servers whose admin port would report them ready. */
   #recordReady(): void {
-    for (const [sid, { replica, isAlone }] of this.#running)
-      if (!isAlone && isReady(replica.status, this.#configOf(sid))) this.#wereReady.add(sid);
+    for (const [sid, { replica, isAlone }] of this.#running) if (!isAlone && isReady(replica, sid)) this.#wereReady.add(sid);
   }
 
   /** Writes once at every serving leader. */

@@ -17,10 +17,11 @@ import { takeNotification, writeElectionHello, writeNotification } from './zooke
 export interface ElectionPeerOptions {
   readonly sid: Sid;
   readonly peer: Sid;
-  /** This server's election address, as `host:port`. */
-  readonly address: string;
-  /** The text of the config, in UTF-8. */
+  /** Returns this server's election address, as `host:port`. */
+  readonly address: () => string;
+  /** The text of the initial config, in UTF-8. */
   readonly config: Uint8Array;
+  readonly reconfigEnabled: boolean;
   readonly clock: Clock;
   readonly random: Random;
   readonly writer: JuteWriter;
@@ -123,7 +124,7 @@ export class ElectionPeer {
     const line = keeps ? this.#newLine(new ByteQueue()) : undefined;
     const stream = open(line ?? { onBytes: () => {}, onClose: () => {} });
     writer.clear();
-    writeElectionHello(writer, sid, address);
+    writeElectionHello(writer, sid, address());
     stream.send(writer.finish());
     if (line !== undefined) {
       line.stream = stream;
@@ -135,7 +136,8 @@ export class ElectionPeer {
   }
 
   #newLine(queue: ByteQueue): Line {
-    const line = new Line(queue, this.#options.peer, {
+    const line = new Line(queue, {
+      take: () => takeNotification(queue, this.#options.peer, this.#options.reconfigEnabled),
       onNotification: (notification) => {
         this.#failures = 0;
         this.#unansweredSinceMs = undefined;
@@ -198,6 +200,8 @@ interface Waiting {
 }
 
 interface LineHandler {
+  /** Consumes the next complete notification in the line's queue. */
+  readonly take: () => Notification | undefined;
   readonly onNotification: (notification: Notification) => void;
   readonly onBadMessage: (message: string) => void;
   readonly onClose: () => void;
@@ -206,14 +210,12 @@ interface LineHandler {
 /** An open election connection. */
 class Line implements ByteChannelHandler {
   readonly #queue: ByteQueue;
-  readonly #peer: Sid;
   readonly #handler: LineHandler;
   stream: ByteChannel | undefined;
   #closed = false;
 
-  constructor(queue: ByteQueue, peer: Sid, handler: LineHandler) {
+  constructor(queue: ByteQueue, handler: LineHandler) {
     this.#queue = queue;
-    this.#peer = peer;
     this.#handler = handler;
   }
 
@@ -232,7 +234,7 @@ class Line implements ByteChannelHandler {
   takeAll(): void {
     try {
       while (!this.#closed) {
-        const notification = takeNotification(this.#queue, this.#peer);
+        const notification = this.#handler.take();
         if (notification === undefined) return;
         this.#handler.onNotification(notification);
       }

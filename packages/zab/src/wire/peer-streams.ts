@@ -1,4 +1,4 @@
-import type { Sid } from '../config.js';
+import type { Config, Sid } from '../config.js';
 import type { ByteChannel, ByteChannelHandler } from './byte-transport.js';
 import type { ChannelPurpose } from './violation.js';
 
@@ -15,8 +15,14 @@ export interface PeerStreams {
    * stream; it returns the stream's handler.
    */
   start(accept: (stream: AcceptedStream) => ByteChannelHandler): void;
-  /** Opens a stream that can be used at once. If `to` is unreachable, only `onClose` is called. */
-  open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler): ByteChannel;
+  /**
+   * Opens a stream that can be used at once. If `to` is unreachable, only `onClose` is called.
+   *
+   * @param announced the `host:port` from the last election hello of `to`, if it is not a member.
+   */
+  open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel;
+  /** Receives the members and their addresses, like `Transport.setConfigs`. */
+  setConfigs?(configs: readonly Config[]): void;
   /** Closes every stream and reports nothing more. */
   stop(): void;
 }
@@ -24,6 +30,10 @@ export interface PeerStreams {
 /** An incoming stream. */
 export interface AcceptedStream extends ByteChannel {
   readonly purpose: ChannelPurpose;
-  /** Returns true if the peer's certificate matches server `sid`, or if peers are not verified. */
-  mayBe(sid: Sid): boolean;
+  /**
+   * Returns true if the peer's certificate matches server `sid`, or if peers are not verified.
+   *
+   * @param announced the `host:port` in an election hello. It counts only for a non-member.
+   */
+  mayBe(sid: Sid, announced?: string): boolean;
 }

@@ -2,13 +2,14 @@
  * The wire format of the election port: the hello (class `QuorumCnxManager`) and the
  * length-prefixed notifications (class `FastLeaderElection`).
  */
-import { EPOCH_MAX, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
+import { decodeUtf8, EPOCH_MAX, encodeUtf8, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
 import type { ServerState } from '../application.js';
-import type { Sid } from '../config.js';
+import { readConfig, type Sid } from '../config.js';
 import type { Notification, Vote } from '../messages.js';
 import type { ByteQueue } from './byte-queue.js';
+import { readConfigNews, writeConfigNews } from './message-codec.js';
 
-/** The protocol versions of a hello. The second allows several addresses; all are ignored here. */
+/** The protocol versions of a hello. The second allows several addresses, separated by `|`. */
 const PROTOCOLS: readonly bigint[] = [-65536n, -65535n];
 
 /** The longest address, in bytes (`QuorumCnxManager.InitialMessage`: 2,048). */
@@ -24,7 +25,7 @@ const NONE = -(2n ** 63n);
 const VERSION_WITH_CONFIG = 2;
 const VERSION_WITHOUT_CONFIG = 1;
 
-/** The marker that ends a Quorate server's notification. Apache servers stop reading before it. */
+/** The marker of a Quorate server's notification. Apache servers stop reading before it. */
 const OURS = 0x51554f52;
 
 const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
@@ -34,6 +35,12 @@ const LENGTH_BYTES = 4;
 /** The size of state, leader, zxid, round and epoch: all that the oldest supported peers send. */
 const NOTIFICATION_BYTES_MIN = 36;
 
+export interface ElectionHello {
+  readonly from: Sid;
+  /** The sender's first election address, as it claims: `host:port`. */
+  readonly address: string;
+}
+
 /** @param address the sender's election address, as `host:port`. */
 export function writeElectionHello(writer: JuteWriter, from: Sid, address: string): void {
   writer.long(PROTOCOLS[0] as bigint);
@@ -42,11 +49,11 @@ export function writeElectionHello(writer: JuteWriter, from: Sid, address: strin
 }
 
 /**
- * Consumes a hello and returns its sender, or undefined if the hello is incomplete.
+ * Consumes a hello. Returns undefined if it is incomplete.
  *
  * @throws ProtocolError if the hello is malformed.
  */
-export function takeElectionHello(queue: ByteQueue): Sid | undefined {
+export function takeElectionHello(queue: ByteQueue): ElectionHello | undefined {
   if (queue.length < HELLO_HEAD_BYTES) return undefined;
   const head = new JuteReader(queue.peek(HELLO_HEAD_BYTES));
   if (!PROTOCOLS.includes(head.long())) throw new ProtocolError('BAD_VALUE', 'the election hello has an unknown protocol version');
@@ -55,12 +62,14 @@ export function takeElectionHello(queue: ByteQueue): Sid | undefined {
   const length = head.int();
   if (length < 0 || length > ADDRESS_BYTES_MAX) throw new ProtocolError('BAD_VALUE', `an address has ${length} bytes`);
   if (queue.length < HELLO_HEAD_BYTES + length) return undefined;
-  queue.skip(HELLO_HEAD_BYTES + length);
-  return sid;
+  const [address = ''] = decodeUtf8(queue.take(HELLO_HEAD_BYTES + length).subarray(HELLO_HEAD_BYTES)).split('|');
+  return { from: sid, address };
 }
 
-/** @param config the config in ZooKeeper's text format, in UTF-8; empty to omit it. */
-export function writeNotification(writer: JuteWriter, { state, electionEpoch, vote }: Notification, config: Uint8Array): void {
+/** @param initial the config to send until one is committed, as UTF-8 text; empty to omit it. */
+export function writeNotification(writer: JuteWriter, { state, electionEpoch, vote, configs }: Notification, initial: Uint8Array): void {
+  // An Apache server adopts the config in this field, so it is never a pending one.
+  const config = configs === undefined || configs.committed === '' ? initial : encodeUtf8(configs.committed);
   const at = writer.beginLength();
   writer.int(STATES.indexOf(state));
   writer.longNumber(vote.leader);
@@ -70,15 +79,17 @@ export function writeNotification(writer: JuteWriter, { state, electionEpoch, vo
   writer.int(config.length > 0 ? VERSION_WITH_CONFIG : VERSION_WITHOUT_CONFIG);
   if (config.length > 0) writer.buffer(config);
   writer.int(OURS);
+  if (configs !== undefined) writeConfigNews(writer, configs);
   writer.endLength(at);
 }
 
 /**
- * Consumes the next notification and ignores its config. Returns undefined if it is incomplete.
+ * Consumes the next notification. Returns undefined if it is incomplete.
  *
+ * @param reconfigEnabled true if an Apache server's config counts. Otherwise it is ignored.
  * @throws ProtocolError if the notification is too long or malformed.
  */
-export function takeNotification(queue: ByteQueue, from: Sid): Notification | undefined {
+export function takeNotification(queue: ByteQueue, from: Sid, reconfigEnabled = false): Notification | undefined {
   if (queue.length < LENGTH_BYTES) return undefined;
   const length = new JuteReader(queue.peek(LENGTH_BYTES)).int();
   if (length < NOTIFICATION_BYTES_MIN || length > NOTIFICATION_BYTES_MAX)
@@ -95,15 +106,18 @@ export function takeNotification(queue: ByteQueue, from: Sid): Notification | un
   const zxid = reader.zxid();
   const electionEpoch = reader.longNumber();
   const vote = readVote({ leader, zxid, peerEpoch: reader.long() }, from);
-  return { state, electionEpoch, vote, ...(!endsAsOurs(reader) && { isApache: true as const }) };
+  return { state, electionEpoch, vote, ...readTail(reader, reconfigEnabled) };
 }
 
-/** Returns true if Quorate's marker follows the version and the optional config. */
-function endsAsOurs(reader: JuteReader): boolean {
+/** Reads the version, ZooKeeper's config, and Quorate's marker and configurations. */
+function readTail(reader: JuteReader, reconfigEnabled: boolean): Pick<Notification, 'isApache' | 'configs'> {
   // The oldest servers end with a version that means nothing.
-  if (reader.remaining < 8) return false;
-  if (reader.int() >= VERSION_WITH_CONFIG) reader.buffer();
-  return reader.remaining >= 4 && reader.int() === OURS;
+  if (reader.remaining < 8) return { isApache: true };
+  const config = reader.int() >= VERSION_WITH_CONFIG ? reader.buffer() : null;
+  if (reader.remaining >= 4 && reader.int() === OURS) return reader.remaining > 0 ? { configs: readConfigNews(reader) } : {};
+  const committed = reconfigEnabled && config !== null ? decodeUtf8(config) : '';
+  const isRecorded = (readConfig(committed)?.version ?? 0) > 0;
+  return { isApache: true, ...(isRecorded && { configs: { ensembleId: '', committed, pending: '' } }) };
 }
 
 /** Validates a vote. A non-voter's vote becomes the empty vote, which loses to all others. */

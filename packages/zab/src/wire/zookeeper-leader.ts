@@ -96,8 +96,8 @@ export class LeaderEnd implements Channel, PacketHandler {
   }
 
   #faultOf({ from, ours }: LearnerHello): WireFault | undefined {
-    const { sid, peers } = this.#context;
-    if (!peers.has(from)) return { rule: 'WRONG_SERVER', message: `server ${from} is not a member of this ensemble` };
+    const { sid } = this.#context;
+    if (!this.#context.admits(from)) return { rule: 'WRONG_SERVER', message: `server ${from} is not a member of this ensemble` };
     if (!this.#stream.mayBe(from))
       return { rule: 'WRONG_SERVER', message: `the peer claims to be server ${from}, but its certificate is not that server's` };
     if (ours !== undefined && ours.sid !== sid)

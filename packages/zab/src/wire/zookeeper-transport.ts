@@ -1,6 +1,6 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { encodeUtf8, isProtocolError, JuteWriter } from '@quorate/protocol';
-import type { Sid } from '../config.js';
+import { encodeUtf8, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol';
+import type { Config, Sid } from '../config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 import { ByteQueue } from './byte-queue.js';
@@ -17,11 +17,16 @@ import type { ZookeeperPayloads } from './zookeeper-payloads.js';
 export interface ZookeeperWireOptions {
   /** This server's sid. */
   readonly sid: Sid;
-  /** All servers of the ensemble. Connections from any other sid are refused. */
+  /** All servers of the ensemble. A static ensemble refuses any other sid. */
   readonly peers: Iterable<Sid>;
+  /**
+   * True to accept non-members even before a configuration is recorded, and to learn configurations
+   * from Apache servers. Default: false.
+   */
+  readonly reconfigEnabled?: boolean | undefined;
   /** This server's election address, as `host:port`. Apache servers expect it in the hello. */
   readonly electionAddress: string;
-  /** The config to send with every notification, as `QuorumMaj.toString` writes it. Optional. */
+  /** The config to send until one is recorded, as `QuorumMaj.toString` writes it. Optional. */
   readonly configText?: string;
   readonly clock: Clock;
   /** The source of jitter for reconnection delays. */
@@ -37,10 +42,11 @@ export interface ZookeeperWireOptions {
 /** The state that all connections of a server share. */
 export interface ZookeeperContext extends PacketContext {
   readonly sid: Sid;
-  readonly peers: ReadonlySet<Sid>;
   readonly clock: Clock;
   readonly answerTimeoutMs: number;
   readonly payloads: ZookeeperPayloads | undefined;
+  /** Returns true if a server with this sid may connect. */
+  admits(sid: Sid): boolean;
   acceptLearner(from: Sid, channel: Channel): ChannelHandler;
 }
 
@@ -62,7 +68,14 @@ class ZookeeperTransport implements Transport {
   readonly #streams: PeerStreams;
   readonly #options: ZookeeperWireOptions;
   readonly #context: ZookeeperContext;
+  /** The election connections, made on demand. There are at most 254 sids. */
   readonly #electors = new Map<Sid, ElectionPeer>();
+  /** The address in each server's last election hello. */
+  readonly #announced = new Map<Sid, string>();
+  #members: ReadonlySet<Sid>;
+  /** True if the members can change, so that a non-member may be joining or leaving. */
+  #isDynamic: boolean;
+  #electionAddress: string;
   /** The timeouts of incoming election streams that have not sent their hello. */
   readonly #strangers = new Set<Timer>();
   #handler: TransportHandler | undefined;
@@ -72,20 +85,22 @@ class ZookeeperTransport implements Transport {
     const { sid, peers, clock, payloads, answerTimeoutMs = ANSWER_TIMEOUT_MS_DEFAULT, onViolation } = options;
     this.#streams = streams;
     this.#options = options;
+    this.#members = new Set(peers);
+    this.#isDynamic = options.reconfigEnabled ?? false;
+    this.#electionAddress = options.electionAddress;
     this.#context = {
       sid,
-      peers: new Set(peers),
       clock,
       answerTimeoutMs,
       payloads,
       writer: new JuteWriter(),
       links: new Set<PacketLink>(),
+      admits: (peer) => peer !== sid && (this.#isDynamic || this.#members.has(peer)),
       acceptLearner: (from, channel) => (this.#handler as TransportHandler).onChannel(from, channel),
       onViolation: (violation) => {
         if (!this.#stopped) onViolation?.(violation);
       },
     };
-    for (const peer of this.#context.peers) if (peer !== sid) this.#electors.set(peer, this.#createElector(peer));
   }
 
   start(handler: TransportHandler): void {
@@ -96,13 +111,21 @@ class ZookeeperTransport implements Transport {
   }
 
   notify(to: Sid, notification: Notification): void {
-    if (!this.#stopped) this.#electors.get(to)?.send(notification);
+    if (!this.#stopped) this.#electorOf(to)?.send(notification);
   }
 
   open(to: Sid, handler: ChannelHandler): Channel {
     const end = new LearnerEnd(this.#context, to, handler);
     end.link.carry(this.#streams.open(to, 'LEARNER', end.link));
     return end;
+  }
+
+  setConfigs(configs: readonly Config[]): void {
+    this.#isDynamic = true;
+    this.#members = new Set(configs.flatMap(membersOf));
+    this.#streams.setConfigs?.(configs);
+    const own = configs[0]?.addresses?.get(this.#context.sid);
+    if (own !== undefined) this.#electionAddress = `${own.host.includes(':') ? `[${own.host}]` : own.host}:${own.electionPort}`;
   }
 
   stop(): void {
@@ -113,19 +136,25 @@ class ZookeeperTransport implements Transport {
     this.#streams.stop();
   }
 
+  #electorOf(peer: Sid): ElectionPeer | undefined {
+    if (!this.#electors.has(peer) && this.#context.admits(peer)) this.#electors.set(peer, this.#createElector(peer));
+    return this.#electors.get(peer);
+  }
+
   #createElector(peer: Sid): ElectionPeer {
-    const { sid, electionAddress, configText = '', random } = this.#options;
+    const { sid, configText = '', reconfigEnabled = false, random } = this.#options;
     const { clock, writer, answerTimeoutMs } = this.#context;
     return new ElectionPeer({
       sid,
       peer,
-      address: electionAddress,
+      address: () => this.#electionAddress,
       config: encodeUtf8(configText),
+      reconfigEnabled,
       clock,
       random,
       writer,
       answerTimeoutMs,
-      open: (handler) => this.#streams.open(peer, 'ELECTION', handler),
+      open: (handler) => this.#streams.open(peer, 'ELECTION', handler, this.#members.has(peer) ? undefined : this.#announced.get(peer)),
       onNotification: (notification) => {
         if (!this.#stopped) this.#handler?.onNotification(peer, notification);
       },
@@ -174,10 +203,14 @@ class ZookeeperTransport implements Transport {
   /** Returns the peer that has connected, or undefined while its hello is incomplete. */
   #electorIn(queue: ByteQueue, stream: AcceptedStream): ElectionPeer | 'REFUSED' | undefined {
     try {
-      const from = takeElectionHello(queue);
-      if (from === undefined) return undefined;
-      const elector = this.#electors.get(from);
-      if (elector !== undefined && stream.mayBe(from)) return elector;
+      const hello = takeElectionHello(queue);
+      if (hello === undefined) return undefined;
+      const { from, address } = hello;
+      const elector = this.#electorOf(from);
+      if (elector !== undefined && stream.mayBe(from, address)) {
+        this.#announced.set(from, address);
+        return elector;
+      }
       const message = elector === undefined ? `server ${from} is not a member of this ensemble` : `the certificate is not server ${from}'s`;
       this.#context.onViolation({ rule: 'WRONG_SERVER', message, peer: from, purpose: 'ELECTION' });
     } catch (error) {

@@ -128,8 +128,8 @@ describe('the election port', () => {
     const hello = written((writer) => writeElectionHello(writer, 3, '127.0.0.1:3888'));
     expect(hello).toEqual(hex('ffffffffffff0000 0000000000000003 0000000e 3132372e302e302e313a33383838'));
     for (let length = 0; length < hello.length; length++) expect(takeElectionHello(queueOf(hello.subarray(0, length)))).toBeUndefined();
-    expect(takeElectionHello(queueOf(hello))).toBe(3);
-    expect(takeElectionHello(queueOf(hex('ffffffffffff0001 0000000000000009 00000001 61')))).toBe(9);
+    expect(takeElectionHello(queueOf(hello))?.from).toBe(3);
+    expect(takeElectionHello(queueOf(hex('ffffffffffff0001 0000000000000009 00000003 617c62')))).toEqual({ from: 9, address: 'a' });
     for (const bad of ['0000000000000003', 'ffffffffffff0000 00000000000000ff', 'ffffffffffff0000 8000000000000000'])
       expect(() => takeElectionHello(queueOf(hex(bad.padEnd(60, '0'))))).toThrow();
     expect(() => takeElectionHello(queueOf(hex('ffffffffffff0000 0000000000000003 00000801')))).toThrow('2049');

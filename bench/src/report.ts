@@ -52,6 +52,12 @@ export class Report {
   readonly #amounts: Amount[] = [];
   #title = '';
 
+  /** Starts a section without a baseline. */
+  title(title: string): void {
+    this.#title = title;
+    console.log(`\n${title}`);
+  }
+
   heading(title: string, baseline: Baseline): void {
     this.#title = title;
     const name = 'baseline: ' + baseline.name;
@@ -73,6 +79,14 @@ export class Report {
   amount(name: string, amount: number, unit: string): void {
     console.log(`  ${name.padEnd(58)} ${grouped(amount).padStart(12)} ${unit}`);
     this.#amounts.push({ title: this.#title, name, amount, unit });
+  }
+
+  /** Reports several such figures, given by their units, in one line. */
+  amounts(name: string, amounts: Readonly<Record<string, number>>): void {
+    const entries = Object.entries(amounts);
+    const cells = entries.map(([unit, amount]) => `${(amount < 100 ? amount.toFixed(1) : grouped(amount)).padStart(10)} ${unit}`);
+    console.log(`  ${name.padEnd(40)}${cells.join('')}`);
+    for (const [unit, amount] of entries) this.#amounts.push({ title: this.#title, name, amount, unit });
   }
 
   /** Writes all that was reported as JSON. */

@@ -1,9 +1,8 @@
 /** The data tree: znodes of 100 B in directories of 1,000, in random order. */
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { randomBelow, SeededRandom } from '@quorate/ports';
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Txn } from '@quorate/protocol';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
+import { memory } from './memory.js';
 import { type Baseline, measure, type Report } from './report.js';
 
 export interface TreeBench {
@@ -132,15 +131,4 @@ function ignore(): void {}
 function fillMap(paths: readonly string[]): void {
   const map = new Map<string, { data: Uint8Array; version: number }>();
   for (const path of paths) map.set(path, { data: DATA.slice(), version: 0 });
-}
-
-/** Returns the memory in use after a garbage collection, in bytes. */
-function memory(): { readonly held: number; readonly resident: number } {
-  setFlagsFromString('--expose_gc');
-  const collect = runInNewContext('gc') as () => void;
-  collect();
-  collect();
-  // `external` includes array buffers.
-  const { heapUsed, external, rss } = process.memoryUsage();
-  return { held: heapUsed + external, resident: rss };
 }

@@ -53,11 +53,11 @@ async function benchFanOut(rounds: number, sessions: number, report: Report): Pr
       if (left === 0) told();
     };
     await Promise.all(clients.map((client) => client.getData('/watched', { watch })));
-    const longestTurn = watchTurns();
+    const stop = watchTurns();
     const start = performance.now();
     await Promise.all([writer.setData('/watched', 'x'), allTold]);
     rates.push((sessions * 1000) / (performance.now() - start));
-    turns.push(await longestTurn());
+    turns.push((await stop()).at(-1) as number);
   }
   await ensemble.close();
   const baseline: Baseline = { name: 'a callback for each, in turns of their own', perSecond: await callbacksPerSecond(sessions) };

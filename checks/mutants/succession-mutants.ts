@@ -150,7 +150,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SUCCESSION,
-        find: ' || (learner.serves && !learner.counts && this.#term.peer.shouldParticipate(learner.sid)),',
+        find: ' || (learner.serves && learner.observes && this.#term.peer.shouldParticipate(learner.sid)),',
         replace: ',',
       },
     ],

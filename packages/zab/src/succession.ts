@@ -78,7 +78,7 @@ export class Succession {
   isDue(): boolean {
     return this.#term.learners.some(
       (learner) =>
-        this.#establishment.mustWait(learner) || (learner.serves && !learner.counts && this.#term.peer.shouldParticipate(learner.sid)),
+        this.#establishment.mustWait(learner) || (learner.serves && learner.observes && this.#term.peer.shouldParticipate(learner.sid)),
     );
   }
 

@@ -2,6 +2,7 @@
 import { VirtualClock } from '@quorate/ports';
 import { type Application, type Channel, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid, type Transport } from '@quorate/zab';
 import { expect, test } from 'vitest';
+import { BLANK, TestEnsemble } from './ensemble.js';
 
 const TICK_MS = 100;
 const INIT_LIMIT = 5;
@@ -88,4 +89,23 @@ test.each([
   expect(joined.replica.status.serving).toBe(true);
   expect(joined.application.restored).toBe(1);
   expect(joined.application.pieces).toEqual(Array.from({ length: PIECES }, (_piece, i) => Uint8Array.of(i)));
+});
+
+test('a server with an empty store may take several heartbeats to join the epoch that gives it a vote', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(1);
+  ensemble.start(2);
+  const leader = ensemble.elect();
+  ensemble.start(3, BLANK);
+  ensemble.run();
+  ensemble.hold(3);
+  for (let heartbeat = 0; heartbeat < 3; heartbeat++) {
+    ensemble.fire(leader, 'tick');
+    ensemble.run();
+  }
+  while (ensemble.heldOrders(3).length > 0) {
+    ensemble.flush(3);
+    ensemble.run();
+  }
+  expect(ensemble.peer(3).status).toMatchObject({ epoch: 2, serving: true, votes: true });
 });

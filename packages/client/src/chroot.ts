@@ -41,6 +41,8 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
     get servers() {
       return connector.servers;
     },
+    indexOfMember: connector.indexOfMember?.bind(connector),
+    subscribeToConfig: connector.subscribeToConfig?.bind(connector),
     connect(index: number, handler: ConnectionHandler): Connection {
       const connection = connector.connect(index, {
         onOpen: () => handler.onOpen(),

@@ -16,7 +16,10 @@ export const CALL_BYTES_MAX = 256 * 1024 * 1024;
 
 /** The options of a client machine. */
 export interface ClientMachineOptions
-  extends Pick<ClientOptions, 'connector' | 'firstServer' | 'canBeReadOnly' | 'callsMax' | 'callBytesMax'> {
+  extends Pick<
+    ClientOptions,
+    'connector' | 'firstServer' | 'followEnsemble' | 'rebalance' | 'canBeReadOnly' | 'callsMax' | 'callBytesMax'
+  > {
   readonly clock: Clock;
   readonly random: Random;
   /**
@@ -34,6 +37,8 @@ export interface ClientMachineOptions
    * The length of the prefix that each path gets on its way to the server, in bytes; 0 when absent.
    */
   readonly pathPrefixBytes?: number | undefined;
+  /** The path by which the connector reaches `/zookeeper/config`; that path when absent. */
+  readonly configPath?: string | undefined;
   /** Called after every change of `state`. */
   readonly onState?: ((state: ClientState) => void) | undefined;
   /**

@@ -8,6 +8,7 @@
  * - When a connection ends, each call that was sent and not answered fails with CONNECTION_LOSS,
  *   once. The machine does not send it again.
  * - A call that was not sent yet waits for the next connection.
+ * - A move to another member fails no call. New calls wait until the sent ones are answered.
  * - On a new connection the machine first sends the credentials, then the watches, then the waiting
  *   calls (ZooKeeper: `SendThread.primeConnection`).
  *
@@ -19,6 +20,7 @@ import type { Clock, Timer } from '@quorate/ports';
 import {
   type AddWatchMode,
   assert,
+  CONFIG_PATH,
   type ConnectResponse,
   ErrorCode,
   type ErrorName,
@@ -39,11 +41,13 @@ import { ClientSession } from './client-session.js';
 import type { ClientState, FinalState } from './client-state.js';
 import { CloseCall } from './close-call.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
+import { EnsembleTracker } from './ensemble-tracker.js';
 import { expiredError, refusedError } from './failure-reasons.js';
 import { Heartbeat } from './heartbeat.js';
 import { Lease, type Moment, momentOf } from './lease.js';
 import { LeaseCall } from './lease-call.js';
 import { type Found, ReadWriteSearch } from './read-write-search.js';
+import { ServerMove } from './server-move.js';
 import { ServerRotation } from './server-rotation.js';
 import type { Watcher } from './watch-registry.js';
 import { WatchUpkeep } from './watch-upkeep.js';
@@ -62,6 +66,9 @@ export class ClientMachine {
   readonly #heartbeat: Heartbeat;
   readonly #lease: Lease;
   readonly #search: ReadWriteSearch;
+  /** Undefined unless the client follows its ensemble. */
+  readonly #tracker: EnsembleTracker | undefined;
+  readonly #move: ServerMove;
   readonly #canBeReadOnly: boolean;
   readonly #watches: WatchUpkeep;
   readonly #session: ClientSession;
@@ -95,6 +102,8 @@ export class ClientMachine {
   #server = 0;
   /** True if the connected server can only read. */
   #readOnly = false;
+  /** True during the handshake of a move. */
+  #isMoving = false;
   #xid = 0;
   /** The calls that were submitted and not sent yet. */
   readonly #waiting = new CallQueue();
@@ -132,6 +141,22 @@ export class ClientMachine {
       rotation: this.#rotation,
       handshake: () => this.#session.handshake(false),
       onFound: (found) => this.#onFound(found),
+    });
+    this.#move = new ServerMove(options.connector, options.clock, () => this.#advanceMove());
+    this.#tracker = this.#newTracker(options);
+  }
+
+  #newTracker(options: ClientMachineOptions): EnsembleTracker | undefined {
+    const { connector, random, followEnsemble = true, rebalance = false, configPath = CONFIG_PATH } = options;
+    if (!followEnsemble || connector.indexOfMember === undefined) return undefined;
+    return new EnsembleTracker({
+      connector,
+      random,
+      rebalance,
+      path: configPath,
+      rotation: this.#rotation,
+      send: (call) => this.#send(call),
+      move: (targets) => this.#move.start(targets, this.#attemptMs),
     });
   }
 
@@ -194,13 +219,14 @@ export class ClientMachine {
 
   /** The number of calls that wait to be sent or to be answered. */
   get pending(): number {
-    return this.#waiting.length + this.#sent.length;
+    return this.#waiting.length + this.#sent.length - (this.#tracker?.pending === undefined ? 0 : 1);
   }
 
   /** Begins to connect. It must be called once. */
   start(): void {
     assert(this.#phase === 'NEW', 'a client starts once');
     this.#startExpiry();
+    this.#tracker?.start();
     this.#connect();
   }
 
@@ -217,13 +243,14 @@ export class ClientMachine {
     assert(call.queue === undefined && call.xid === 0, 'a call is submitted once');
     if (this.#finalState !== undefined || this.#closeCall !== undefined) return this.#refuse(call, this.#refusal());
     if (!this.#hasRoomFor(call)) return this.#refuse(call, 'THROTTLED_OP');
-    if (this.#phase === 'READY') this.#send(call);
+    if (this.#phase === 'READY' && !this.#move.isOpen) this.#send(call);
     else this.#waiting.push(call);
   }
 
   #hasRoomFor({ bytes }: Call): boolean {
     if (this.pending >= this.#callsMax) return false;
-    return this.pending === 0 || this.#waiting.bytes + this.#sent.bytes + bytes <= this.#callBytesMax;
+    const sentBytes = this.#sent.bytes - (this.#tracker?.pending?.bytes ?? 0);
+    return this.pending === 0 || this.#waiting.bytes + sentBytes + bytes <= this.#callBytesMax;
   }
 
   /**
@@ -275,11 +302,12 @@ export class ClientMachine {
     if (this.#closeCall !== undefined) return void this.#closeCall.done.push(done);
     this.#closeCall = new CloseCall(() => this.#enterFinalState('CLOSED'));
     this.#closeCall.done.push(done);
-    this.#search.stop();
+    this.#cancelMoves();
     // The ephemerals are gone before the answer arrives.
     this.#lease.end();
-    if (this.#phase === 'READY') this.#send(this.#closeCall);
-    else this.#clock.defer(() => this.#enterFinalState('CLOSED'));
+    if (this.#phase !== 'READY' && !this.#isMoving) return this.#clock.defer(() => this.#enterFinalState('CLOSED'));
+    this.#waiting.push(this.#closeCall);
+    if (this.#phase === 'READY') this.#sendWaiting();
   }
 
   /**
@@ -348,10 +376,11 @@ export class ClientMachine {
    * timeout (ZooKeeper: `connectTimeout`), and before `connect` gives up.
    */
   get #attemptMs(): number {
-    return Math.min(this.#session.timeoutMs, this.#connectTimeoutMs) / this.#connector.servers;
+    return Math.min(this.#session.timeoutMs, this.#connectTimeoutMs) / Math.max(this.#connector.servers, this.#rotation.size);
   }
 
   #onConnected(message: ConnectResponse): void {
+    if (message.timeOut <= 0 && this.#tracker?.doubts(this.#server)) return this.#onLost(new Error('the server does not know the session'));
     if (message.timeOut <= 0) return this.#enterFinalState('EXPIRED');
     assert(this.#phase === 'OPENING', 'a handshake ends once');
     // The handshake has told the server that this client accepts no read-only server.
@@ -360,7 +389,10 @@ export class ClientMachine {
     this.#expiryTimer?.cancel();
     this.#expiryTimer = undefined;
     this.#connectTimeoutMs = Number.POSITIVE_INFINITY;
+    const created = this.#session.isShared ? undefined : message.sessionId;
     this.#session.onConnected(message);
+    this.#rotation.connected();
+    this.#isMoving = false;
     this.#readOnly = message.readOnly;
     this.#disconnectReason = undefined;
     this.#attemptFailures.clear();
@@ -370,16 +402,45 @@ export class ClientMachine {
     if (!message.readOnly) this.#lease.connected(message.timeOut, this.#handshakeAt);
     for (const entry of this.#auths.restart()) this.#sendAuth(entry);
     for (const request of this.#watches.rearm()) this.#connection?.send({ kind: 'request', xid: Xid.setWatches, request });
-    for (let call = this.#waiting.shift(); call !== undefined; call = this.#waiting.shift()) this.#send(call);
+    this.#sendWaiting();
     if (message.readOnly) this.#search.start(this.#attemptMs);
+    else if (this.#closeCall === undefined) this.#tracker?.onConnected(this.#server, created);
     this.#reportState();
+  }
+
+  /** Switches to the connection of a move once it is open and every sent call is answered. */
+  #advanceMove(): void {
+    if (!this.#move.isOpen) return this.#sendWaiting();
+    if (this.#sent.length > 0) return;
+    const handler = this.#newHandler();
+    const { server, connection } = this.#move.take(handler);
+    this.#disconnect();
+    this.#adopt(server, connection, handler);
+    this.#isMoving = true;
+    this.#disconnectReason = new Error('the client is moving to another member of the ensemble');
+    this.#attemptBegan = this.#clock.now();
+    this.#startExpiry();
+    handler.onOpen();
+    this.#reportState();
+  }
+
+  /** Makes an open connection the current attempt. */
+  #adopt(server: number, connection: Connection, handler: ConnectionHandler): void {
+    this.#server = server;
+    this.#connection = connection;
+    this.#handler = handler;
+    this.#phase = 'OPENING';
   }
 
   /**
    * Moves the session to a server that takes writes, which was found while a read-only server was
    * connected.
    */
-  #onFound({ connection, response, lastZxidSeen, sentAt, handTo }: Found): void {
+  #onFound({ server, connection, response, lastZxidSeen, sentAt, handTo }: Found): void {
+    if (response.timeOut <= 0 && this.#tracker?.doubts(server)) {
+      connection.close();
+      return this.#search.start(this.#attemptMs);
+    }
     // Since the handshake was sent, the read-only server has shown newer data. The other server may
     // be behind that, so it has to answer another handshake.
     if (response.timeOut > 0 && this.#session.lastZxidSeen > lastZxidSeen) {
@@ -389,10 +450,9 @@ export class ClientMachine {
     const lost = this.#sent;
     this.#sent = new CallQueue();
     this.#disconnect();
-    this.#connection = connection;
-    this.#handler = this.#newHandler();
-    handTo(this.#handler);
-    this.#phase = 'OPENING';
+    const handler = this.#newHandler();
+    this.#adopt(server, connection, handler);
+    handTo(handler);
     this.#handshakeAt = sentAt;
     this.#onConnected(response);
     fail(lost, 'CONNECTION_LOSS', new Error('the client has moved to a server that takes writes'));
@@ -407,7 +467,7 @@ export class ClientMachine {
     // The client will not hear the answers, so requests that are still on their way need not
     // arrive.
     this.#disconnect(abort);
-    if (wasReady && this.#closeCall !== undefined) return this.#enterFinalState('CLOSED');
+    if (this.#closeCall !== undefined) return this.#enterFinalState('CLOSED');
     this.#rotation.ended(wasReady ? this.#clock.now() - this.#readyAt : 0);
     if (wasReady) this.#startExpiry();
     const pauseMs = this.#rotation.pauseMs();
@@ -429,10 +489,18 @@ export class ClientMachine {
     this.#handler = undefined;
     this.#connection = undefined;
     this.#timer?.cancel();
-    this.#search.stop();
+    this.#isMoving = false;
+    this.#cancelMoves();
     this.#heartbeat.stop();
     this.#lease.disconnected();
     close(connection);
+  }
+
+  /** Stops everything that could take the session from this connection to another. */
+  #cancelMoves(): void {
+    this.#search.stop();
+    this.#move.stop();
+    this.#tracker?.onDisconnected();
   }
 
   /**
@@ -454,6 +522,10 @@ export class ClientMachine {
     this.#sent.push(call);
     this.#lease.sent(call.xid, this.#heartbeat.sent());
     this.#connection?.send({ kind: 'request', xid: call.xid, request: call.request });
+  }
+
+  #sendWaiting(): void {
+    for (let call = this.#waiting.shift(); call !== undefined; call = this.#waiting.shift()) this.#send(call);
   }
 
   #onIdle(now: number): void {
@@ -490,6 +562,7 @@ export class ClientMachine {
   }
 
   #onReply(reply: ReplyMessage): void {
+    this.#tracker?.onReply(reply.zxid);
     switch (reply.xid) {
       case Xid.ping:
         return this.#lease.answered(Xid.ping, reply.err);
@@ -511,6 +584,7 @@ export class ClientMachine {
     this.#session.onSeen(reply.zxid);
     this.#watches.onReply(call, reply);
     call.onReply(reply);
+    if (this.#move.isOpen) this.#advanceMove();
   }
 
   #onAuthReply(reply: ReplyMessage): void {
@@ -534,6 +608,7 @@ export class ClientMachine {
     this.#expiryTimer?.cancel();
     this.#lease.end();
     this.#watches.clear();
+    this.#tracker?.end();
     const closeCall = this.#closeCall;
     if (closeCall?.queue !== undefined) closeCall.queue.remove(closeCall);
     this.#reportState();

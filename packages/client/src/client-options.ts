@@ -48,6 +48,16 @@ export interface ClientOptions {
   /** The index of the server to connect to first; any when absent. */
   readonly firstServer?: number | undefined;
   /**
+   * True if the client uses the current members of an ensemble that can be reconfigured, and leaves
+   * a server that is removed; true when absent. The connector's servers remain as a fallback.
+   */
+  readonly followEnsemble?: boolean | undefined;
+  /**
+   * True if the client may also move to a new member, so that such clients spread evenly; false
+   * when absent. A local session does not survive a move.
+   */
+  readonly rebalance?: boolean | undefined;
+  /**
    * An existing session that the client resumes: the `session` of another client, or what
    * `JSON.parse` makes of its JSON. A new one when absent.
    */
@@ -94,6 +104,8 @@ export const CLIENT_OPTION_NAMES: readonly string[] = Object.keys({
   chroot: true,
   retry: true,
   firstServer: true,
+  followEnsemble: true,
+  rebalance: true,
   session: true,
   connectTimeoutMs: true,
   logger: true,
@@ -129,8 +141,14 @@ export function checkClientOptions(options: ClientOptions): void {
   if (logger !== undefined && ![logger?.info, logger?.warn, logger?.error].every((method) => typeof method === 'function'))
     throw new TypeError('logger must have the methods info, warn and error, as a logger of pino has them');
   if (canBeReadOnly !== undefined) checkBoolean('canBeReadOnly', canBeReadOnly);
+  checkFollowing(options);
   if (clock !== undefined && typeof clock?.setTimer !== 'function') throw new TypeError('clock must be a Clock');
   if (random !== undefined && typeof random?.uint32 !== 'function') throw new TypeError('random must be a Random');
+}
+
+function checkFollowing({ followEnsemble = true, rebalance = false }: ClientOptions): void {
+  checkBoolean('followEnsemble', followEnsemble);
+  if (checkBoolean('rebalance', rebalance) && !followEnsemble) throw new TypeError('rebalance needs followEnsemble, which is false');
 }
 
 function checkSession(session: SessionIdentity | SessionJson): void {

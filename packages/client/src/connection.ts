@@ -5,7 +5,7 @@
  * Within one process the messages are passed as they are. Over TCP (`@quorate/node`) they are
  * encoded. Messages are immutable: after a message was sent, nobody changes the bytes in it.
  */
-import type { ClientMessage, ServerMessage } from '@quorate/protocol';
+import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/protocol';
 
 /** A connection to a server, as the client uses it. */
 export interface Connection {
@@ -56,9 +56,20 @@ export interface Connector {
   /**
    * Begins to connect to a server.
    *
-   * @param index the index of the server, from 0 to `servers` − 1.
+   * @param index the index of the server, from 0 to `servers` − 1, or a result of `indexOfMember`.
    */
   connect(index: number, handler: ConnectionHandler): Connection;
+  /**
+   * Returns the index by which `connect` reaches a member, or undefined if it cannot. The same
+   * address must give the same index, which may be `servers` or more. Without this method, clients
+   * do not follow the ensemble.
+   */
+  indexOfMember?: ((sid: number, config: EnsembleConfig) => number | undefined) | undefined;
+  /**
+   * Calls `listener` with the current configuration and each later one, until the returned function
+   * is called. Without this method, clients read `/zookeeper/config`.
+   */
+  subscribeToConfig?: ((listener: (config: EnsembleConfig) => void) => () => void) | undefined;
 }
 
 /** Ends a connection at once, if it can do that. */

@@ -23,6 +23,8 @@ const PAUSE_MAX_MS = 10_000;
  * that the session does not exist any more.
  */
 export interface Found {
+  /** The index of the server. */
+  readonly server: number;
   readonly connection: Connection;
   readonly response: ConnectResponse;
   /** The highest zxid that the client had seen, according to the handshake. */
@@ -82,6 +84,7 @@ export class ReadWriteSearch {
 
   #attempt(): void {
     const { connector, clock, rotation, handshake } = this.#options;
+    const server = rotation.next();
     const request = handshake();
     let to: ConnectionHandler | undefined;
     let sentAt = momentOf(clock);
@@ -95,7 +98,7 @@ export class ReadWriteSearch {
         if (to !== undefined) to.onMessage(message);
         else if (this.#handler !== handler) return;
         else if (message.kind !== 'connected' || message.readOnly) this.#fail();
-        else this.#find({ response: message, lastZxidSeen: request.lastZxidSeen, sentAt, handTo: (next) => (to = next) });
+        else this.#find({ server, response: message, lastZxidSeen: request.lastZxidSeen, sentAt, handTo: (next) => (to = next) });
       },
       onClose: (reason) => {
         if (to !== undefined) to.onClose(reason);
@@ -104,7 +107,7 @@ export class ReadWriteSearch {
     };
     this.#handler = handler;
     this.#timer = clock.setTimer(this.#attemptMs, () => this.#fail());
-    this.#connection = connector.connect(rotation.next(), handler);
+    this.#connection = connector.connect(server, handler);
   }
 
   #fail(): void {

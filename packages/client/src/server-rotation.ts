@@ -21,10 +21,26 @@ const BACK_OFF_MAX_MS = 1000;
  */
 const STABLE_MS = 1000;
 
+interface ServerLists {
+  /** The servers of each round; at least one. */
+  readonly preferred: readonly number[];
+  /** Further servers. One of them is tried after each round that fails. */
+  readonly fallback: readonly number[];
+  /** The connected server, which comes last in the next round. */
+  readonly current: number | undefined;
+}
+
 export class ServerRotation {
+  /** The servers that the client was given at its start. */
+  readonly seeds: readonly number[];
   readonly #random: Random;
-  readonly #order: number[] = [];
-  #next = 0;
+  /** The preferred servers and the fallbacks, each with the next one first. */
+  #order: number[];
+  #fallback: number[] = [];
+  /** The server that the caller has chosen, until the first attempt. */
+  #first: number | undefined;
+  /** The number of attempts since the last connection. */
+  #attempts = 0;
   /** The number of attempts in a row that led to no stable connection. */
   #failures = 0;
 
@@ -35,16 +51,37 @@ export class ServerRotation {
   constructor(servers: number, random: Random, first?: number) {
     assert(servers >= 1, 'there is a server to connect to');
     this.#random = random;
-    for (let index = 0; index < servers; index++) this.#order.push(index);
-    for (let index = servers - 1; index > 0; index--) this.#swap(index, randomBelow(random, index + 1));
-    if (first !== undefined) this.#swap(0, this.#order.indexOf(first));
+    this.#first = first;
+    this.seeds = Array.from({ length: servers }, (_, index) => index);
+    this.#order = shuffled(this.seeds, random);
+    if (first !== undefined) swap(this.#order, 0, this.#order.indexOf(first));
+  }
+
+  /** The number of servers, including the fallbacks. */
+  get size(): number {
+    return this.#order.length + this.#fallback.length;
+  }
+
+  /** Replaces the servers. */
+  update({ preferred, fallback, current }: ServerLists): void {
+    const others = fallback.filter((server) => !preferred.includes(server));
+    this.#order = shuffled(preferred, this.#random).sort((a, b) => Number(a === current) - Number(b === current));
+    this.#fallback = shuffled(others, this.#random);
   }
 
   /** Returns the index of the server for the next attempt. */
   next(): number {
-    const index = this.#order[this.#next] as number;
-    this.#next = (this.#next + 1) % this.#order.length;
-    return index;
+    const isRoundOver = ++this.#attempts % (this.#order.length + 1) === 0;
+    const queue = isRoundOver && this.#fallback.length > 0 ? this.#fallback : this.#order;
+    const server = this.#first ?? (queue[0] as number);
+    this.#first = undefined;
+    if (server === queue[0]) queue.push(queue.shift() as number);
+    return server;
+  }
+
+  /** Notes that a server has accepted the session. The next attempt begins a round. */
+  connected(): void {
+    this.#attempts = 0;
   }
 
   /** Returns the pause before the next attempt, in milliseconds; 0 up to the first failure. */
@@ -61,10 +98,15 @@ export class ServerRotation {
   ended(servedMs: number): void {
     this.#failures = servedMs >= STABLE_MS ? 0 : this.#failures + 1;
   }
+}
 
-  #swap(a: number, b: number): void {
-    const server = this.#order[a] as number;
-    this.#order[a] = this.#order[b] as number;
-    this.#order[b] = server;
-  }
+/** Returns the servers in random order. */
+export function shuffled(servers: readonly number[], random: Random): number[] {
+  const order = [...servers];
+  for (let index = order.length - 1; index > 0; index--) swap(order, index, randomBelow(random, index + 1));
+  return order;
+}
+
+function swap(order: number[], a: number, b: number): void {
+  [order[a], order[b]] = [order[b] as number, order[a] as number];
 }

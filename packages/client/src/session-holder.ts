@@ -7,7 +7,7 @@ import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
 import { encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol';
 import { type CallOptions, checkFunction, signalGiven, signalOf, takes } from './arguments.js';
 import { callListener } from './call-listener.js';
-import { chrootConnector } from './chroot.js';
+import { chrootConnector, configPath } from './chroot.js';
 import { type ClientLogger, reportState } from './client-log.js';
 import { ClientMachine } from './client-machine.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
@@ -55,7 +55,7 @@ export abstract class SessionHolder {
   constructor(options: ClientOptions) {
     checkClientOptions(options);
     const { connector, sessionTimeoutMs = SESSION_TIMEOUT_MS, session, requestBytesMax = FRAME_BYTES_MAX } = options;
-    const { connectTimeoutMs, firstServer, canBeReadOnly, callsMax, callBytesMax } = options;
+    const { connectTimeoutMs, firstServer, followEnsemble, rebalance, canBeReadOnly, callsMax, callBytesMax } = options;
     const chroot = chrootOf(options);
     this.#logger = options.logger;
     this.clock = options.clock ?? realClock;
@@ -69,6 +69,9 @@ export abstract class SessionHolder {
       sessionTimeoutMs,
       connectTimeoutMs,
       firstServer,
+      followEnsemble,
+      rebalance,
+      configPath: configPath(chroot),
       session: session && sessionOf(session),
       canBeReadOnly,
       callsMax,

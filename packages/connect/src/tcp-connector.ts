@@ -27,6 +27,7 @@ import { type CertificateError, certificateError, closedAfterHandshake } from '.
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
 import { hostPort } from './host-port.js';
+import { MemberAddresses } from './member-addresses.js';
 import type { RenewableTls } from './tls-files.js';
 
 export interface TcpConnectorOptions {
@@ -41,7 +42,8 @@ export interface TcpConnectorOptions {
 
 /**
  * The client's identity and trusted authorities, as PEM; `tlsFiles` reads them from files. A
- * server's certificate must name the host in the connect string.
+ * server's certificate must name the host in the connect string, or in the configuration if the
+ * client follows the ensemble to that server.
  */
 export interface ConnectorTls extends RenewableTls {
   /** The authorities that sign server certificates. Defaults to those the platform trusts. */
@@ -144,6 +146,7 @@ function isTcpConnector(connector: Connector): connector is TcpConnector {
 function connectorTo(places: Places, onHopeless?: (error: CertificateError) => void): TcpConnector {
   const { hosts, service, chroot, responseBytesMax } = places;
   const connections = new TcpConnections(places, onHopeless);
+  const members = new MemberAddresses(service === undefined ? hosts : [], places.contextOf !== undefined);
   return {
     places,
     chroot,
@@ -151,9 +154,12 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
     get servers() {
       return connections.servers;
     },
+    indexOfMember: (sid, config) => members.indexOf(sid, config),
     connect(index, handler) {
       const connection = new TcpConnection(handler, responseBytesMax);
-      if (service === undefined) connections.open(hosts[index % hosts.length] as ServerAddress, connection);
+      const member = members.at(index);
+      if (member !== undefined) connections.open(member, connection);
+      else if (service === undefined) connections.open(hosts[index % hosts.length] as ServerAddress, connection);
       else connections.openService(service, connection);
       return connection;
     },

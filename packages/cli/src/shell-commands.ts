@@ -4,6 +4,7 @@ import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION, permissionLetters } from '@quorate/node';
 import { type Acl, CreateMode, isZooKeeperError, type Stat, WatcherType } from '@quorate/protocol';
 import { UsageError } from './io.js';
+import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';
 import { deleteQuota, listQuota, QUOTA_FLAGS, QUOTA_NUMBERS, setQuota } from './shell-quota.js';
 import { aclText, parseAcl, statJson, statText } from './shell-text.js';
 
@@ -74,7 +75,8 @@ export const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['setquota', { usage: 'setquota [-n|-N znodes] [-b|-B bytes] path', args: [1, 1], options: QUOTA_NUMBERS, run: setQuota }],
   ['listquota', { usage: 'listquota path', args: [1, 1], run: listQuota }],
   ['delquota', { usage: 'delquota [-n|-N|-b|-B] path', args: [1, 1], options: QUOTA_FLAGS, run: deleteQuota }],
-  ['config', { usage: 'config [-s] [-w]', args: [0, 0], options: { ...STAT, ...WATCH }, run: config }],
+  ['config', { usage: 'config [-c] [-s] [-w]', args: [0, 0], options: { ...STAT, ...WATCH, clients: flag('c') }, run: config }],
+  ['reconfig', { usage: RECONFIG_USAGE, args: [0, 0], options: { ...STAT, ...VERSION, ...RECONFIG_OPTIONS }, run: reconfig }],
   ['whoami', { usage: 'whoami', args: [0, 0], run: whoAmI }],
   ['version', { usage: 'version', args: [0, 0], run: version }],
 ]);
@@ -209,10 +211,6 @@ async function removeWatches({ client, values, args: [path = ''] }: Call): Promi
   const type = values.children === true ? WatcherType.children : values.data === true ? WatcherType.data : WatcherType.any;
   await client.removeWatches(path, { type, local: values.local === true });
   return { text: '', json: {} };
-}
-
-function config(call: Call): Promise<Answer> {
-  return get({ ...call, args: ['/zookeeper/config'] });
 }
 
 async function whoAmI({ client }: Call): Promise<Answer> {

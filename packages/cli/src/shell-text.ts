@@ -1,7 +1,7 @@
 /** Formats the shell's output as zkCli.sh does. */
 import type { WatchEvent } from '@quorate/client';
 import { permissionLetters, permissionsOf } from '@quorate/node';
-import { type Acl, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
+import { type Acl, type ErrorName, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
 
 export function statText(stat: Stat): string {
   return [
@@ -65,7 +65,21 @@ const sentences = {
   INVALID_ACL: 'Acl is not valid',
 } as const;
 
+/** The messages of zkCli.sh for a refused `reconfig`, with its spelling. Scripts match them. */
+const reconfigSentences: Partial<Record<ErrorName, string>> = {
+  NO_AUTH: 'Insufficient permission : ',
+  BAD_ARGUMENTS: 'Arguments are not valid : ',
+  BAD_VERSION: 'version No is not valid : ',
+  RECONFIG_DISABLED: 'KeeperErrorCode = Reconfig is disabled',
+  UNIMPLEMENTED: 'KeeperErrorCode = Unimplemented',
+  RECONFIG_IN_PROGRESS: 'Another reconfiguration is in progress -- concurrent reconfigs not supported (yet)',
+  NEW_CONFIG_NO_QUORUM:
+    'No quorum of new config is connected and up-to-date with the leader of last commmitted config - try invoking reconfiguration after new servers are connected and synced',
+};
+
 export function errorText(error: unknown): string {
+  if (isZooKeeperError(error) && error.operation === 'reconfig' && error.code in reconfigSentences)
+    return `${reconfigSentences[error.code]}\n${error.message}`;
   for (const [code, sentence] of Object.entries(sentences))
     if (isZooKeeperError(error, code as keyof typeof sentences)) return `${sentence}: ${error.path ?? ''}`;
   return (error as Error).message;

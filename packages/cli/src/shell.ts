@@ -53,7 +53,8 @@ export async function shell(args: readonly string[], io: Io): Promise<ExitCode> 
   const options = optionsOf(args);
   const { hosts, sessionTimeoutMs, canBeReadOnly, command } = options;
   const signal = AbortSignal.any([io.stop, AbortSignal.timeout(CONNECT_TIMEOUT_MS)]);
-  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, signal }).catch((error) => {
+  // Like zkCli.sh, the shell stays with the servers that the operator has named.
+  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false, signal }).catch((error) => {
     throw signal.aborted ? new Error(`no server of ${hosts} answers`) : error;
   });
   try {
@@ -232,8 +233,11 @@ class Shell {
 }
 
 function parsed(words: readonly string[], options: NonNullable<Command['options']>, usage: string): ReturnType<typeof parseArgs> {
+  // zkCli.sh writes long options with one dash, as in `reconfig -add`.
+  const long = Object.keys(options).filter((name) => options[name]?.short === undefined);
+  const args = words.map((word) => (long.some((name) => word === `-${name}`) ? `-${word}` : word));
   try {
-    return parseArgs({ args: [...words], options, allowPositionals: true });
+    return parseArgs({ args, options, allowPositionals: true });
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\n${usage}`);
   }

@@ -14,6 +14,10 @@ export type EnsembleErrorCode =
   | 'NO_LEADER'
   /** No other server can lead at present. */
   | 'NO_SUCCESSOR'
+  /** The requested members or weights break a rule that the message names. */
+  | 'BAD_CONFIG'
+  /** Too many voters of the requested configuration are down. */
+  | 'NO_QUORUM'
   /** Too few stores are formatted for a quorum. The others are new, or were lost. */
   | 'NOT_FOUNDED'
   /** A server has failed for good; `cause` says why. */
@@ -30,4 +34,8 @@ export class EnsembleError extends Error {
     super(message, options);
     this.code = code;
   }
+}
+
+export function closedError(): EnsembleError {
+  return new EnsembleError('CLOSED', 'the ensemble was closed');
 }

@@ -55,7 +55,9 @@ export interface EnsembleOptions extends ChosenOptions {
   readonly transport?: ((sid: Sid) => Transport) | undefined;
   /**
    * Returns the store from which a server recovers. Called at every start of the server. Format the
-   * stores of the voters once, before the first start (`MemoryStorage.format`).
+   * stores of the voters once, before the first start (`MemoryStorage.format`). Do not format the
+   * store of a server that is added later. If the stores record other members than `servers` and
+   * `observers`, the recorded ones run.
    *
    * The default stores are in memory and need no formatting. They survive `crash` and `restart`,
    * but not the end of the process.

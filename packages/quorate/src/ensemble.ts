@@ -1,99 +1,15 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
-import { type CallOptions, Client, type ClientOptions, type Connector, EventStream, isFinal } from '@quorate/client';
-import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
-import {
-  type ClientLink,
-  type ClientPort,
-  type Config,
-  checkOption,
-  chosenOptions,
-  type Mark,
-  MemoryNetwork,
-  MemoryStorage,
-  Server,
-  type ServerState,
-  type Sid,
-  type Status,
-} from '@quorate/server';
-import { EnsembleError } from './ensemble-error.js';
-import {
-  checkEnsembleOptions,
-  type EnsembleOptions,
-  INIT_LIMIT,
-  SERVERS,
-  SESSION_TIMEOUT_MAX_MS,
-  SYNC_LIMIT,
-  TICK_TIME_MS,
-} from './ensemble-options.js';
+import { type CallOptions, Client, type Connector, isFinal } from '@quorate/client';
+import type { EnsembleConfig } from '@quorate/protocol';
+import { type ClientLink, type ClientPort, checkOption, type MemoryNetwork, type Sid } from '@quorate/server';
+import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
+import { closedError, EnsembleError } from './ensemble-error.js';
+import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
-import { newestLeader } from './newest-leader.js';
-import { BackgroundClock, ProcessHold } from './process-hold.js';
-
-/** The state of one server of an ensemble. */
-export interface ServerInfo {
-  readonly sid: Sid;
-  /** The state under ZooKeeper's name, or DOWN after a crash. */
-  readonly state: ServerState | 'DOWN';
-  /** The leader that this server knows, elected or established; undefined if it knows none. */
-  readonly leader: Sid | undefined;
-  /** The epoch that this server takes part in, or took part in last. */
-  readonly epoch: number;
-  /** True while the server takes requests. */
-  readonly serving: boolean;
-  /**
-   * True if the vote of this server counts. False for an observer. Also false for a server that has
-   * lost its store, until a leader has restored its data and its vote.
-   */
-  readonly votes: boolean;
-  /** True while the server finds no leader and only answers reads. */
-  readonly readOnly: boolean;
-}
-
-/** The options of `connect`. */
-export interface ConnectOptions
-  extends CallOptions,
-    Pick<
-      ClientOptions,
-      | 'chroot'
-      | 'retry'
-      | 'sessionTimeoutMs'
-      | 'connectTimeoutMs'
-      | 'session'
-      | 'canBeReadOnly'
-      | 'requestBytesMax'
-      | 'callsMax'
-      | 'callBytesMax'
-      | 'logger'
-    > {
-  /**
-   * The server to connect to first, which need not be up; any when absent. If it is lost, the
-   * client goes on with the others.
-   */
-  readonly server?: Sid | undefined;
-}
-
-/** The options of `ready`. */
-export interface ReadyOptions extends CallOptions {
-  /** The server that must serve; any leader when absent. */
-  readonly server?: Sid | undefined;
-}
-
-/** The options of `handOver`. */
-export interface HandOverOptions extends CallOptions {
-  /** The server that is to lead; any server that has everything when absent. */
-  readonly to?: Sid | undefined;
-}
-
-const DOWN: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
-
-interface Place {
-  readonly sid: Sid;
-  /** Undefined while the server is down. */
-  server: Server | undefined;
-  status: Status;
-  /** True once the server has read its store and reported a status. */
-  hasRecovered: boolean;
-}
+import type { EnsembleMembers } from './member-changes.js';
+import { infoOf, type Place, roleOf, type ServerInfo } from './place.js';
+import { Reconfigurer } from './reconfigurer.js';
+import { ServerGroup } from './server-group.js';
 
 /**
  * An ensemble of ZooKeeper servers within this process. It opens no port and no file, and has no
@@ -108,55 +24,14 @@ interface Place {
  * await ensemble.close();
  */
 export class Ensemble {
-  readonly #options: EnsembleOptions;
-  readonly #clock: Clock;
-  /** The clock of the servers. With a `#hold`, its timers do not keep the process alive. */
-  readonly #serverClock: Clock;
-  /**
-   * Undefined with a custom clock, transport or storage. Such an ensemble keeps the process alive
-   * until `close`.
-   */
-  readonly #hold: ProcessHold | undefined;
-  readonly #random: Random;
-  /** Undefined with a custom transport. */
-  readonly #network: MemoryNetwork | undefined;
-  readonly #storages = new Map<Sid, MemoryStorage>();
-  readonly #config: Config;
-  readonly #mark: Mark;
-  readonly #hashSeed: number;
-  readonly #places: Place[] = [];
-  readonly #changes = new EventStream<ServerInfo>();
-  /** Called after every change, and at the end. */
-  readonly #watchers = new Set<() => void>();
+  readonly #group: ServerGroup;
+  readonly #reconfigurer: Reconfigurer;
   readonly #clients = new Set<Client>();
-  #started = false;
-  /** The error with which `start` rejects. */
-  #failure: EnsembleError | undefined;
-  #closed = false;
   #turn = 0;
 
   private constructor(options: EnsembleOptions) {
-    this.#options = options;
-    this.#clock = options.clock ?? realClock;
-    if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
-      this.#serverClock = new BackgroundClock(this.#clock);
-      this.#hold = new ProcessHold({
-        clock: this.#clock,
-        graceMs: SYNC_LIMIT * (options.tickTimeMs ?? TICK_TIME_MS),
-        isAwaited: () => this.#watchers.size > 0,
-      });
-    } else {
-      this.#serverClock = this.#clock;
-    }
-    this.#random = options.random ?? realRandom;
-    this.#network = options.transport === undefined ? new MemoryNetwork({ clock: this.#clock }) : undefined;
-    const { servers = SERVERS, observers = 0 } = options;
-    for (let sid = 1; sid <= servers + observers; sid++) this.#places.push({ sid, server: undefined, status: DOWN, hasRecovered: false });
-    const sids = this.#places.map(({ sid }) => sid);
-    this.#config = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
-    this.#mark = { ensembleId: this.#random.uint32().toString(16) };
-    // Clients choose the names of znodes, and must not know how they are hashed.
-    this.#hashSeed = this.#random.uint32();
+    this.#group = new ServerGroup(options, () => this.#reconfigurer.wake());
+    this.#reconfigurer = new Reconfigurer(this.#group);
   }
 
   /**
@@ -171,10 +46,10 @@ export class Ensemble {
     options.signal?.throwIfAborted();
     const ensemble = new Ensemble(options);
     try {
-      for (const { sid } of ensemble.#places) ensemble.#createStore(sid);
-      for (const place of ensemble.#places) ensemble.#startServer(place);
-      await ensemble.ready(options.signal === undefined ? {} : { signal: options.signal });
-      ensemble.#started = true;
+      ensemble.#group.startAll();
+      await ensemble.#reconfigurer.settled(options.signal);
+      await ensemble.ready({ signal: options.signal });
+      ensemble.#group.isStarted = true;
       return ensemble;
     } catch (error) {
       await ensemble.close();
@@ -187,12 +62,17 @@ export class Ensemble {
    * leader that has lost its quorum does not count once another one serves.
    */
   get leader(): Sid | undefined {
-    return this.#leaderPlace?.sid;
+    return this.#group.leader?.sid;
   }
 
   /** Every server, by sid. */
   get servers(): readonly ServerInfo[] {
-    return this.#places.map(infoOf);
+    return this.#group.places.map((place) => infoOf(place, this.#group.config));
+  }
+
+  /** The members and the quorum rule. The version is 0 while the ensemble is static. */
+  get config(): EnsembleConfig {
+    return this.#group.config;
   }
 
   /**
@@ -200,7 +80,7 @@ export class Ensemble {
    * than 1,024 changes behind loses the oldest.
    */
   get changes(): AsyncIterable<ServerInfo> {
-    return this.#changes;
+    return this.#group.changes;
   }
 
   /**
@@ -211,35 +91,14 @@ export class Ensemble {
    */
   async ready(options: ReadyOptions = {}): Promise<Sid> {
     const { server: sid, signal } = options;
-    const place = sid === undefined ? undefined : this.#place(sid);
-    const isReady = (): boolean => this.leader !== undefined && (place === undefined || place.status.serving);
+    const isGone = (): boolean => sid !== undefined && this.#group.find(sid) === undefined;
+    const isReady = (): boolean => this.leader !== undefined && (sid === undefined || this.#group.place(sid).status.serving);
     for (;;) {
-      await this.#until(isReady, signal);
+      await this.#group.until(() => isGone() || isReady(), signal);
+      if (sid !== undefined) this.#group.place(sid);
       // The leader may have stopped before this function resumed.
       if (this.leader !== undefined) return this.leader;
     }
-  }
-
-  /** Resolves once the condition holds. */
-  #until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
-      const check = (): void => {
-        if (this.#failure !== undefined) settle(() => reject(this.#failure));
-        else if (this.#closed) settle(() => reject(closedError()));
-        else if (condition()) settle(resolve);
-      };
-      const abort = (): void => settle(() => reject(signal?.reason));
-      const settle = (end: () => void): void => {
-        this.#watchers.delete(check);
-        signal?.removeEventListener('abort', abort);
-        end();
-      };
-      this.#watchers.add(check);
-      this.#hold?.noteUse();
-      signal?.addEventListener('abort', abort);
-      check();
-    });
   }
 
   /**
@@ -250,18 +109,18 @@ export class Ensemble {
   async connect(options: ConnectOptions = {}): Promise<Client> {
     checkOption(typeof options === 'object' && options !== null, 'options', 'an object like { server: 1 }', options);
     const { server, ...rest } = options;
-    if (this.#closed) throw closedError();
-    const firstServer = server === undefined ? undefined : this.#places.indexOf(this.#place(server));
+    if (this.#group.isClosed) throw closedError();
+    const firstServer = server === undefined ? undefined : this.#group.place(server).sid - 1;
     const client = await Client.connect({
       // If no server serves, the caller has stopped them, and will start them again.
       connectTimeoutMs: Number.POSITIVE_INFINITY,
       ...rest,
       connector: this.connector(),
-      clock: this.#clock,
-      random: this.#random,
+      clock: this.#group.clock,
+      random: this.#group.random,
       firstServer,
     });
-    if (this.#closed) {
+    if (this.#group.isClosed) {
       abandon(client);
       throw closedError();
     }
@@ -277,11 +136,16 @@ export class Ensemble {
    * 1`. Do not change a message after sending it.
    */
   connector(): Connector {
+    const group = this.#group;
     return {
-      servers: this.#places.length,
+      get servers() {
+        return group.highestSid;
+      },
+      indexOfMember: (sid) => sid - 1,
+      subscribeToConfig: (listener) => group.subscribeToConfig(listener),
       connect: (index, handler) => {
-        const connection = new InProcessConnection(this.#clock, handler, this.#hold);
-        const place = this.#places[index];
+        const connection = new InProcessConnection(group.clock, handler, group.hold);
+        const place = group.find(index + 1);
         if (place?.server === undefined) connection.refuse(new EnsembleError('SERVER_DOWN', `server ${index + 1} is down`));
         else connection.open(place.server.accept.bind(place.server));
         return connection;
@@ -297,13 +161,14 @@ export class Ensemble {
    * @throws EnsembleError UNKNOWN_SERVER.
    */
   accept(link: ClientLink, sid?: Sid): Pick<ClientPort, 'receive' | 'heard' | 'closed'> {
-    const places = sid === undefined ? this.#places : [this.#place(sid)];
+    const isMember = (place: Place): boolean => roleOf(place.sid, this.#group.config) !== 'none';
+    const places = sid === undefined ? this.#group.places.filter(isMember) : [this.#group.place(sid)];
     const up = places.flatMap(({ server }) => (server === undefined ? [] : [server]));
     const serving = up.filter((server) => server.status.serving);
     const choice = serving.length > 0 ? serving : up;
     const server = choice[this.#turn++ % choice.length];
     if (server !== undefined) return server.accept(link);
-    this.#clock.defer(() => link.close());
+    this.#group.clock.defer(() => link.close());
     return { receive() {}, heard() {}, closed() {} };
   }
 
@@ -318,7 +183,7 @@ export class Ensemble {
   crash(sid?: Sid): Sid {
     const place = sid === undefined ? this.#servingLeader : this.#openPlace(sid);
     if (place.server === undefined) throw new EnsembleError('SERVER_DOWN', `server ${place.sid} is down already: restart it first`);
-    this.#stopServer(place);
+    this.#group.stopServer(place);
     return place.sid;
   }
 
@@ -330,7 +195,7 @@ export class Ensemble {
   restart(sid: Sid): void {
     const place = this.#openPlace(sid);
     if (place.server !== undefined) throw new EnsembleError('SERVER_UP', `server ${sid} is up: crash it first`);
-    this.#startServer(place);
+    this.#group.startServer(place);
   }
 
   /**
@@ -342,9 +207,9 @@ export class Ensemble {
    */
   wipe(sid: Sid): void {
     const place = this.#openPlace(sid);
-    if (this.#options.storage !== undefined) throw new EnsembleError('OWN_STORAGE', 'the stores are your own: empty them there');
+    if (this.#group.options.storage !== undefined) throw new EnsembleError('OWN_STORAGE', 'the stores are your own: empty them there');
     if (place.server !== undefined) throw new EnsembleError('SERVER_UP', `server ${sid} is up: crash it first`);
-    this.#storages.set(sid, new MemoryStorage({ clock: this.#clock }));
+    place.storage = undefined;
   }
 
   /**
@@ -359,8 +224,8 @@ export class Ensemble {
   async handOver(options: HandOverOptions = {}): Promise<Sid> {
     const { to, signal } = options;
     signal?.throwIfAborted();
-    if (this.#closed) throw closedError();
-    if (to !== undefined) this.#place(to);
+    if (this.#group.isClosed) throw closedError();
+    if (to !== undefined) this.#group.place(to);
     const place = this.#servingLeader;
     if (place.sid === to) return to;
     if (place.server?.handOver(to) !== true) {
@@ -368,8 +233,46 @@ export class Ensemble {
       throw new EnsembleError('NO_SUCCESSOR', `${who}, which must vote and follow the leader, does not at present`);
     }
     const { epoch } = place.status;
-    await this.#until(() => place.status.epoch > epoch || !place.status.serving, signal);
+    await this.#group.until(() => place.status.epoch > epoch || !place.status.serving, signal);
     return this.ready(signal === undefined ? {} : { signal });
+  }
+
+  /**
+   * Starts a new server and makes it a member, as `reconfigure` does.
+   *
+   * @returns its sid.
+   * @throws the errors of `reconfigure`; EnsembleError BAD_CONFIG also if the sid is taken.
+   */
+  add(options: AddOptions = {}): Promise<Sid> {
+    return this.#reconfigurer.add(options);
+  }
+
+  /**
+   * Removes a member, which may be the leader or down, as `reconfigure` does.
+   *
+   * @throws the errors of `reconfigure`; EnsembleError UNKNOWN_SERVER.
+   */
+  remove(sid: Sid, options: CallOptions = {}): Promise<void> {
+    return this.#reconfigurer.remove(sid, options);
+  }
+
+  /**
+   * Replaces the members while the ensemble serves. New servers are started and synchronized first.
+   * Removed servers are stopped last, after their clients have had time to move.
+   *
+   * Concurrent changes run in the order of the calls. A change waits for a leader, and for the end
+   * of a partition that hides the servers it needs.
+   *
+   * @returns the new configuration.
+   * @throws TypeError; EnsembleError BAD_CONFIG; NO_QUORUM if too many of the new voters are down;
+   * SERVER_DOWN if a new server stops before it joins. The members are then unchanged.
+   * @throws the signal's reason; EnsembleError CLOSED. The change may still take effect.
+   *
+   * @example
+   * await ensemble.reconfigure({ voters: [2, 3, 4], observers: [1] });
+   */
+  reconfigure(members: EnsembleMembers, options: CallOptions = {}): Promise<EnsembleConfig> {
+    return this.#reconfigurer.reconfigure(members, options);
   }
 
   /**
@@ -407,11 +310,11 @@ export class Ensemble {
    * @throws EnsembleError CLOSED; NO_LEADER, unless the session is local to a running server.
    */
   expireSession(session: Pick<Client, 'sessionId'> | bigint): boolean {
-    if (this.#closed) throw closedError();
+    if (this.#group.isClosed) throw closedError();
     const id = typeof session === 'bigint' ? session : session?.sessionId;
     if (typeof id !== 'bigint') throw new TypeError('session must be a client or the bigint of its sessionId');
-    if (this.#places.some(({ server }) => server?.expireLocalSession(id))) return true;
-    const leader = this.#leaderPlace?.server;
+    if (this.#group.places.some(({ server }) => server?.expireLocalSession(id))) return true;
+    const leader = this.#group.leader?.server;
     if (leader === undefined)
       throw new EnsembleError('NO_LEADER', 'sessions are ended by the leader, and none serves at present: await ready() first');
     return leader.expireSession(id);
@@ -422,14 +325,12 @@ export class Ensemble {
    * after the next start.
    */
   close(): Promise<void> {
-    if (this.#closed) return Promise.resolve();
-    this.#closed = true;
+    if (this.#group.isClosed) return Promise.resolve();
+    this.#group.isClosed = true;
     for (const client of this.#clients) abandon(client);
     this.#clients.clear();
-    for (const place of this.#places) if (place.server !== undefined) this.#stopServer(place);
-    this.#changes.end();
-    this.#notifyWatchers();
-    this.#hold?.end();
+    this.#reconfigurer.stop();
+    this.#group.stopAll();
     return Promise.resolve();
   }
 
@@ -437,139 +338,24 @@ export class Ensemble {
     return this.close();
   }
 
-  get #leaderPlace(): Place | undefined {
-    return newestLeader(this.#places);
-  }
-
-  #startServer(place: Place): void {
-    const { sid } = place;
-    const { tickTimeMs = TICK_TIME_MS, transport, storage } = this.#options;
-    const server: Server = new Server({
-      sid,
-      config: this.#config,
-      transport: this.#network?.transport(sid) ?? (transport as NonNullable<typeof transport>)(sid),
-      storage: storage?.(sid) ?? (this.#storages.get(sid) as MemoryStorage),
-      clock: this.#serverClock,
-      tickTimeMs,
-      initLimit: INIT_LIMIT,
-      syncLimit: SYNC_LIMIT,
-      maxSessionTimeoutMs: Math.max(SESSION_TIMEOUT_MAX_MS, 20 * tickTimeMs),
-      hashSeed: this.#hashSeed,
-      ...chosenOptions(this.#options, this.#random),
-      onStatus: (status) => {
-        if (place.server !== server) return;
-        place.hasRecovered = true;
-        this.#setStatus(place, status);
-        this.#failIfUnfounded();
-      },
-      onReadOnly: () => {
-        if (place.server === server) this.#setStatus(place, place.status);
-      },
-      onFailure: (error) => this.#onFailure(place, error),
-    });
-    place.server = server;
-    this.#setStatus(place, server.status);
-    server.start();
-  }
-
-  #stopServer(place: Place): void {
-    const { server } = place;
-    place.server = undefined;
-    try {
-      server?.stop();
-    } catch (error) {
-      return this.#onFailure(place, error as Error);
-    }
-    this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
-  }
-
-  #onFailure(place: Place, error: Error): void {
-    // The server has already stopped.
-    place.server = undefined;
-    this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
-    const { onFailure } = this.#options;
-    onFailure?.(place.sid, error);
-    if (!this.#started && (onFailure === undefined || !this.#isQuorumUp)) {
-      this.#failure ??= new EnsembleError('SERVER_FAILED', `server ${place.sid} has failed: ${error.message}`, { cause: error });
-      this.#notifyWatchers();
-    } else if (onFailure === undefined) {
-      this.#clock.defer(() => {
-        throw error;
-      });
-    }
-  }
-
-  get #isQuorumUp(): boolean {
-    const { voters } = this.#config;
-    return voters.filter((sid) => this.#place(sid).server !== undefined).length * 2 > voters.length;
-  }
-
-  #setStatus(place: Place, status: Status): void {
-    place.status = status;
-    if (!this.#closed) this.#hold?.noteUse();
-    this.#changes.push(infoOf(place));
-    this.#notifyWatchers();
-  }
-
-  #notifyWatchers(): void {
-    for (const check of [...this.#watchers]) check();
-  }
-
-  /** Creates the first store of a server, unless the caller provides the stores. */
-  #createStore(sid: Sid): void {
-    if (this.#options.storage !== undefined) return;
-    const storage = new MemoryStorage({ clock: this.#clock });
-    if (this.#config.voters.includes(sid)) storage.format(this.#mark);
-    this.#storages.set(sid, storage);
-  }
-
-  /** Makes `start` fail if all voters have recovered, and too few have a vote for a quorum. */
-  #failIfUnfounded(): void {
-    if (this.#started || this.#options.storage === undefined) return;
-    const voters = this.#places.filter(({ sid }) => this.#config.voters.includes(sid));
-    const blank = voters.filter(({ status }) => !status.votes);
-    if (!voters.every(({ hasRecovered }) => hasRecovered) || blank.length * 2 < voters.length) return;
-    const sids = blank.map(({ sid }) => sid).join(', ');
-    this.#failure ??= new EnsembleError(
-      'NOT_FOUNDED',
-      `the stores of servers ${sids} are not marked, so no quorum can come together: format those of a new ensemble once`,
-    );
-    this.#notifyWatchers();
-  }
-
   get #servingLeader(): Place {
-    if (this.#closed) throw closedError();
-    const place = this.#leaderPlace;
+    if (this.#group.isClosed) throw closedError();
+    const place = this.#group.leader;
     if (place?.server === undefined) throw new EnsembleError('NO_LEADER', 'no leader serves at present: await ready() first');
     return place;
   }
 
   #memoryNetwork(): MemoryNetwork {
-    if (this.#closed) throw closedError();
-    if (this.#network === undefined)
+    if (this.#group.isClosed) throw closedError();
+    if (this.#group.network === undefined)
       throw new EnsembleError('OWN_TRANSPORT', 'the servers speak over your own transport: partition it there');
-    return this.#network;
+    return this.#group.network;
   }
 
   #openPlace(sid: Sid): Place {
-    if (this.#closed) throw closedError();
-    return this.#place(sid);
+    if (this.#group.isClosed) throw closedError();
+    return this.#group.place(sid);
   }
-
-  #place(sid: Sid): Place {
-    const place = this.#places[sid - 1];
-    if (place === undefined) throw new EnsembleError('UNKNOWN_SERVER', `there is no server ${sid}: sids are 1 to ${this.#places.length}`);
-    return place;
-  }
-}
-
-function infoOf({ sid, server, status }: Place): ServerInfo {
-  const { leader, epoch, serving, votes } = status;
-  return { sid, state: server === undefined ? 'DOWN' : status.state, leader, epoch, serving, votes, readOnly: server?.isReadOnly ?? false };
-}
-
-function closedError(): EnsembleError {
-  return new EnsembleError('CLOSED', 'the ensemble was closed');
 }
 
 /** Closes a client without waiting for a server to confirm it. */

@@ -8,6 +8,7 @@ export {
   type ClientOptions,
   type ClientState,
   type Codec,
+  type ConfigChange,
   type Connection,
   type ConnectionHandler,
   type Connector,
@@ -33,6 +34,7 @@ export {
   type SchemaIssue,
   type SessionIdentity,
   type StandardSchema,
+  type StoredConfig,
   SubtreeCache,
   type SubtreeCacheOptions,
   Transaction,
@@ -52,10 +54,12 @@ export {
   baseNameOf,
   CREATOR_ALL_ACL,
   CreateMode,
+  type EnsembleConfig,
   ErrorCode,
   type ErrorName,
   formatSessionId,
   formatZxid,
+  type Group,
   type Id,
   isZooKeeperError,
   joinPath,
@@ -163,6 +167,9 @@ export {
   type Storage,
   type Transport,
 } from '@quorate/server';
-export { type ConnectOptions, Ensemble, type HandOverOptions, type ReadyOptions, type ServerInfo } from './ensemble.js';
+export type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
+export { Ensemble } from './ensemble.js';
 export { EnsembleError, type EnsembleErrorCode } from './ensemble-error.js';
 export { type EnsembleOptions, SERVERS_MAX, SESSION_TIMEOUT_MAX_MS, TICK_TIME_MS } from './ensemble-options.js';
+export type { EnsembleMembers } from './member-changes.js';
+export type { ServerInfo } from './place.js';

@@ -6,6 +6,8 @@ export {
   type FoundingOptions,
   type Group,
   type Hindrance,
+  hasQuorum,
+  hasSameQuorums,
   type Limits,
   type Mark,
   MemoryNetwork,

@@ -205,6 +205,16 @@ export class Server {
     return this.#replica.config;
   }
 
+  /** A configuration in this server's log that is not known to be committed. */
+  get pendingConfig(): Config | undefined {
+    return this.#replica.pendingConfig;
+  }
+
+  /** True on the serving leader from the proposal of a configuration until it is applied. */
+  get isChanging(): boolean {
+    return this.#replica.isChanging;
+  }
+
   /** The servers that could vote in a new configuration. Empty except on the serving leader. */
   get readyServers(): readonly Sid[] {
     return this.#replica.readyServers;

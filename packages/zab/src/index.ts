@@ -1,7 +1,18 @@
 export type { Application, Reconfiguration, ServerState, Status } from './application.js';
 export type { Hindrance } from './attendance.js';
 export type { Rejection } from './channels.js';
-export { type Config, checkConfig, type Group, hasQuorum, isObserver, mayLead, quorumValue, readConfig, type Sid } from './config.js';
+export {
+  type Config,
+  checkConfig,
+  type Group,
+  hasQuorum,
+  hasSameQuorums,
+  isObserver,
+  mayLead,
+  quorumValue,
+  readConfig,
+  type Sid,
+} from './config.js';
 export type { ConfigReader } from './config-history.js';
 export { extendChain } from './content-chain.js';
 export { nameOf } from './ensemble-id.js';

@@ -143,6 +143,11 @@ export class Replica {
     return this.#peer?.config ?? this.#options.config;
   }
 
+  /** A configuration in this server's log that is not known to be committed. */
+  get pendingConfig(): Config | undefined {
+    return this.#peer?.membership.history.pending;
+  }
+
   /** Serving leader: true from the proposal of a configuration until its delivery. */
   get isChanging(): boolean {
     const { committed, pending } = this.#peer?.membership.history ?? {};

@@ -1,0 +1,278 @@
+/** The servers of an in-process ensemble: starts and stops them, and reports their changes. */
+import { EventStream } from '@quorate/client';
+import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
+import { membersOf } from '@quorate/protocol';
+import {
+  type Config,
+  chosenOptions,
+  hasQuorum,
+  type Mark,
+  MemoryNetwork,
+  MemoryStorage,
+  Server,
+  type Sid,
+  type Status,
+} from '@quorate/server';
+import { closedError, EnsembleError } from './ensemble-error.js';
+import { type EnsembleOptions, INIT_LIMIT, SERVERS, SESSION_TIMEOUT_MAX_MS, SYNC_LIMIT, TICK_TIME_MS } from './ensemble-options.js';
+import { newestLeader } from './newest-leader.js';
+import { DOWN, infoOf, type Place, roleOf, type ServerInfo } from './place.js';
+import { BackgroundClock, ProcessHold } from './process-hold.js';
+
+export class ServerGroup {
+  readonly options: EnsembleOptions;
+  readonly clock: Clock;
+  /** The clock of the servers. With a `hold`, its timers do not keep the process alive. */
+  readonly serverClock: Clock;
+  /**
+   * Undefined with a custom clock, transport or storage. Such an ensemble keeps the process alive
+   * until `close`.
+   */
+  readonly hold: ProcessHold | undefined;
+  readonly random: Random;
+  /** Undefined with a custom transport. */
+  readonly network: MemoryNetwork | undefined;
+  /** The members that the options name. */
+  readonly #founders: Config;
+  /** The newest configuration that any server has known to be committed. */
+  config: Config;
+  readonly #mark: Mark;
+  readonly #hashSeed: number;
+  /** The members, and the servers that are joining or leaving, by sid. */
+  places: readonly Place[] = [];
+  /** The highest sid that was ever used. */
+  highestSid = 0;
+  readonly changes = new EventStream<ServerInfo>();
+  /** Called after every change, and at the end. */
+  readonly #watchers = new Set<() => void>();
+  readonly #configListeners = new Set<(config: Config) => void>();
+  readonly #onNews: () => void;
+  isStarted = false;
+  /** The error with which `start` rejects. */
+  #failure: EnsembleError | undefined;
+  isClosed = false;
+
+  /** @param onNews called when a server may have learned of other members. */
+  constructor(options: EnsembleOptions, onNews: () => void) {
+    this.#onNews = onNews;
+    this.options = options;
+    this.clock = options.clock ?? realClock;
+    if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
+      this.serverClock = new BackgroundClock(this.clock);
+      this.hold = new ProcessHold({
+        clock: this.clock,
+        graceMs: SYNC_LIMIT * (options.tickTimeMs ?? TICK_TIME_MS),
+        isAwaited: () => this.#watchers.size > 0,
+      });
+    } else {
+      this.serverClock = this.clock;
+    }
+    this.random = options.random ?? realRandom;
+    this.network = options.transport === undefined ? new MemoryNetwork({ clock: this.clock }) : undefined;
+    const { servers = SERVERS, observers = 0 } = options;
+    const sids = Array.from({ length: servers + observers }, (_, index) => index + 1);
+    this.#founders = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
+    this.config = this.#founders;
+    this.#mark = { ensembleId: this.random.uint32().toString(16) };
+    // Clients choose the names of znodes, and must not know how they are hashed.
+    this.#hashSeed = this.random.uint32();
+  }
+
+  get leader(): Place | undefined {
+    return newestLeader(this.places);
+  }
+
+  find(sid: Sid): Place | undefined {
+    // JavaScript callers may pass a sid as a string.
+    return this.places.find((place) => place.sid === Number(sid));
+  }
+
+  /** @throws EnsembleError UNKNOWN_SERVER. */
+  place(sid: Sid): Place {
+    const place = this.find(sid);
+    if (place !== undefined) return place;
+    const sids = this.places.map((each) => each.sid);
+    const known = sids.at(-1) === sids.length ? `1 to ${sids.length}` : sids.join(', ');
+    throw new EnsembleError('UNKNOWN_SERVER', `there is no server ${sid}: sids are ${known}`);
+  }
+
+  /** Returns true unless too many voters of a configuration are down. New servers count as up. */
+  isQuorumUp(config: Config): boolean {
+    return hasQuorum(config, (sid) => !this.isDown(sid));
+  }
+
+  isDown(sid: Sid): boolean {
+    return this.places.some((place) => place.sid === sid && place.server === undefined);
+  }
+
+  subscribeToConfig(listener: (config: Config) => void): () => void {
+    this.#configListeners.add(listener);
+    listener(this.config);
+    return () => this.#configListeners.delete(listener);
+  }
+
+  /** Resolves once the condition holds. */
+  until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      const check = (): void => {
+        if (this.#failure !== undefined) settle(() => reject(this.#failure));
+        else if (this.isClosed) settle(() => reject(closedError()));
+        else if (condition()) settle(resolve);
+      };
+      const abort = (): void => settle(() => reject(signal?.reason));
+      const settle = (end: () => void): void => {
+        this.#watchers.delete(check);
+        signal?.removeEventListener('abort', abort);
+        end();
+      };
+      this.#watchers.add(check);
+      this.hold?.noteUse();
+      signal?.addEventListener('abort', abort);
+      check();
+    });
+  }
+
+  /** Starts the servers that the options name. Formats the default stores of the voters. */
+  startAll(): void {
+    const places = membersOf(this.#founders).map((sid) => this.addPlace(sid, this.#founders));
+    for (const place of places)
+      if (this.options.storage === undefined && this.#founders.voters.includes(place.sid)) this.#storeOf(place).format(this.#mark);
+    for (const place of places) this.startServer(place);
+  }
+
+  /** Starts a member that a store or a client has named. Its store or the leader tells it more. */
+  startMember(sid: Sid): void {
+    const place = this.addPlace(sid, this.#founders);
+    try {
+      this.startServer(place);
+    } catch (error) {
+      this.#onFailure(place, error as Error);
+    }
+  }
+
+  stopAll(): void {
+    for (const place of this.places) if (place.server !== undefined) this.stopServer(place);
+    this.changes.end();
+    this.notifyWatchers();
+    this.hold?.end();
+  }
+
+  addPlace(sid: Sid, initial: Config): Place {
+    const place: Place = { sid, initial, storage: undefined, server: undefined, status: DOWN, hasRecovered: false };
+    this.places = [...this.places, place].sort((a, b) => a.sid - b.sid);
+    this.highestSid = Math.max(this.highestSid, sid);
+    return place;
+  }
+
+  /** Stops a server for good, and drops its default store. */
+  removePlace(place: Place): void {
+    this.places = this.places.filter((other) => other !== place);
+    if (place.server !== undefined) this.stopServer(place);
+  }
+
+  startServer(place: Place): void {
+    const { sid } = place;
+    const { tickTimeMs = TICK_TIME_MS, transport, storage } = this.options;
+    const server: Server = new Server({
+      sid,
+      config: place.initial,
+      transport: this.network?.transport(sid) ?? (transport as NonNullable<typeof transport>)(sid),
+      storage: storage?.(sid) ?? this.#storeOf(place),
+      clock: this.serverClock,
+      tickTimeMs,
+      initLimit: INIT_LIMIT,
+      syncLimit: SYNC_LIMIT,
+      maxSessionTimeoutMs: Math.max(SESSION_TIMEOUT_MAX_MS, 20 * tickTimeMs),
+      hashSeed: this.#hashSeed,
+      ...chosenOptions(this.options, this.random),
+      onStatus: (status) => {
+        if (place.server !== server) return;
+        place.hasRecovered = true;
+        this.#noteConfig(server);
+        this.#setStatus(place, status);
+        this.#failIfUnfounded();
+      },
+      onConfig: () => this.#noteConfig(server),
+      onReadOnly: () => {
+        if (place.server === server) this.#setStatus(place, place.status);
+      },
+      onFailure: (error) => this.#onFailure(place, error),
+    });
+    place.server = server;
+    this.#setStatus(place, server.status);
+    server.start();
+  }
+
+  stopServer(place: Place): void {
+    const { server } = place;
+    place.server = undefined;
+    try {
+      server?.stop();
+    } catch (error) {
+      return this.#onFailure(place, error as Error);
+    }
+    this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
+  }
+
+  #onFailure(place: Place, error: Error): void {
+    // The server has already stopped.
+    place.server = undefined;
+    this.#setStatus(place, { ...DOWN, epoch: place.status.epoch });
+    const { onFailure } = this.options;
+    onFailure?.(place.sid, error);
+    if (!this.isStarted && (onFailure === undefined || !this.isQuorumUp(this.config))) {
+      this.#failure ??= new EnsembleError('SERVER_FAILED', `server ${place.sid} has failed: ${error.message}`, { cause: error });
+      this.notifyWatchers();
+    } else if (onFailure === undefined) {
+      this.clock.defer(() => {
+        throw error;
+      });
+    }
+  }
+
+  /** Adopts the configuration of a server if it is the newest, and reports the new roles. */
+  #noteConfig({ config }: Server): void {
+    const before = this.config;
+    if (config.version > before.version) {
+      this.config = config;
+      for (const place of this.places) if (roleOf(place.sid, before) !== roleOf(place.sid, config)) this.#setStatus(place, place.status);
+      // Clients must not run inside a server's callback.
+      this.clock.defer(() => {
+        for (const listener of [...this.#configListeners]) listener(this.config);
+      });
+    }
+    this.#onNews();
+  }
+
+  #setStatus(place: Place, status: Status): void {
+    place.status = status;
+    if (!this.isClosed) this.hold?.noteUse();
+    this.changes.push(infoOf(place, this.config));
+    this.notifyWatchers();
+  }
+
+  notifyWatchers(): void {
+    for (const check of [...this.#watchers]) check();
+  }
+
+  #storeOf(place: Place): MemoryStorage {
+    place.storage ??= new MemoryStorage({ clock: this.clock });
+    return place.storage;
+  }
+
+  /** Makes `start` fail if all voters have recovered, and too few have a vote for a quorum. */
+  #failIfUnfounded(): void {
+    if (this.isStarted || this.options.storage === undefined) return;
+    const voters = this.places.filter(({ sid }) => this.config.voters.includes(sid));
+    // A server that has missed a change may not know yet that it votes.
+    const blank = voters.filter(({ status, server }) => !status.votes && (server?.config.version ?? 0) === 0).map(({ sid }) => sid);
+    if (!voters.every(({ hasRecovered }) => hasRecovered) || hasQuorum(this.config, (sid) => !blank.includes(sid))) return;
+    const sids = blank.join(', ');
+    this.#failure ??= new EnsembleError(
+      'NOT_FOUNDED',
+      `the stores of servers ${sids} are not marked, so no quorum can come together: format those of a new ensemble once`,
+    );
+    this.notifyWatchers();
+  }
+}

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
-import { type RunningServer, readZooCfg, startServer } from '@quorate/node';
+import { type Acceptor, listen, openEnsemble, type RunningServer, readZooCfg, startServer } from '@quorate/node';
 import { afterEach, describe, expect, test } from 'vitest';
 import { main } from '../src/index.js';
 
@@ -431,4 +431,31 @@ cannot set a quota under the path: /zookeeper/quota
     const asText = await run(['shell', '-server', clientAddress as string], { input: 'get -w /a\nset /a z\nsync /\n' });
     expect(asText.out).toMatch(/WATCHER::\n\nWatchedEvent state:SyncConnected type:NodeDataChanged path:\/a zxid: \d+\n/);
   });
+});
+
+test('the shell shows and changes the members', async () => {
+  const superDigest = 'super:lK75jTNcA+U9vtVEw5vB51mj/w4=';
+  await using place = await openEnsemble('memory:1', { ensemble: { reconfigEnabled: true, superDigest } });
+  await using listener = await listen(place.ensemble as Acceptor, { port: 0 });
+  const file = join(folder(), 'members');
+  writeFileSync(file, '# one voter, one observer\nserver.1=participant\nserver.3=observer\n');
+  const lines = [
+    'reconfig -add 2=observer',
+    'addauth digest super:secret',
+    'config -c',
+    'reconfig -v 100000001 -add 2=OBSERVER',
+    'reconfig -v 100000001 -remove 2',
+    'reconfig -remove two',
+    'reconfig -members a -add b',
+    'reconfig',
+  ];
+  const shell = (input: string) => run(['shell', '-server', `${listener.address}/app`], { input });
+  const { out, err } = await shell(lines.join('\n'));
+  expect(out).toMatch(/^100000001 \nCommitted new configuration:\nserver.1=participant\nserver.2=observer\nversion=\w+\n$/);
+  expect(err).toMatch(
+    /^Insufficient permission : \n.*superuser.*\nversion No is not valid : \n.*\n-remove takes.*\nCan't use.*\nreconfig \[-s/,
+  );
+  const fromFile = await shell(`addauth digest super:secret\nreconfig -s -file ${file}`);
+  expect(fromFile.out).toMatch(/participant\nserver.3=observer\n.*dataVersion = -1/s);
+  await expect.poll(() => place.ensemble?.servers.map(({ sid }) => sid), { timeout: 60_000 }).toEqual([1, 3]);
 });

@@ -376,7 +376,9 @@ export class ClientMachine {
    * timeout (ZooKeeper: `connectTimeout`), and before `connect` gives up.
    */
   get #attemptMs(): number {
-    return Math.min(this.#session.timeoutMs, this.#connectTimeoutMs) / Math.max(this.#connector.servers, this.#rotation.size);
+    // A host name may have turned out to be several servers.
+    const resolved = this.#connector.subscribeToConfig === undefined ? this.#connector.servers : 1;
+    return Math.min(this.#session.timeoutMs, this.#connectTimeoutMs) / Math.max(resolved, this.#rotation.size);
   }
 
   #onConnected(message: ConnectResponse): void {

@@ -89,7 +89,8 @@ export class EnsembleTracker {
     const current = this.#connected?.server;
     this.#isConfirmed ||= current !== undefined && this.#members.includes(current);
     const [preferred, fallback] = this.#isConfirmed ? [this.#members, rotation.seeds] : [rotation.seeds, this.#members];
-    rotation.update({ preferred, fallback, current });
+    // A connector that reports the members itself reaches all of them.
+    rotation.update({ preferred, fallback: this.#watch === undefined ? [] : fallback, current });
   }
 
   /** Decides once per configuration, so a move that fails is not repeated. */

@@ -29,7 +29,7 @@ async function started(config: Partial<ServerConfig> = {}): Promise<RunningServe
 
 /** Connects with a session long enough to survive a stalled machine. */
 async function connected(server: RunningServer) {
-  const client = await connect(server.clientAddress as string, { sessionTimeoutMs: 30_000 });
+  const client = await connect(server.clientAddress as string, { followEnsemble: false, sessionTimeoutMs: 30_000 });
   closers.push(() => client.close());
   return client;
 }
@@ -368,7 +368,7 @@ test('no secret gets into a log, a metric, a word, the admin port or an error (C
   const { acl } = await client.getACL('/a');
   await client.create('/b', '', { acl });
   await client.setACL('/b', acl);
-  const refused = await connect(server.clientAddress as string);
+  const refused = await connect(server.clientAddress as string, { followEnsemble: false });
   await refused.addAuth('nosuch', 'CANARYbytes').catch(keep);
   for (const word of ['conf', 'cons', 'dump', 'envi', 'mntr', 'srvr', 'stat', 'wchc', 'wchp', 'hash'])
     seen.push(await ask(server.clientAddress as string, word));

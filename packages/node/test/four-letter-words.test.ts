@@ -32,7 +32,7 @@ async function started(config: Partial<ServerConfig> = {}): Promise<RunningServe
 async function scene(config: Partial<ServerConfig> = {}) {
   const server = await started(config);
   const address = server.clientAddress as string;
-  const client = await connect(address, { sessionTimeoutMs: 20_000 });
+  const client = await connect(address, { followEnsemble: false, sessionTimeoutMs: 20_000 });
   closers.push(() => client.close());
   await client.create('/a', 'x');
   await client.create('/e', 'x', { mode: CreateMode.EPHEMERAL });

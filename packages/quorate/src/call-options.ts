@@ -41,7 +41,7 @@ export interface HandOverOptions extends CallOptions {
 
 /** The options of `add`. */
 export interface AddOptions extends CallOptions {
-  /** The sid of the new server, 1 to 254. Defaults to the next free one after the highest so far. */
+  /** The sid of the new server, 1 to 254. Defaults to the next after the highest so far. */
   readonly sid?: Sid | undefined;
   /** True if the server gets no vote; false when absent. */
   readonly observer?: boolean | undefined;

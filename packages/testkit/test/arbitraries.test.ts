@@ -27,3 +27,10 @@ test('a server accepts the ACLs', async () => {
   expect(await client.exists('/')).toMatchObject({ numChildren: 101 });
   await ensemble.close();
 });
+
+test('a virtual ensemble changes its members', async () => {
+  await using ensemble = await virtualEnsemble({ servers: 1 });
+  const client = await ensemble.connect();
+  await ensemble.settle(ensemble.add().then(() => ensemble.remove(1)));
+  expect((await client.config()).voters).toEqual([2]);
+});

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
+import { conditionsOf, picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
 import { command, whole } from '../harness/command-line.ts';
 import { explain, shrinkAndReport, Tally } from './report.ts';
 import { runSeeds, type SeedOptions, simulationOf } from './seeds.ts';
@@ -20,6 +20,7 @@ Simulation:
   --clients N       the number of clients
   --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
   --log-disks       run the real store on every simulated disk
+  --reconfig all    change the members in all seeds, or in none (default: some, every third seed)
   --faults 3,7      inject only the faults with these numbers
   --jobs N          the number of processes
 
@@ -75,12 +76,15 @@ function readOptions(): Options | undefined {
       'run-ms': { type: 'string' },
       clients: { type: 'string' },
       'log-disks': { type: 'boolean', default: false },
+      reconfig: { type: 'string', default: 'some' },
       faults: { type: 'string' },
       hashes: { type: 'boolean', default: false },
     },
   });
   if (values.help) return undefined;
-  const { level, minutes } = values;
+  const { level, minutes, reconfig } = values;
+  if (reconfig !== 'all' && reconfig !== 'some' && reconfig !== 'none')
+    throw new RangeError(`--reconfig is "all", "some" or "none", not "${reconfig}"`);
   if (level !== 'server' && level !== 'zab') throw new RangeError(`--level is "server" or "zab", not "${level}"`);
   if (minutes !== undefined && values.seeds !== undefined) throw new RangeError('give either --seeds or --minutes, not both');
   if ((values.story || values.html !== undefined) && values.seed === undefined)
@@ -102,6 +106,7 @@ function readOptions(): Options | undefined {
     runMs: optionalWhole('run-ms', values['run-ms'], 1),
     clients: optionalWhole('clients', values.clients, 1),
     logDisks: values['log-disks'],
+    reconfig,
     onlyFaults: values.faults?.split(',').map((number) => whole('faults', number, 0)),
     hashes: values.hashes,
   };
@@ -180,16 +185,17 @@ async function runMany(options: Options): Promise<boolean> {
   return report(tally, options, total);
 }
 
-function report(tally: Tally, { jobs, level }: Options, total: string): boolean {
+function report(tally: Tally, { jobs, level, reconfig }: Options, total: string): boolean {
+  const conditions = conditionsOf(level, { reconfigures: reconfig !== 'none' });
   console.log(`${tally.progress(total)} | ${jobs} processes | ${tally.perCore(jobs)}`);
   console.log(
     `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,
   );
-  for (const line of tally.sometimes(level)) console.log(line);
+  for (const line of tally.sometimes(conditions)) console.log(line);
   for (const { seed, violation } of tally.failures.slice(FAILURES_EXPLAINED))
     console.log(`seed ${seed} fails too: ${violation?.property ?? 'Determinism'}: ${violation?.message.split('\n')[0] ?? ''}`);
   for (const line of tally.outages()) console.log(line);
-  const never = tally.never(level);
+  const never = tally.never(conditions);
   if (never.length > 0) console.log(`${never.length} conditions were never met`);
   return tally.failures.length === 0 && (never.length === 0 || tally.seeds < SEEDS_FOR_ALL_CONDITIONS);
 }

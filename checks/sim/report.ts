@@ -1,15 +1,7 @@
 /** The simulator's reports: speed, coverage and failures. */
 import { readFileSync } from 'node:fs';
-import {
-  conditionsOf,
-  type Level,
-  OUTAGE_TICKS_MAX,
-  type SimulationOptions,
-  type SimulationResult,
-  shrink,
-  simulate,
-} from '@quorate/testkit';
-import type { SeedOutcome } from './seeds.ts';
+import { type Condition, OUTAGE_TICKS_MAX, type SimulationOptions, type SimulationResult, shrink, simulate } from '@quorate/testkit';
+import { reconfiguresByDefault, type SeedOutcome } from './seeds.ts';
 
 const EVENTS_SHOWN = 80;
 /** The events kept for a report. A liveness failure is detected long after its cause. */
@@ -79,8 +71,7 @@ export class Tally {
   }
 
   /** Lists how often each condition was reached, and marks those that never were. */
-  sometimes(level: Level): string[] {
-    const conditions = conditionsOf(level);
+  sometimes(conditions: readonly Condition[]): string[] {
     const width = Math.max(...conditions.map((condition) => condition.length));
     return conditions.map((condition) => {
       const count = this.#sometimes.get(condition) ?? 0;
@@ -101,8 +92,8 @@ export class Tally {
     ];
   }
 
-  never(level: Level): readonly string[] {
-    return conditionsOf(level).filter((condition) => (this.#sometimes.get(condition) ?? 0) === 0);
+  never(conditions: readonly Condition[]): readonly string[] {
+    return conditions.filter((condition) => (this.#sometimes.get(condition) ?? 0) === 0);
   }
 }
 
@@ -115,6 +106,8 @@ export function replayCommand({ seed, servers, level = 'server', onlyFaults, kno
   if (knobs?.runMs !== undefined) words.push(`--run-ms ${knobs.runMs}`);
   if (knobs?.clients !== undefined) words.push(`--clients ${knobs.clients}`);
   if (knobs?.logDisks === true) words.push('--log-disks');
+  const reconfigures = knobs?.reconfigures === true;
+  if (reconfigures !== reconfiguresByDefault(seed)) words.push(`--reconfig ${reconfigures ? 'all' : 'none'}`);
   return words.join(' ');
 }
 

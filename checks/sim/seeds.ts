@@ -11,6 +11,8 @@ export interface SeedOptions {
   readonly clients: number | undefined;
   /** True if every simulated disk runs the real store of @quorate/log. */
   readonly logDisks: boolean;
+  /** The seeds in which the members change. */
+  readonly reconfig: 'all' | 'some' | 'none';
   /** The numbers of the faults to inject; all if undefined. */
   readonly onlyFaults: readonly number[] | undefined;
 }
@@ -45,11 +47,25 @@ const BATCH = 4;
 /** The interval between the seeds that are run twice. */
 const TWICE_EVERY = 100;
 
-export function simulationOf(seed: number, { level, servers, runMs, clients, logDisks, onlyFaults }: SeedOptions): SimulationOptions {
+/** Returns true if a seed changes the members without being told to: every third one does. */
+export function reconfiguresByDefault(seed: number): boolean {
+  return seed % 3 === 2;
+}
+
+export function simulationOf(
+  seed: number,
+  { level, servers, runMs, clients, logDisks, reconfig, onlyFaults }: SeedOptions,
+): SimulationOptions {
+  const reconfigures = reconfig === 'some' ? reconfiguresByDefault(seed) : reconfig === 'all';
   return {
     ...{ seed, level, servers },
     ...(onlyFaults !== undefined && { onlyFaults: new Set(onlyFaults) }),
-    knobs: { ...(runMs !== undefined && { runMs }), ...(clients !== undefined && { clients }), ...(logDisks && { logDisks }) },
+    knobs: {
+      ...(runMs !== undefined && { runMs }),
+      ...(clients !== undefined && { clients }),
+      ...(logDisks && { logDisks }),
+      ...(reconfigures && { reconfigures }),
+    },
   };
 }
 

@@ -116,13 +116,9 @@ export class DeliveryChecker {
   }
 
   #checkQuorumDurable(sid: Sid, entry: Entry): void {
-    const { config } = this.#witness;
-    // A disk that was lost after the acknowledgement still counts. The commit is safe because that
-    // server has lost its vote too.
-    const isHolder = (voter: Sid): boolean => {
-      const { flushed, lost } = this.#witness.server(voter);
-      return holds(flushed, entry) || lost.some((tip) => holds(tip, entry));
-    };
+    // `ConfigChecker` checks that the old voters have a change, and with it all txns before it.
+    const config = entry.change?.config ?? this.#witness.config;
+    const isHolder = (voter: Sid): boolean => this.#witness.server(voter).hasStored(entry);
     if (hasQuorum(config, isHolder)) return;
     const holders = describeQuorum(config, config.voters.filter(isHolder));
     this.#fail(

@@ -6,6 +6,7 @@
  * - VoteHonesty: a server votes only if the store on its disk is undamaged and marked.
  */
 import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab';
+import { isEligible } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import type { Witness } from './witness.js';
 
@@ -36,10 +37,12 @@ export class ElectionChecker {
   onNotification(sid: Sid, from: Sid, notification: Notification): void {
     const election = this.#elections.get(sid);
     const { leader, peerEpoch } = notification.vote;
-    if (election === undefined || !this.#witness.config.voters.includes(from) || peerEpoch < 0 || notification.state === 'OBSERVING')
-      return;
+    if (election === undefined || peerEpoch < 0 || notification.state === 'OBSERVING') return;
     // A vote for this server does not count if this server has lost its store.
     if (leader === sid && !this.#witness.votes(sid)) return;
+    // Neither does a vote for a candidate of a configuration that this server does not know.
+    const { configs } = this.#witness.server(sid);
+    if (this.#witness.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));
     if (notification.state === 'LOOKING') election.decided.delete(from);
@@ -105,7 +108,7 @@ export class ElectionChecker {
   }
 
   #reportMissingQuorum({ heard, decided, said }: Election, sid: Sid, leader: Sid): void {
-    const { config } = this.#witness;
+    const { config } = this.#witness.server(sid);
     const joins = [...decided.values()].some(({ vote }) => vote.leader === leader);
     const latest = new Map(joins ? decided : heard.get(said?.electionEpoch ?? -1));
     if (said !== undefined) latest.set(sid, said);
@@ -128,7 +131,7 @@ export class ElectionChecker {
   /** Returns true if a quorum already follows this server, whatever rounds it decided in. */
   #isFollowed({ followers }: Election, sid: Sid): boolean {
     const all = new Set([sid, ...followers.values()]);
-    return hasQuorum(this.#witness.config, (voter) => all.has(voter));
+    return hasQuorum(this.#witness.server(sid).config, (voter) => all.has(voter));
   }
 
   /**
@@ -140,7 +143,7 @@ export class ElectionChecker {
       if (votes && said?.electionEpoch !== round) continue;
       const supports = (voter: Sid): boolean =>
         voter === sid ? votes && said?.vote.leader === leader : notifications.get(voter)?.vote.leader === leader;
-      if (hasQuorum(this.#witness.config, supports)) return true;
+      if (hasQuorum(this.#witness.server(sid).config, supports)) return true;
     }
     return false;
   }
@@ -160,7 +163,7 @@ export class ElectionChecker {
         const notification = decided.get(voter);
         return notification?.vote.leader === leader && notification.vote.peerEpoch === vote.peerEpoch;
       };
-      if (hasQuorum(this.#witness.config, supports)) return true;
+      if (hasQuorum(this.#witness.server(sid).config, supports)) return true;
     }
     return false;
   }

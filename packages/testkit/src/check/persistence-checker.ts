@@ -180,6 +180,7 @@ export class PersistenceChecker {
         return;
       case 'saveMark':
         view.marked = order.mark !== undefined;
+        view.wasMarked ||= view.marked;
         return;
       case 'mend':
         view.marked = true;
@@ -254,7 +255,7 @@ export class PersistenceChecker {
 
   /** Returns true if the server has no vote, so that its promises are not binding. */
   #observes(sid: Sid): boolean {
-    return !this.#witness.votes(sid);
+    return !this.#witness.participates(sid);
   }
 
   #fail(property: string, message: string, rule: number): void {

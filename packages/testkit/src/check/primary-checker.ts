@@ -5,6 +5,7 @@
  */
 import { counterOf, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, type Run, type Sid } from '@quorate/zab';
+import { isEligible, provenConfig, quorumsAt } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import { type Entry, holds, nameTxn, type Witness } from './witness.js';
 
@@ -25,6 +26,8 @@ export class PrimaryChecker {
   readonly #invitedTo = new Map<Sid, number>();
   /** The epoch in which each server regains its vote. */
   readonly #regaining = new Map<Sid, number>();
+  /** The configurations whose quorums each leader needed when it chose its latest epoch. */
+  readonly #quorums = new Map<Sid, readonly Config[]>();
 
   /**
    * @param epochTxnsMax the limit of txns per epoch, not counting those that the application
@@ -33,6 +36,16 @@ export class PrimaryChecker {
   constructor(witness: Witness, epochTxnsMax = Number.POSITIVE_INFINITY) {
     this.#witness = witness;
     this.#epochTxnsMax = epochTxnsMax;
+  }
+
+  /** Notes the quorums for a new epoch. Establishing the epoch commits a pending change. */
+  onEpochChosen(leader: Sid): void {
+    this.#quorums.set(leader, quorumsAt(this.#witness, this.#witness.server(leader).ordered));
+  }
+
+  /** Returns a configuration in which a leader needs more than these supporters, if any. */
+  #lackingQuorum(leader: Sid, supporters: ReadonlySet<Sid>): Config | undefined {
+    return (this.#quorums.get(leader) ?? [this.#witness.config]).find((config) => !hasQuorum(config, (sid) => supporters.has(sid)));
   }
 
   /** Checks a LEADERINFO that a leader sends. */
@@ -50,9 +63,11 @@ export class PrimaryChecker {
   /** Checks that the leader has applied everything, and its successor has it all and can vote. */
   onHandOver(leader: Sid, successor: Sid): void {
     const { ordered, delivered } = this.#witness.server(leader);
-    const { flushed } = this.#witness.server(successor);
+    const { flushed, marked } = this.#witness.server(successor);
     const regained = this.#regaining.get(successor);
-    const counts = this.#witness.votes(successor) || (regained !== undefined && regained === this.#invitedTo.get(leader));
+    const counts =
+      (marked && (ordered.change?.config ?? this.#witness.config).voters.includes(successor)) ||
+      (regained !== undefined && regained === this.#invitedTo.get(leader));
     if (ordered !== delivered || !holds(flushed, ordered) || !counts)
       this.#fail(
         'HandOverComplete',
@@ -78,10 +93,11 @@ export class PrimaryChecker {
     const epoch = this.#invitedTo.get(leader) ?? 0;
     const promised = new Set(this.#promised.get(epoch));
     if (this.#witness.server(leader).flushedAcceptedEpoch >= epoch) promised.add(leader);
-    if (hasQuorum(this.#witness.config, (sid) => promised.has(sid))) return;
+    const lacking = this.#lackingQuorum(leader, promised);
+    if (lacking === undefined) return;
     this.#fail(
       'QuorumPromise',
-      `server ${leader} began to send its log as the leader of epoch ${epoch} with promises from ${describeQuorum(this.#witness.config, promised)}`,
+      `server ${leader} began to send its log as the leader of epoch ${epoch} with promises from ${describeQuorum(lacking, promised)}`,
       7,
     );
   }
@@ -94,9 +110,11 @@ export class PrimaryChecker {
 
   /** Checks a leader that begins to serve. */
   onEstablished(sid: Sid, epoch: number, at: { readonly nowMs: number; readonly renewed: boolean }): void {
-    const { established, committed, config } = this.#witness;
+    const { established, committed } = this.#witness;
     const view = this.#witness.server(sid);
-    if (!isEligible(config, sid)) {
+    // A server that a change removes may still be elected to finish that change.
+    const configs = [provenConfig(this.#witness, view.ordered), ...quorumsAt(this.#witness, view.ordered)];
+    if (!configs.some((config) => isEligible(config, sid))) {
       this.#fail(
         'LeaderEligibility',
         `server ${sid} became the leader of epoch ${epoch} although it is an observer or its vote has no weight`,
@@ -120,10 +138,11 @@ export class PrimaryChecker {
     }
     const supporters = new Set(this.#acknowledged.get(epoch));
     if (view.flushedCurrentEpoch >= epoch) supporters.add(sid);
-    if (!hasQuorum(config, (voter) => supporters.has(voter)))
+    const lacking = this.#lackingQuorum(sid, supporters);
+    if (lacking !== undefined)
       this.#fail(
         'QuorumSynchronization',
-        `server ${sid} began to serve as the leader of epoch ${epoch} when its log was confirmed by ${describeQuorum(config, supporters)}`,
+        `server ${sid} began to serve as the leader of epoch ${epoch} when its log was confirmed by ${describeQuorum(lacking, supporters)}`,
         20,
       );
     const previous = established.get(this.#lastEpochOf.get(sid) ?? 0);
@@ -196,11 +215,6 @@ export class PrimaryChecker {
   #fail(property: string, message: string, rule?: number): void {
     this.#witness.verdict.fail(property, message, rule);
   }
-}
-
-/** Returns true if the server may lead. Does not call `mayLead`, which is under test. */
-function isEligible({ voters, groups }: Config, sid: Sid): boolean {
-  return voters.includes(sid) && (groups === undefined || groups.some(({ weights }) => (weights.get(sid) ?? 0) > 0));
 }
 
 /** Returns the last committed entry of an earlier epoch. */

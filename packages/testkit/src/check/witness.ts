@@ -6,7 +6,7 @@
  * equal pointers mean equal histories, and a prefix test is a short walk. Unlike a comparison of
  * hashes, this is exact.
  */
-import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, formatZxid, membersOf, type Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, type ServerState, type Sid } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 
@@ -22,6 +22,26 @@ export interface Entry {
   readonly proposedAtMs: number;
   /** The index in the committed log, or −1 until a server delivers the txn. */
   committedIndex: number;
+  /** The last change of the configuration in the history that ends here. */
+  change?: Change | undefined;
+}
+
+/** A proposed configuration. */
+export interface Change {
+  readonly entry: Entry;
+  readonly config: Config;
+  /** The configuration that it replaces. */
+  readonly before: Config;
+  /** True once a leader has committed it, even if no server has delivered it yet. */
+  isDecided: boolean;
+}
+
+/** The facts that the checkers need about an ensemble whose members can change. */
+export interface Reconfigurable {
+  /** All servers, including those that are not members at first. */
+  readonly sids: readonly Sid[];
+  /** Returns the configuration that a txn sets, if any. */
+  readonly configIn: (payload: Uint8Array) => Config | undefined;
 }
 
 /** An epoch whose leader has begun to serve. */
@@ -50,6 +70,10 @@ export class ServerView {
   beforeDamage: Entry | undefined;
   /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
+  /** True if this store or an earlier one of the server was ever marked. */
+  wasMarked: boolean;
+  /** The configurations that the server reported last, which `ConfigChecker` verifies. */
+  configs: readonly Config[];
   /** The last txn that was delivered to the application. */
   delivered: Entry;
   flushedAcceptedEpoch = 0;
@@ -66,16 +90,32 @@ export class ServerView {
   /** The channels to learners that have since lost their store. Nothing sent on them arrives. */
   readonly dead = new Set<number>();
 
-  constructor(sid: Sid, root: Entry, marked: boolean) {
+  constructor(sid: Sid, root: Entry, config: Config) {
     this.sid = sid;
-    this.marked = marked;
+    this.marked = config.voters.includes(sid);
+    this.wasMarked = this.marked;
+    this.configs = [config];
     this.ordered = root;
     this.flushed = root;
     this.delivered = root;
   }
+
+  /** The configuration under which the server holds its elections. */
+  get config(): Config {
+    return this.configs[0] as Config;
+  }
+
+  /**
+   * Returns true if the entry is on this server's disk, or was on a disk that it has lost. A commit
+   * that counts a lost disk is safe, because the server has lost its vote too.
+   */
+  hasStored(entry: Entry): boolean {
+    return holds(this.flushed, entry) || this.lost.some((tip) => holds(tip, entry));
+  }
 }
 
 export class Witness {
+  /** The initial configuration. */
   readonly config: Config;
   readonly verdict: Verdict;
   readonly root: Entry = {
@@ -92,23 +132,35 @@ export class Witness {
   readonly established = new Map<number, Establishment>();
   readonly servers = new Map<Sid, ServerView>();
   newestEpoch = 0;
+  /** All proposed changes, in the order of their proposals. */
+  readonly changes: Change[] = [];
+  /** The newest decided change. */
+  decided: Change | undefined;
+  readonly #configIn: Reconfigurable['configIn'] | undefined;
   /** All proposed entries, indexed by epoch and then by counter − 1. */
   readonly #proposed: Entry[][] = [];
 
-  constructor(config: Config, verdict: Verdict) {
+  constructor(config: Config, verdict: Verdict, reconfigurable?: Reconfigurable) {
     this.config = config;
     this.verdict = verdict;
-    for (const sid of config.voters) this.servers.set(sid, new ServerView(sid, this.root, true));
-    for (const sid of config.observers ?? []) this.servers.set(sid, new ServerView(sid, this.root, false));
+    this.#configIn = reconfigurable?.configIn;
+    for (const sid of reconfigurable?.sids ?? membersOf(config)) this.servers.set(sid, new ServerView(sid, this.root, config));
   }
 
   server(sid: Sid): ServerView {
     return this.servers.get(sid) as ServerView;
   }
 
-  /** Returns true if the server is a voter and its disk entitles it to vote. */
+  /** Returns true if the server knows itself as a voter, and its disk entitles it to vote. */
   votes(sid: Sid): boolean {
-    return this.server(sid).marked && this.config.voters.includes(sid);
+    const { marked, configs } = this.server(sid);
+    return marked && configs.some(({ voters }) => voters.includes(sid));
+  }
+
+  /** Returns true if the server's promises are binding: it votes, or a change could make it vote. */
+  participates(sid: Sid): boolean {
+    const { marked, config } = this.server(sid);
+    return marked && (config.version > 0 || this.votes(sid));
   }
 
   /** Returns the entry that was proposed with this zxid, or the root for 0. */
@@ -125,7 +177,12 @@ export class Witness {
   }): Entry {
     const { proposer, zxid, payload, prev, nowMs } = proposal;
     const depth = prev.depth + 1;
-    const entry: Entry = { zxid, payload, prev, depth, proposer, proposedAtMs: nowMs, committedIndex: -1 };
+    const entry: Entry = { zxid, payload, prev, depth, proposer, proposedAtMs: nowMs, committedIndex: -1, change: prev.change };
+    const config = this.#configIn?.(payload);
+    if (config !== undefined) {
+      entry.change = { entry, config: { ...config, version: zxid }, before: prev.change?.config ?? this.config, isDecided: false };
+      this.changes.push(entry.change);
+    }
     const epoch = epochOf(zxid);
     let entries = this.#proposed[epoch];
     if (entries === undefined) {
@@ -174,7 +231,7 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
  * Returns true if a quorum of other servers has all of this server's txns and promises. The server
  * can then lose its data without harm, even if the loss goes unnoticed.
  */
-export function isReplaceable({ config, servers, committed }: Witness, sid: Sid): boolean {
+export function isReplaceable({ servers, committed }: Witness, config: Config, sid: Sid): boolean {
   const { flushed, flushedAcceptedEpoch } = servers.get(sid) as ServerView;
   const newest = committed[committed.length - 1] as Entry;
   return hasQuorum(config, (other) => {

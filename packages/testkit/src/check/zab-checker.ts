@@ -4,6 +4,7 @@
  */
 import type { Config, Effect, Input, Message, Sid, Snapshot, StoredImage } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
+import { ConfigChecker } from './config-checker.js';
 import { DeliveryChecker } from './delivery-checker.js';
 import { ElectionChecker } from './election-checker.js';
 import { HistoryChecker } from './history-checker.js';
@@ -11,10 +12,11 @@ import { PersistenceChecker } from './persistence-checker.js';
 import { PrimaryChecker } from './primary-checker.js';
 import { ReplicaDigestChecker } from './replica-digest-checker.js';
 import type { Verdict } from './verdict.js';
-import { type Entry, type ServerView, Witness } from './witness.js';
+import { type Entry, type Reconfigurable, type ServerView, Witness } from './witness.js';
 
 export interface ZabCheckerOptions {
   readonly config: Config;
+  readonly reconfigurable?: Reconfigurable | undefined;
   readonly verdict: Verdict;
   /** Returns the time on a server's own clock, which is the one that its deadlines use. */
   readonly clockOf: (sid: Sid) => number;
@@ -27,6 +29,7 @@ export interface ZabCheckerOptions {
 export class ZabChecker {
   readonly witness: Witness;
   readonly #clockOf: (sid: Sid) => number;
+  readonly #configs: ConfigChecker;
   readonly #delivery: DeliveryChecker;
   readonly #election: ElectionChecker;
   readonly #history: HistoryChecker;
@@ -37,9 +40,12 @@ export class ZabChecker {
   readonly #pieces = new Map<string, Uint8Array[]>();
   /** The payloads of the current `propose` input. Their append is the proposal. */
   #proposing: { readonly sid: Sid; readonly payloads: readonly Uint8Array[] } | undefined;
+  /** The current input, if it is a notification. It counts under the configuration that it brings. */
+  #notified: (Input & { readonly type: 'notification' }) | undefined;
 
   constructor(options: ZabCheckerOptions) {
-    this.witness = new Witness(options.config, options.verdict);
+    this.witness = new Witness(options.config, options.verdict, options.reconfigurable);
+    this.#configs = new ConfigChecker(this.witness);
     this.#clockOf = options.clockOf;
     this.#delivery = new DeliveryChecker(this.witness, options.onCommitted);
     this.#election = new ElectionChecker(this.witness);
@@ -51,11 +57,14 @@ export class ZabChecker {
 
   onInput(sid: Sid, input: Input): void {
     this.#proposing = undefined;
+    this.#notified = undefined;
+    if (input.type !== 'start') this.#configs.onRest(sid);
     switch (input.type) {
       case 'propose':
         this.#proposing = { sid, payloads: input.payloads };
         return;
       case 'notification':
+        this.#notified = input;
         this.#election.onNotification(sid, input.from, input.notification);
         return;
       case 'timer':
@@ -102,6 +111,14 @@ export class ZabChecker {
         if (this.#proposing?.sid === sid && this.#proposing.payloads === effect.run.payloads)
           this.#primary.onPropose(sid, effect.run, this.#clockOf(sid));
         else this.#history.onAppend(sid, effect.run);
+        this.#configs.onProposed();
+        return;
+      case 'setConfigs':
+        this.#configs.onConfigs(sid, effect.configs);
+        this.#recount(sid);
+        return;
+      case 'saveAcceptedEpoch':
+        if (this.witness.server(sid).state === 'LEADING') this.#primary.onEpochChosen(sid);
         return;
       case 'truncate':
         this.#history.onTruncate(sid, effect.zxid);
@@ -142,6 +159,7 @@ export class ZabChecker {
         return;
       case 'status': {
         this.#election.onStatus(sid, effect.status);
+        this.#recount(sid);
         const view = this.witness.server(sid);
         view.serving = effect.status.serving;
         view.state = effect.status.state;
@@ -155,6 +173,12 @@ export class ZabChecker {
       default:
         return;
     }
+  }
+
+  /** Counts the current notification again, because its news may have restarted the election. */
+  #recount(sid: Sid): void {
+    if (this.#notified?.notification.configs !== undefined)
+      this.#election.onNotification(sid, this.#notified.from, this.#notified.notification);
   }
 
   #onSentToLearner(sid: Sid, channel: number, message: Message): void {
@@ -185,11 +209,11 @@ export class ZabChecker {
     if (message.type === 'ACKEPOCH') {
       this.#persistence.onPromise(view.sid, leader, message);
       const epoch = this.#persistence.invitedTo(view.sid);
-      if (message.currentEpoch !== -1 && this.witness.votes(view.sid)) this.#primary.onPromised(view.sid, epoch);
+      if (message.currentEpoch !== -1 && this.witness.participates(view.sid)) this.#primary.onPromised(view.sid, epoch);
       else if (view.serving) this.#primary.onRegains(view.sid, epoch);
     } else if (message.type === 'ACK') {
       this.#persistence.onAck(view.sid, leader, message.zxid);
-      if (message.zxid % 0x1_0000_0000 === 0 && this.witness.votes(view.sid))
+      if (message.zxid % 0x1_0000_0000 === 0 && this.witness.participates(view.sid))
         this.#primary.onNewLeaderAcknowledged(view.sid, message.zxid / 0x1_0000_0000);
     }
   }
@@ -217,6 +241,11 @@ export class ZabChecker {
   onRecovered(sid: Sid, image: StoredImage): void {
     this.#history.onRecovered(sid, image);
     if (image.snapshot !== undefined) this.#digest.onState(sid, image.snapshot);
+  }
+
+  /** Notes the configuration with which a server is started. */
+  onStart(sid: Sid, config: Config): void {
+    this.witness.server(sid).configs = [config];
   }
 
   /** Forgets the volatile state of a server that has stopped. */

@@ -199,7 +199,8 @@ export class ZnodeHistory {
         const history = this.#paths.get(txn.path);
         const znode = history?.current;
         if (history === undefined || znode === undefined) return `setData of ${txn.path}, which does not exist`;
-        if (txn.version !== ((znode.version + 1) | 0)) return `setData of ${txn.path} from version ${znode.version} to ${txn.version}`;
+        if (txn.version !== (txn.isReconfig === true ? -1 : (znode.version + 1) | 0))
+          return `setData of ${txn.path} from version ${znode.version} to ${txn.version}`;
         history.set(index, { ...znode, data: txn.data, version: txn.version, mzxid: header.zxid, mtime: header.time });
         const { acl } = znode;
         history.dataTriggers.push({ index, type: 'dataChanged', acl });

@@ -1,13 +1,25 @@
 /** A minimal replicated state machine: a count of txns and an order-sensitive digest of them. */
-import { assert, JuteReader, JuteWriter, type Zxid } from '@quorate/protocol';
-import { type Application, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab';
+import { assert, decodeUtf8, ErrorCode, encodeUtf8, formatConfig, JuteReader, JuteWriter, parseConfig, type Zxid } from '@quorate/protocol';
+import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab';
 import { joined } from '../check/witness.js';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
+
+/** The size of an ordinary txn. A longer one is the text of a configuration. */
+const TXN_BYTES = 4;
+/** The size of the state. The text of the last configuration follows, if there is one. */
+const STATE_BYTES = 16;
+
+/** Returns the configuration that a ledger's txn sets, if any. */
+export function configInLedgerTxn(payload: Uint8Array): Config | undefined {
+  return payload.length > TXN_BYTES ? parseConfig(decodeUtf8(payload)) : undefined;
+}
 
 /** A server that runs only Zab and the ledger. */
 export class LedgerMachine implements Machine, Application {
   readonly replica: Replica;
   readonly #onSynced: (tag: number) => void;
+  readonly #onConfig: () => void;
+  #configText: Uint8Array = new Uint8Array();
   #count = 0;
   #digest = 0;
   #last = 0 as Zxid;
@@ -17,6 +29,7 @@ export class LedgerMachine implements Machine, Application {
   constructor(context: MachineContext, onSynced: (sid: Sid, tag: number) => void) {
     const { knobs, process, onInput, onEffect, onFailure } = context;
     this.#onSynced = (tag) => onSynced(context.sid, tag);
+    this.#onConfig = context.onConfig;
     this.replica = new Replica({
       sid: context.sid,
       config: context.config,
@@ -24,6 +37,11 @@ export class LedgerMachine implements Machine, Application {
       storage: context.storage,
       clock: process,
       application: this,
+      reconfiguration: {
+        inTxn: configInLedgerTxn,
+        inSnapshot: ({ pieces }) => configInLedgerTxn(joined(pieces).subarray(STATE_BYTES)),
+        proposeNoOp: () => this.propose(new Uint8Array(TXN_BYTES)),
+      },
       tickTimeMs: knobs.tickTimeMs,
       initLimit: knobs.initLimit,
       syncLimit: knobs.syncLimit,
@@ -43,6 +61,24 @@ export class LedgerMachine implements Machine, Application {
     return this.#last;
   }
 
+  get reconfigurer(): this {
+    return this;
+  }
+
+  get config(): Config {
+    return this.replica.config;
+  }
+
+  /** Proposes a configuration as `Server` does. The first call only records the initial one. */
+  reconfigure(config: Config): number {
+    const { replica } = this;
+    if (!replica.isServingLeader || replica.isChanging) return ErrorCode.RECONFIG_IN_PROGRESS;
+    const isRecorded = this.#configText.length > 0;
+    if (isRecorded && !replica.isQuorumReady(config)) return ErrorCode.NEW_CONFIG_NO_QUORUM;
+    this.propose(encodeUtf8(formatConfig({ ...(isRecorded ? config : replica.config), version: replica.nextZxid })));
+    return isRecorded ? ErrorCode.OK : ErrorCode.RECONFIG_IN_PROGRESS;
+  }
+
   start(): void {
     this.replica.start();
   }
@@ -52,11 +88,11 @@ export class LedgerMachine implements Machine, Application {
   }
 
   state(): Uint8Array {
-    const writer = new JuteWriter(16);
+    const writer = new JuteWriter(STATE_BYTES);
     writer.int(this.#count);
     writer.int(this.#digest);
     writer.zxid(this.#last);
-    return writer.finish();
+    return joined([writer.finish(), this.#configText]);
   }
 
   deliver(run: Run): void {
@@ -65,6 +101,10 @@ export class LedgerMachine implements Machine, Application {
       for (let i = 0; i < payload.length; i++) this.#digest = Math.imul(this.#digest ^ (payload[i] as number), 0x01000193);
     }
     this.#last = lastZxidOf(run);
+    const configText = run.payloads.findLast(({ length }) => length > TXN_BYTES);
+    if (configText === undefined) return;
+    this.#configText = configText;
+    this.#onConfig();
   }
 
   /** Returns the state in three pieces, to exercise multi-piece snapshots. */
@@ -74,10 +114,12 @@ export class LedgerMachine implements Machine, Application {
   }
 
   restore(pieces: readonly Uint8Array[]): void {
-    const reader = new JuteReader(joined(pieces));
+    const bytes = joined(pieces);
+    const reader = new JuteReader(bytes);
     this.#count = reader.int();
     this.#digest = reader.int();
     this.#last = reader.zxid();
+    this.#configText = bytes.subarray(STATE_BYTES);
   }
 
   handOver(to: Sid | undefined): void {

@@ -1,7 +1,7 @@
 /** Runs the real `Server` on simulated ports and connects it to the simulated clients. */
-import { JuteReader, OpCode, type Zxid } from '@quorate/protocol';
+import { decodeTxn, decodeUtf8, JuteReader, OpCode, parseConfig, type Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
-import type { Input, Sid, Status } from '@quorate/zab';
+import type { Config, Input, Sid, Status } from '@quorate/zab';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
 import type { Sometimes } from '../simulation/sometimes.js';
 import { between, chance, millis } from '../world/random-streams.js';
@@ -16,6 +16,13 @@ const TICKS_OF_A_STALL = 3;
 /** Byte offsets in the header of a txn. */
 const CXID_AT = 8;
 const TYPE_AT = 28;
+
+/** Returns the configuration that a server's txn sets, if any. */
+export function configInServerTxn(payload: Uint8Array): Config | undefined {
+  if (new JuteReader(payload, TYPE_AT).int() !== OpCode.reconfig) return undefined;
+  const { txn } = decodeTxn(payload);
+  return txn.type === OpCode.setData && txn.data !== null ? parseConfig(decodeUtf8(txn.data)) : undefined;
+}
 
 export class ServerMachine implements Machine {
   readonly server: Server;
@@ -47,6 +54,9 @@ export class ServerMachine implements Machine {
         onEffect(effect);
       },
       onStatus: () => this.#onStatus(),
+      onConfig: context.onConfig,
+      // In the other seeds, the first request for a change records the configuration.
+      reconfigEnabled: knobs.reconfigures === true && knobs.seed % 2 === 0,
       onReadOnly: () => this.#wire.onReadOnly?.(sid),
       onFailure: (error) => {
         this.#wire.disturb();
@@ -68,6 +78,10 @@ export class ServerMachine implements Machine {
 
   get sid(): Sid {
     return this.server.sid;
+  }
+
+  get reconfigurer(): Server {
+    return this.server;
   }
 
   get status(): Status {

@@ -2,7 +2,8 @@
  * Measures avoidable outages. An outage lasts from the moment when a quorum is healthy and fully
  * connected until a leader serves. The other servers must not prolong it, whatever they do. The
  * measurement restarts if a leader crashes, even one that has not served yet, because any protocol
- * needs syncLimit to detect a silent crash.
+ * needs syncLimit to detect a silent crash. During a change of the members, a quorum of both
+ * configurations must be healthy.
  */
 import type { VirtualClock } from '@quorate/ports';
 import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
@@ -22,7 +23,9 @@ export class Availability {
   readonly #ensemble: SimEnsemble<Machine>;
   readonly #verdict: Verdict;
   /** The minimal quorums, from which no server can be removed. */
-  readonly #quorums: readonly (readonly Sid[])[];
+  #quorums: readonly (readonly Sid[])[] = [];
+  /** The versions of the configurations behind `#quorums`, and the time since which they count. */
+  #required = { versions: '', since: 0 };
   /** The time of the first sample since which each server's disk and clock have been healthy. */
   readonly #soundSince = new Map<Sid, number>();
   #lastServedAt = 0;
@@ -46,7 +49,6 @@ export class Availability {
     this.#network = options.network;
     this.#ensemble = options.ensemble;
     this.#verdict = options.verdict;
-    this.#quorums = smallestQuorums(options.ensemble.config);
   }
 
   /** The outages that have ended, each in ticks. */
@@ -86,13 +88,14 @@ export class Availability {
 
   #takeSample(): void {
     const now = this.#clock.now();
-    for (const sid of this.#ensemble.config.voters) {
+    for (const sid of this.#ensemble.sids) {
       if (!this.#ensemble.isSound(sid)) this.#soundSince.delete(sid);
       else if (!this.#soundSince.has(sid)) this.#soundSince.set(sid, now);
     }
     this.#noteCrashedLeaders();
     if (this.#serves()) return this.#noteService();
     this.#inOutage = true;
+    this.#updateQuorums();
     const healthySince = Math.min(...this.#quorums.map((quorum) => this.#healthySince(quorum)));
     this.#couldServeSince =
       healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt, this.#leaderCrashedAt);
@@ -103,6 +106,14 @@ export class Availability {
         'Availability',
         `no leader has served for ${ticks.toFixed(1)} ticks although a quorum of servers is healthy and connected; the limit is ${OUTAGE_TICKS_MAX}`,
       );
+  }
+
+  #updateQuorums(): void {
+    const { required } = this.#ensemble;
+    const versions = String(required.map(({ version }) => version));
+    if (versions === this.#required.versions) return;
+    this.#required = { versions, since: this.#clock.now() };
+    this.#quorums = smallestQuorums(required);
   }
 
   /** Returns true if a leader serves and is connected to a serving quorum. */
@@ -123,7 +134,7 @@ export class Availability {
 
   /** Returns since when these servers have been healthy and fully connected, or Infinity. */
   #healthySince(quorum: readonly Sid[]): number {
-    let since = 0;
+    let { since } = this.#required;
     for (const sid of quorum) {
       since = Math.max(since, this.#soundSince.get(sid) ?? Number.POSITIVE_INFINITY);
       since = Math.max(since, this.#ensemble.process(sid)?.runsSince ?? Number.POSITIVE_INFINITY);
@@ -134,12 +145,13 @@ export class Availability {
   }
 }
 
-function smallestQuorums(config: Config): (readonly Sid[])[] {
-  const { voters } = config;
+function smallestQuorums(configs: readonly Config[]): (readonly Sid[])[] {
+  const voters = [...new Set(configs.flatMap((config) => config.voters))];
   const quorums: Sid[][] = [];
   for (let members = 1; members < 2 ** voters.length; members++) {
     const quorum = voters.filter((_, i) => (members & (1 << i)) !== 0);
-    const isQuorumWithout = (absent: Sid | undefined): boolean => hasQuorum(config, (sid) => sid !== absent && quorum.includes(sid));
+    const isQuorumWithout = (absent: Sid | undefined): boolean =>
+      configs.every((config) => hasQuorum(config, (sid) => sid !== absent && quorum.includes(sid)));
     if (isQuorumWithout(undefined) && !quorum.some(isQuorumWithout)) quorums.push(quorum);
   }
   return quorums;

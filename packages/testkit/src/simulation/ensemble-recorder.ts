@@ -1,12 +1,13 @@
 /** Forwards the events of servers and disks to the trace, the checkers and the coverage counts. */
 import { InvariantError } from '@quorate/protocol';
-import type { Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
+import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
 import type { ZabChecker } from '../check/zab-checker.js';
 import type { Trace } from '../trace/trace.js';
 import type { DiskOrder } from '../world/disk-content.js';
 import { DiskError } from '../world/sim-disk.js';
 import type { SpoilFault } from '../world/spoil.js';
+import { ChangeCoverage } from './change-coverage.js';
 import type { EnsembleObserver } from './sim-ensemble.js';
 import type { Sometimes } from './sometimes.js';
 
@@ -14,6 +15,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   readonly #trace: Trace;
   readonly #checker: ZabChecker;
   readonly #sometimes: Sometimes;
+  readonly #changes: ChangeCoverage;
   readonly #verdict: Verdict;
   readonly #onEffect: (sid: Sid, effect: Effect) => void;
   /** True if the byte channels keep their contract, so any reported violation is a false alarm. */
@@ -33,6 +35,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     this.#trace = options.trace;
     this.#checker = options.checker;
     this.#sometimes = options.sometimes;
+    this.#changes = new ChangeCoverage(options.checker.witness, options.sometimes);
     this.#verdict = options.verdict;
     this.#onEffect = options.onEffect;
     this.#channelsAreLegal = options.channelsAreLegal;
@@ -51,6 +54,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   onEffect(sid: Sid, effect: Effect): void {
     this.#trace.onEffect(sid, effect);
     this.#noteEffect(sid, effect);
+    this.#changes.onEffect(sid, effect);
     this.#checker.onEffect(sid, effect);
     this.#onEffect(sid, effect);
   }
@@ -73,7 +77,12 @@ export class EnsembleRecorder implements EnsembleObserver {
     }
   }
 
+  onStart(sid: Sid, config: Config): void {
+    this.#checker.onStart(sid, config);
+  }
+
   onDown(sid: Sid): void {
+    this.#changes.onDown(sid);
     const view = this.#checker.witness.server(sid);
     if (view.leads && view.ordered !== view.delivered) this.#sometimes.note('leader lost with proposals that were not delivered');
     this.#synchronizing.delete(sid);

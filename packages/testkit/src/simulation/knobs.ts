@@ -1,5 +1,5 @@
 /** The parameters that vary by seed. Sizes and limits are small, to make rare paths common. */
-import type { Config, Limits } from '@quorate/zab';
+import type { Config, Limits, Sid } from '@quorate/zab';
 import type { Climate } from '../world/link.js';
 import { between, chance, millis, pick, RandomStreams } from '../world/random-streams.js';
 
@@ -11,6 +11,8 @@ export interface Knobs {
   readonly observers: number;
   /** The weight of each voter, all in one group. Undefined for a plain majority. */
   readonly weights: readonly number[] | undefined;
+  /** True if the members change during the run, with spare servers; false if absent. */
+  readonly reconfigures?: boolean;
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -66,6 +68,14 @@ export function configOf({ servers, observers, weights }: Pick<Knobs, 'servers' 
   const sids = Array.from({ length: servers + observers }, (_, i) => i + 1);
   const config = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
   return weights === undefined ? config : { groups: [{ weights: new Map(weights.map((weight, i) => [i + 1, weight])) }], ...config };
+}
+
+/** The number of servers with which three voters can be replaced at once. */
+const SERVERS_TO_RECONFIGURE = 6;
+
+/** Returns all servers: the initial members, and then the spares. */
+export function sidsOf({ servers, observers, reconfigures }: Knobs): Sid[] {
+  return Array.from({ length: Math.max(servers + observers, reconfigures === true ? SERVERS_TO_RECONFIGURE : 0) }, (_, i) => i + 1);
 }
 
 /** Returns the network parameters among the knobs. */

@@ -6,10 +6,11 @@
  * - Every server of the core serves, with the same last txn and the same state.
  * - No server of the core starts another election, whatever the broken servers do.
  *
- * If too many disks are lost for a quorum to vote, the ensemble must stay down instead.
+ * If too many disks are lost for a quorum to vote, the ensemble must stay down instead. If a
+ * change of the members is under way, the core has a quorum of both configurations.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
-import { formatZxid } from '@quorate/protocol';
+import { formatZxid, membersOf } from '@quorate/protocol';
 import { hasQuorum, type Sid } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
 import { sameBytes } from '../check/witness.js';
@@ -45,18 +46,19 @@ function failOverBoundMs(knobs: Knobs): number {
  * the contents of their disks are final.
  */
 export function chooseCore(ensemble: SimEnsemble<Machine>, random: Random | undefined): readonly Sid[] | undefined {
-  const { config, sids } = ensemble;
-  const count = (): Sid[] => config.voters.filter((sid) => ensemble.disk(sid).counts);
-  if (!hasQuorum(config, (sid) => count().includes(sid))) {
+  const sids = ensemble.inService;
+  const isVoter = (sid: Sid): boolean => ensemble.required.some(({ voters }) => voters.includes(sid));
+  const count = (): Sid[] => sids.filter((sid) => isVoter(sid) && ensemble.disk(sid).counts);
+  if (!ensemble.isQuorum((sid) => count().includes(sid))) {
     // Only a crash decides which of the pending writes survive.
     for (const sid of sids) ensemble.crash(sid);
-    if (!hasQuorum(config, (sid) => count().includes(sid))) return undefined;
+    if (!ensemble.isQuorum((sid) => count().includes(sid))) return undefined;
   }
   if (random === undefined) return sids;
   const core: Sid[] = [];
   for (const sid of shuffled(random, count())) {
     core.push(sid);
-    if (hasQuorum(config, (one) => core.includes(one))) break;
+    if (ensemble.isQuorum((one) => core.includes(one))) break;
   }
   return core.sort((a, b) => a - b);
 }
@@ -66,7 +68,7 @@ export class Liveness {
   readonly #clock: VirtualClock;
   readonly #pace: Pace;
   readonly #ensemble: SimEnsemble<Machine>;
-  readonly #core: readonly Sid[];
+  readonly #healthy: readonly Sid[];
   readonly #load: Load;
   readonly #verdict: Verdict;
   readonly #sometimes: Sometimes;
@@ -94,11 +96,21 @@ export class Liveness {
     this.#clock = options.clock;
     this.#pace = options.pace;
     this.#ensemble = options.ensemble;
-    this.#core = options.core;
+    this.#healthy = options.core;
     this.#load = options.load;
     this.#verdict = options.verdict;
     this.#sometimes = options.sometimes;
     this.#timesLooked = options.timesLooked;
+  }
+
+  /** The servers that must serve. No leader calls a non-member, so it must know a server to ask. */
+  get #core(): readonly Sid[] {
+    if (this.#knobs.reconfigures !== true) return this.#healthy;
+    const members = membersOf(this.#ensemble.config);
+    const knowsMember = (sid: Sid): boolean =>
+      this.#ensemble.machine(sid)?.reconfigurer?.config.voters.some((voter) => members.includes(voter) && this.#healthy.includes(voter)) ===
+      true;
+    return this.#healthy.filter((sid) => members.includes(sid) || knowsMember(sid));
   }
 
   /**
@@ -107,16 +119,22 @@ export class Liveness {
    * normal checks apply instead.
    */
   stayDown(): void {
-    const { config } = this.#ensemble;
     this.#load.settle();
     this.#pace.runUntil(this.#clock.now() + livenessBoundMs(this.#knobs) / 4);
-    if (hasQuorum(config, (sid) => this.#ensemble.disk(sid).counts)) return this.run();
+    const { config } = this.#ensemble;
+    const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;
+    if (this.#ensemble.isQuorum(counts)) return this.run();
+    // Only the other side of an unfinished change lacks a quorum, so the ensemble may or may not serve.
+    if (hasQuorum(config, counts)) return;
     this.#sometimes.note('stays down, for too many disks are lost');
     for (const sid of this.#core) {
       const status = this.#ensemble.machine(sid)?.status;
-      if (status?.serving === true || status?.state === 'LEADING')
+      // A server that has missed a change may stand for election among the former voters.
+      const mayBeStale = this.#knobs.reconfigures === true;
+      if (status?.serving === true || (status?.state === 'LEADING' && !mayBeStale))
         this.#fail(`server ${sid} serves or leads although too few disks are intact for a quorum: ${this.#describeServers()}`, 25);
-      if (status !== undefined && status.votes !== (this.#ensemble.disk(sid).counts && config.voters.includes(sid)))
+      const isVoter = mayBeStale ? status?.votes : config.voters.includes(sid);
+      if (status !== undefined && status.votes !== (counts(sid) && isVoter))
         this.#fail(`server ${sid} reports that it has ${status.votes ? 'a' : 'no'} vote, which contradicts its disk`, 25);
     }
   }
@@ -138,7 +156,7 @@ export class Liveness {
       return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms: ${this.#describeServers()}`);
     this.#compareStates();
     this.#checkLeaderIsStable();
-    if (this.#core.length === this.#ensemble.sids.length) this.#checkFailOvers();
+    if (this.#healthy.length === this.#ensemble.inService.length) this.#checkFailOvers();
   }
 
   /** Checks that a healthy ensemble needs only one election after some servers crash. */
@@ -165,10 +183,11 @@ export class Liveness {
     if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), livenessBoundMs(this.#knobs)))
       return this.#fail(`not all healthy servers serve under a healthy leader: ${this.#describeServers()}`);
     const { leader } = this.#ensemble;
-    const before = this.#core.map(this.#timesLooked);
+    const core = this.#core;
+    const before = core.map(this.#timesLooked);
     this.#pace.runUntil(this.#clock.now() + 3 * syncLimit * tickTimeMs);
     if (!this.#verdict.isClean) return;
-    const restless = this.#core.filter((sid, i) => this.#timesLooked(sid) !== before[i]);
+    const restless = core.filter((sid, i) => this.#timesLooked(sid) !== before[i]);
     if (restless.length > 0)
       this.#fail(`servers ${restless} started an election although they and leader ${leader} were healthy: ${this.#describeServers()}`);
   }

@@ -1,7 +1,18 @@
 /** The servers of a simulation: real code on simulated ports. They can crash, restart and pause. */
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import type { Config, Effect, Input, Mark, Sid, Status, Storage, Transport, WireViolation } from '@quorate/zab';
+import {
+  type Config,
+  type Effect,
+  hasQuorum,
+  type Input,
+  type Mark,
+  type Sid,
+  type Status,
+  type Storage,
+  type Transport,
+  type WireViolation,
+} from '@quorate/zab';
 import { LogDisk } from '../world/log-disk.js';
 import { between, type RandomStreams } from '../world/random-streams.js';
 import type { ServerDisk } from '../world/server-disk.js';
@@ -11,13 +22,15 @@ import type { SimNetwork } from '../world/sim-network.js';
 import { HostClock, SimProcess } from '../world/sim-process.js';
 import { SimTransport, type TransportDirectory } from '../world/sim-transport.js';
 import type { Spoil, SpoilFault } from '../world/spoil.js';
-import { configOf, type Knobs } from './knobs.js';
+import { configOf, type Knobs, sidsOf } from './knobs.js';
 
 /** One incarnation of a server, from its start to its crash: Zab alone or a whole server. */
 export interface Machine {
   readonly status: Status;
   /** The last txn that the state machine has applied. */
   readonly lastZxid: Zxid;
+  /** The means to change the members, as on `Server`. Absent if they are fixed. */
+  readonly reconfigurer?: { readonly config: Config; reconfigure(config: Config): number };
   start(): void;
   stop(): void;
   /** Returns the whole replicated state as bytes. */
@@ -37,10 +50,13 @@ export interface MachineContext {
   readonly knobs: Knobs;
   readonly onInput: (input: Input) => void;
   readonly onEffect: (effect: Effect) => void;
+  /** Called from within the delivery of a configuration. */
+  readonly onConfig: () => void;
   readonly onFailure: (error: Error) => void;
 }
 
 export interface EnsembleObserver extends DiskObserver {
+  onStart(sid: Sid, config: Config): void;
   onInput(sid: Sid, input: Input): void;
   onEffect(sid: Sid, effect: Effect): void;
   /** Called when a server has crashed or stopped. */
@@ -63,6 +79,8 @@ export interface SimEnsembleOptions<M extends Machine> {
   readonly network: SimNetwork;
   readonly observer: EnsembleObserver;
   readonly createMachine: (context: MachineContext) => M;
+  /** Returns the value of `SimEnsemble.required`. Absent if the members are fixed. */
+  readonly required?: (() => readonly Config[]) | undefined;
   /** Wraps a machine's ports, for tests of the checkers. */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
@@ -74,12 +92,16 @@ interface Seat<M> {
   readonly clock: HostClock;
   process: SimProcess | undefined;
   machine: M | undefined;
+  /** The configuration that the server is started with. */
+  config: Config;
+  isRetired?: boolean;
+  onConfig?: (() => void) | undefined;
 }
 
 export class SimEnsemble<M extends Machine> {
-  readonly config: Config;
-  /** Voters and observers. */
+  /** Voters, observers and spares. */
   readonly sids: readonly Sid[];
+  readonly #initial: readonly Config[];
   readonly #options: SimEnsembleOptions<M>;
   readonly #seats = new Map<Sid, Seat<M>>();
   readonly #directory: TransportDirectory = { current: new Map() };
@@ -90,8 +112,9 @@ export class SimEnsemble<M extends Machine> {
   constructor(options: SimEnsembleOptions<M>) {
     this.#options = options;
     const { knobs, clock, streams, observer } = options;
-    this.config = configOf(knobs);
-    this.sids = [...this.config.voters, ...(this.config.observers ?? [])];
+    const config = configOf(knobs);
+    this.#initial = [config];
+    this.sids = sidsOf(knobs);
     this.#spoil = { permille: knobs.spoilPermille };
     this.#transportRandom = streams.stream('transport');
     this.#machineRandom = streams.stream('machines');
@@ -105,11 +128,64 @@ export class SimEnsemble<M extends Machine> {
         flushMinMs: knobs.flushMinMs,
         flushMaxMs: knobs.flushMaxMs,
         spikePermille: knobs.flushSpikePermille,
-        mark: this.config.voters.includes(sid) ? MARK : undefined,
+        mark: config.voters.includes(sid) ? MARK : undefined,
       };
       const disk = knobs.logDisks ? new LogDisk(diskOptions) : new SimDisk(diskOptions);
-      this.#seats.set(sid, { sid, disk, clock: new HostClock(clock, between(skew, -5000, 5000)), process: undefined, machine: undefined });
+      this.#seats.set(sid, {
+        sid,
+        disk,
+        config,
+        clock: new HostClock(clock, between(skew, -5000, 5000)),
+        process: undefined,
+        machine: undefined,
+      });
     }
+  }
+
+  /** The configurations that each need a quorum. There are several only during a change. */
+  get required(): readonly Config[] {
+    return this.#options.required?.() ?? this.#initial;
+  }
+
+  /** The newest committed configuration. */
+  get config(): Config {
+    return this.required[0] as Config;
+  }
+
+  /** Returns true if these servers suffice to keep the ensemble going. */
+  isQuorum(isMember: (sid: Sid) => boolean): boolean {
+    return this.required.every((config) => hasQuorum(config, isMember));
+  }
+
+  /** The servers that are not retired. */
+  get inService(): readonly Sid[] {
+    return this.sids.filter((sid) => this.#seats.get(sid)?.isRetired !== true);
+  }
+
+  /** Stops a server. It cannot be started until it is recalled. */
+  retire(sid: Sid): void {
+    this.crash(sid);
+    (this.#seats.get(sid) as Seat<M>).isRetired = true;
+  }
+
+  recall(sid: Sid): void {
+    (this.#seats.get(sid) as Seat<M>).isRetired = false;
+  }
+
+  /** Gives a stopped server an empty disk and the current configuration, like a new machine. */
+  reinstall(sid: Sid): void {
+    const seat = this.#seats.get(sid) as Seat<M>;
+    seat.disk.wipe();
+    seat.config = { ...this.config, version: 0 };
+  }
+
+  /** Runs a task when this server next applies a configuration, as an `onConfig` callback would. */
+  onceConfigApplied(sid: Sid, task: () => void): void {
+    const seat = this.#seats.get(sid) as Seat<M>;
+    seat.onConfig = () => {
+      seat.onConfig = undefined;
+      task();
+    };
   }
 
   /** Returns the machine of a server, or undefined if the server is down. */
@@ -144,15 +220,16 @@ export class SimEnsemble<M extends Machine> {
 
   start(sid: Sid): void {
     const seat = this.#seats.get(sid) as Seat<M>;
-    if (seat.machine !== undefined) return;
+    if (seat.machine !== undefined || seat.isRetired === true) return;
     const { clock, observer, knobs, createMachine, wrapStorage, wrapTransport } = this.#options;
     const process = new SimProcess(clock, seat.clock);
     const transport = this.#transport(sid, process);
     const storage = seat.disk.open(process);
+    observer.onStart(sid, seat.config);
     seat.process = process;
     seat.machine = createMachine({
       sid,
-      config: this.config,
+      config: seat.config,
       process,
       transport: wrapTransport?.(transport, sid) ?? transport,
       storage: wrapStorage?.(storage, sid, process) ?? storage,
@@ -160,6 +237,7 @@ export class SimEnsemble<M extends Machine> {
       knobs,
       onInput: (input) => observer.onInput(sid, input),
       onEffect: (effect) => observer.onEffect(sid, effect),
+      onConfig: () => seat.onConfig?.(),
       onFailure: (error) => {
         observer.onFailure(sid, error);
         this.#ended(seat);

@@ -2,15 +2,16 @@
 import { VirtualClock } from '@quorate/ports';
 import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
+import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { Verdict, type Violation } from '../check/verdict.js';
 import { type Entry, isReplaceable } from '../check/witness.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { ClientLoad } from '../load/client-load.js';
 import { ClientWire } from '../load/client-wire.js';
-import { LedgerMachine } from '../load/ledger.js';
+import { configInLedgerTxn, LedgerMachine } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
-import { ServerMachine } from '../load/server-machine.js';
+import { configInServerTxn, ServerMachine } from '../load/server-machine.js';
 import type { RunRecord } from '../picture/run-record.js';
 import { RunRecorder } from '../picture/run-recorder.js';
 import { seedAsTest } from '../picture/seed-as-test.js';
@@ -21,7 +22,7 @@ import { SimNetwork } from '../world/sim-network.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
 import { EnsembleRecorder } from './ensemble-recorder.js';
-import { climateOf, configOf, drawKnobs, type Knobs } from './knobs.js';
+import { climateOf, configOf, drawKnobs, type Knobs, sidsOf } from './knobs.js';
 import { chooseCore, Liveness } from './liveness.js';
 import { Pace } from './pace.js';
 import { type Machine, type MachineContext, SimEnsemble } from './sim-ensemble.js';
@@ -110,8 +111,10 @@ class Simulation {
     this.#streams = new RandomStreams(seed);
     this.#trace = new Trace(() => this.#clock.now(), options.eventsKept);
     const config = configOf(knobs);
+    const configIn = options.level === 'zab' ? configInLedgerTxn : configInServerTxn;
     this.#checker = new ZabChecker({
       config,
+      reconfigurable: knobs.reconfigures === true ? { sids: sidsOf(knobs), configIn } : undefined,
       verdict: this.#verdict,
       clockOf,
       epochTxnsMax: knobs.limits.epochTxnsMax,
@@ -134,6 +137,7 @@ class Simulation {
       ensemble,
       verdict: this.#verdict,
     });
+    const { witness } = this.#checker;
     this.#weather = new Weather({
       clock: this.#clock,
       streams: this.#streams,
@@ -143,7 +147,9 @@ class Simulation {
       sometimes: this.#sometimes,
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
       spreads: knobs.spreads,
-      isReplaceable: (sid) => isReplaceable(this.#checker.witness, sid),
+      isReplaceable: (sid) => isReplaceable(witness, ensemble.config, sid),
+      settledVersion: (sid) => settledVersion(witness, sid),
+      reconfigures: knobs.reconfigures,
       faultEveryMs: knobs.faultEveryMs,
       only: options.onlyFaults,
     });
@@ -173,14 +179,14 @@ class Simulation {
   #livenessPhase(): void {
     this.#onLiveness?.();
     const core = chooseCore(this.#ensemble, this.#knobs.coreOnly ? this.#streams.stream('core') : undefined);
-    this.#weather.clear(core ?? this.#ensemble.sids);
+    this.#weather.clear(core ?? this.#ensemble.inService);
     const liveness = new Liveness({
       random: this.#streams.stream('fail-over'),
       knobs: this.#knobs,
       clock: this.#clock,
       pace: this.#pace,
       ensemble: this.#ensemble,
-      core: core ?? this.#ensemble.sids,
+      core: core ?? this.#ensemble.inService,
       load: this.#load,
       verdict: this.#verdict,
       sometimes: this.#sometimes,
@@ -255,6 +261,7 @@ class Simulation {
       network: this.#network,
       observer: recorder,
       createMachine,
+      required: this.#knobs.reconfigures === true ? () => requiredConfigs(this.#checker.witness) : undefined,
       wrapStorage: options.wrapStorage,
       wrapTransport: options.wrapTransport,
     });

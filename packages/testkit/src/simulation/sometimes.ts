@@ -54,6 +54,33 @@ const ENSEMBLE_CONDITIONS = [
   'stays down, for too many disks are lost',
 ] as const;
 
+const CHANGE_CONDITIONS = [
+  'voter added',
+  'voter removed',
+  'all voters replaced',
+  'observer made a voter',
+  'voter made an observer',
+  'change to one voter',
+  'change from one voter',
+  'change to several groups',
+  'change undone',
+  'change learned from a snapshot',
+  'change restored by mending',
+  'leader loses a quorum during a change',
+  'leader crashes during a change',
+  'new voter crashes during a change',
+  'change learned from a notification',
+  'removed voter returns',
+  'change that keeps the quorums',
+  'change of weights alone',
+  'leader removes itself',
+  'change finished by the next leader',
+  'change refused: another is in progress',
+  'change refused: no quorum of the new voters',
+  'removed server retired',
+  'retired server replaced by a new one',
+] as const;
+
 /** The ways in which byte channels break their contract, and the findings of `framed`. */
 const WIRE_CONDITIONS: readonly (`bytes ${SpoilFault}` | `found: ${WireRule}`)[] = [
   'bytes lost',
@@ -139,13 +166,19 @@ const CLIENT_CONDITIONS = [
 /** A situation that should occur in at least one of many seeds. */
 export type Condition =
   | (typeof ENSEMBLE_CONDITIONS)[number]
+  | (typeof CHANGE_CONDITIONS)[number]
   | (typeof WIRE_CONDITIONS)[number]
   | (typeof LEDGER_CONDITIONS)[number]
   | (typeof CLIENT_CONDITIONS)[number];
 
 /** Returns all conditions that can occur at a level of the simulator. */
-export function conditionsOf(level: 'zab' | 'server'): readonly Condition[] {
-  return [...ENSEMBLE_CONDITIONS, ...WIRE_CONDITIONS, ...(level === 'zab' ? LEDGER_CONDITIONS : CLIENT_CONDITIONS)];
+export function conditionsOf(level: 'zab' | 'server', { reconfigures = false } = {}): readonly Condition[] {
+  return [
+    ...ENSEMBLE_CONDITIONS,
+    ...(reconfigures ? CHANGE_CONDITIONS : []),
+    ...WIRE_CONDITIONS,
+    ...(level === 'zab' ? LEDGER_CONDITIONS : CLIENT_CONDITIONS),
+  ];
 }
 
 /** Counts how often each condition occurred. */

@@ -133,15 +133,17 @@ function rotLog({ random, ensemble }: Scene, sid: Sid): void {
 
 /**
  * Restarts a server with an earlier state of its disk, as if from a backup. That is undetectable,
- * so it happens only if a quorum of other servers has everything that is lost.
+ * so it happens only if a quorum of other servers has everything that is lost. The members must
+ * not have changed either, or the server could revive an old configuration.
  */
 export function goBack(scene: Scene): void {
   const { random, ensemble } = scene;
   const sid = scene.victim();
   const earlier = ensemble.disk(sid).remember();
-  if (earlier.isRotten) return;
+  const version = scene.settledVersion(sid);
+  if (earlier.isRotten || version === undefined) return;
   scene.later(millis(random, 500, 8000), () => {
-    if (!scene.isReplaceable(sid) || !earlier.isMarked) return;
+    if (!scene.isReplaceable(sid) || !earlier.isMarked || scene.settledVersion(sid) !== version) return;
     scene.crash(sid);
     if (!scene.isReplaceable(sid)) return scene.restart(sid);
     scene.seen('disk of earlier days');

@@ -3,7 +3,7 @@
  * random stream, so shrinking can remove a fault without changing the others.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
-import { hasQuorum, type Sid } from '@quorate/zab';
+import type { Sid } from '@quorate/zab';
 import type { Machine, SimEnsemble } from '../simulation/sim-ensemble.js';
 import type { Condition, Sometimes } from '../simulation/sometimes.js';
 import type { Trace } from '../trace/trace.js';
@@ -25,6 +25,8 @@ export interface SceneOptions {
   readonly clients: readonly string[];
   /** Returns true if a quorum of other servers has all of this server's txns and promises. */
   readonly isReplaceable: (sid: Sid) => boolean;
+  /** Returns the version of the configuration, unless it is changing or this disk is behind. */
+  readonly settledVersion?: (sid: Sid) => number | undefined;
 }
 
 export class Scene {
@@ -48,6 +50,10 @@ export class Scene {
 
   get sids(): readonly Sid[] {
     return this.ensemble.sids;
+  }
+
+  get isOver(): boolean {
+    return this.#isOver();
   }
 
   /** Picks a server, with a bias towards the leader. */
@@ -74,7 +80,7 @@ export class Scene {
   }
 
   restart(sid: Sid): void {
-    if (this.ensemble.isUp(sid)) return;
+    if (this.ensemble.isUp(sid) || !this.ensemble.inService.includes(sid)) return;
     this.note(`S${sid} restarts`);
     this.ensemble.start(sid);
   }
@@ -103,12 +109,15 @@ export class Scene {
 
   /** Returns true if this disk may be lost, which normally needs a quorum of other intact disks. */
   canLose(sid: Sid): boolean {
-    const { config } = this.ensemble;
-    return !this.#options.spreads || hasQuorum(config, (other) => other !== sid && this.ensemble.disk(other).counts);
+    return !this.#options.spreads || this.ensemble.isQuorum((other) => other !== sid && this.ensemble.disk(other).counts);
   }
 
   isReplaceable(sid: Sid): boolean {
     return this.#options.isReplaceable(sid);
+  }
+
+  settledVersion(sid: Sid): number | undefined {
+    return this.#options.settledVersion?.(sid);
   }
 
   seen(condition: Condition): void {

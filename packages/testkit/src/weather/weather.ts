@@ -24,6 +24,7 @@ import {
 } from './link-faults.js';
 import { breakForEver } from './outsiders.js';
 import { askToHandOver, crashLoop, crashOne, drift, jumpWallClock, layAmbush, losePower, pauseOne, suspend } from './process-faults.js';
+import { reconfigure } from './reconfiguration.js';
 import { Scene, type SceneOptions } from './scene.js';
 
 export interface WeatherOptions extends SceneOptions {
@@ -31,6 +32,8 @@ export interface WeatherOptions extends SceneOptions {
   readonly faultEveryMs: number;
   /** True to spare clocks and disks, so that no session expires early; false if absent. */
   readonly gentle?: boolean | undefined;
+  /** True to change the members too; false if absent. */
+  readonly reconfigures?: boolean | undefined;
   /** The numbers of the faults to inject; all if absent. */
   readonly only?: ReadonlySet<number> | undefined;
 }
@@ -81,9 +84,11 @@ const DISASTERS: readonly (readonly [fault: Fault, weight: number])[] = [
 /** The probability that a seed enables a kind of fault, per thousand. */
 const KIND_PERMILLE = 600;
 
+/** The mean time between two requests to change the members. */
+const CHANGE_EVERY_MS = 700;
+
 export class Weather {
   readonly #options: WeatherOptions;
-  readonly #random: Random;
   readonly #ambush: Ambush;
   /** The enabled kinds, each repeated according to its weight. */
   readonly #kinds: readonly Fault[];
@@ -93,7 +98,6 @@ export class Weather {
 
   constructor(options: WeatherOptions) {
     this.#options = options;
-    this.#random = options.streams.stream('weather');
     this.#ambush = new Ambush(options.clock);
     const swarm = options.streams.stream('weather: kinds');
     const all = options.gentle === true ? KINDS.filter(([fault]) => GENTLE.has(fault)) : KINDS;
@@ -108,11 +112,18 @@ export class Weather {
   }
 
   start(): void {
-    const { faultEveryMs, clock } = this.#options;
-    clock.setTimer(millis(this.#random, faultEveryMs / 8, (faultEveryMs * 15) / 8), () => {
+    const { streams, faultEveryMs, reconfigures } = this.#options;
+    const anyFault: Fault = (scene, ambush) => pick(scene.random, this.#kinds)(scene, ambush);
+    const change: Fault = (scene, ambush) => reconfigure(scene, ambush, () => anyFault(scene, ambush));
+    this.#repeat(anyFault, faultEveryMs, streams.stream('weather'));
+    if (reconfigures === true) this.#repeat(change, CHANGE_EVERY_MS, streams.stream('changes'));
+  }
+
+  #repeat(fault: Fault, everyMs: number, random: Random): void {
+    this.#options.clock.setTimer(millis(random, everyMs / 8, (everyMs * 15) / 8), () => {
       if (this.#over) return;
-      this.#injectFault(++this.#drawn);
-      this.start();
+      this.#injectFault(fault, ++this.#drawn);
+      this.#repeat(fault, everyMs, random);
     });
   }
 
@@ -121,12 +132,12 @@ export class Weather {
     if (!this.#over) this.#ambush.onEffect(sid, effect);
   }
 
-  #injectFault(number: number): void {
+  #injectFault(fault: Fault, number: number): void {
     const { only, streams } = this.#options;
     if (only?.has(number) === false) return;
     this.#struck.push(number);
     const random = streams.stream(`fault ${number}`);
-    pick(random, this.#kinds)(new Scene(this.#options, { random, number, isOver: () => this.#over }), this.#ambush);
+    fault(new Scene(this.#options, { random, number, isOver: () => this.#over }), this.#ambush);
   }
 
   /**
@@ -141,11 +152,11 @@ export class Weather {
     ensemble.calmChannels();
     const random = streams.stream('outsiders');
     const scene = new Scene(this.#options, { random, number: 0, isOver: () => false });
-    for (const sid of ensemble.sids) {
+    for (const sid of ensemble.inService) {
       ensemble.calm(sid);
       if (core.includes(sid)) ensemble.start(sid);
       else breakForEver(scene, sid, core);
     }
-    scene.note(core.length === ensemble.sids.length ? 'the weather clears' : `the weather clears for servers ${core}`);
+    scene.note(core.length === ensemble.inService.length ? 'the weather clears' : `the weather clears for servers ${core}`);
   }
 }

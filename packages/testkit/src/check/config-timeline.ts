@@ -1,0 +1,66 @@
+/**
+ * Says which configuration counts when (docs/decisions/0081). It follows from the proposed and
+ * committed txns alone, and shares no code with the membership of `zab`.
+ *
+ * A change is *pending* from its proposal, *decided* once a leader has committed it, and *complete*
+ * once a txn of a later epoch is committed too. Only then can the old voters be spared.
+ */
+import { epochOf } from '@quorate/protocol';
+import type { Config, Sid } from '@quorate/zab';
+import { type Change, type Entry, holds, type Witness } from './witness.js';
+
+/** Returns the newest decided configuration. */
+export function currentConfig({ decided, config }: Witness): Config {
+  return decided?.config ?? config;
+}
+
+/** Returns the configurations that each need a healthy quorum, or the ensemble may stop. */
+export function requiredConfigs(witness: Witness): readonly Config[] {
+  const { decided, committed } = witness;
+  const required = [currentConfig(witness)];
+  if (decided !== undefined && changesQuorums(decided) && !isProvenBy(committed.at(-1) as Entry, decided)) required.push(decided.before);
+  const pending = pendingChange(witness);
+  return pending === undefined ? required : [...required, pending.config];
+}
+
+/** Returns the undecided change that this leader or the next may still commit. */
+export function pendingChange({ changes, newestEpoch, servers }: Witness): Change | undefined {
+  const change = changes.findLast(({ entry }) => epochOf(entry.zxid) === newestEpoch);
+  if (change === undefined || change.isDecided) return undefined;
+  const tips = [...servers.values()].flatMap(({ ordered, flushed, beforeDamage }) => [ordered, beforeDamage ?? flushed]);
+  return tips.some((tip) => holds(tip, change.entry)) ? change : undefined;
+}
+
+/** Returns the configurations of which a leader with this history needs a quorum each. */
+export function quorumsAt({ config }: Witness, { change }: Entry): readonly Config[] {
+  if (change === undefined) return [config];
+  return change.isDecided ? [change.config] : [change.before, change.config];
+}
+
+/** Returns the newest configuration that a history proves to be committed by itself. */
+export function provenConfig({ config }: Witness, tip: Entry): Config {
+  const { change } = tip;
+  if (change === undefined) return config;
+  return isProvenBy(tip, change) ? change.config : change.before;
+}
+
+/** Returns the current version if no change is under way and this server's disk proves it. */
+export function settledVersion(witness: Witness, sid: Sid): number | undefined {
+  const proven = provenConfig(witness, witness.server(sid).flushed);
+  return requiredConfigs(witness).every((config) => config === proven) ? proven.version : undefined;
+}
+
+function isProvenBy(tip: Entry, { entry }: Change): boolean {
+  return epochOf(tip.zxid) > epochOf(entry.zxid);
+}
+
+/** Returns true if a change affects voters, groups or weights. */
+export function changesQuorums({ before, config }: Change): boolean {
+  const rule = ({ voters, groups = [] }: Config): string => JSON.stringify([voters, groups.map(({ weights }) => [...weights])]);
+  return rule(before) !== rule(config);
+}
+
+/** Returns true if the server may lead. Does not call `mayLead`, which is under test. */
+export function isEligible({ voters, groups }: Config, sid: Sid): boolean {
+  return voters.includes(sid) && (groups === undefined || groups.some(({ weights }) => (weights.get(sid) ?? 0) > 0));
+}

@@ -9,4 +9,4 @@ export {
   text,
   zxid,
 } from '../../packages/testkit/src/fast-check/client-requests.ts';
-export { message, messages, notification } from '../../packages/testkit/src/fast-check/peer-messages.ts';
+export { message, messages, notification, notifications } from '../../packages/testkit/src/fast-check/peer-messages.ts';

@@ -19,7 +19,9 @@ const [level, from, to] = process.argv.slice(2) as [MutantLevel, string, string]
 
 async function violationOf(seed: number): Promise<Violation | undefined> {
   const scenario = allScenarios.find(({ name }) => level === `recipe ${name}`);
-  if (scenario === undefined) return simulate({ seed, level: level as Level, eventsKept: 1 }).violation;
+  const [system, option] = level.split(' ');
+  const knobs = { reconfigures: option === 'reconfig' };
+  if (scenario === undefined) return simulate({ seed, level: system as Level, knobs, eventsKept: 1 }).violation;
   return (await runSimulated(scenario, { seed, turn, eventsKept: 1 })).violation;
 }
 

@@ -22,6 +22,12 @@ describe('a simulation', () => {
       expect({ seed, violation }).toEqual({ seed, violation: undefined });
   });
 
+  it.each<Level>(['zab', 'server'])('changes the members at level %s', (level) => {
+    const { violation, sometimes } = simulate({ seed: 1, level, knobs: { runMs: 5000, reconfigures: true } });
+    expect(violation).toBeUndefined();
+    expect(new Map(sometimes).get('voter removed')).toBeGreaterThan(0);
+  });
+
   it('passes and is deterministic with the real store on every disk', () => {
     const knobs = { runMs: 8000, faultEveryMs: 700, logDisks: true };
     const results = runs(2, { level: 'zab', knobs });

@@ -1,5 +1,6 @@
+import { VirtualClock } from '@quorate/ports';
 import { type ContractError, picture, story, transportSuite } from '@quorate/testkit';
-import type { Message } from '@quorate/zab';
+import { MemoryNetwork, type Message, type Sid } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { firstFailure } from './support/run-suite.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, notifying, sending } from './support/sample-transports.js';
@@ -48,6 +49,26 @@ test.each(['state', 'electionEpoch', 'vote.leader', 'vote.zxid', 'vote.peerEpoch
     expect(failure?.message).toContain(`was changed: ${field} is`);
   },
 );
+
+test('demands the configurations in a notification only from a world that reconfigures', async () => {
+  const failureIf = ({ reconfigures, drops }: { reconfigures: boolean; drops: boolean }) => {
+    const world = () => {
+      const clock = new VirtualClock();
+      const network = new MemoryNetwork({ clock });
+      const transport = (sid: Sid) => {
+        const inner = network.transport(sid);
+        const notify = inner.notify.bind(inner);
+        if (drops) inner.notify = (to, { state, electionEpoch, vote }) => notify(to, { state, electionEpoch, vote });
+        return inner;
+      };
+      return { clock, reconfigures, transport };
+    };
+    return firstFailure((options) => transportSuite({ ...options, world, runs: 1 }));
+  };
+  expect(await failureIf({ reconfigures: false, drops: true })).toBeUndefined();
+  expect(await failureIf({ reconfigures: true, drops: false })).toBeUndefined();
+  expect((await failureIf({ reconfigures: true, drops: true }))?.message).toContain('was changed: configs');
+});
 
 test('a failure carries the traffic up to the violation, and its seed repeats it', async () => {
   const suite = sending((message) => (message.type === 'COMMIT' ? [message, message] : [message]));

@@ -38,10 +38,11 @@ export class ElectionChecker {
     const election = this.#elections.get(sid);
     const { leader, peerEpoch } = notification.vote;
     if (election === undefined || peerEpoch < 0 || notification.state === 'OBSERVING') return;
+    const { configs } = this.#witness.server(sid);
+    if (!configs.some(({ voters }) => voters.includes(from))) return;
     // A vote for this server does not count if this server has lost its store.
     if (leader === sid && !this.#witness.votes(sid)) return;
     // Neither does a vote for a candidate of a configuration that this server does not know.
-    const { configs } = this.#witness.server(sid);
     if (this.#witness.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));

@@ -1,5 +1,5 @@
 /** Arbitraries of the messages between servers. The tests of Zab's codecs use them too. */
-import { makeZxid, type Zxid } from '@quorate/protocol';
+import { formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Notification, Run } from '@quorate/zab';
 import * as fc from 'fast-check';
 
@@ -65,7 +65,11 @@ export function messages(): fc.Arbitrary<Message> {
   return fc.oneof({ weight: 6, arbitrary: message }, mendMessage);
 }
 
-/** Returns an arbitrary of election notifications. */
-export function notifications(): fc.Arbitrary<Notification> {
-  return notification;
+const configText = fc.oneof(fc.constant(''), fc.record({ version: zxid, voters: fc.uniqueArray(sid, { minLength: 1 }) }).map(formatConfig));
+const configs = fc.record({ ensembleId, committed: configText, pending: configText });
+
+/** Returns an arbitrary of election notifications. With `reconfigures`, some have `configs`. */
+export function notifications({ reconfigures = false } = {}): fc.Arbitrary<Notification> {
+  if (!reconfigures) return notification;
+  return fc.tuple(notification, fc.record({ configs }, { requiredKeys: [] })).map(([required, optional]) => ({ ...required, ...optional }));
 }

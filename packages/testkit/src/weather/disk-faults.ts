@@ -142,7 +142,7 @@ export function goBack(scene: Scene): void {
   const earlier = ensemble.disk(sid).remember();
   const version = scene.settledVersion(sid);
   if (earlier.isRotten || version === undefined) return;
-  scene.later(millis(random, 500, 8000), () => {
+  scene.later(version === 0 ? millis(random, 500, 8000) : millis(random, 50, 1000), () => {
     if (!scene.isReplaceable(sid) || !earlier.isMarked || scene.settledVersion(sid) !== version) return;
     scene.crash(sid);
     if (!scene.isReplaceable(sid)) return scene.restart(sid);

@@ -84,8 +84,8 @@ const DISASTERS: readonly (readonly [fault: Fault, weight: number])[] = [
 /** The probability that a seed enables a kind of fault, per thousand. */
 const KIND_PERMILLE = 600;
 
-/** The mean time between two requests to change the members. */
-const CHANGE_EVERY_MS = 700;
+/** The mean time between two requests to change the members. Each seed picks one. */
+const CHANGE_EVERY_MS = [250, 700, 700, 2000];
 
 export class Weather {
   readonly #options: WeatherOptions;
@@ -116,7 +116,8 @@ export class Weather {
     const anyFault: Fault = (scene, ambush) => pick(scene.random, this.#kinds)(scene, ambush);
     const change: Fault = (scene, ambush) => reconfigure(scene, ambush, () => anyFault(scene, ambush));
     this.#repeat(anyFault, faultEveryMs, streams.stream('weather'));
-    if (reconfigures === true) this.#repeat(change, CHANGE_EVERY_MS, streams.stream('changes'));
+    const random = streams.stream('changes');
+    if (reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
   }
 
   #repeat(fault: Fault, everyMs: number, random: Random): void {

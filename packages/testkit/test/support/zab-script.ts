@@ -2,6 +2,7 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Effect, Group, Message, Notification, Run, ServerState, Sid, Snapshot } from '@quorate/zab';
 import { Verdict } from '../../src/check/verdict.ts';
 import { ZabChecker } from '../../src/check/zab-checker.ts';
+import { configInLedgerTxn } from '../../src/load/ledger.ts';
 
 /** Returns a run whose payloads encode their zxids. */
 export function run(epoch: number, counter: number, length = 1): Run {
@@ -18,7 +19,7 @@ function notification(state: ServerState, leader: Sid, electionEpoch: number): N
   return { state, electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch: 0 } };
 }
 
-/** Feeds the scripted actions of three servers to the checker, as the simulator would. */
+/** Feeds the scripted actions of three voters and two spares to the checker, as the simulator would. */
 export class ZabScript {
   readonly verdict = new Verdict();
   readonly checker: ZabChecker;
@@ -26,7 +27,8 @@ export class ZabScript {
 
   constructor({ epochTxnsMax, groups }: { readonly epochTxnsMax?: number; readonly groups?: readonly Group[] } = {}) {
     const config = { version: 0, voters: [1, 2, 3], ...(groups !== undefined && { groups }) };
-    this.checker = new ZabChecker({ config, verdict: this.verdict, clockOf: () => 0, epochTxnsMax });
+    const reconfigurable = { sids: [1, 2, 3, 4, 5], configIn: configInLedgerTxn };
+    this.checker = new ZabChecker({ config, reconfigurable, verdict: this.verdict, clockOf: () => 0, epochTxnsMax });
   }
 
   get property(): string | undefined {

@@ -1,5 +1,5 @@
 /** Generators of messages for property tests. */
-export { message, messages, notification } from '../../../../checks/harness/arbitraries.ts';
+export { message, messages, notification, notifications } from '../../../../checks/harness/arbitraries.ts';
 
 /** The settings of property tests. The seed is fixed; QUORATE_SEED overrides it. */
 export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };

@@ -101,7 +101,7 @@ test('every message round-trips', () => {
 
 test('every notification round-trips', () => {
   fc.assert(
-    fc.property(any.notification, (notification) => {
+    fc.property(any.notifications({ reconfigures: true }), (notification) => {
       expect(decodeNotification(encodeNotification(notification))).toEqual(notification);
     }),
     any.run,

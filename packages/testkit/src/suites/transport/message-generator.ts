@@ -1,5 +1,5 @@
 import { oneIn, type Random } from '@quorate/ports';
-import { EPOCH_MAX, makeZxid, type Zxid } from '@quorate/protocol';
+import { EPOCH_MAX, formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Notification, Run, Sid, Standing } from '@quorate/zab';
 import { between, magnitude, pick } from '../../world/random-streams.js';
 import { randomBytes } from '../random-bytes.js';
@@ -34,8 +34,10 @@ const ENSEMBLE_IDS = ['', 'shop', 'two words\n"quoted"', 'zürich-東京-🦓'];
 /** Generates messages whose fields cover their whole range, with extra weight on the limits. */
 export class MessageGenerator {
   readonly #random: Random;
+  readonly #reconfigures: boolean;
 
-  constructor(random: Random) {
+  constructor(random: Random, reconfigures: boolean) {
+    this.#reconfigures = reconfigures;
     this.#random = random;
   }
 
@@ -87,7 +89,14 @@ export class MessageGenerator {
       ? { leader: from, zxid: NO_ZXID, peerEpoch: -1 }
       : { leader: this.#integer(1, SID_MAX), zxid: this.#zxid(), peerEpoch: this.#epoch() };
     const state = pick(this.#random, ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'] as const);
-    return { state, electionEpoch: this.#safeInteger(), vote };
+    const notification = { state, electionEpoch: this.#safeInteger(), vote };
+    if (!this.#reconfigures || this.#boolean()) return notification;
+    return { ...notification, configs: { ensembleId: this.#ensembleId(), committed: this.#configText(), pending: this.#configText() } };
+  }
+
+  #configText(): string {
+    if (oneIn(this.#random, 4)) return '';
+    return formatConfig({ version: this.#zxid(), voters: Array.from({ length: this.#integer(1, SID_MAX) }, (_, i) => i + 1) });
   }
 
   #standing(): { standing?: Standing } {

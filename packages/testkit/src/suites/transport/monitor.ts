@@ -77,8 +77,8 @@ export class Monitor {
   /** The method of a transport that the monitor is calling now. */
   #method: string | undefined;
 
-  constructor(create: (sid: Sid) => Transport | Promise<Transport>, trial: Trial) {
-    this.generate = new MessageGenerator(trial.random);
+  constructor(create: (sid: Sid) => Transport | Promise<Transport>, trial: Trial, reconfigures = false) {
+    this.generate = new MessageGenerator(trial.random, reconfigures);
     this.#create = create;
     this.#trial = trial;
     trial.toRecord = (...violation) => this.#traffic.toRecord(...violation);

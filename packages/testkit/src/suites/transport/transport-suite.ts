@@ -20,6 +20,8 @@ export interface TransportSuiteWorld extends SuiteWorld {
   readonly bufferedBytesMax?: number;
   /** The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. */
   readonly idleMs?: number;
+  /** True to test `Notification.configs`, which only reconfiguration needs; false if absent. */
+  readonly reconfigures?: boolean;
 }
 
 /** A network that does its own waiting and cleaning up. */
@@ -304,6 +306,6 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
 
 /** The tests of `transportSuite`, for use without a test runner. */
 export const transportContract: readonly TransportClause[] = defineContract(
-  (world: TransportSuiteWorld, trial) => ({ world, monitor: new Monitor((sid) => world.transport(sid), trial) }),
+  (world: TransportSuiteWorld, trial) => ({ world, monitor: new Monitor((sid) => world.transport(sid), trial, world.reconfigures) }),
   clauses,
 );

@@ -5,6 +5,7 @@
  *     --short     all scopes but the first
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
+ *     --change 1,2:1,3 --txns 3              voters 1 and 2 become 1 and 3, by the third txn
  *     --mutants [--only ZK-4646,ZK-4643]     injects known bugs, which must all be found
  *
  * Exits with 1 if a property fails, a scope is not exhausted, or a bug is not found. Exits with 2
@@ -75,6 +76,12 @@ interface Options {
   readonly mutants: readonly string[] | undefined;
 }
 
+function changeOf(text: string): NonNullable<Scope['change']> {
+  if (!/^\d(?:,\d)*:\d(?:,\d)*$/.test(text)) throw new RangeError(`--change lists the old and new voters like 1,2:1,3, not "${text}"`);
+  const [from = [], to = []] = text.split(':').map((list) => list.split(',').map(Number));
+  return { from, to };
+}
+
 function readOptions(): Options {
   const { values } = parseArgs({
     options: {
@@ -89,6 +96,7 @@ function readOptions(): Options {
       beats: { type: 'string' },
       'hand-overs': { type: 'string' },
       'epoch-txns': { type: 'string' },
+      change: { type: 'string' },
       from: { type: 'string' },
       'every-order': { type: 'boolean', default: false },
       dfs: { type: 'boolean', default: false },
@@ -114,6 +122,7 @@ function readOptions(): Options {
     beats: number('beats', BASE.beats, 0),
     handOvers: number('hand-overs', BASE.handOvers, 0),
     ...(values['epoch-txns'] !== undefined && { epochTxnsMax: number('epoch-txns', 1, 1) }),
+    ...(values.change !== undefined && { change: changeOf(values.change) }),
     from,
     orders: values['every-order'] ? 'all' : 'one',
   };

@@ -5,6 +5,7 @@ import type { ModelOutcome } from './run.ts';
 export function scopeName(scope: Scope): string {
   const { servers, txns, crashes, timeouts, cuts, elections, from, orders, wipes, damaged = 0, beats, handOvers, epochTxnsMax } = scope;
   const optional = [
+    scope.change !== undefined ? `voters ${scope.change.from} become ${scope.change.to}` : '',
     wipes > 0 ? `${wipes} wiped` : '',
     damaged > 0 ? `${damaged} copies lost` : '',
     beats > 0 ? `${beats} beats` : '',

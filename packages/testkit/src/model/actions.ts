@@ -39,7 +39,7 @@ export function actionsOf(world: World, scope: Scope): Action[] {
   world.mail.forEach((notification, at) => {
     if (notification !== undefined) actions.push({ type: 'notify', from: Math.floor(at / servers) + 1, to: (at % servers) + 1 });
   });
-  if (scope.from !== 'start' && world.used.elections < scope.elections) addElections(actions, world);
+  if (scope.from !== 'start' && world.used.elections < scope.elections) addElections(actions, world, scope);
   return actions;
 }
 
@@ -78,10 +78,10 @@ function addServerActions(actions: Action[], { server, world, scope }: { server:
   if (used.crashes < scope.crashes) for (let flushed = 0; flushed <= lane.length; flushed++) actions.push({ type: 'crash', sid, flushed });
 }
 
-function addElections(actions: Action[], { servers }: World): void {
+function addElections(actions: Action[], { servers }: World, { change }: Scope): void {
   for (let mask = 1; mask < 1 << servers.length; mask++) {
     const members = servers.filter(({ sid, peer }) => (mask & (1 << (sid - 1))) !== 0 && peer !== undefined);
-    if (members.length !== bits(mask) || members.length * 2 <= servers.length) continue;
+    if (members.length !== bits(mask) || (change === undefined && members.length * 2 <= servers.length)) continue;
     if (members.some(({ peer }) => peer?.status.state === 'LOOKING'))
       actions.push({ type: 'elect', members: members.map(({ sid }) => sid) });
   }

@@ -14,6 +14,7 @@ import {
   type Sid,
   type TimerName,
 } from '@quorate/zab';
+import { configReader, initialConfig, snapshotBytes } from './change.js';
 import type { Printer } from './print.js';
 import {
   checkDelivery,
@@ -102,11 +103,17 @@ export class Draft implements Ghosts {
 
   start(sid: Sid): void {
     const server = this.server(sid);
-    const voters = Array.from({ length: this.scope.servers }, (_, i) => i + 1);
     try {
-      const config = { version: 0, voters };
+      const config = initialConfig(this.scope);
       const limits = { ...DEFAULT_LIMITS, ...(this.scope.epochTxnsMax !== undefined && { epochTxnsMax: this.scope.epochTxnsMax }) };
-      server.peer = Peer.recover({ sid, config, timing: TIMING, limits, image: imageOf(server.store) });
+      server.peer = Peer.recover({
+        sid,
+        config,
+        configReader: configReader(this.scope),
+        timing: TIMING,
+        limits,
+        image: imageOf(server.store),
+      });
     } catch (error) {
       if (error instanceof RangeError) fail('StartsUnaided', `server ${sid} does not start: ${error.message}`);
       throw error;
@@ -266,7 +273,7 @@ export class Draft implements Ghosts {
         checkRestore(this, server, effect.snapshot);
         return;
       case 'status':
-        if (pauses(server)) server.answers = [...server.answers, { type: 'paused' }];
+        if (!effect.status.serving && pauses(server)) server.answers = [...server.answers, { type: 'paused' }];
         if (!effect.status.serving) return;
         if (effect.status.state === 'LEADING') checkEstablished(this, server, effect.status.epoch);
         else checkServes(this, server, effect.status.epoch);
@@ -274,7 +281,7 @@ export class Draft implements Ghosts {
       case 'readSnapshot': {
         // The snapshot is taken now, in one piece. Other inputs may reach the core before it does.
         const zxid = lastZxidOfEntries(this.committed.slice(0, server.applied));
-        const bytes = Uint8Array.of(server.applied);
+        const bytes = snapshotBytes(this.scope, this.committed.slice(0, server.applied));
         server.answers = [...server.answers, { type: 'snapshotRead', channel: effect.channel, zxid, bytes, last: true }];
         return;
       }
@@ -288,6 +295,7 @@ export class Draft implements Ghosts {
       case 'heartbeat':
         server.answers = [...server.answers, { type: 'heartbeat', round: effect.round, payload: new Uint8Array(0) }];
         return;
+      case 'setConfigs':
       case 'request':
       case 'revalidate':
       case 'heartbeatReceived':

@@ -104,14 +104,22 @@ const PASTS: readonly Past[] = [
   },
 ];
 
+/** The past of a scope with a change: 1.1 records the voters, and 2.1 proves it committed. */
+const DYNAMIC: Past = {
+  name: 'dynamic',
+  servers: 1,
+  committed: [z(1, 1), z(2, 1)],
+  stores: [{ epochs: [2, 2], zxids: [z(1, 1), z(2, 1)] }],
+};
+
 /**
  * Returns the initial worlds: each past, with its stores assigned to the servers in one order or in
  * all distinct orders. The order matters only because elections break ties by sid.
  */
-export function pastWorlds({ servers, txns, orders, damaged = 0 }: Scope): { readonly name: string; readonly world: World }[] {
+export function pastWorlds({ servers, txns, orders, damaged = 0, change }: Scope): { readonly name: string; readonly world: World }[] {
   const worlds: { name: string; world: World }[] = [];
   const seen = new Set<string>();
-  for (const past of PASTS) {
+  for (const past of change === undefined ? PASTS : [DYNAMIC]) {
     if (past.servers > servers) continue;
     const stores = Array.from({ length: servers }, (_, i) => past.stores[Math.min(i, past.stores.length - 1)] as PastStore);
     for (const order of orders === 'all' ? permutations(stores) : [stores]) {

@@ -4,14 +4,17 @@
  * their first delivery. A store contains only flushed data.
  */
 import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
-import type { Message, Run, Sid, Snapshot } from '@quorate/zab';
+import type { Config, Message, Run, Sid, Snapshot } from '@quorate/zab';
 import { describeQuorum } from '../check/describe-quorum.js';
+import { configAfter } from './change.js';
+import type { Scope } from './scope.js';
 import { beginsWith, containsZxid, coveredBy, type Entry, entriesOf, flushed, lastZxidOfEntries, type Store, sameEntry } from './store.js';
 import { fail } from './violation.js';
 import type { Establishment, Server, Wire } from './world.js';
 
 /** The servers, and the ghost variables that exist only for checking the properties. */
 export interface Ghosts {
+  readonly scope: Scope;
   readonly servers: readonly Server[];
   committed: readonly Entry[];
   established: readonly Establishment[];
@@ -27,12 +30,10 @@ function ordered(ghosts: Ghosts, server: Server): Store {
  * Describes the shortfall if `holds` is not true of a quorum of stores; otherwise returns
  * undefined. A lost store counts too: its server had acknowledged, and has since lost its vote.
  */
-function quorumShortfall(ghosts: Ghosts, holds: (store: Store) => boolean): string | undefined {
-  const counted = ghosts.servers.filter(
-    ({ store, lost }) => (store.marked && store.behind.length === 0 && holds(store)) || lost.some(holds),
-  );
-  if (counted.length * 2 > ghosts.servers.length) return undefined;
-  const config = { version: 0, voters: ghosts.servers.map(({ sid }) => sid) };
+function quorumShortfall(ghosts: Ghosts, config: Config, holds: (store: Store) => boolean): string | undefined {
+  const voters = ghosts.servers.filter(({ sid }) => config.voters.includes(sid));
+  const counted = voters.filter(({ store, lost }) => (store.marked && store.behind.length === 0 && holds(store)) || lost.some(holds));
+  if (counted.length * 2 > voters.length) return undefined;
   return describeQuorum(
     config,
     counted.map(({ sid }) => sid),
@@ -77,8 +78,11 @@ function checkCommit(ghosts: Ghosts, entry: Entry): void {
         `transaction ${name(zxid)} was committed, but a later leader (server ${leader}, epoch ${epoch}) started without it`,
       );
   }
+  // A change of the configuration needs a quorum of the voters before it and of those after it.
+  const before = configAfter(ghosts.scope, ghosts.committed);
   ghosts.committed = [...ghosts.committed, entry];
-  const holders = quorumShortfall(ghosts, ({ entries }) => beginsWith(entries, ghosts.committed));
+  const holds = ({ entries }: Store): boolean => beginsWith(entries, ghosts.committed);
+  const holders = quorumShortfall(ghosts, before, holds) ?? quorumShortfall(ghosts, configAfter(ghosts.scope, ghosts.committed), holds);
   if (holders !== undefined)
     fail(
       'QuorumDurability',
@@ -147,7 +151,8 @@ export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number):
   const earlier = ghosts.committed.filter(({ zxid }) => epochOf(zxid) < epoch);
   if (!beginsWith(initial, earlier))
     fail('LeaderCompleteness', `server ${server.sid} became the leader of epoch ${epoch} although it lacks a committed transaction`, 8);
-  const holders = quorumShortfall(ghosts, ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial));
+  const config = configAfter(ghosts.scope, initial);
+  const holders = quorumShortfall(ghosts, config, ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial));
   if (holders !== undefined)
     fail(
       'QuorumSynchronization',

@@ -16,6 +16,11 @@ export interface Scope {
   /** The number of leader ticks that time out no learner and only do periodic work. */
   readonly beats: number;
   readonly handOvers: number;
+  /**
+   * The voters before and after a reconfiguration, which is the first txn that a leader proposes.
+   * The search then starts from a dynamic ensemble in which every server has a mark.
+   */
+  readonly change?: { readonly from: readonly number[]; readonly to: readonly number[] };
   /** The number of txns after which an epoch ends; unlimited if absent. */
   readonly epochTxnsMax?: number;
   /**

@@ -8,6 +8,7 @@ import { LOG_MUTANTS } from './log-mutants.ts';
 import { MENDING_MUTANTS } from './mending-mutants.ts';
 import { MODE_MUTANTS } from './mode-mutants.ts';
 import { RECIPE_MUTANTS } from './recipe-mutants.ts';
+import { RECONFIG_MUTANTS } from './reconfig-mutants.ts';
 import { SERVER_MUTANTS } from './server-mutants.ts';
 import { SUCCESSION_MUTANTS } from './succession-mutants.ts';
 
@@ -17,7 +18,8 @@ export const SECTIONS: readonly Section[] = [
   { name: 'C, D. Sessions, the tree, watches and requests', mutants: [...SERVER_MUTANTS, ...ACCESS_MUTANTS, ...MODE_MUTANTS] },
   { name: 'E. Errors of the protocol’s documents', mutants: DOCUMENT_MUTANTS },
   { name: 'F. Lost stores, epochs without elections, hand-over, bulk and frames', mutants: [...SUCCESSION_MUTANTS, ...MENDING_MUTANTS] },
-  { name: 'G. Recipes', mutants: RECIPE_MUTANTS },
+  { name: 'G. Reconfiguration', mutants: RECONFIG_MUTANTS },
+  { name: 'H. Recipes', mutants: RECIPE_MUTANTS },
 ];
 
 export const MUTANTS: readonly Mutant[] = SECTIONS.flatMap(({ mutants }) => mutants);

@@ -1,4 +1,4 @@
-/** Section G: recipes. The level of each mutant names the scenario that runs it. */
+/** Section H: recipes. The level of each mutant names the scenario that runs it. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const ACK_QUEUE = 'packages/recipes/src/ack-queue.ts';

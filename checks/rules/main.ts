@@ -19,7 +19,9 @@ import { MUTANTS, mutantOf } from '../mutants/catalogue.ts';
 
 const JOBS_MAX = 2;
 const ROOT = resolve(import.meta.dirname, '../..');
-const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress'].map((name) => `packages/zab/test/${name}.test.ts`);
+const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress', 'reconfiguration', 'failover'].map(
+  (name) => `packages/zab/test/${name}.test.ts`,
+);
 const CONDITIONS = ['@quorate/source'];
 
 /** Returns the numbers of the rules in docs/zab.md. */

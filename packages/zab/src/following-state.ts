@@ -46,6 +46,8 @@ export interface FollowingState {
   beats: boolean;
   /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
+  /** The servers known to miss the leader, once this server does; undefined until then. */
+  doubters: Set<Sid> | undefined;
   /** SYNC replies that wait until the txns committed before them are delivered. */
   syncs: SyncReply[];
   /** The reason for leaving the leader, if this server has rejected one of its messages. */
@@ -79,6 +81,7 @@ export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserv
     lastAcked: 0 as Zxid,
     beats: false,
     silentHalfTicks: 0,
+    doubters: undefined,
     syncs: [],
     rejection: undefined,
   };

@@ -17,7 +17,7 @@
  * while this server keeps serving.
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
-import type { Sid } from './config.js';
+import { hasQuorum, type Sid } from './config.js';
 import { foreignReason, isForeign } from './ensemble-id.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
 import { countsBy } from './founding-plan.js';
@@ -28,7 +28,7 @@ import type { Peer } from './peer.js';
 import { clonePlain } from './plain.js';
 import { beginReplacement } from './replacement.js';
 import type { Role } from './role.js';
-import { leaderWaitMs } from './timing.js';
+import { doubtHalfTicks, leaderWaitMs } from './timing.js';
 import { establishedVote } from './vote.js';
 
 export class Following implements Role {
@@ -79,6 +79,7 @@ export class Following implements Role {
   onLeaderMessage(channel: ChannelId, message: Message): void {
     if (channel !== this.state.channel) return;
     this.state.silentHalfTicks = 0;
+    this.state.doubters = undefined;
     if (message.type === 'PING') this.state.beats = true;
     switch (message.type) {
       case 'LEADERINFO':
@@ -412,9 +413,21 @@ export class Following implements Role {
     if (name === 'init') this.#leaveSilentLeader();
     else if (name === 'tick') {
       this.state.silentHalfTicks++;
+      if (this.state.beats && !this.state.isApaches && this.state.silentHalfTicks >= doubtHalfTicks(timing)) this.#doubt();
       if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
       else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
     }
+  }
+
+  /**
+   * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
+   * other notification unasked (docs/decisions/0095).
+   */
+  #doubt(): void {
+    const { sid, config, votes } = this.#peer;
+    if (!votes) return;
+    this.state.doubters ??= new Set([sid]);
+    for (const voter of config.voters) if (voter !== sid && voter !== this.#leader) this.#peer.notify(voter, this.name, this.vote);
   }
 
   /**
@@ -439,11 +452,16 @@ export class Following implements Role {
   }
 
   onLeaderClosed(channel: ChannelId): void {
-    if (channel === this.state.channel) this.#peer.becomeLooking();
+    if (channel === this.state.channel) this.#peer.becomeLooking(this.state.serving ? this.#leader : undefined);
   }
 
   onNotification(from: Sid, notification: Notification): void {
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
+    const { doubters } = this.state;
+    if (doubters === undefined || from === this.#leader) return;
+    doubters.add(from);
+    // The leader can commit nothing without these servers, and they can elect another.
+    if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) this.#leaveSilentLeader();
   }
 
   /** Closes the channel at once, so that the sender learns that this server does not lead. */

@@ -67,6 +67,15 @@ export class Founding {
     else this.#askNext(state);
   }
 
+  /** Starts over at once if a voter has come up that this server could not reach. */
+  onAppeared(sid: Sid): void {
+    const state = this.#state;
+    const index = this.#others.indexOf(sid);
+    if (state === undefined || index === -1 || index > state.asked || state.standings.has(sid)) return;
+    this.#close(state);
+    this.begin();
+  }
+
   onClosed(channel: ChannelId): void {
     const state = this.#state;
     if (state?.channel === channel) this.#askNext(state);

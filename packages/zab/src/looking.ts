@@ -1,9 +1,9 @@
 /**
  * LOOKING: fast leader election (class `FastLeaderElection`).
  *
- * A round ends when a quorum votes for the same server, and either every voter has voted or no
- * better vote arrives within finalizeWait. If a leader is already established, a server learns of
- * it from the votes of its followers and joins it.
+ * A round ends when a quorum votes for the same server, and either every voter that seems alive has
+ * voted or no better vote arrives within finalizeWait. If a leader is already established, a server
+ * learns of it from the votes of its followers and joins it.
  */
 import { assert } from '@quorate/protocol';
 import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
@@ -38,6 +38,8 @@ interface LookingState {
   resends: number;
   /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
+  /** The leader whose closed channel caused this election. It has probably crashed. */
+  readonly lostLeader: Sid | undefined;
   readonly attendance: AttendanceState;
 }
 
@@ -55,7 +57,7 @@ export class Looking implements Role {
     this.state = state;
   }
 
-  static begin(peer: Peer): Looking {
+  static begin(peer: Peer, lostLeader: Sid | undefined): Looking {
     peer.state.offersHistory = false;
     return new Looking(peer, {
       vote: ownVote(peer),
@@ -65,6 +67,7 @@ export class Looking implements Role {
       finalizing: false,
       resends: 0,
       announced: false,
+      lostLeader,
       attendance: beginAttendance(),
     });
   }
@@ -104,6 +107,7 @@ export class Looking implements Role {
     const { config, membership, sid } = this.#peer;
     const { state, vote } = notification;
     this.#updateStale(from, notification);
+    if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
     // candidate for which this server is voting.
@@ -165,7 +169,7 @@ export class Looking implements Role {
   /** Handles the vote of another LOOKING server. */
   #onLooking(from: Sid, notification: Notification): void {
     const { state } = this.#peer;
-    this.state.decided.delete(from);
+    const hadDecided = this.state.decided.delete(from);
     if (notification.electionEpoch < state.electionEpoch && this.#hasRound) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);
       return;
@@ -176,7 +180,7 @@ export class Looking implements Role {
       this.#unfinalize();
       this.state.vote = notification.vote;
       this.#announceIfVoting();
-    } else if (this.#hasMissedOwnVote(from, notification.vote)) {
+    } else if (this.#hasMissedOwnVote(from, notification.vote, hadDecided)) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);
     }
     this.#countOwn();
@@ -188,9 +192,9 @@ export class Looking implements Role {
    * Returns true if a server enters this round late, with another vote. It ignored our vote while
    * it still followed, and would wait up to a tick for the next repetition.
    */
-  #hasMissedOwnVote(sid: Sid, vote: Vote): boolean {
+  #hasMissedOwnVote(sid: Sid, vote: Vote, hadDecided: boolean): boolean {
     const { resends, received } = this.state;
-    return this.#votes && resends > 0 && !received.has(sid) && !sameVote(vote, this.state.vote);
+    return this.#votes && (hadDecided || resends > 0) && !received.has(sid) && !sameVote(vote, this.state.vote);
   }
 
   #isBetter(vote: Vote, than: Vote): boolean {
@@ -253,13 +257,18 @@ export class Looking implements Role {
     for (const [from, notification] of this.state.received) if (sameVote(notification.vote, this.state.vote)) supporters.add(from);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
-    if (membership.electors.every((voter) => this.state.received.has(voter))) {
+    if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
       this.#conclude();
       return;
     }
     if (this.state.finalizing) return;
     this.state.finalizing = true;
     this.#peer.setTimer('finalize', finalizeWaitMs(timing));
+  }
+
+  /** Returns true for a leader that has just failed this server. Its vote is not worth a wait. */
+  #isGone(sid: Sid): boolean {
+    return sid === this.state.lostLeader || this.#peer.state.suspects.has(sid);
   }
 
   /**

@@ -272,11 +272,12 @@ export class Peer {
 
   // Roles
 
-  becomeLooking(): void {
+  /** @param lostLeader the leader under which this server has served, if its channel has closed. */
+  becomeLooking(lostLeader?: Sid): void {
     // The first leader chooses the founding id. Discard the id of a leader that failed before
     // anything was written.
     if (this.#isNew && (this.votes || this.state.log.lastZxid === 0)) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
-    this.#become(Looking.begin(this));
+    this.#become(Looking.begin(this, lostLeader));
   }
 
   becomeFollowing(vote: Vote): void {
@@ -432,7 +433,9 @@ export class Peer {
 
   /** Records that a leader has been silent for too long. */
   suspect(sid: Sid): void {
-    this.state.suspects.set(sid, suspicionLength(this.state.failedTries));
+    const { suspects, failedTries } = this.state;
+    // Renew the other suspicions too, or two faulty servers would be elected in turn.
+    for (const suspect of [...suspects.keys(), sid]) suspects.set(suspect, suspicionLength(failedTries));
   }
 
   // Other effects

@@ -37,6 +37,14 @@ export function finalizeWaitMs(timing: Timing): number {
   return timing.tickTimeMs / 10;
 }
 
+/**
+ * Returns the half ticks of silence after which a follower asks the others whether they still hear
+ * the leader: half of syncLimit, but at least three missed heartbeats.
+ */
+export function doubtHalfTicks({ syncLimit }: Timing): number {
+  return Math.max(syncLimit, 4);
+}
+
 /** Returns the delay before a retry. It doubles from finalizeWait up to one tick. */
 export function backOffMs(timing: Timing, tries: number): number {
   return Math.min(timing.tickTimeMs, finalizeWaitMs(timing) * 2 ** Math.min(tries, 10));

@@ -6,6 +6,7 @@ import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
 import {
   type ChannelId,
   type Config,
+  type ConfigReader,
   DEFAULT_LIMITS,
   type Effect,
   type Input,
@@ -25,6 +26,12 @@ const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefi
 export const BLANK: StoredImage = { ...EMPTY, mark: undefined };
 /** The number of txns in one piece of a test snapshot. */
 const PIECE_TXNS = 2;
+
+/** Reads a txn such as `voters 1 2 3` as a configuration. */
+function configIn(payload: Uint8Array): Config | undefined {
+  const [word, ...sids] = String.fromCharCode(...payload.subarray(0, 100)).split(' ');
+  return word === 'voters' ? { version: 0, voters: sids.map(Number) } : undefined;
+}
 
 interface Member {
   peer: Peer;
@@ -60,6 +67,12 @@ export class TestEnsemble {
   /** Channels at the leader: the key is `learner:id at the learner`. */
   readonly #channels = new Map<string, { readonly id: ChannelId; readonly leader: Sid; readonly learner: Sid; readonly near: ChannelId }>();
   #nextChannel = 1;
+  /** The configurations that any server has delivered, oldest first. Snapshots refer to them. */
+  readonly #configs = new Map<number, Config>();
+  readonly #configReader: ConfigReader = {
+    inTxn: configIn,
+    inSnapshot: ({ zxid }) => [...this.#configs.values()].findLast(({ version }) => version <= zxid),
+  };
 
   constructor(voters: readonly Sid[], rest: Pick<Config, 'observers' | 'groups'> = {}, limits: Partial<Limits> = {}) {
     this.#config = { version: 0, voters, ...rest };
@@ -73,6 +86,7 @@ export class TestEnsemble {
     const peer = Peer.recover({
       sid,
       config: this.#config,
+      configReader: this.#configReader,
       timing: { tickTimeMs: 100, initLimit: 10, syncLimit: 5 },
       limits: this.#limits,
       image,
@@ -357,7 +371,12 @@ export class TestEnsemble {
         return;
       case 'deliver':
         this.lines.push(`  ${sid} delivers ${describeRun(effect.run)}`);
-        effect.run.payloads.forEach((_, i) => void member.delivered.push((effect.run.zxid + i) as Zxid));
+        effect.run.payloads.forEach((payload, i) => {
+          const version = (effect.run.zxid + i) as Zxid;
+          const config = configIn(payload);
+          member.delivered.push(version);
+          if (config !== undefined) this.#configs.set(version, { ...config, version });
+        });
         return;
       case 'restore': {
         this.lines.push(`  ${sid} restores the snapshot at ${format(effect.snapshot.zxid)}`);
@@ -375,6 +394,8 @@ export class TestEnsemble {
         if (pauses) this.#send(sid, `${sid} has paused`, { type: 'paused' });
         return;
       }
+      case 'setConfigs':
+        return;
       case 'awaitRoom':
         this.#send(sid, `${sid} has room`, { type: 'room', channel: effect.channel });
         return;
@@ -416,7 +437,7 @@ export class TestEnsemble {
   }
 
   #isVoter(sid: Sid): boolean {
-    return this.#config.voters.includes(sid);
+    return this.peer(sid).config.voters.includes(sid);
   }
 
   #atLeader(leader: Sid, id: ChannelId) {

@@ -1,0 +1,63 @@
+/** The rules of docs/zab.md that shorten the time without a leader. */
+import { expect, test } from 'vitest';
+import type { TestEnsemble } from './ensemble.js';
+import { serving } from './scenes.js';
+
+/** Lets half ticks pass on some followers, without a heartbeat from their leader. */
+function silence(ensemble: TestEnsemble, sids: readonly number[], halfTicks: number): void {
+  for (let i = 0; i < halfTicks; i++) for (const sid of sids) ensemble.fire(sid, 'tick');
+  ensemble.run();
+}
+
+test('Rule 43: the followers of a crashed leader elect the next one without a timer', () => {
+  const ensemble = serving([1, 2, 3]);
+  ensemble.crash(3);
+  ensemble.run();
+  expect(ensemble.leader()).toBe(2);
+});
+
+test('Rule 43: a follower that notices the crash late needs no timer either', () => {
+  const ensemble = serving([1, 2, 3]);
+  ensemble.crash(3);
+  ensemble.drop((line) => line === '3 → 1 close');
+  ensemble.run();
+  ensemble.step(1, { type: 'leaderClosed', channel: 1 });
+  ensemble.run();
+  expect(ensemble.leader()).toBe(2);
+});
+
+test('Rule 43: a quorum still waits for any other voter, whose vote may be better', () => {
+  const ensemble = serving([1, 2, 3, 4, 5]);
+  ensemble.crash(5);
+  ensemble.drop((line) => line === '5 → 4 close');
+  ensemble.run();
+  expect(ensemble.leader()).toBeUndefined();
+  ensemble.step(4, { type: 'leaderClosed', channel: 1 });
+  ensemble.run();
+  expect(ensemble.leader()).toBe(4);
+});
+
+test('Rule 44: a quorum replaces a frozen leader after half of syncLimit', () => {
+  const ensemble = serving([1, 2, 3]);
+  ensemble.fire(3, 'tick');
+  ensemble.run();
+  ensemble.crash(3);
+  ensemble.drop(() => true);
+  silence(ensemble, [1, 2], 4);
+  expect(ensemble.peer(1).status.leader).toBe(3);
+  silence(ensemble, [1, 2], 1);
+  expect(ensemble.leader()).toBe(2);
+});
+
+test('Rule 44: a minority waits for all of syncLimit, and a heartbeat ends its doubt', () => {
+  const ensemble = serving([1, 2, 3, 4, 5]);
+  for (const minority of [
+    [1, 2],
+    [3, 4],
+  ]) {
+    ensemble.fire(5, 'tick');
+    ensemble.run();
+    silence(ensemble, minority, 10);
+  }
+  expect(ensemble.lines.filter((line) => line.includes('LOOKING'))).toEqual([]);
+});

@@ -6,10 +6,10 @@
  * leader answers a request from any other server with an error txn. It answers a sync without
  * consulting a quorum.
  */
-import { isApacheTxn, JuteReader, JuteWriter, markApacheTxn, OpCode } from '@quorate/protocol';
+import { decodeTxn, isApacheTxn, isReconfigTxn, JuteReader, JuteWriter, markApacheTxn, OpCode, ProtocolError } from '@quorate/protocol';
 import type { ZookeeperPayloads } from '@quorate/zab';
 import { apacheState } from './apache-state.js';
-import { Database } from './database.js';
+import { configOfTxn, Database } from './database.js';
 import { splitForwardedRequest } from './forwarded-request.js';
 import { joined } from './pieces.js';
 import { decodeSessionMessage, encodeSessionMessage } from './session-messages.js';
@@ -20,7 +20,13 @@ const NO_SESSION = 0n;
 
 /** The payload translation to pass to `zookeeperWire` when it carries a `Server`. */
 export const zookeeperPayloads: ZookeeperPayloads = {
-  txn: markApacheTxn,
+  txn(data) {
+    const payload = markApacheTxn(data);
+    // A server that acknowledged a change without reading it would go on counting the old voters.
+    if (isReconfigTxn(payload) && configOfTxn(decodeTxn(payload).txn) === undefined)
+      throw new ProtocolError('BAD_VALUE', "the leader's configuration is unusable: sids must be 1 to 254, and groups list only voters");
+    return payload;
+  },
 
   // The mark toggles one bit, so marking again removes it.
   txnForApache: (payload) => (isApacheTxn(payload) ? markApacheTxn(payload) : payload),

@@ -111,3 +111,11 @@ describe('txns from an Apache leader', () => {
     expect(tree.cversion(tree.find('/') as never)).toBe(0x7fff_ffff);
   });
 });
+
+it('a configuration that this server cannot use is refused before it is logged', () => {
+  const header = { clientId: SESSION, cxid: 1, zxid: makeZxid(1, 1), time: 0, type: OpCode.setData };
+  const txn = { type: OpCode.setData, path: '/zookeeper/config', version: -1, isReconfig: true } as const;
+  const propose = (text: string) => () => zookeeperPayloads.txn?.(encodeTxn(header, { ...txn, data: new TextEncoder().encode(text) }));
+  expect(propose('server.254=a:1:2')).not.toThrow();
+  expect(propose('server.255=a:1:2')).toThrow('sids must be 1 to 254');
+});

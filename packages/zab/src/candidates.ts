@@ -13,7 +13,7 @@
 import type { Zxid } from '@quorate/protocol';
 import { hasQuorum, type Sid } from './config.js';
 import { isBelowFounders } from './founding.js';
-import type { Vote } from './messages.js';
+import type { Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
 
 /** Returns true if server `sid` can be elected, to lead or to offer its history. */
@@ -41,6 +41,16 @@ export function isAheadOf({ membership, sid, state, votes }: Peer, vote: Vote): 
   if (!votes || !membership.mayLead(sid) || !state.apaches.has(vote.leader)) return false;
   const { currentEpoch, log } = state;
   return currentEpoch > vote.peerEpoch || (currentEpoch === vote.peerEpoch && log.lastZxid > vote.zxid);
+}
+
+/**
+ * Returns true if the sender is an Apache server that a removed leader has named as its successor,
+ * and this server should follow it. Its vote is empty until a quorum follows it, and it ignores
+ * elections for initLimit (`QuorumPeer.updateVote`).
+ */
+export function isApacheSuccessor(peer: Peer, from: Sid, { isApache, state, vote }: Notification): boolean {
+  const isNamed = isApache === true && state === 'LEADING' && vote.leader === from && vote.peerEpoch < 0;
+  return isNamed && peer.votes && isCandidate(peer, from);
 }
 
 function isQuorumWithoutApaches({ config, state }: Peer): boolean {

@@ -83,7 +83,7 @@ export class Following implements Role {
     if (message.type === 'PING') this.state.beats = true;
     switch (message.type) {
       case 'LEADERINFO':
-        this.#onLeaderInfo(message.epoch, message.ensembleId);
+        this.#onLeaderInfo(message);
         return;
       case 'DIFF':
       case 'TRUNC':
@@ -136,7 +136,7 @@ export class Following implements Role {
     }
   }
 
-  #onLeaderInfo(epoch: number, ensembleId: string): void {
+  #onLeaderInfo({ epoch, ensembleId, isApache }: Message & { readonly type: 'LEADERINFO' }): void {
     const { state, participates, timing } = this.#peer;
     const { stage } = this.state;
     if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#rejectOutOfOrder('LEADERINFO');
@@ -146,7 +146,7 @@ export class Following implements Role {
     const epochMin = Math.max(participates ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
     if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
     if (ensembleId !== '') state.ensembleId = ensembleId;
-    this.state.isApaches = ensembleId === '';
+    this.state.isApaches = isApache === true;
     if (stage === 'DISCOVERY') {
       this.#peer.cancelTimer('init');
       this.#peer.setTimer('tick', timing.tickTimeMs / 2);
@@ -280,6 +280,8 @@ export class Following implements Role {
   /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
     const { sid, membership } = this.#peer;
+    // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead the rest.
+    if (this.state.isApaches) return this.#peer.becomeLooking();
     if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
     if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
     if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');

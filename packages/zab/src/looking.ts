@@ -7,7 +7,7 @@
  */
 import { assert } from '@quorate/protocol';
 import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
-import { canElect, elect, isAheadOf, isCandidate, isPowerless, ownVote } from './candidates.js';
+import { canElect, elect, isAheadOf, isApacheSuccessor, isCandidate, isPowerless, ownVote } from './candidates.js';
 import type { Sid } from './config.js';
 import { foreignReason, isForeign } from './ensemble-id.js';
 import { Founding, isBelowFounders } from './founding.js';
@@ -109,6 +109,7 @@ export class Looking implements Role {
     this.#updateStale(from, notification);
     if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
+    if (isApacheSuccessor(this.#peer, from, notification)) return this.#peer.becomeFollowing(vote);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
     // candidate for which this server is voting.
     const own = this.state.vote;
@@ -369,6 +370,8 @@ export class Looking implements Role {
     if (learner !== undefined && (message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO') && learner.info === undefined) {
       const { ensembleId } = this.#peer.state;
       if (isForeign(ensembleId, message.ensembleId)) return this.#dismiss(channel, foreignReason(message, ensembleId));
+      // A removed Apache leader may have named this server. Its followers would wait for initLimit.
+      if (this.#peer.state.apaches.size > 0 && !isCandidate(this.#peer, this.#peer.sid)) return this.#dismiss(channel);
       this.#dismissOlder(learner.from);
       learner.info = message;
       this.#decide();

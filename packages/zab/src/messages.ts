@@ -59,7 +59,7 @@ export type Message =
   /** learner → leader, DISCOVERY: like FOLLOWERINFO, from an observer or an unmarked voter. */
   | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string }
   /** leader → learner, DISCOVERY: the new epoch. In BROADCAST: the same leader's next epoch. */
-  | { readonly type: 'LEADERINFO'; readonly epoch: number; readonly ensembleId: string }
+  | { readonly type: 'LEADERINFO'; readonly epoch: number; readonly ensembleId: string; readonly isApache?: true }
   /**
    * learner → leader, DISCOVERY: the promise is durable. `currentEpoch` is −1 if the learner had
    * already promised this epoch, so that the leader does not count it twice.

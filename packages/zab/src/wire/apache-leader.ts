@@ -6,7 +6,7 @@
  * cumulative. So proposals and commits that arrive together become one run and one commit, and an
  * ACK becomes one packet for each proposal that it covers.
  */
-import { counterOf, epochOf, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import { lastZxidOf } from '../log.js';
 import type { Message } from '../messages.js';
 import type { ByteQueue } from './byte-queue.js';
@@ -35,6 +35,7 @@ const PLACES: ReadonlySet<number> = new Set([
   ...[PacketType.TRUNC, PacketType.SNAP, PacketType.NEWLEADER],
 ]);
 
+const SID_BYTES = 8;
 const NOTHING = new Uint8Array(0);
 const NO_ZXID_TOLD = -1 as Zxid;
 
@@ -58,6 +59,8 @@ export class ApacheLeader {
   #commit: Zxid | undefined;
   #lastCommit = 0 as Zxid;
   #lastZxid = 0 as Zxid;
+  /** The end of this server's log, as ACKEPOCH reported it. */
+  #reported: Zxid | undefined;
   /** The zxid up to which no more ACKs are owed. */
   #acked = 0 as Zxid;
   /** The tags of the unanswered syncs, oldest first. */
@@ -71,6 +74,7 @@ export class ApacheLeader {
     const { payloads } = this.#options;
     switch (message.type) {
       case 'ACKEPOCH':
+        this.#reported = message.lastZxid;
         return this.#send(PacketType.ACKEPOCH, message.lastZxid, epochBytes(message.currentEpoch));
       case 'ACK':
         return this.#acknowledge(message.zxid);
@@ -104,7 +108,7 @@ export class ApacheLeader {
     if (zxid > this.#acked) this.#acked = zxid;
   }
 
-  onPacket({ type, zxid, data }: QuorumPacket): void {
+  onPacket({ type, zxid, data }: Omit<QuorumPacket, 'authinfo'>): void {
     if (zxid < 0 && PLACES.has(type)) throw new ProtocolError('BAD_VALUE', 'the zxid of a txn or snapshot is negative');
     switch (type) {
       case PacketType.PROPOSAL:
@@ -116,10 +120,26 @@ export class ApacheLeader {
         return this.#onCommit(zxid);
       case PacketType.COMMIT:
         return this.#onCommit(zxid);
+      case PacketType.COMMITANDACTIVATE:
+        return this.#onActivate(PacketType.COMMIT, zxid, data ?? NOTHING);
+      case PacketType.INFORMANDACTIVATE:
+        return this.#onActivate(PacketType.INFORM, zxid, data ?? NOTHING);
       default:
         this.flush();
         return this.#onOther(type, zxid, data ?? NOTHING);
     }
+  }
+
+  /**
+   * Commits a reconfig txn. A leader that names a successor commits nothing more, and expects its
+   * learners to close the channel (`Leader.tryToCommit`).
+   */
+  #onActivate(type: number, zxid: Zxid, data: Uint8Array): void {
+    const leader = new JuteReader(data).longNumber();
+    this.onPacket({ type, zxid, data: data.subarray(SID_BYTES) });
+    if (leader === this.#options.link.peer) return;
+    this.flush();
+    this.#passToCore({ type: 'HANDOVER', leader });
   }
 
   #onTxn(type: Gathering['type'], zxid: Zxid, data: Uint8Array | null): void {
@@ -142,12 +162,15 @@ export class ApacheLeader {
     this.#lastCommit = zxid;
   }
 
-  /** Passes the buffered run and commit to the core. */
+  /**
+   * Passes the buffered run and commit to the core. Commits wait for UPTODATE: a new leader sends
+   * them before a quorum has its history, and one of them could complete a reconfiguration.
+   */
   flush(): void {
     const run = this.#run;
-    const zxid = this.#commit;
+    const zxid = this.#serving ? this.#commit : undefined;
     this.#run = undefined;
-    this.#commit = undefined;
+    if (this.#serving) this.#commit = undefined;
     if (run !== undefined) this.#passToCore({ type: run.type, run: { zxid: run.zxid, payloads: run.payloads } });
     if (zxid !== undefined) this.#passToCore({ type: 'COMMIT', zxid });
   }
@@ -155,8 +178,11 @@ export class ApacheLeader {
   #onOther(type: number, zxid: Zxid, data: Uint8Array): void {
     switch (type) {
       case PacketType.DIFF:
+        // The leader sends no COMMIT for the txns that this server already has.
+        if (zxid === this.#reported) this.#onCommit(zxid);
         return this.#passToCore({ type: 'DIFF' });
       case PacketType.TRUNC:
+        this.#onCommit(zxid);
         return this.#passToCore({ type: 'TRUNC', zxid });
       case PacketType.SNAP:
         this.#snapshot = new SnapshotScanner();
@@ -167,6 +193,7 @@ export class ApacheLeader {
         return this.#passToCore({ type: 'NEWLEADER', epoch: epochOf(zxid) });
       case PacketType.UPTODATE:
         this.#serving = true;
+        this.flush();
         this.#send(PacketType.ACK, makeZxid(this.#options.epoch, 0), null);
         return this.#passToCore({ type: 'UPTODATE' });
       case PacketType.PING:

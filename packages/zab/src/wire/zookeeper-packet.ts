@@ -10,6 +10,9 @@ import { LEADER_CODES } from './message-codec.js';
 /** ZooKeeper's packet types (class `Leader`), plus one for Quorate. */
 export const PacketType = {
   ...LEADER_CODES,
+  /** Apache's COMMIT and INFORM of a reconfig txn. Their data begins with the next leader's sid. */
+  COMMITANDACTIVATE: 9,
+  INFORMANDACTIVATE: 19,
   /** A packet between Quorate servers. It holds a `Message` encoded by `message-codec.ts`. */
   QUORATE: 0x5152,
 } as const;

@@ -120,12 +120,12 @@ test('discovery and a history that comes txn by txn', () => {
   meeting.lead(['UPTODATE', z(0)]);
   meeting.say({ type: 'ACK', zxid: z(1) });
   expect(meeting.heard).toEqual([
-    { type: 'LEADERINFO', epoch: 5, ensembleId: '' },
+    { type: 'LEADERINFO', epoch: 5, ensembleId: '', isApache: true },
     { type: 'DIFF' },
     { type: 'PROPOSAL', run: { zxid: makeZxid(4, 8), payloads: [txn(8), txn(9)] } },
-    { type: 'COMMIT', zxid: makeZxid(4, 9) },
     { type: 'PROPOSAL', run: { zxid: z(1), payloads: [txn(1)] } },
     { type: 'NEWLEADER', epoch: 5 },
+    { type: 'COMMIT', zxid: makeZxid(4, 9) },
     { type: 'UPTODATE' },
   ]);
   // The early PING gets no reply. UPTODATE gets its own ACK.
@@ -162,7 +162,7 @@ test('a snapshot is passed on in pieces, and the packets after it are decoded', 
   const pieces = meeting.heard.flatMap((message) => (message.type === 'PIECE' ? [message] : []));
   expect(toHex(Uint8Array.from(pieces.flatMap(({ bytes }) => [...bytes])))).toBe(`5a4b534e00000002ffffffffffffffff${toHex(snapshot)}`);
   expect(pieces.map(({ last }) => last)).toEqual([false, true]);
-  expect(meeting.heard.slice(-2).map(({ type }) => type)).toEqual(['PROPOSAL', 'COMMIT']);
+  expect(meeting.heard.slice(-2).map(({ type }) => type)).toEqual(['PIECE', 'PROPOSAL']);
 });
 
 test("PING, REQUEST, REVALIDATE and SYNC are translated into ZooKeeper's packets", () => {
@@ -193,10 +193,31 @@ test('INFORM becomes part of the history before NEWLEADER, and stays INFORM afte
   meeting.lead(['INFORM', z(2), txn(2)], ['INFORM', z(3), txn(3)]);
   expect(meeting.heard.slice(2)).toEqual([
     { type: 'PROPOSAL', run: { zxid: z(1), payloads: [txn(1)] } },
-    { type: 'COMMIT', zxid: z(1) },
     { type: 'NEWLEADER', epoch: 5 },
     { type: 'INFORM', run: { zxid: z(2), payloads: [txn(2), txn(3)] } },
   ]);
+});
+
+test.each([
+  ['DIFF', z(7)],
+  ['TRUNC', z(6)],
+] as const)('after %s, UPTODATE commits the txns that this server already had', (type, zxid) => {
+  const meeting = new Meeting();
+  meeting.lead(['LEADERINFO', z(0), hex('00010000')]);
+  meeting.say({ type: 'ACKEPOCH', currentEpoch: 5, lastZxid: z(7) });
+  meeting.lead([type, zxid], ['NEWLEADER'], ['UPTODATE']);
+  expect(meeting.heard.slice(2)).toEqual([{ type: 'NEWLEADER', epoch: 5 }, { type: 'COMMIT', zxid }, { type: 'UPTODATE' }]);
+});
+
+test.each([2, 3])('leader 2 commits a reconfig txn and names server %i as the next leader', (leader) => {
+  const [follower, observer] = [Meeting.established(), Meeting.established()];
+  const sid = `000000000000000${leader}`;
+  follower.lead(['PROPOSAL', z(1), txn(1)], ['COMMITANDACTIVATE', z(1), hex(sid)]);
+  observer.lead(['INFORMANDACTIVATE', z(1), hex(`${sid}01`)]);
+  const run = { zxid: z(1), payloads: [txn(1)] };
+  const handOver = leader === 2 ? [] : [{ type: 'HANDOVER', leader }];
+  expect(follower.heard).toEqual([{ type: 'PROPOSAL', run }, { type: 'COMMIT', zxid: z(1) }, ...handOver]);
+  expect(observer.heard).toEqual([{ type: 'INFORM', run }, ...handOver]);
 });
 
 const BELOW_ZERO = [
@@ -212,6 +233,8 @@ test('an invalid packet closes the channel and is reported once', () => {
     ['PROPOSAL', z(0), txn(1)],
     ['ACKEPOCH'],
     ['REQUEST'],
+    ['COMMITANDACTIVATE'],
+    ['INFORMANDACTIVATE', z(1), txn(1)],
     ...BELOW_ZERO,
   ] as const) {
     const meeting = Meeting.established();

@@ -1,0 +1,207 @@
+/** Durable Apache and Quorate server processes that join and leave one ensemble. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Client } from '@quorate/client';
+import { connect } from '@quorate/node';
+import { isZooKeeperError } from '@quorate/protocol';
+import type { Sid } from '@quorate/zab';
+import { JAR, srvr } from '../harness/apache.ts';
+import { freePorts } from '../harness/free-ports.ts';
+import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
+import { until, WAIT_MS } from '../harness/until.ts';
+
+export type Maker = 'Apache' | 'Quorate';
+
+export interface Setup {
+  /** The path of the bundled `quorate` command. */
+  readonly program: string;
+  readonly folder: string;
+  readonly tickTimeMs: number;
+}
+
+/** Options for a JVM that starts quickly. */
+export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+const SESSION_TICKS = 20;
+const LOG_TAIL_LENGTH = 3_000;
+
+/** One server, across restarts of its process. */
+export class Member {
+  readonly sid: Sid;
+  readonly maker: Maker;
+  /** The quorum, election and client port. */
+  readonly ports: readonly number[];
+  #command: readonly string[] = [];
+  #process: ChildProcess | undefined;
+  log = '';
+
+  constructor(sid: Sid, maker: Maker, ports: readonly number[]) {
+    this.sid = sid;
+    this.maker = maker;
+    this.ports = ports;
+  }
+
+  get address(): string {
+    return `127.0.0.1:${this.ports[2]}`;
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined;
+  }
+
+  line(role = 'participant'): string {
+    return `server.${this.sid}=127.0.0.1:${this.ports[0]}:${this.ports[1]}:${role};${this.address}`;
+  }
+
+  /** Writes the server's files. Both makers get the same zoo.cfg. */
+  async install({ program, folder, tickTimeMs }: Setup, servers: readonly string[]): Promise<void> {
+    const home = await mkdtemp(join(folder, `${this.sid}-`));
+    const [dataDir, file] = [join(home, 'data'), join(home, 'zoo.cfg')];
+    const settings = [
+      ...[`dataDir=${dataDir}`, `tickTime=${tickTimeMs}`, 'initLimit=20', 'syncLimit=10', 'preAllocSize=1024', 'admin.enableServer=false'],
+      ...['reconfigEnabled=true', 'standaloneEnabled=false', `DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`],
+    ];
+    await mkdir(dataDir);
+    await writeFile(join(dataDir, 'myid'), String(this.sid));
+    await writeFile(file, [...settings, ...servers, ''].join('\n'));
+    const java = ['java', ...JVM, '-Dzookeeper.fastleader.maxNotificationInterval=400', '-cp', `${JAR}:/usr/share/java/slf4j-simple.jar`];
+    const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+    this.#command = this.maker === 'Apache' ? [...java, main, file] : [process.execPath, program, 'serve', file];
+  }
+
+  /** Starts the process, and resolves when it serves. */
+  async start(): Promise<void> {
+    const [file = '', ...args] = this.#command;
+    const child = spawn(file, args);
+    this.#process = child;
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (this.log += chunk));
+    await until(`server ${this.sid} serves`, async () => {
+      if (child.exitCode !== null || child.signalCode !== null) throw new Error(`server ${this.sid} has ended`);
+      return (await this.mode()) !== undefined;
+    });
+  }
+
+  /** Returns leader, follower or observer; undefined if the server does not serve. */
+  async mode(): Promise<string | undefined> {
+    return /^Mode: (\w+)$/m.exec(await srvr(this.ports[2] as number))?.[1];
+  }
+
+  async kill(): Promise<void> {
+    const child = this.#process;
+    this.#process = undefined;
+    if (child?.kill('SIGKILL') === true) await once(child, 'exit');
+  }
+}
+
+export class Ensemble {
+  readonly setup: Setup;
+  readonly #all: Member[] = [];
+  readonly #clients: Client[] = [];
+
+  private constructor(setup: Setup) {
+    this.setup = setup;
+  }
+
+  /** Runs a task with three servers. If it fails, prints the end of each server's log. */
+  static async run<T>(setup: Setup, maker: Maker, task: (ensemble: Ensemble) => Promise<T>): Promise<T> {
+    const ensemble = new Ensemble(setup);
+    const killAll = () => Promise.all(ensemble.running.map((member) => member.kill()));
+    const onExit = (): void => void killAll();
+    process.prependListener('exit', onExit);
+    try {
+      const founders = await ensemble.#create(maker, 3);
+      const lines = founders.map((member) => member.line());
+      for (const member of founders) await member.install(setup, lines);
+      await Promise.all(founders.map((member) => member.start()));
+      return await task(ensemble);
+    } catch (error) {
+      for (const { sid, log } of ensemble.running) console.error(`--- server ${sid}\n${log.slice(-LOG_TAIL_LENGTH)}`);
+      throw error;
+    } finally {
+      await Promise.allSettled(ensemble.#clients.map((client) => client.close()));
+      await killAll();
+      process.off('exit', onExit);
+    }
+  }
+
+  /** The servers that run, oldest first. */
+  get running(): Member[] {
+    return this.#all.filter(({ isRunning }) => isRunning);
+  }
+
+  member(sid: Sid): Member {
+    return this.#all[sid - 1] as Member;
+  }
+
+  /** Starts a server that follows, but is not in the configuration yet. */
+  async spare(maker: Maker): Promise<Member> {
+    const [member] = (await this.#create(maker, 1)) as [Member];
+    // An Apache observer drops its clients and reconnects when it is promoted.
+    const own = member.line(maker === 'Apache' ? 'participant' : 'observer');
+    const { voters } = await this.#asSuperuser((client) => client.config());
+    await member.install(this.setup, [...voters.map((sid) => this.member(sid).line()), own]);
+    await member.start();
+    return member;
+  }
+
+  /** Waits until exactly one server leads, and returns it. */
+  async leader(): Promise<Member> {
+    let leaders: Member[] = [];
+    await until('one server leads', async () => {
+      const modes = await Promise.all(this.running.map((member) => member.mode()));
+      leaders = this.running.filter((_, i) => modes[i] === 'leader');
+      return leaders.length === 1;
+    });
+    return leaders[0] as Member;
+  }
+
+  /** Connects a client that is closed with the ensemble. */
+  async connect(members: readonly Member[], options: Parameters<typeof connect>[1] = {}): Promise<Client> {
+    const hosts = members.map(({ address }) => address).join(',');
+    const sessionTimeoutMs = SESSION_TICKS * this.setup.tickTimeMs;
+    const client = await connect(hosts, { sessionTimeoutMs, signal: AbortSignal.timeout(WAIT_MS), ...options });
+    this.#clients.push(client);
+    return client;
+  }
+
+  /** Changes the configuration. Once the new one has committed a write, kills the leavers. */
+  async change(joining: readonly string[], leaving: readonly Member[] = []): Promise<void> {
+    await this.reconfig(joining, leaving);
+    await Promise.all(leaving.map((member) => member.kill()));
+  }
+
+  /** Changes the configuration, and waits until the new one has committed a write. */
+  async reconfig(joining: readonly string[], leaving: readonly Member[] = []): Promise<void> {
+    const change = { joining: [...joining], leaving: leaving.map(({ sid }) => sid) };
+    await this.#asSuperuser(async (client) => {
+      await until('the change is committed', () => succeeds(client.reconfig(change)));
+      await until('a write is committed', () => succeeds(client.setData('/', '')));
+    });
+  }
+
+  async #asSuperuser<T>(task: (client: Client) => Promise<T>): Promise<T> {
+    const client = await this.connect(this.running);
+    await client.addAuth('digest', SUPER_PROOF);
+    const result = await task(client);
+    await client.close();
+    return result;
+  }
+
+  async #create(maker: Maker, count: number): Promise<Member[]> {
+    const ports = await freePorts(3 * count);
+    while (ports.length > 0) this.#all.push(new Member(this.#all.length + 1, maker, ports.splice(0, 3)));
+    return this.#all.slice(-count);
+  }
+}
+
+/** Returns false if a call fails in a way that is normal during a change. Rethrows other errors. */
+export async function succeeds(call: Promise<unknown>): Promise<boolean> {
+  try {
+    await call;
+    return true;
+  } catch (error) {
+    if (isZooKeeperError(error) && ['CONNECTION_LOSS', 'SESSION_MOVED', 'NEW_CONFIG_NO_QUORUM', 'RECONFIG_IN_PROGRESS'].includes(error.code)) return false;
+    throw error;
+  }
+}

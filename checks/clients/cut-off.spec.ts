@@ -14,7 +14,7 @@ import { SeededRandom } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { choosePlaces, Ours, type Place, type Places, Theirs } from '../harness/mixed-ensemble.ts';
-import { until } from '../mixed/scenes.ts';
+import { until } from '../harness/until.ts';
 import { RelayNetwork } from '../network/relays.ts';
 
 const SIDS: readonly Sid[] = [1, 2, 3];

@@ -13,6 +13,7 @@ import { readLogs } from '../harness/apache-log.ts';
 import { type Ours, type Theirs, TICK_TIME_MS } from '../harness/mixed-ensemble.ts';
 import { Relay } from '../harness/relay.ts';
 import { replay } from '../harness/replay.ts';
+import { until, WAIT_MS } from '../harness/until.ts';
 
 export interface Mixed {
   readonly theirs: readonly Theirs[];
@@ -26,18 +27,6 @@ export interface Scene {
   /** True if the scene runs only when our server votes. */
   readonly voters?: true;
   play(mixed: Mixed): Promise<void>;
-}
-
-const WAIT_MS = 60_000;
-const POLL_MS = 50;
-
-/** Polls until a condition holds. Throws after `WAIT_MS`. */
-export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  const giveUpAt = performance.now() + WAIT_MS;
-  while (!(await holds())) {
-    if (performance.now() > giveUpAt) throw new Error(`timed out after ${WAIT_MS} ms waiting until ${what}`);
-    await pause(POLL_MS);
-  }
 }
 
 const clientOf = (server: Theirs | Ours): Promise<Client> =>

@@ -8,7 +8,8 @@ import { magnitude } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { choosePlaces, Ours, Theirs } from '../harness/mixed-ensemble.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
-import { leaderOf, until } from '../mixed/scenes.ts';
+import { until } from '../harness/until.ts';
+import { leaderOf } from '../mixed/scenes.ts';
 
 import { grow } from './grow.ts';
 import { differences, type View, viewOf } from './view.ts';

@@ -23,6 +23,9 @@ export interface Setup {
 
 /** Options for a JVM that starts quickly. */
 export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+/** The number of txns that an Apache leader keeps for a DIFF. */
+export const DIFF_TXNS_MAX = 3_000;
+const APACHE_PROPERTIES = [`-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`, '-Dzookeeper.fastleader.maxNotificationInterval=400'];
 const SESSION_TICKS = 20;
 const LOG_TAIL_LENGTH = 3_000;
 
@@ -65,7 +68,7 @@ export class Member {
     await mkdir(dataDir);
     await writeFile(join(dataDir, 'myid'), String(this.sid));
     await writeFile(file, [...settings, ...servers, ''].join('\n'));
-    const java = ['java', ...JVM, '-Dzookeeper.fastleader.maxNotificationInterval=400', '-cp', `${JAR}:/usr/share/java/slf4j-simple.jar`];
+    const java = ['java', ...JVM, ...APACHE_PROPERTIES, '-cp', `${JAR}:/usr/share/java/slf4j-simple.jar`];
     const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
     this.#command = this.maker === 'Apache' ? [...java, main, file] : [process.execPath, program, 'serve', file];
   }
@@ -201,7 +204,11 @@ export async function succeeds(call: Promise<unknown>): Promise<boolean> {
     await call;
     return true;
   } catch (error) {
-    if (isZooKeeperError(error) && ['CONNECTION_LOSS', 'SESSION_MOVED', 'NEW_CONFIG_NO_QUORUM', 'RECONFIG_IN_PROGRESS'].includes(error.code)) return false;
+    if (
+      isZooKeeperError(error) &&
+      ['CONNECTION_LOSS', 'SESSION_MOVED', 'NEW_CONFIG_NO_QUORUM', 'RECONFIG_IN_PROGRESS'].includes(error.code)
+    )
+      return false;
     throw error;
   }
 }

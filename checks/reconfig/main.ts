@@ -25,7 +25,9 @@ import { turnover } from './turnover.ts';
 const PARTS = { turnover, shell, clients, mixed };
 
 async function main(): Promise<boolean> {
-  const { values } = parseArgs({ options: { only: { type: 'string', multiple: true }, ours: { type: 'boolean' }, tick: { type: 'string' } } });
+  const { values } = parseArgs({
+    options: { only: { type: 'string', multiple: true }, ours: { type: 'boolean' }, tick: { type: 'string' } },
+  });
   const names = Object.keys(PARTS);
   const { only = names, ours = false, tick = '2000' } = values;
   const tickTimeMs = whole('tick', tick, 50);

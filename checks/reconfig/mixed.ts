@@ -2,11 +2,8 @@
 import assert from 'node:assert/strict';
 import { CONFIG_PATH } from '@quorate/protocol';
 import { until } from '../harness/until.ts';
-import { Ensemble, type Member, type Setup } from './ensemble.ts';
+import { DIFF_TXNS_MAX, Ensemble, type Member, type Setup } from './ensemble.ts';
 import { assertNothingLost, printFigures, underLoad } from './load.ts';
-
-/** More txns than an Apache leader keeps for a DIFF (`commitLogCount`). */
-const TXNS_FOR_SNAP = 600;
 
 /** The steps, in order. Servers 1 to 3 are Apache's. */
 const STEPS: Readonly<Record<string, (ensemble: Ensemble) => Promise<void>>> = {
@@ -24,7 +21,10 @@ const STEPS: Readonly<Record<string, (ensemble: Ensemble) => Promise<void>>> = {
   },
   async 'replaces all Apache servers in one change'(ensemble) {
     const spares = [await ensemble.spare('Quorate'), await ensemble.spare('Quorate')];
-    await ensemble.change(spares.map((spare) => spare.line()), apachesOf(ensemble));
+    await ensemble.change(
+      spares.map((spare) => spare.line()),
+      apachesOf(ensemble),
+    );
   },
   'hands over without them': async (ensemble) => setRole(ensemble, await ensemble.leader(), 'observer'),
   async 'restarts with files that still name them'(ensemble) {
@@ -69,7 +69,7 @@ async function missChange(ensemble: Ensemble, role: string, plan: 'DIFF' | 'SNAP
   await ensemble.reconfig([ours.line(role)]);
   if (plan === 'SNAP') {
     const client = await ensemble.connect([leader]);
-    await Promise.all(Array.from({ length: TXNS_FOR_SNAP }, () => client.setData('/', '')));
+    await Promise.all(Array.from({ length: DIFF_TXNS_MAX }, () => client.setData('/', '')));
   }
   leader.log = '';
   await ours.start();

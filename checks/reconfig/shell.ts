@@ -32,7 +32,7 @@ const SCRIPT: readonly (readonly [command: string, ours: string, apache?: string
   ['reconfig -add server.4=127.0.0.1:{a}:{b}', BAD_ARGUMENTS],
   ['reconfig -add server.4=127.0.0.1:{a}:{a};{c}', BAD_ARGUMENTS],
   ['reconfig -add server.4=127.0.0.1:{a}:{b}:king;{c}', BAD_ARGUMENTS],
-  ['reconfig -add server.4=127.0.0.1:{a}:{b}|127.0.0.2:{a}:{b};{c}', BAD_ARGUMENTS],
+  ['reconfig -add server.4=127.0.0.1:{a}:{b}|127.0.0.1:{b}:{a};{c}', BAD_ARGUMENTS],
   ['reconfig -members {1},{2},{3},ticktime=1', BAD_ARGUMENTS],
   ['reconfig -members {1},{2},{3},group.1=1:2', BAD_ARGUMENTS],
   ['reconfig -s -add server.4=127.0.0.1:{a}:{b}:observer;{c}', ':observer;0.0.0.0:'],

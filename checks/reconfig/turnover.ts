@@ -7,7 +7,8 @@ const PAUSE_TICKS_MAX = 2;
 
 export async function turnover(setup: Setup, makers: readonly Maker[]): Promise<void> {
   const runs = new Map<Maker, Figures>();
-  for (const maker of makers) runs.set(maker, await Ensemble.run(setup, maker, (ensemble) => underLoad(ensemble, () => replaceAll(ensemble, maker))));
+  for (const maker of makers)
+    runs.set(maker, await Ensemble.run(setup, maker, (ensemble) => underLoad(ensemble, () => replaceAll(ensemble, maker))));
   printFigures(runs, setup.tickTimeMs);
   const ours = runs.get('Quorate') as Figures;
   assertNothingLost(ours);

@@ -21,7 +21,11 @@ test.each([
   const ensemble = new TestEnsemble([1, 2]);
   ensemble.start(1);
   const send = followBy(ensemble, 1, 2);
-  const handshake: Message[] = [{ type: 'LEADERINFO', epoch: 9, ensembleId: '', ...kind }, { type: 'DIFF' }, { type: 'NEWLEADER', epoch: 9 }];
+  const handshake: Message[] = [
+    { type: 'LEADERINFO', epoch: 9, ensembleId: '', ...kind },
+    { type: 'DIFF' },
+    { type: 'NEWLEADER', epoch: 9 },
+  ];
   for (const message of handshake) {
     send(message);
     ensemble.run();

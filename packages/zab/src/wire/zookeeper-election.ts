@@ -123,7 +123,8 @@ function readTail(reader: JuteReader, reconfigEnabled: boolean): Pick<Notificati
 /** Validates a vote. A non-voter's vote becomes the empty vote, which loses to all others. */
 function readVote({ leader, zxid, peerEpoch }: { leader: bigint; zxid: Zxid; peerEpoch: bigint }, from: Sid): Vote {
   if (peerEpoch > EPOCH_MAX) throw new ProtocolError('EPOCH_TOO_LARGE', 'an epoch is above 2^21 - 1');
-  if (leader === NONE || peerEpoch < 0n) return { leader: from, zxid: -1 as Zxid, peerEpoch: -1 };
+  if (leader === NONE) return { leader: from, zxid: -1 as Zxid, peerEpoch: -1 };
   if (leader < 1n || leader > 254n) throw new ProtocolError('BAD_VALUE', `no server has the number ${leader}`);
-  return { leader: Number(leader), zxid, peerEpoch: Number(peerEpoch) };
+  // Apache's vote for the successor of a removed leader has no epoch.
+  return { leader: Number(leader), ...(peerEpoch < 0n ? { zxid: -1 as Zxid, peerEpoch: -1 } : { zxid, peerEpoch: Number(peerEpoch) }) };
 }

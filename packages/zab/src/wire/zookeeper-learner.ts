@@ -86,6 +86,11 @@ export class LearnerEnd implements Channel, PacketHandler {
       const message = 'the leader is an Apache server, and following it needs the payloads option';
       return this.link.fail({ rule: 'OTHER_VERSION', message });
     }
-    this.#handler.onMessage({ type: 'LEADERINFO', epoch, ensembleId: ours?.ensembleId ?? '', ...(ours === undefined && { isApache: true }) });
+    this.#handler.onMessage({
+      type: 'LEADERINFO',
+      epoch,
+      ensembleId: ours?.ensembleId ?? '',
+      ...(ours === undefined && { isApache: true }),
+    });
   }
 }

@@ -27,6 +27,7 @@ export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 export const DIFF_TXNS_MAX = 3_000;
 const APACHE_PROPERTIES = [`-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`, '-Dzookeeper.fastleader.maxNotificationInterval=400'];
 const SESSION_TICKS = 20;
+const STACK_FRAMES = /^\tat .*\n/gm;
 const LOG_TAIL_LENGTH = 3_000;
 
 /** One server, across restarts of its process. */
@@ -119,7 +120,7 @@ export class Ensemble {
       await Promise.all(founders.map((member) => member.start()));
       return await task(ensemble);
     } catch (error) {
-      for (const { sid, log } of ensemble.running) console.error(`--- server ${sid}\n${log.slice(-LOG_TAIL_LENGTH)}`);
+      for (const { sid, log } of ensemble.running) console.error(`--- server ${sid}\n${log.replace(STACK_FRAMES, '').slice(-LOG_TAIL_LENGTH)}`);
       throw error;
     } finally {
       await Promise.allSettled(ensemble.#clients.map((client) => client.close()));

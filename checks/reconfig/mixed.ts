@@ -19,15 +19,22 @@ const STEPS: Readonly<Record<string, (ensemble: Ensemble) => Promise<void>>> = {
     await ensemble.change([other.line('observer')], [leader]);
     await setRole(ensemble, other, 'participant');
   },
-  async 'replaces all Apache servers in one change'(ensemble) {
+  async 'is named as the successor, and lets an Apache server lead'(ensemble) {
+    // Among the voters that have acknowledged the most, Apache names the least sid.
+    const leaving = apachesOf(ensemble);
+    const spare = await ensemble.spare('Apache');
+    await ensemble.change([spare.line()], leaving);
+    assert.equal((await ensemble.leader()).sid, spare.sid);
+  },
+  async 'takes over when the last Apache server is removed'(ensemble) {
     const spares = [await ensemble.spare('Quorate'), await ensemble.spare('Quorate')];
     await ensemble.change(
       spares.map((spare) => spare.line()),
       apachesOf(ensemble),
     );
   },
-  'hands over without them': async (ensemble) => setRole(ensemble, await ensemble.leader(), 'observer'),
-  async 'restarts with files that still name them'(ensemble) {
+  'hands over within its own ensemble': async (ensemble) => setRole(ensemble, await ensemble.leader(), 'observer'),
+  async 'restarts with files that still name Apache servers'(ensemble) {
     const { running } = ensemble;
     await Promise.all(running.map((member) => member.kill()));
     await Promise.all(running.map((member) => member.start()));

@@ -25,7 +25,7 @@ export interface Setup {
 export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 /** The number of txns that an Apache leader keeps for a DIFF. */
 export const DIFF_TXNS_MAX = 3_000;
-const APACHE_PROPERTIES = [`-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`, '-Dzookeeper.fastleader.maxNotificationInterval=400'];
+const APACHE_PROPERTIES = ['-Dzookeeper.snapshotSizeFactor=-1', `-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`, '-Dzookeeper.fastleader.maxNotificationInterval=400'];
 const SESSION_TICKS = 20;
 const STACK_FRAMES = /^\tat .*\n/gm;
 const LOG_TAIL_LENGTH = 3_000;

@@ -25,7 +25,11 @@ export interface Setup {
 export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 /** The number of txns that an Apache leader keeps for a DIFF. */
 export const DIFF_TXNS_MAX = 3_000;
-const APACHE_PROPERTIES = ['-Dzookeeper.snapshotSizeFactor=-1', `-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`, '-Dzookeeper.fastleader.maxNotificationInterval=400'];
+const APACHE_PROPERTIES = [
+  '-Dzookeeper.snapshotSizeFactor=-1',
+  `-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`,
+  '-Dzookeeper.fastleader.maxNotificationInterval=400',
+];
 const SESSION_TICKS = 20;
 const STACK_FRAMES = /^\tat .*\n/gm;
 const LOG_TAIL_LENGTH = 3_000;
@@ -120,7 +124,8 @@ export class Ensemble {
       await Promise.all(founders.map((member) => member.start()));
       return await task(ensemble);
     } catch (error) {
-      for (const { sid, log } of ensemble.running) console.error(`--- server ${sid}\n${log.replace(STACK_FRAMES, '').slice(-LOG_TAIL_LENGTH)}`);
+      for (const { sid, log } of ensemble.running)
+        console.error(`--- server ${sid}\n${log.replace(STACK_FRAMES, '').slice(-LOG_TAIL_LENGTH)}`);
       throw error;
     } finally {
       await Promise.allSettled(ensemble.#clients.map((client) => client.close()));

@@ -34,11 +34,6 @@ const STEPS: Readonly<Record<string, (ensemble: Ensemble) => Promise<void>>> = {
     );
   },
   'hands over within its own ensemble': async (ensemble) => setRole(ensemble, await ensemble.leader(), 'observer'),
-  async 'restarts with files that still name Apache servers'(ensemble) {
-    const { running } = ensemble;
-    await Promise.all(running.map((member) => member.kill()));
-    await Promise.all(running.map((member) => member.start()));
-  },
 };
 
 export function mixed(setup: Setup): Promise<void> {
@@ -53,6 +48,11 @@ export function mixed(setup: Setup): Promise<void> {
     });
     printFigures(new Map([['mixed', figures]]), setup.tickTimeMs);
     assertNothingLost(figures);
+    // Each zoo.cfg still names the Apache servers, so the stores must override it.
+    const { running } = ensemble;
+    await Promise.all(running.map((member) => member.kill()));
+    await Promise.all(running.map((member) => member.start()));
+    await assertOneConfig(ensemble);
   });
 }
 

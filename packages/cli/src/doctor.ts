@@ -52,6 +52,7 @@ function text(directory: string, { kind, verdict, findings, files, state }: Exam
     if (kind === 'quorate')
       lines.push(`  ensemble   ${ensembleId ?? 'none: its server cannot vote until it has synchronized with a leader'}`);
     if (state.voters !== undefined) lines.push(`  voters     ${state.voters.join(', ')}`);
+    lines.push(...block('config', state.config), ...block('pending', state.pendingConfig));
     lines.push(`  epochs     accepted ${state.acceptedEpoch}, current ${state.currentEpoch}`);
     lines.push(`  snapshot   ${snapshotZxid === undefined ? 'none' : formatZxid(snapshotZxid)}`);
     lines.push(`  last txn   ${formatZxid(state.lastZxid)}`);
@@ -64,6 +65,10 @@ function text(directory: string, { kind, verdict, findings, files, state }: Exam
   );
   lines.push(`verdict: ${WORDS[verdict]}`, ...findings.map((finding) => `  ${findingText(finding)}`), advice, '');
   return lines.join('\n');
+}
+
+function block(label: string, lines: string | undefined): readonly string[] {
+  return lines?.split('\n').map((line, i) => `  ${(i === 0 ? label : '').padEnd(11)}${line}`) ?? [];
 }
 
 function findingText({ verdict, file, offset, reason }: Finding): string {
@@ -82,14 +87,16 @@ function plain(directory: string, { state, failingTxn, ...rest }: Examination, a
 /** Returns what the operator should do, with the command for it. */
 function adviceFor({ kind, verdict, state, failingTxn }: Examination, directory: string): string {
   if (kind !== 'quorate') return apacheAdvice(verdict, directory);
-  return failingTxn === undefined ? storeAdvice(verdict, directory, startOf(directory, state?.voters)) : txnAdvice(failingTxn, directory);
+  return failingTxn === undefined ? storeAdvice(verdict, directory, startOf(directory, state)) : txnAdvice(failingTxn, directory);
 }
 
 /**
  * Returns the command that starts the server. A member of an ensemble must never run standalone,
  * because its history would diverge.
  */
-function startOf(directory: string, voters: readonly number[] | undefined): string {
+function startOf(directory: string, state: Examination['state']): string {
+  const { voters, config } = state ?? {};
+  if (config !== undefined) return 'quorate serve zoo.cfg, with its own zoo.cfg; the members come from the store';
   if (voters === undefined) return `quorate serve --data ${directory}, with the zoo.cfg of its ensemble if it has one`;
   if (voters.length === 1) return `quorate serve --data ${directory}`;
   return `quorate serve zoo.cfg, with the zoo.cfg that names its voters ${voters.join(', ')}`;

@@ -1,5 +1,6 @@
 /** `quorate serve`: runs one server until it receives a signal. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
   type AdminConfig,
@@ -29,6 +30,10 @@ no preparation: it starts once all voters are reachable and all their directorie
   --import             import the Apache ZooKeeper data in DIR, once; Apache's files are not modified
   --abandon-voters     start without the other voters, if they are lost for good; writes that only
                        they have are lost, and they can rejoin only with empty directories
+  --join HOST:PORT,…   add this server to the running ensemble with these client addresses, unless it
+                       is a member; zoo.cfg needs only this server's own server.N line
+  --join-auth-file FILE  the user:password that may reconfigure (default: $QUORATE_JOIN_AUTH)
+  --join-tls           connect to those addresses by TLS, with the ssl.* stores of zoo.cfg
   --memory             keep everything in memory: it is lost with the process
   --no-blocking-flush  always flush in the thread pool: single writes take longer, but reads and
                        heartbeats never wait for the disk
@@ -54,6 +59,9 @@ export const serveOptions = {
   create: { type: 'boolean' },
   import: { type: 'boolean' },
   'abandon-voters': { type: 'boolean' },
+  join: { type: 'string' },
+  'join-auth-file': { type: 'string' },
+  'join-tls': { type: 'boolean' },
   memory: { type: 'boolean' },
   'no-blocking-flush': { type: 'boolean' },
   host: { type: 'string' },
@@ -77,8 +85,18 @@ type Parsed = ReturnType<typeof parseArgs<{ options: typeof serveOptions }>>['va
 export async function serve(args: readonly string[], io: Io): Promise<ExitCode> {
   const { config, apacheLogDir, imports } = configOf(args, io);
   if (imports) await importOnce(config, apacheLogDir, io);
-  const reported = reportWaiting(io);
-  const server = await startServer(config);
+  const reported = reportStatus(io);
+  try {
+    return await run(await startServer(config), config, io);
+  } catch (error) {
+    if (io.stop.aborted && error === io.stop.reason) return ExitCode.OK;
+    throw error;
+  } finally {
+    reported.end();
+  }
+}
+
+async function run(server: RunningServer, config: ServerConfig, io: Io): Promise<ExitCode> {
   const end = (): void => void server.close();
   if (io.stop.aborted) end();
   io.stop.addEventListener('abort', end);
@@ -89,7 +107,6 @@ export async function serve(args: readonly string[], io: Io): Promise<ExitCode> 
   );
   const failure = await server.ended;
   io.stop.removeEventListener('abort', end);
-  reported.end();
   if (failure === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: the server has ended: ${failure.message}\n`);
   return ExitCode.FAILED;
@@ -102,13 +119,16 @@ async function importOnce({ dataDir }: ServerConfig, logDirectory: string | unde
   say(io, [`imported ${znodes} znodes and ${sessions} sessions of Apache ZooKeeper; last txn ${formatZxid(lastZxid)}`]);
 }
 
-/** Prints to stderr what the server is waiting for, whenever that changes. */
-function reportWaiting(io: Io): { end(): void } {
+/** Prints to stderr what the server is waiting for, and its removal from the ensemble. */
+function reportStatus(io: Io): { end(): void } {
   let reported: string | undefined;
+  let wasRemoved = false;
   const tell = (message: unknown): void => {
-    const { waitingFor } = (message as { readonly status: RunningStatus }).status;
+    const { waitingFor, removed = false } = (message as { readonly status: RunningStatus }).status;
     if (waitingFor !== reported && waitingFor !== undefined) io.stderr.write(`no leader: ${waitingFor}\n`);
+    if (removed && !wasRemoved) io.stderr.write('this server was removed from the ensemble\n');
     reported = waitingFor;
+    wasRemoved = removed;
   };
   subscribe('quorate:server.status', tell);
   return { end: () => unsubscribe('quorate:server.status', tell) };
@@ -147,6 +167,7 @@ function configOf(args: readonly string[], io: Io): Served {
         client: { ...config.client, ...(host !== undefined && { host }), ...(port !== undefined && { port: numberOf('--port', port) }) },
       }),
       ...(words !== undefined && { words: words.split(',').map((word) => word.trim()) }),
+      ...joinOf(config, values, io.stop),
       ...adminOf(config, values),
       ...(metricsPort !== undefined && { metrics: { ...config.metrics, ...placeOf('--metrics-port', metricsPort) } }),
       ...webSocketOf(config, values),
@@ -157,10 +178,22 @@ function configOf(args: readonly string[], io: Io): Served {
   };
 }
 
-/** Returns true if `--admin-port` makes a note about zoo.cfg untrue. */
-function isOverridden(note: string, { 'admin-port': port }: Parsed): boolean {
+/** Returns true if an option makes a note about zoo.cfg untrue. */
+function isOverridden(note: string, { 'admin-port': port, join }: Parsed): boolean {
+  if (join !== undefined && note.startsWith('reconfigEnabled changes nothing')) return true;
   if (port === undefined) return false;
   return note.startsWith('the admin port is closed') || (port.includes(':') && note.startsWith('the admin port is open'));
+}
+
+function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSignal): Pick<ServerConfig, 'join'> {
+  const { join: hosts, 'join-auth-file': file, 'join-tls': isSecure = false } = values;
+  if (hosts === undefined) {
+    if (file !== undefined || isSecure) throw new UsageError('--join-auth-file and --join-tls need --join');
+    return {};
+  }
+  if (isSecure && secureClient === undefined) throw new UsageError('--join-tls needs secureClientPort and its ssl.* stores in zoo.cfg');
+  const auth = file === undefined ? process.env.QUORATE_JOIN_AUTH || undefined : readFileSync(file, 'utf8').trim();
+  return { join: { hosts, auth, tls: isSecure ? secureClient?.tls : undefined, signal } };
 }
 
 function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'admin'> {

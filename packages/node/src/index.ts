@@ -20,7 +20,7 @@ export type { ClientTls } from './clients/client-tls.js';
 export { type Acceptor, CLIENT_PORT, Listener, type ListenOptions, listen } from './clients/listen.js';
 export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
 export type { ListenerCounts } from './clients/listener-counts.js';
-export type { AdminConfig, HttpPort, ServerAddress, ServerConfig } from './config/server-config.js';
+export type { AdminConfig, HttpPort, JoinConfig, ServerAddress, ServerConfig } from './config/server-config.js';
 export { readZooCfg, type ZooCfg, ZooCfgError } from './config/zoo-cfg.js';
 export type { AuditEntry } from './monitoring/audit-log.js';
 export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';

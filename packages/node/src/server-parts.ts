@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LogStorage, type Notice } from '@quorate/log';
 import { type Random, realClock, realRandom } from '@quorate/ports';
-import { epochOf, formatConfig, type Zxid } from '@quorate/protocol';
+import { epochOf, formatConfig, isProtocolError, type Zxid } from '@quorate/protocol';
 import {
   type Completion,
   type Config,
@@ -26,6 +26,7 @@ import { peerTransport } from './peers/peer-transport.js';
 import { readBackup, restoredName } from './store/backup-file.js';
 import { FileDisk } from './store/file-disk.js';
 import { INITIALIZE_FILE } from './store/store-files.js';
+import { databaseOf, forgetMembers } from './store/stored-database.js';
 
 /**
  * Prepares an empty directory for a new ensemble, with a name and optional initial data.
@@ -68,10 +69,22 @@ export async function prepareStore(storage: Storage, ensembleId: string, backup?
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
-  if (begin !== undefined) await fill(storage, begin);
+  if (begin !== undefined) await fill(storage, withoutMembers(begin));
   // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));
   return name;
+}
+
+/** Returns a backup without the members of its ensemble. */
+function withoutMembers(snapshot: Snapshot): Snapshot {
+  try {
+    const database = databaseOf({ snapshot, runs: [] });
+    return forgetMembers(database) ? { zxid: snapshot.zxid, pieces: [...database.snapshot()] } : snapshot;
+  } catch (error) {
+    // The server reports an unreadable snapshot when it starts.
+    if (isProtocolError(error)) return snapshot;
+    throw error;
+  }
 }
 
 function checkName(ensembleId: string): void {

@@ -16,9 +16,10 @@ import {
 } from '@quorate/server';
 import { checkImported } from './apache/unimported-data.js';
 import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './clients/limits.js';
-import { type Listener, listen } from './clients/listen.js';
+import type { Listener } from './clients/listen.js';
 import { listenWebSocket } from './clients/listen-websocket.js';
 import { sumOf } from './clients/listener-counts.js';
+import { MovingListener } from './clients/moving-listener.js';
 import { checkServerConfig, isStandalone, type ServerConfig } from './config/server-config.js';
 import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
 import { answerWord } from './monitoring/four-letter-words.js';
@@ -27,6 +28,7 @@ import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
+import type { ServerJoin } from './server-join.js';
 import { ensembleConfigOf, foundingOf, membersZnodeOf, transportOf } from './server-parts.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 import { ServerStore } from './store/server-store.js';
@@ -60,6 +62,7 @@ const TICK_TIME_MS = 2_000;
  * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
  * not imported.
  * @throws ListenError if a port cannot be opened.
+ * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
  *
  * @example
  * const server = await startServer({ memory: true, client: { port: 0 } });
@@ -71,18 +74,31 @@ export async function startServer(config: ServerConfig): Promise<RunningServer> 
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
   const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);
-  const transport = await transportOf(config, config.log ?? silent);
+  const join = config.join === undefined ? undefined : new (await import('./server-join.js')).ServerJoin(config);
+  const { log = silent } = config;
+  const store = new ServerStore(config, { log, clock: realClock, meter: timings });
+  let transport: Transport | undefined;
   let running: RunningServer | undefined;
   try {
-    running = new RunningServer(config, transport, timings);
-    await running.open();
+    const resolved = join === undefined ? config : await join.resolve(await store.read());
+    transport = await transportOf(resolved, log);
+    running = new RunningServer(resolved, transport, { timings, store });
+    await running.open(join);
     return running;
   } catch (error) {
     await running?.close();
     // The transport has already bound its ports, and a server that never started does not stop it.
-    transport.stop();
+    transport?.stop();
+    store.storage.close();
+    await store.released;
     throw error;
   }
+}
+
+/** The parts that `startServer` needs before it can create the server. */
+interface EarlyParts {
+  readonly timings?: ServerTimings | undefined;
+  readonly store?: ServerStore;
 }
 
 /** A running server. */
@@ -98,8 +114,8 @@ export class RunningServer {
   readonly #server: Server;
   readonly #view: ServerView;
   readonly #waiting = new Set<() => void>();
-  #client: Listener | undefined;
-  #secureClient: Listener | undefined;
+  #client: MovingListener | undefined;
+  #secureClient: MovingListener | undefined;
   #webSocket: Listener | undefined;
   #admin: OpenHttpPort | undefined;
   #metrics: OpenHttpPort | undefined;
@@ -112,6 +128,8 @@ export class RunningServer {
   #configVersion = 0;
   /** True if a recorded configuration has listed this server since it started. */
   #wasMember = false;
+  /** Defined until the `join` option has made this server a member. */
+  #joining: AbortController | undefined;
   #waitingTimer: Timer | undefined;
   /**
    * Resolves when the server has stopped: with undefined after `close`, or with the fatal error.
@@ -120,7 +138,7 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport, timings?: ServerTimings) {
+  constructor(config: ServerConfig, transport: Transport, { timings, store }: EarlyParts = {}) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -129,7 +147,7 @@ export class RunningServer {
       this.#resolveEnded = resolve;
     });
     this.#timings = timings;
-    this.#store = new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
+    this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server(this.#serverOptions(transport));
     this.#timings?.countsOf(this.#server);
@@ -140,12 +158,13 @@ export class RunningServer {
       startedMs: performance.now(),
       ports: {
         get client() {
-          return running.#client?.port;
+          return running.#client?.current.port;
         },
         get secureClient() {
-          return running.#secureClient?.port;
+          return running.#secureClient?.current.port;
         },
       },
+      isReady: () => this.#joining === undefined && isReady(this.#server, sid),
       sizes: () => sizesOf(config),
       lastSnapshot: () => this.#store.lastSnapshot,
       leadingSinceMs: () => this.#leadingSinceMs,
@@ -154,11 +173,11 @@ export class RunningServer {
   }
 
   /** Opens the ports and starts the server. `startServer` calls it once. */
-  async open(): Promise<void> {
+  async open(join?: ServerJoin): Promise<void> {
     const { client = {}, secureClient, webSocket, log } = this.#config;
     const words = (word: string): string | undefined => answerWord(word, this.#view);
-    if (client !== false) this.#client = await listen(this.#server, { ...client, words });
-    if (secureClient !== undefined) this.#secureClient = await listen(this.#server, { log, ...secureClient, words });
+    if (client !== false) this.#client = await MovingListener.open(this.#server, { ...client, words });
+    if (secureClient !== undefined) this.#secureClient = await MovingListener.open(this.#server, { log, ...secureClient, words });
     if (webSocket !== undefined) this.#webSocket = await listenWebSocket(this.#server, { log, ...webSocket });
     const { admin, metrics } = this.#config;
     if (admin !== undefined) {
@@ -176,6 +195,7 @@ export class RunningServer {
       'listening',
     );
     this.#audit([{ operation: 'serverStart', result: 'success' }]);
+    if (join !== undefined) void this.#join(join);
     this.#server.start();
     this.#watchWaiting();
   }
@@ -225,11 +245,11 @@ export class RunningServer {
 
   /** The client port as `host:port`, for a connect string; undefined if there is none. */
   get clientAddress(): string | undefined {
-    return this.#client?.address;
+    return this.#client?.current.address;
   }
 
   get secureClientAddress(): string | undefined {
-    return this.#secureClient?.address;
+    return this.#secureClient?.current.address;
   }
 
   get webSocketAddress(): string | undefined {
@@ -247,12 +267,12 @@ export class RunningServer {
   /**
    * Waits until the server accepts requests and, unless it is an observer, can vote. It is then
    * safe to stop the next server. A voter that lost its store serves briefly before it regains its
-   * vote.
+   * vote. With `join`, it also waits until the server is a member.
    *
    * @throws the signal's reason, or the error that stopped the server.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    await this.#waitUntil(() => isReady(this.#server, this.sid), options.signal);
+    await this.#waitUntil(() => this.#view.isReady(), options.signal);
   }
 
   /**
@@ -270,7 +290,9 @@ export class RunningServer {
 
   async #close(): Promise<void> {
     this.#waitingTimer?.cancel();
+    this.#joining?.abort();
     if (this.#failure === undefined) await this.#handOver();
+    await this.#advertised?.settled;
     const listeners = this.#listeners;
     const gone = Promise.all(listeners.map((listener) => listener.stopListening()));
     // Each connection sends its pending replies and then closes.
@@ -289,7 +311,7 @@ export class RunningServer {
   }
 
   get #listeners(): readonly Listener[] {
-    return [this.#client, this.#secureClient, this.#webSocket].filter((listener) => listener !== undefined);
+    return [this.#client?.all, this.#secureClient?.all, this.#webSocket].flat().filter((listener) => listener !== undefined);
   }
 
   /**
@@ -360,9 +382,36 @@ export class RunningServer {
     }
   }
 
+  async #join(join: ServerJoin): Promise<void> {
+    this.#joining = new AbortController();
+    const { signal } = this.#joining;
+    const { client, secureClient } = this.#view.ports;
+    try {
+      await this.#waitUntil(() => this.#server.status.serving, signal);
+      await join.add(this.config, (client ?? secureClient) as number, signal);
+      await this.#waitUntil(() => this.#isMember, signal);
+      this.#joining = undefined;
+      this.#checkWaiters();
+    } catch (error) {
+      if (!signal.aborted) this.#onFailure(error as Error);
+    }
+  }
+
+  /** The client port that this server's entry in `servers` names. It may name a proxy's instead. */
+  get #advertised(): MovingListener | undefined {
+    const port = this.#config.servers?.find(({ sid }) => sid === this.sid)?.client?.port;
+    return [this.#client, this.#secureClient].find((listener) => listener !== undefined && listener.all[0]?.port === port);
+  }
+
+  /** True if a recorded configuration is in force and lists this server. */
+  get #isMember(): boolean {
+    return this.config.version > 0 && membersOf(this.config).includes(this.sid);
+  }
+
   /** True for a non-member that has been a member. A joining server starts with an empty store. */
   get #isRemoved(): boolean {
-    return !membersOf(this.config).includes(this.sid) && (this.#wasMember || this.#store.found?.isEmpty === false);
+    if (this.config.version === 0 || this.#isMember || this.#joining !== undefined) return false;
+    return this.#wasMember || this.#store.found?.isEmpty === false;
   }
 
   /** Reports the configuration if it is new. It may come from the log or from another server. */
@@ -370,7 +419,12 @@ export class RunningServer {
     const { sid, config } = this;
     if (config.version === this.#configVersion) return;
     this.#configVersion = config.version;
-    this.#wasMember ||= membersOf(config).includes(sid);
+    this.#wasMember ||= this.#isMember;
+    const port = config.addresses?.get(sid)?.client?.port;
+    if (port !== undefined && this.#closed === undefined)
+      this.#advertised?.moveTo(port, (err) =>
+        this.#log.warn({ sid, err }, 'this server cannot move its client port, and keeps the old one'),
+      );
     this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
     if (this.#isRemoved)
       this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');

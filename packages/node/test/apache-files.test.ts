@@ -35,7 +35,8 @@ import { type DataTree, formatDigest, type NodeHandle } from '@quorate/tree';
 import { afterAll, describe, expect, test } from 'vitest';
 import { adler32 } from '../src/apache/adler32.js';
 import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache/directory.js';
-import { databaseOf, inspectStore } from '../src/apache/export.js';
+import { inspectStore } from '../src/apache/export.js';
+import { databaseOf } from '../src/store/stored-database.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-apache-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

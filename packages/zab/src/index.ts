@@ -13,7 +13,7 @@ export {
   readConfig,
   type Sid,
 } from './config.js';
-export type { ConfigReader } from './config-history.js';
+export { type ConfigReader, configsOf } from './config-history.js';
 export { extendChain } from './content-chain.js';
 export { nameOf } from './ensemble-id.js';
 export { type FoundingOptions, type Standing, VotersAbandonedError } from './founding-plan.js';

@@ -3,10 +3,10 @@ import { mkdir, open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeDamage, type Inspection, inspect } from '@quorate/log';
 import type { DiskError } from '@quorate/ports';
-import { decodeTxn, formatZxid, isApacheTxn, type Zxid } from '@quorate/protocol';
-import { Database, type StoredImage } from '@quorate/server';
+import type { Zxid } from '@quorate/protocol';
 import { meteredDisk } from '../monitoring/metered-disk.js';
 import { FileDisk } from '../store/file-disk.js';
+import { databaseOf, forgetMembers } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { checkEmpty } from './import.js';
 import { LOG_FILE_HEADER } from './log-file.js';
@@ -50,6 +50,7 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   if (stored === undefined && runs.length === 0 && mark === undefined)
     throw new RangeError(`${dataDir} has nothing to export: it is not a store, or it is empty`);
   const database = databaseOf(image);
+  forgetMembers(database);
   const { lastZxid, tree, sessions } = database;
   await mkdir(folder);
   const { acceptedEpoch, currentEpoch } = image;
@@ -86,40 +87,6 @@ export async function inspectStore(dataDir: string, onProgress: OnProgress = () 
   } finally {
     disk.close();
     await files.released;
-  }
-}
-
-/**
- * Rebuilds the database from the snapshot and the log of a store.
- *
- * @throws ProtocolError, InvariantError or TxnError if the bytes are intact but not valid server
- * data.
- */
-export function databaseOf({ snapshot, runs }: StoredImage): Database {
-  const database = snapshot === undefined ? new Database() : Database.deserialize(Buffer.concat(snapshot.pieces), snapshot.zxid);
-  for (const { zxid, payloads } of runs)
-    for (const [i, payload] of payloads.entries()) {
-      try {
-        const { header, txn, digest, fromApache } = database.complete(decodeTxn(payload));
-        database.apply(header, txn, () => {}, fromApache);
-        database.checkDigest(digest, fromApache);
-      } catch (error) {
-        // A server also skips a txn from an Apache leader if it cannot apply it.
-        if (!isApacheTxn(payload)) throw new TxnError((zxid + i) as Zxid, error as Error);
-        database.passOver((zxid + i) as Zxid);
-      }
-    }
-  return database;
-}
-
-/** An intact txn in the log cannot be applied. It crashes the server at every start. */
-export class TxnError extends Error {
-  override readonly name = 'TxnError';
-  readonly zxid: Zxid;
-
-  constructor(zxid: Zxid, cause: Error) {
-    super(`txn ${formatZxid(zxid)} cannot be applied: ${cause.message}`, { cause });
-    this.zxid = zxid;
   }
 }
 

@@ -3,15 +3,14 @@ import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Notice } from '@quorate/log';
 import { DiskError } from '@quorate/ports';
-import { OpCode, type Zxid } from '@quorate/protocol';
-import type { Database, Storage } from '@quorate/server';
+import type { Zxid } from '@quorate/protocol';
+import type { Storage } from '@quorate/server';
 import { completed, founderMark, recovered, withStore } from '../server-parts.js';
 import { isLockName } from '../store/directory-lock.js';
+import { forgetMembers } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { type ApacheDirectory, type ApacheDirectoryOptions, readApacheDirectory } from './directory.js';
 import { hasUnimportedData } from './unimported-data.js';
-
-const CONFIG_PATH = '/zookeeper/config';
 
 export interface ImportOptions extends ApacheDirectoryOptions {
   /**
@@ -56,21 +55,6 @@ export async function importApache(options: ImportOptions): Promise<Imported> {
 async function checkNotImported(dataDir: string): Promise<void> {
   if (!(await hasUnimportedData(dataDir)))
     throw new RangeError(`${dataDir} has a store of quorate already, or no data of Apache ZooKeeper`);
-}
-
-/**
- * Empties `/zookeeper/config`. It names the servers of the old ensemble, and clients that follow it
- * (Curator's EnsembleTracker) would go back there.
- */
-function forgetMembers(database: Database): void {
-  const { tree, lastZxid } = database;
-  const node = tree.find(CONFIG_PATH);
-  if (node === undefined || tree.dataLength(node) === 0) return;
-  // Reuse the last zxid, because an import must not add a txn to the history.
-  tree.lastZxid = (lastZxid - 1) as Zxid;
-  const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
-  const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
-  database.apply(header, txn, () => {}, true);
 }
 
 /** Names that do not count as data: the file system or the operator creates them. */

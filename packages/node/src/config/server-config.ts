@@ -1,4 +1,5 @@
 /** The options of `startServer`, and their validation. */
+import type { ConnectorTls } from '@quorate/connect';
 import { formatServerLine, type MemberAddress, parseServerLine } from '@quorate/protocol';
 import {
   type ChosenOptions,
@@ -45,6 +46,18 @@ export interface AdminConfig extends HttpPort {
   readonly unrestricted?: boolean | undefined;
 }
 
+/** The running ensemble that a server joins. */
+export interface JoinConfig {
+  /** The client addresses of one or more members: `zk1:2181,zk2:2181`. */
+  readonly hosts: string;
+  /** The `user:password` of a digest id that may write `/zookeeper/config`; none by default. */
+  readonly auth?: string | undefined;
+  /** The TLS settings, if `hosts` are secure client ports. */
+  readonly tls?: ConnectorTls | undefined;
+  /** A signal that ends a new server's wait for a first answer. It waits at most a minute. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 export interface ServerConfig extends ChosenOptions {
   /** The id of this server (`myid`), 1 to 254; 1 by default. */
   readonly sid?: Sid | undefined;
@@ -53,6 +66,11 @@ export interface ServerConfig extends ChosenOptions {
    * configuration that the store has recorded overrides this list.
    */
   readonly servers?: readonly ServerAddress[] | undefined;
+  /**
+   * The ensemble to which this server adds itself, unless it is a member already. Only this
+   * server's entry in `servers` is used. Implies `reconfigEnabled`. A string is short for `hosts`.
+   */
+  readonly join?: JoinConfig | string | undefined;
   /** Weighted groups of voters. By default a simple majority is a quorum. */
   readonly groups?: readonly Group[] | undefined;
   /** The directory for durable data. Either this or `memory` is required. */
@@ -75,6 +93,7 @@ export interface ServerConfig extends ChosenOptions {
    * True to start although `servers` omits voters that the store knows and that could have formed a
    * quorum without this server. Use it only if they are lost for good: writes that only they have
    * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
+   * A recorded configuration is dropped if `servers` omits any of its voters, so set this only once.
    */
   readonly abandonVoters?: boolean | undefined;
   /** The client port; 127.0.0.1:2181 by default, or false for none. */
@@ -130,19 +149,22 @@ export function checkServerConfig(config: ServerConfig): void {
       checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value);
     else if (name === 'dataDir') checkOption(typeof value === 'string' && value !== '', name, 'the path of a directory', value);
     else if (name === 'peerHost') checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value);
+    else if (name === 'join') checkJoin(config);
     else if (name === 'words') checkWords(value);
     else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1);
     else throw new TypeError(`${name} is not an option of a server`);
   }
   checkStore(config);
-  if (config.reconfigEnabled === true && !isStandalone(config)) checkRecordable(config);
+  if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
+    throw new TypeError('servers: at least one must vote');
+  if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config)) checkRecordable(config);
   for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
     if (port !== undefined) checkWholeOption(`${name}.port`, port.port, [0, 65_535]);
 }
 
 /** Returns true for a server that has no peers and cannot get any while it runs. */
-export function isStandalone({ servers = [], reconfigEnabled = false, standaloneEnabled = false }: ServerConfig): boolean {
-  return servers.length <= 1 && (standaloneEnabled || !reconfigEnabled);
+export function isStandalone({ servers = [], join, reconfigEnabled = false, standaloneEnabled = false }: ServerConfig): boolean {
+  return join === undefined && servers.length <= 1 && (standaloneEnabled || !reconfigEnabled);
 }
 
 /** Checks that the addresses can be recorded. Every server will then dial them as they are. */
@@ -156,6 +178,23 @@ function checkRecordable({ servers }: ServerConfig): void {
         `servers: with reconfigEnabled, server ${server.sid} needs a host that others can reach, not ${server.host}; peerHost (quorumListenOnAllIPs) binds all addresses`,
       );
   }
+}
+
+/** Returns the `join` option in its long form. */
+export function joinOf({ join }: ServerConfig): JoinConfig | undefined {
+  return typeof join === 'string' ? { hosts: join } : join;
+}
+
+function checkJoin(config: ServerConfig): void {
+  const { hosts, auth } = joinOf(config) ?? {};
+  checkOption(typeof hosts === 'string' && hosts !== '', 'join.hosts', 'the client address of a member', hosts);
+  // The message must not repeat the secret.
+  if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError('join.auth must be user:password');
+  if (config.servers === undefined) throw new TypeError("join needs this server's own address: in servers, or as server.N in zoo.cfg");
+  if (config.abandonVoters === true || config.reconfigEnabled === false)
+    throw new TypeError('join excludes abandonVoters and reconfigEnabled: false');
+  if (config.client === false && config.secureClient === undefined)
+    throw new TypeError('join needs a client port, which the configuration names');
 }
 
 function checkStore({ dataDir, memory = false, storage }: ServerConfig): void {
@@ -188,5 +227,4 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
     if (server.client !== undefined) checkWholeOption(`servers: client.port of server ${server.sid}`, server.client.port, [1, 65_535]);
   }
   if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
-  if (servers.every(({ observer }) => observer === true)) throw new TypeError('servers: at least one must vote');
 }

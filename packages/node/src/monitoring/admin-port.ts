@@ -16,7 +16,7 @@ import { configurationOf, confText, environmentOf, grouped } from './four-letter
 import { answerMayStop } from './may-stop.js';
 import { operationName } from './operation-names.js';
 import { FULL_VERSION } from './server-version.js';
-import { isEnsemble, isReady, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
+import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
 
 interface AdminCommand {
   /** `OPEN` is always allowed. `READ` reveals data or clients. `CHANGE` changes state. */
@@ -80,8 +80,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 /** Answers a request to the admin port. */
 export function answerAdmin(view: ServerView, method: string, path: string): HttpAnswer {
   if (path === '/health') return plain(200, 'ok\n');
-  if (path === '/ready')
-    return view.server.isReadOnly || isReady(view.server, view.server.sid) ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
+  if (path === '/ready') return view.server.isReadOnly || view.isReady() ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
   if (path === '/may-stop') return answerMayStop(view);
   if (path === '/commands' || path === '/commands/') return index();
   const asked = /^\/commands\/([a-z_]+)$/.exec(path)?.[1];

@@ -14,6 +14,8 @@ export interface ServerView {
   readonly startedMs: number;
   /** The ports that are bound; undefined if there is none. */
   readonly ports: { readonly client: number | undefined; readonly secureClient: number | undefined };
+  /** Returns true if `RunningServer.ready` would resolve now. */
+  isReady(): boolean;
   /** Returns the sizes of the snapshots and of the log on the disk, in bytes. */
   sizes(): { readonly snapshots: number; readonly log: number };
   /** Returns undefined if there is no snapshot yet. */

@@ -15,7 +15,7 @@ import { PAYLOAD_BYTES_MAX, type Segment, UdpStream } from './udp-stream.js';
 
 export interface UdpPeersOptions {
   readonly sid: Sid;
-  /** The address of every server, this one included. */
+  /** The address of every server: this one, and also those that may join later. */
   readonly servers: ReadonlyMap<Sid, { readonly host: string; readonly port: number }>;
   /**
    * True to allow a non-loopback port; false by default. There is no TLS over UDP, so anyone who

@@ -2,13 +2,15 @@
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Damage, Inspection } from '@quorate/log';
-import { InvariantError, isProtocolError, type TxnDigest, type Zxid } from '@quorate/protocol';
+import { formatConfig, InvariantError, isProtocolError, type TxnDigest, type Zxid } from '@quorate/protocol';
 import type { Database } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { type ApacheDirectoryOptions, isApacheDirectory, readApacheDirectory } from '../apache/directory.js';
-import { databaseOf, inspectStore, TxnError } from '../apache/export.js';
+import { inspectStore } from '../apache/export.js';
 import { ApacheFileError } from '../apache/file-error.js';
 import { isLockName } from './directory-lock.js';
+import { recordedConfigs } from './recorded-config.js';
+import { databaseOf, TxnError } from './stored-database.js';
 import type { OnProgress } from './work-progress.js';
 
 /** All verdicts, the best first. */
@@ -58,6 +60,10 @@ export interface ExaminedState {
   readonly ensembleId: string | undefined;
   /** The servers that vote in its ensemble; undefined if the store does not know them. */
   readonly voters: readonly number[] | undefined;
+  /** The text of the recorded configuration; absent if the members come from a file. */
+  readonly config?: string;
+  /** The text of a later configuration, if the store has no proof that it is committed. */
+  readonly pendingConfig?: string;
   readonly znodes: number;
   readonly sessions: number;
   /** The digest of the tree, as ZooKeeper prints it. */
@@ -112,9 +118,18 @@ async function examineStore(directory: string, names: readonly string[], onProgr
             currentEpoch,
             snapshotZxid: snapshot?.zxid,
             ensembleId: mark?.ensembleId,
-            voters: mark?.voters,
+            ...membershipOf(inspection),
             ...numbersOf(content),
           },
+  };
+}
+
+function membershipOf({ image }: Inspection): Pick<ExaminedState, 'voters' | 'config' | 'pendingConfig'> {
+  const [config, pending] = recordedConfigs(image, {});
+  return {
+    voters: config?.voters ?? image.mark?.voters,
+    ...(config !== undefined && { config: formatConfig(config) }),
+    ...(pending !== undefined && { pendingConfig: formatConfig(pending) }),
   };
 }
 

@@ -9,7 +9,9 @@ import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import type { ServerConfig } from '../config/server-config.js';
 import { meteredStorage } from '../monitoring/metered-storage.js';
 import type { Logger } from '../monitoring/server-log.js';
+import { recovered } from '../server-parts.js';
 import { FileDisk } from './file-disk.js';
+import { imageAtStart } from './recorded-config.js';
 import { snapshotTimeOf } from './store-files.js';
 
 /** Receives the timings of a store. */
@@ -34,6 +36,11 @@ export class ServerStore {
   readonly released: Promise<void>;
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
+  readonly #config: ServerConfig;
+  readonly #metered: Storage;
+  /** The result of `read`, until the server takes it. */
+  #image: Promise<StoredImage> | undefined;
+  #closed = false;
   #lastSnapshot: LastSnapshot | undefined;
   /** The last snapshot that was not written because the disk is nearly full. */
   #skipped: Zxid | undefined;
@@ -45,10 +52,9 @@ export class ServerStore {
   ) {
     const [storage, released] = this.#open(config, log, meter);
     this.released = released;
-    this.storage = meteredStorage(storage, clock, {
+    this.#config = config;
+    this.#metered = meteredStorage(storage, clock, {
       onRecovered: (image, tookMs) => {
-        const { mark, damage, snapshot, runs } = image;
-        this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
         meter?.onRecovered(image, tookMs);
         if (image.snapshot !== undefined)
           this.#lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
@@ -62,6 +68,33 @@ export class ServerStore {
         this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
       },
     });
+    this.storage = {
+      ...this.#metered,
+      recover: (done) => {
+        const finish = (result: StoredImage | Error): void => {
+          this.#image = undefined;
+          if (!this.#closed) done(result);
+        };
+        this.read().then(finish, finish);
+      },
+      close: () => {
+        if (!this.#closed) storage.close();
+        this.#closed = true;
+      },
+    };
+  }
+
+  /** Recovers the store. If this is called before the server starts, it gets the same image. */
+  read(): Promise<StoredImage> {
+    this.#image ??= this.#recover();
+    return this.#image;
+  }
+
+  async #recover(): Promise<StoredImage> {
+    const image = await imageAtStart(this.#metered, await recovered(this.#metered), this.#config);
+    const { mark, damage, snapshot, runs } = image;
+    this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
+    return image;
   }
 
   /** The last snapshot; undefined if there is none yet. */

@@ -1,4 +1,4 @@
-import type { Sid } from '../config.js';
+import type { Config, Sid } from '../config.js';
 
 /**
  * Byte streams between a server and its peers. Implement this interface to run an ensemble over
@@ -19,6 +19,11 @@ export interface ByteTransport {
   start(accept: (channel: ByteChannel) => ByteChannelHandler): void;
   /** Opens a channel that can be used at once. If `to` is unreachable, only `onClose` is called. */
   open(to: Sid, handler: ByteChannelHandler): ByteChannel;
+  /**
+   * Receives the members and their addresses, like `Transport.setConfigs`. `open` must also reach a
+   * joining server, which is in no configuration yet.
+   */
+  setConfigs?(configs: readonly Config[]): void;
   /** Closes every channel and reports nothing more. */
   stop(): void;
 }

@@ -1,6 +1,6 @@
 import type { Clock, Random } from '@quorate/ports';
 import { isProtocolError, JuteWriter } from '@quorate/protocol';
-import type { Sid } from '../config.js';
+import type { Config, Sid } from '../config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 import type { ByteTransport } from './byte-transport.js';
@@ -98,6 +98,10 @@ class FramedTransport implements Transport {
     const channel = new FramedChannel(FramedLink.open(this.#context, this.#bytes, { peer: to, purpose: 'LEARNER' }), this.#writer);
     channel.handle(handler);
     return channel;
+  }
+
+  setConfigs(configs: readonly Config[]): void {
+    this.#bytes.setConfigs?.(configs);
   }
 
   stop(): void {

@@ -158,6 +158,21 @@ describe('the election port', () => {
     );
   });
 
+  test('shows Apache the committed config only, and learns from Apache only if enabled', () => {
+    const plain = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 1, zxid: 0 as Zxid, peerEpoch: 0 } } as const;
+    const text = (version: number): string => `server.1=a:1:2:participant\nversion=${version}`;
+    const readAsApaches = (committed: string, enabled: boolean) => {
+      const sent = { ...plain, configs: { ensembleId: 'shop', committed, pending: text(7) } };
+      const bytes = written((writer) => writeNotification(writer, sent, Buffer.from(text(0))));
+      expect(takeNotification(queueOf(bytes), 1)).toEqual(sent);
+      bytes.fill(0, Buffer.from(bytes).indexOf('QUOR'));
+      return takeNotification(queueOf(bytes), 1, enabled)?.configs;
+    };
+    expect(readAsApaches(text(5), true)).toEqual({ ensembleId: '', committed: text(5), pending: '' });
+    expect(readAsApaches(text(5), false)).toBeUndefined();
+    expect(readAsApaches('', true)).toBeUndefined();
+  });
+
   test('decodes the empty vote of an Apache observer', () => {
     const none = '8000000000000000';
     const bytes = hex(`00000028 00000000 ${none} ${none} 0000000000000001 ${none} 00000001`);

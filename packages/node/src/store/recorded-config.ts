@@ -1,0 +1,57 @@
+/** Reconciles a store's recorded configuration with its server's options (docs/decisions/0082). */
+import { membersOf } from '@quorate/protocol';
+import { type Config, configReader, type Storage, type StoredImage } from '@quorate/server';
+import { configsOf, nameOf } from '@quorate/zab';
+import { isStandalone, type ServerConfig } from '../config/server-config.js';
+import { completed, ensembleConfigOf, founderMark } from '../server-parts.js';
+import { databaseOf, forgetMembers } from './stored-database.js';
+
+/** Returns the configuration in force and any pending one. A static ensemble has neither. */
+export function recordedConfigs({ snapshot, runs }: StoredImage, { reconfigEnabled = false }: ServerConfig): readonly Config[] {
+  const { committed, pending } = configsOf(configReader(reconfigEnabled), snapshot, runs);
+  return [committed, pending].filter((config) => config !== undefined);
+}
+
+/**
+ * Returns the image with which a server starts. `abandonVoters` may rewrite the store first.
+ *
+ * @throws Error if the server could not reach the recorded members.
+ */
+export async function imageAtStart(storage: Storage, image: StoredImage, config: ServerConfig): Promise<StoredImage> {
+  const recorded = recordedConfigs(image, config);
+  const obstacle = obstacleOf(recorded, config);
+  const { voters } = ensembleConfigOf(config);
+  const omitsVoter = recorded.some((each) => each.voters.some((sid) => !voters.includes(sid)));
+  const { dataDir = 'the store', abandonVoters = false } = config;
+  if (abandonVoters && (omitsVoter || obstacle !== undefined)) {
+    if (image.damage !== undefined) throw new Error(`${dataDir} is damaged, and cannot found a new ensemble: quorate doctor says more`);
+    return await leaveEnsemble(storage, image);
+  }
+  if (obstacle === undefined) return image;
+  throw new Error(`${dataDir} ${obstacle}. Only if the others are lost for ever, go on without them by abandonVoters, or --abandon-voters`);
+}
+
+/** Returns why a server with these options cannot reach the recorded members, if it cannot. */
+function obstacleOf(recorded: readonly Config[], config: ServerConfig): string | undefined {
+  if (config.transport !== undefined) return undefined;
+  const members = [...new Set(recorded.flatMap(membersOf))];
+  if (isStandalone(config) && members.every((sid) => sid === (config.sid ?? 1))) return undefined;
+  const belongs = `belongs to an ensemble with the members ${members.join(', ')}`;
+  if (recorded.some(({ addresses }) => addresses === undefined)) return `${belongs}, which have no addresses: open it with openEnsemble`;
+  if (!isStandalone(config)) return undefined;
+  return `${belongs}, and cannot be served alone: give its server.N line, reconfigEnabled=true and standaloneEnabled=false`;
+}
+
+/**
+ * Turns a member's store into a founder's, like a restored backup. The mark is written first. After
+ * a crash between the two writes, the store is a member's without a vote, and this can be repeated.
+ */
+async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<StoredImage> {
+  const database = databaseOf(image);
+  forgetMembers(database);
+  const snapshot = { zxid: database.lastZxid, pieces: [...database.snapshot()] };
+  const mark = founderMark(nameOf(image.mark?.ensembleId ?? ''), snapshot.zxid);
+  await completed((done) => storage.saveMark(mark, done));
+  await completed((done) => storage.installSnapshot(snapshot, [], done));
+  return { ...image, mark, snapshot, runs: [] };
+}

@@ -1,0 +1,54 @@
+/** Reads the database of a store outside a server, and detaches it from its ensemble. */
+import { CONFIG_PATH, decodeTxn, formatZxid, isApacheTxn, OpCode, type Zxid } from '@quorate/protocol';
+import { Database, type StoredImage } from '@quorate/server';
+
+/**
+ * Rebuilds the database from the snapshot and the log of a store.
+ *
+ * @throws ProtocolError, InvariantError or TxnError if the bytes are intact but not valid server
+ * data.
+ */
+export function databaseOf({ snapshot, runs }: Pick<StoredImage, 'snapshot' | 'runs'>): Database {
+  const database = snapshot === undefined ? new Database() : Database.deserialize(Buffer.concat(snapshot.pieces), snapshot.zxid);
+  for (const { zxid, payloads } of runs)
+    for (const [i, payload] of payloads.entries()) {
+      try {
+        const { header, txn, digest, fromApache } = database.complete(decodeTxn(payload));
+        database.apply(header, txn, () => {}, fromApache);
+        database.checkDigest(digest, fromApache);
+      } catch (error) {
+        // A server also skips a txn from an Apache leader if it cannot apply it.
+        if (!isApacheTxn(payload)) throw new TxnError((zxid + i) as Zxid, error as Error);
+        database.passOver((zxid + i) as Zxid);
+      }
+    }
+  return database;
+}
+
+/** An intact txn in the log cannot be applied. It crashes the server at every start. */
+export class TxnError extends Error {
+  override readonly name = 'TxnError';
+  readonly zxid: Zxid;
+
+  constructor(zxid: Zxid, cause: Error) {
+    super(`txn ${formatZxid(zxid)} cannot be applied: ${cause.message}`, { cause });
+    this.zxid = zxid;
+  }
+}
+
+/**
+ * Drops the recorded configuration and empties `/zookeeper/config`. Servers and clients of a new
+ * ensemble would otherwise go back to the old one. Returns true if anything has changed.
+ */
+export function forgetMembers(database: Database): boolean {
+  const { tree, lastZxid, config } = database;
+  database.config = undefined;
+  const node = tree.find(CONFIG_PATH);
+  if (node === undefined || tree.dataLength(node) === 0) return config !== undefined;
+  // Reuse the last zxid, because this must not add a txn to the history.
+  tree.lastZxid = (lastZxid - 1) as Zxid;
+  const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
+  const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
+  database.apply(header, txn, () => {}, true);
+  return true;
+}

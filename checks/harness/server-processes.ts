@@ -88,13 +88,13 @@ export class ServeProcess {
     });
   }
 
-  /** Kills the server with SIGKILL. */
-  async kill(): Promise<void> {
+  /** Ends the server with a signal. */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#process;
     this.#process = undefined;
     process.off('exit', this.#killAtOnce);
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    killGroup(child);
+    killGroup(child, signal);
     await once(child, 'close');
   }
 
@@ -106,8 +106,8 @@ export class ServeProcess {
 }
 
 /** Kills a server together with its launcher. */
-function killGroup({ pid }: ChildProcess): void {
-  process.kill(-(pid as number), 'SIGKILL');
+function killGroup({ pid }: ChildProcess, signal: NodeJS.Signals = 'SIGKILL'): void {
+  process.kill(-(pid as number), signal);
 }
 
 /** Founds an ensemble. No server is started. */

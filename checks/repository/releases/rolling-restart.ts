@@ -1,0 +1,133 @@
+/**
+ * Upgrades three processes of release 0.1.0 one at a time, under writes. A second rolling restart
+ * switches `reconfigEnabled` on, and a fourth server joins. It needs the git history and npm.
+ *
+ * Arguments: the sids in the order of their restarts.
+ */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { connect } from '@quorate/node';
+import { isZooKeeperError } from '@quorate/protocol';
+import { ask } from '../../harness/ask.ts';
+import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
+import { freePorts } from '../../harness/free-ports.ts';
+import { agreement, PROGRAM, ServeProcess } from '../../harness/server-processes.ts';
+import { restoreStore } from './shrunk-store.ts';
+
+const RELEASE = { name: '0.1.0', commit: 'be0d456' };
+const ROOT = resolve(import.meta.dirname, '../../..');
+const VOTERS = [1, 2, 3];
+const WAIT_MS_MAX = 60_000;
+const WRITES_PER_STEP = 20;
+const AUTH = 'super:secret';
+const RECONFIG = [
+  'reconfigEnabled=true',
+  `DigestAuthenticationProvider.superDigest=super:${createHash('sha1').update(AUTH).digest('base64')}`,
+];
+
+/** Bundles the command of the release from its commit. */
+function releasedProgram(folder: string): Promise<string> {
+  const packages = join(folder, 'packages');
+  mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
+  execFileSync('git', ['archive', '--output', join(folder, 'release.tar'), RELEASE.commit, 'packages'], { cwd: ROOT });
+  execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
+  const libraries: [string, string][] = [];
+  for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {
+    const { name, dependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));
+    symlinkSync(join(packages, directory), join(packages, 'node_modules', name));
+    libraries.push(...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
+  }
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
+  execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
+  return bundle(pathToFileURL(join(packages, 'cli/src/bin.ts')), { folder });
+}
+
+/** One session that writes without a break, and remembers what was acknowledged. */
+async function startWriter(hosts: string) {
+  const client = await connect(hosts, { sessionTimeoutMs: WAIT_MS_MAX, retry: false });
+  await client.create('/rolling');
+  const acknowledged: string[] = [];
+  let stopped = false;
+  const write = async (): Promise<void> => {
+    for (let i = 0; !stopped; i++, await pause(5))
+      try {
+        await client.create(`/rolling/${i}`);
+        acknowledged.push(String(i));
+      } catch (error) {
+        if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
+      }
+  };
+  const writing = write();
+  return {
+    client,
+    async progress(): Promise<void> {
+      const signal = AbortSignal.timeout(WAIT_MS_MAX);
+      for (const goal = acknowledged.length + WRITES_PER_STEP; acknowledged.length < goal; ) await pause(10, undefined, { signal });
+    },
+    async stop(): Promise<readonly string[]> {
+      stopped = true;
+      await writing;
+      return acknowledged;
+    },
+  };
+}
+
+await inTemporaryFolder(async (folder) => {
+  const [released, current] = await Promise.all([releasedProgram(join(folder, 'release')), bundle(PROGRAM, { folder })]);
+  const ports = await freePorts(12);
+  const portOf = (sid: number, index: number): number => ports[3 * (sid - 1) + index] as number;
+  const servers = new Map<number, ServeProcess>();
+  const start = (sid: number, program: string, settings: readonly string[], ...options: string[]): Promise<void> => {
+    const [home, file, port] = [join(folder, String(sid)), join(folder, `${sid}.cfg`), portOf(sid, 0)];
+    const members = (VOTERS.includes(sid) ? VOTERS : [sid]).map((n) => `server.${n}=127.0.0.1:${portOf(n, 1)}:${portOf(n, 2)}`);
+    const times = ['tickTime=500', 'initLimit=40', 'syncLimit=20', `maxSessionTimeout=${WAIT_MS_MAX}`];
+    const own = [`dataDir=${home}`, `clientPort=${port}`, 'clientPortAddress=127.0.0.1', '4lw.commands.whitelist=*'];
+    mkdirSync(home, { recursive: true });
+    writeFileSync(join(home, 'myid'), String(sid));
+    writeFileSync(file, [...times, ...own, ...members, ...settings].join('\n'));
+    const server = new ServeProcess({ sid, host: '127.0.0.1', port, home }, [process.execPath, program, 'serve', file, ...options]);
+    servers.set(sid, server);
+    return server.start(WAIT_MS_MAX);
+  };
+
+  for (const sid of VOTERS) restoreStore(join(import.meta.dirname, RELEASE.name, 'stores', String(sid)), join(folder, String(sid)));
+  await Promise.all(VOTERS.map((sid) => start(sid, released, [])));
+  const hosts = [...servers.values()].map(({ address }) => address).join();
+  const writer = await startWriter(hosts);
+  const roll = async (order: readonly number[], settings: readonly string[]): Promise<void> => {
+    for (const sid of order) {
+      await servers.get(sid)?.kill('SIGTERM');
+      await writer.progress();
+      await start(sid, current, settings);
+      await writer.progress();
+      const modes = await Promise.all(
+        [...servers.values()].map(async ({ address }) => /Mode: (\w+)/.exec(await ask(address, 'srvr'))?.[1]),
+      );
+      console.log(`server ${sid} restarted with ${settings[0] ?? 'this version'}: ${modes.join(', ')}`);
+    }
+  };
+  const order = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [2, 3, 1];
+  await roll(order, []);
+  await roll(order, RECONFIG);
+  writeFileSync(join(folder, 'auth'), AUTH);
+  await start(4, current, RECONFIG, '--join', hosts, '--join-auth-file', join(folder, 'auth'));
+  await writer.progress();
+
+  const acknowledged = await writer.stop();
+  const stored = new Set(await writer.client.getChildren('/rolling'));
+  assert.deepEqual(
+    acknowledged.filter((name) => !stored.has(name)),
+    [],
+    'acknowledged writes are lost',
+  );
+  assert.deepEqual((await writer.client.config()).voters, [1, 2, 3, 4]);
+  await writer.client.close();
+  await agreement([...servers.values()], (address) => ask(address, 'hash'), WAIT_MS_MAX);
+  await Promise.all([...servers.values()].map((server) => server.kill()));
+  console.log(`one session, ${acknowledged.length} acknowledged writes, none lost; four voters have the same tree`);
+});

@@ -111,7 +111,7 @@ await inTemporaryFolder(async (folder) => {
       console.log(`server ${sid} restarted with ${settings[0] ?? 'this version'}: ${modes.join(', ')}`);
     }
   };
-  const order = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [2, 3, 1];
+  const order = process.argv.length > 2 ? process.argv.slice(2).map(Number) : VOTERS;
   await roll(order, []);
   await roll(order, RECONFIG);
   writeFileSync(join(folder, 'auth'), AUTH);
@@ -119,7 +119,7 @@ await inTemporaryFolder(async (folder) => {
   await writer.progress();
 
   const acknowledged = await writer.stop();
-  const stored = new Set(await writer.client.getChildren('/rolling'));
+  const stored = new Set((await writer.client.getChildren('/rolling')).children);
   assert.deepEqual(
     acknowledged.filter((name) => !stored.has(name)),
     [],

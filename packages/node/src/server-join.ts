@@ -17,6 +17,8 @@ const RESTART_ANSWER_MS_MAX = 2_000;
 const RETRY_MS = 200;
 const CLOSE_MS_MAX = 1_000;
 
+const USED_STORE = 'its store has been in use: give it an empty directory';
+
 /** The refusals that a retry cannot overcome, with advice. */
 const REFUSALS: Readonly<Record<string, string>> = {
   NO_AUTH: `it may not write ${CONFIG_PATH}: give credentials by join.auth, --join-auth-file or QUORATE_JOIN_AUTH`,
@@ -44,7 +46,7 @@ export class ServerJoin {
     const { version, voters, groups, addresses } = await this.#fetch(recorded);
     if (version === 0 || addresses === undefined) throw this.#refusal(REFUSALS.UNIMPLEMENTED as string);
     const hasOwnData = recorded === undefined && image.mark?.isPending !== true && image.mark !== undefined;
-    if (hasOwnData && !addresses.has(this.#own.sid)) throw this.#refusal('its store has been in use: give it an empty directory');
+    if (hasOwnData && !addresses.has(this.#own.sid)) throw this.#refusal(USED_STORE);
     const members = new Map(addresses).set(this.#own.sid, this.#own);
     return {
       ...this.#config,
@@ -82,6 +84,8 @@ export class ServerJoin {
       throw timeout.aborted ? this.#refusal(`no member has answered within ${ANSWER_MS_MAX / 1_000} s`) : error;
     }
     this.#checkSid(current);
+    // If this server is the only voter of its store's ensemble, another ensemble has answered.
+    if (recorded?.voters.every((sid) => sid === this.#own.sid) === true) throw this.#refusal(USED_STORE);
     return current;
   }
 

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { LogStorage } from '@quorate/log';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { examineDataDirectory, exportApache, formatStore, type ServerConfig } from '../src/index.js';
@@ -132,6 +132,13 @@ describe('join', () => {
       'reconfigEnabled=true',
     );
     await alone.close();
+    await expect(ensemble.start(three, [], { join })).rejects.toThrow('its store has been in use');
+    const second = await ensemble.start(three);
+    await until(() => second.config.version > 0);
+    await second.close();
+    // On a busy machine, the short wait of a restart could end before the answer.
+    const timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => new AbortController().signal);
+    onTestFinished(() => timeout.mockRestore());
     await expect(ensemble.start(three, [], { join })).rejects.toThrow('its store has been in use');
     expect(founder.config.voters).toEqual([2]);
   });

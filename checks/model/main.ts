@@ -2,7 +2,7 @@
  * `npm run check:model` explores every interleaving of small ensembles of the shipped core
  * (docs/model-checking.md). By default it runs all scopes, in two processes.
  *
- *     --short     all scopes but the first
+ *     --short     all scopes but the five largest
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
  *     --change 1,2:1,3 --txns 3              voters 1 and 2 become 1 and 3, by the third txn
@@ -23,21 +23,29 @@ import { CHILD, type ModelTask, runModel } from './run.ts';
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const BASE: Scope = { ...NONE, servers: 3, txns: 1, crashes: 1, elections: 2, from: 'elected', orders: 'one' };
 
-/** The default scopes. The first is a long one, and `--short` skips it. */
-const SCOPES: readonly Scope[] = [
-  BASE,
-  { ...BASE, crashes: 0, from: 'start' },
+/** The scopes of `--short`. */
+const SHORT_SCOPES: readonly Scope[] = [
   { ...BASE, txns: 2, crashes: 0 },
-  { ...BASE, txns: 2, crashes: 0, elections: 1, epochTxnsMax: 1 },
   { ...BASE, crashes: 1, elections: 1, wipes: 1, beats: 1 },
+  { ...BASE, txns: 2, crashes: 0, elections: 1, epochTxnsMax: 1 },
   { ...BASE, crashes: 0, elections: 1, handOvers: 1 },
   { ...BASE, crashes: 0, elections: 1, damaged: 2 },
+  { ...BASE, txns: 3, elections: 1, from: 'discovered', change: { from: [1, 2], to: [1, 3] } },
+  { ...BASE, servers: 2, txns: 4, elections: 3, from: 'discovered', change: { from: [1], to: [2] } },
   { ...BASE, servers: 2, txns: 2, timeouts: 1, elections: 2, damaged: 2 },
-  { ...BASE, servers: 2, txns: 1, timeouts: 1, elections: 3, from: 'start' },
-  { ...BASE, servers: 2, txns: 2, crashes: 2, elections: 4, orders: 'all' },
   { ...BASE, servers: 2, txns: 1, timeouts: 1, elections: 4, orders: 'all' },
   { ...BASE, servers: 2, txns: 2, elections: 4, from: 'start' },
   { ...BASE, servers: 2, txns: 2, elections: 4, orders: 'all' },
+];
+
+/** The default scopes. */
+const SCOPES: readonly Scope[] = [
+  BASE,
+  { ...BASE, crashes: 0, from: 'start' },
+  { ...BASE, txns: 3, from: 'discovered', change: { from: [1, 2], to: [1, 3] } },
+  { ...BASE, servers: 2, txns: 1, timeouts: 1, elections: 3, from: 'start' },
+  { ...BASE, servers: 2, txns: 2, crashes: 2, elections: 4, orders: 'all' },
+  ...SHORT_SCOPES,
 ];
 
 /** The events that the scopes together must reach, so that no property holds vacuously. */
@@ -130,7 +138,7 @@ function readOptions(): Options {
   const order = values.dfs ? 'depth' : 'breadth';
   const statesMax = number('max-states', STATES_MAX, 1);
   return {
-    tasks: (named ? [scope] : values.short ? SCOPES.slice(1) : SCOPES).map((one) => ({ scope: one, order, statesMax })),
+    tasks: (named ? [scope] : values.short ? SHORT_SCOPES : SCOPES).map((one) => ({ scope: one, order, statesMax })),
     mutants: values.mutants ? values.only.flatMap((list) => list.split(',')) : undefined,
   };
 }
@@ -159,7 +167,7 @@ async function checkScopes(tasks: readonly ModelTask[], folder: string): Promise
   );
   console.log(`${tasks.length} scopes in ${Math.round((performance.now() - startedAt) / 1000)} s on ${JOBS} processes`);
   const never = MUST_HAPPEN.filter((kind) => !happened.has(kind));
-  if (tasks.length < SCOPES.length || never.length === 0) return clean;
+  if (tasks.length === 1 || never.length === 0) return clean;
   console.log(`never happened: ${never.join(', ')}`);
   return false;
 }

@@ -32,8 +32,6 @@ export interface ApacheOptions {
   readonly java: readonly string[];
   /** Extra lines for zoo.cfg. */
   readonly settings: readonly string[];
-  /** Called with the client ports once the processes are spawned. */
-  readonly onLaunched?: ((ports: readonly number[]) => void) | undefined;
 }
 
 /** Running Apache servers. */
@@ -76,7 +74,7 @@ interface Member {
 /** Resolves when every server serves. */
 export async function startApache(
   servers: number,
-  { under, java, settings, onLaunched }: ApacheOptions = COMPARABLE,
+  { under, java, settings }: ApacheOptions = COMPARABLE,
 ): Promise<StartedApache> {
   if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
   const folder = await mkdtemp(join(under, 'quorate-apache-'));
@@ -95,7 +93,6 @@ export async function startApache(
       return launch([...java, '-cp', JAR, main, join(home, 'zoo.cfg')]);
     }),
   );
-  onLaunched?.(members.map(({ clientPort }) => clientPort));
   const close = async (): Promise<void> => {
     await Promise.all(processes.map(stop));
     await rm(folder, { recursive: true, force: true });

@@ -157,7 +157,7 @@ export class Witness {
     return marked && configs.some(({ voters }) => voters.includes(sid));
   }
 
-  /** Returns true if the server's promises are binding: it votes, or a change could make it vote. */
+  /** Returns true if the server's promises are binding: it votes, or may be made a voter. */
   participates(sid: Sid): boolean {
     const { marked, config } = this.server(sid);
     return marked && (config.version > 0 || this.votes(sid));

@@ -40,7 +40,7 @@ export class ZabChecker {
   readonly #pieces = new Map<string, Uint8Array[]>();
   /** The payloads of the current `propose` input. Their append is the proposal. */
   #proposing: { readonly sid: Sid; readonly payloads: readonly Uint8Array[] } | undefined;
-  /** The current input, if it is a notification. It counts under the configuration that it brings. */
+  /** The current input, if it is a notification. It counts under the news that it brings. */
   #notified: (Input & { readonly type: 'notification' }) | undefined;
 
   constructor(options: ZabCheckerOptions) {

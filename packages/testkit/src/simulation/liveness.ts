@@ -124,7 +124,7 @@ export class Liveness {
     const { config } = this.#ensemble;
     const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;
     if (this.#ensemble.isQuorum(counts)) return this.run();
-    // Only the other side of an unfinished change lacks a quorum, so the ensemble may or may not serve.
+    // Only the other side of an unfinished change lacks a quorum, so a leader is possible.
     if (hasQuorum(config, counts)) return;
     this.#sometimes.note('stays down, for too many disks are lost');
     for (const sid of this.#core) {

@@ -1,7 +1,12 @@
-/**
- * Returns how many cases a generated test tries: all of them with `QUORATE_THOROUGH=1`, as in CI,
- * and otherwise a fifth, so that `npm test` is quick enough to run after every change.
- */
+/** `npm test` tries a fifth of the cases of a slow test. `QUORATE_THOROUGH=1` tries all of them. */
+const DIVISOR = process.env['QUORATE_THOROUGH'] === '1' ? 1 : 5;
+
+/** Returns how many cases a generated test tries. */
 export function runs(thorough: number): number {
-  return process.env['QUORATE_THOROUGH'] === '1' ? thorough : Math.ceil(thorough / 5);
+  return Math.ceil(thorough / DIVISOR);
+}
+
+/** Returns the distance between the positions that a test tries. */
+export function stride(thorough: number): number {
+  return thorough * DIVISOR;
 }

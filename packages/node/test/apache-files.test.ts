@@ -33,6 +33,7 @@ import {
 } from '@quorate/protocol';
 import { type DataTree, formatDigest, type NodeHandle } from '@quorate/tree';
 import { afterAll, describe, expect, test } from 'vitest';
+import { stride } from '../../../checks/harness/runs.ts';
 import { adler32 } from '../src/apache/adler32.js';
 import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache/directory.js';
 import { inspectStore } from '../src/apache/export.js';
@@ -143,7 +144,7 @@ describe('an Apache data directory', () => {
   test('falls back to an older snapshot if a bit of the newest is flipped', async () => {
     const { directory, file } = copy();
     const { length } = readFileSync(file('snapshot.20'));
-    for (let at = 0; at < length; at += 31) {
+    for (let at = 0; at < length; at += stride(31)) {
       flip(file('snapshot.20'), at);
       expect(await outcome({ directory }), `byte ${at}`).toMatchObject({ ...ALL, spared: 1 });
       flip(file('snapshot.20'), at);
@@ -154,7 +155,7 @@ describe('an Apache data directory', () => {
     const { directory, file } = copy();
     const { length } = readFileSync(file('log.22'));
     let last = LAST;
-    for (let at = length - 1; at >= 0; at -= 5) {
+    for (let at = length - 1; at >= 0; at -= stride(5)) {
       truncateSync(file('log.22'), at);
       const { lastZxid = 0, error } = await outcome({ directory });
       expect(error, `byte ${at}`).toBeUndefined();
@@ -167,7 +168,7 @@ describe('an Apache data directory', () => {
   test('never counts as intact if a bit of a log is flipped', async () => {
     const { directory, file } = copy();
     const { last, end } = recordsOf(readFileSync(file('log.22')));
-    for (let at = 0; at < end; at += 3) {
+    for (let at = 0; at < end; at += stride(3)) {
       // Skip the unused database id.
       if (at >= 8 && at < 16) continue;
       flip(file('log.22'), at);

@@ -18,6 +18,7 @@ import {
 import type { Server } from '@quorate/server';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { runs, stride } from '../../../checks/harness/runs.ts';
 import { KNOWN, PATHS, type Row, TABLE, UNKNOWN } from './support/opcode-table.js';
 import { type Answer, type RawClient, RawWorld } from './support/raw-world.js';
 
@@ -175,7 +176,7 @@ async function abandoned(from: Server, to: Server): Promise<RawClient> {
   return client;
 }
 
-describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
+describe.each(states)('$name', ({ name, size, enter, before = [], deaf = false }) => {
   if (size !== undefined)
     beforeEach(async () => {
       world.close();
@@ -197,6 +198,7 @@ describe.each(states)('$name', ({ size, enter, before = [], deaf = false }) => {
   test('an unknown opcode is answered in order and closes the connection', async () => {
     const tree = world.tree;
     for (const [index, type] of UNKNOWN.entries()) {
+      if (name !== 'open' && index % stride(1) !== 0) continue;
       const client = await enter();
       client.raw(XID, type, new Uint8Array(index % 50).fill(index));
       client.raw(XID + 1, OpCode.ping, NO_BODY);
@@ -255,7 +257,7 @@ test('random and mutated bodies get a reply, and no rejection changes the tree',
       if (err !== ErrorCode.OK) expect(world.tree).toBe(tree);
       await expectOthersServed();
     }),
-    { seed: 4, numRuns: 600 },
+    { seed: 4, numRuns: runs(600) },
   );
 });
 

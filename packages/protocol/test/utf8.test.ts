@@ -1,6 +1,6 @@
 /** Compares with the platform's TextEncoder and TextDecoder, which the package does not use. */
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { decodeUtf8, encodeUtf8, isProtocolError } from '../src/index.js';
 import { run } from './arbitraries.js';
@@ -65,6 +65,12 @@ test('any bytes are accepted or refused as the platform does it', () => {
 });
 
 test('boundary values of two-, three- and four-byte sequences', () => {
+  // Most sequences are invalid, and their stack traces would take most of the time.
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  onTestFinished(() => {
+    Error.stackTraceLimit = stackTraceLimit;
+  });
   const edges = [0x00, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xff];
   for (let first = 0x80; first <= 0xff; first++) {
     for (const second of edges) {

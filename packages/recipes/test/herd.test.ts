@@ -47,12 +47,14 @@ it('wakes one of a thousand waiters', async () => {
   const first = await new Lock(clients[0] as Client, '/locks/a').acquire();
   let woken: () => void = () => {};
   let held = first;
+  const waiting: Promise<void>[] = [];
   for (let i = 0; i < WAITERS; i++) {
     const lock = new Lock(clients[i % clients.length] as Client, '/locks/a');
-    void lock.acquire().then((hold) => {
+    const acquired = lock.acquire().then((hold) => {
       held = hold;
       woken();
     });
+    waiting.push(acquired);
   }
   await Promise.all(clients.map((client) => client.sync()));
   // All clients stand in line. Each has listed the line, and watches the znode before its own.
@@ -77,4 +79,5 @@ it('wakes one of a thousand waiters', async () => {
   // The requests are the release, the check of the predecessor, the listing, and the watch on the
   // client's own znode.
   expect(counting.requests).toBe(4 * RELEASES);
+  await Promise.allSettled([...waiting, ...clients.map((client) => client.close())]);
 });

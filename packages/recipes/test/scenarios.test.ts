@@ -1,7 +1,7 @@
 /** The scenario of every recipe, for a few seeds. `npm run test:recipes` makes the long runs. */
 import { recipeScenarios, runSimulated, runWithInterruptions } from '@quorate/testkit';
 import { describe, expect, it } from 'vitest';
-import { runs } from '../../../checks/harness/runs.ts';
+import { runs, stride } from '../../../checks/harness/runs.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -14,7 +14,7 @@ describe.each(recipeScenarios)('$name', (scenario) => {
   });
 
   it('keeps them whichever request is interrupted', async () => {
-    for await (const { interruption, violation } of runWithInterruptions(scenario, { seed: 1, turn, every: 305 / runs(5) }))
+    for await (const { interruption, violation } of runWithInterruptions(scenario, { seed: 1, turn, every: stride(61) }))
       expect({ interruption, violation }).toEqual({ interruption, violation: undefined });
   });
 });

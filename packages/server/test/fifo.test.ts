@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { Fifo } from '../src/fifo.js';
 
 test('a queue behaves like an array through bursts, draining and clearing', () => {
@@ -19,7 +20,8 @@ test('a queue behaves like an array through bursts, draining and clearing', () =
             fifo.push(next);
             twin.push(next++);
           } else if (kind === 'shift') {
-            expect(fifo.shift()).toBe(twin.shift());
+            const [shifted, expected] = [fifo.shift(), twin.shift()];
+            if (shifted !== expected) expect(shifted).toBe(expected);
           } else {
             fifo.clear();
             twin.length = 0;
@@ -29,6 +31,6 @@ test('a queue behaves like an array through bursts, draining and clearing', () =
         expect([...fifo]).toEqual(twin);
       }
     }),
-    { numRuns: 50 },
+    { numRuns: runs(50) },
   );
 });

@@ -3,10 +3,12 @@ import { MemoryDisk, VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import { storageContract } from '@quorate/testkit';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { firstFailure } from './support/run-suite.js';
 import { BROKEN_STORES, CORRECT_STORES, changedStore, inEveryFile } from './support/sample-stores.js';
 
-describe.each(Object.entries(CORRECT_STORES))('%s', (_, suite) => suite({ describe, test }));
+// `npm run test:contracts` tries more seeds.
+describe.each(Object.entries(CORRECT_STORES))('%s', (_, suite) => suite({ describe, test, runs: 1 }));
 
 describe('a store that uses promises, and whose appends may survive in part', () =>
   changedStore({
@@ -17,7 +19,7 @@ describe('a store that uses promises, and whose appends may survive in part', ()
           inner.append({ zxid: (zxid + i) as Zxid, payloads: [payload] }, i === payloads.length - 1 ? done : () => {});
       },
     }),
-  })({ test, runs: 4 }));
+  })({ test, runs: runs(4) }));
 
 test.each(Object.entries(BROKEN_STORES))('names the rule if a store %s', async (_, [suite, message]) => {
   expect((await firstFailure(suite))?.message).toMatch(message);
@@ -27,7 +29,7 @@ describe.each([256, 4096])('storageContract: LogStorage with segments of %i byte
   storageContract({
     describe,
     test,
-    lives: 10,
+    lives: runs(10),
     place: async () => {
       const clock = new VirtualClock();
       const disk = new MemoryDisk({ clock });

@@ -1,13 +1,14 @@
 import { InvariantError, OPEN_ACL_UNSAFE, OpCode, type Txn, type Zxid } from '@quorate/protocol';
 import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type NodeHandle } from '../src/index.js';
 import { nameHash } from '../src/name-hash.js';
 import { ZnodeStore } from '../src/znode-store.js';
 import { BUILT_IN, writeSnapshot } from './snapshot-writer.js';
 
-const DEPTH = 500_000;
+const DEPTH = runs(500_000);
 
-test('every operation works on a path with half a million components', () => {
+test(`every operation works on a path with ${DEPTH} components`, () => {
   const chain = Array.from({ length: DEPTH }, (_, index) => ({ depth: index + 1, name: 'd' }));
   const bytes = writeSnapshot({ znodes: [...BUILT_IN, ...chain] });
   const tree = DataTree.deserialize(bytes);

@@ -4,6 +4,7 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid, type Status, type Storage } from '@quorate/zab';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 
 /** An application whose state is the list of delivered txns. */
 class Recorder implements Application {
@@ -384,7 +385,7 @@ test('under random crashes, restarts and partitions, servers agree and lose no d
       w.expectAgreement();
       expect(w.application(1).entries.slice(0, longest.length)).toEqual(longest);
     }),
-    { numRuns: 150 },
+    { numRuns: runs(150) },
   );
 });
 

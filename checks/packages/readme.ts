@@ -15,6 +15,7 @@ export async function tryReadme(folder: string, node = process.execPath): Promis
   writeFileSync(join(folder, 'typed.mts'), code);
   const settings = [
     '--strict',
+    '--skipDefaultLibCheck',
     '--target',
     'es2022',
     '--module',

@@ -16,7 +16,7 @@ const UNDER_FAULTS = `import { faultSchedules, underFaults } from '@quorate/test
 export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
 `;
 
-const shared = { strict: true, skipLibCheck: false, noEmit: true, target: 'es2022' };
+const shared = { strict: true, skipLibCheck: false, skipDefaultLibCheck: true, noEmit: true, target: 'es2022' };
 const node = { ...shared, types: ['node'] };
 
 interface Settings {
@@ -61,6 +61,6 @@ export async function tryTypes(folder: string, compiler: string, major: number):
 /** Checks that the repository's own package has types under node10, which ignores `exports`. */
 export async function tryRepositoryTypes(folder: string, compiler: string): Promise<void> {
   writeFileSync(join(folder, 'node10.ts'), `${PROGRAM}export { Client } from 'quorate/client';\n`);
-  const settings = '--strict --noEmit --target es2022 --module commonjs --moduleResolution node10'.split(' ');
+  const settings = '--strict --skipDefaultLibCheck --noEmit --target es2022 --module commonjs --moduleResolution node10'.split(' ');
   await run(folder, process.execPath, join(compiler, 'bin/tsc'), ...settings, 'node10.ts');
 }

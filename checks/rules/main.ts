@@ -62,13 +62,15 @@ class Runner {
     this.#vitest.setGlobalTestNamePattern(
       test === undefined ? new RegExp(`^Rule ${rule}:? `) : new RegExp(test.name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')),
     );
-    const project = this.#vitest.getRootProject();
-    const files = (test === undefined ? FILES_OF_RULES : [test.file]).map((file) => resolve(ROOT, file));
-    const { testModules } = await this.#vitest.runTestSpecifications(files.map((file) => project.createSpecification(file)));
-    // Vitest also returns the stale results of files from earlier runs.
-    return testModules
-      .filter(({ moduleId }) => files.includes(moduleId))
-      .flatMap(({ children }) => [...children.allTests('failed')].map(({ fullName }) => fullName));
+    // Each file loads all sources again, so stop at the first one with a failure.
+    for (const file of test === undefined ? FILES_OF_RULES : [test.file]) {
+      const path = resolve(ROOT, file);
+      const { testModules } = await this.#vitest.runTestSpecifications([this.#vitest.getRootProject().createSpecification(path)]);
+      // Vitest also returns the stale results of files from earlier runs.
+      const failed = testModules.flatMap(({ moduleId, children }) => (moduleId === path ? [...children.allTests('failed')] : []));
+      if (failed.length > 0) return failed.map(({ fullName }) => fullName);
+    }
+    return [];
   }
 
   close(): Promise<void> {

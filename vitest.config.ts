@@ -1,9 +1,25 @@
+import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 
 const conditions = ['@quorate/source'];
 
-/** Tests of the cores. They leave nothing running, so one process can run many files. */
-const CORES = ['packages/{client,log,protocol,server,session,tree,zab}/test/**/*.test.ts'];
+/** Tests that reload or mock a module, or that measure the heap. */
+const ISOLATED = [
+  'packages/ports/test/real-clock.test.ts',
+  'packages/node/test/{blocking-flush,slow-addresses}.test.ts',
+  'packages/tree/test/memory.test.ts',
+];
+
+/**
+ * Settings with which each worker loads the sources once, as native modules. Vitest's own module
+ * runner turns every use of an imported name into a call, which slows the cores down.
+ */
+export const sharedModules = {
+  isolate: false,
+  // A larger young generation needs fewer garbage collections.
+  execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
+  server: { deps: { external: [/(?<!\.test|\.spec)\.ts$/] } },
+};
 
 export default defineConfig({
   resolve: { conditions },
@@ -12,17 +28,19 @@ export default defineConfig({
     // Tests run on slow and busy machines too; none asserts how long it takes.
     testTimeout: 180_000,
     hookTimeout: 60_000,
-    // Otherwise one core of two stands idle.
-    maxWorkers: '100%',
+    // Tests with sockets and files often wait, so there are more workers than cores.
+    maxWorkers: availableParallelism() + 1,
+    // In watch mode, Vitest does not see the imports of native modules.
+    forceRerunTriggers: [...configDefaults.forceRerunTriggers, '**/!(*.test).ts'],
     projects: [
-      // To load the same modules again for each file would take 40 % of the time.
-      { extends: true, test: { name: 'cores', include: CORES, isolate: false } },
+      { extends: true, test: { name: 'isolated', include: ISOLATED } },
       {
         extends: true,
         test: {
-          name: 'others',
+          ...sharedModules,
+          name: 'shared',
           include: ['packages/*/test/**/*.test.ts', 'checks/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, ...CORES],
+          exclude: [...configDefaults.exclude, ...ISOLATED],
         },
       },
     ],

@@ -1,6 +1,7 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
+import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { run } from './run.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -29,6 +30,9 @@ async function pack(home: string, folder: string): Promise<{ name: string; filen
   for (const needed of NEEDED)
     if (!files.includes(`package/${needed}`)) throw new Error(`${packed.name} lacks ${needed}: run npm run build first`);
   await run(home, join(root, 'scripts/node_modules/.bin/publint'), '--strict', packed.filename);
-  await run(home, join(root, 'scripts/node_modules/.bin/attw'), packed.filename);
+  // The attw command would load and warm up a compiler for each package.
+  const analysis = await checkPackage(createPackageFromTarballData(new Uint8Array(readFileSync(packed.filename))));
+  const problems = analysis.types ? analysis.problems : ['no types'];
+  if (problems.length > 0) throw new Error(`attw finds fault with ${packed.name}: ${JSON.stringify(problems, null, 2)}`);
   return packed;
 }

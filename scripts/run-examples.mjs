@@ -21,7 +21,7 @@ const examples = readdirSync(`${root}examples/src`)
  * @returns the signal or exit status if the example failed
  */
 function run(name, args, timeout) {
-  const flags = ['--conditions=@quorate/source', '--import', 'tsx', `examples/src/${name}.ts`, ...args];
+  const flags = ['--import', './scripts/from-source.mjs', `examples/src/${name}.ts`, ...args];
   const { status, signal } = spawnSync(process.execPath, flags, { cwd: root, stdio: ['ignore', 'inherit', 'inherit'], timeout });
   return status === 0 ? undefined : (signal ?? `status ${status}`);
 }

@@ -16,7 +16,7 @@ const PRINTED = `the colour was blue, then green, then gone
 
 /** Runs the example and returns its output. */
 async function run(connectString: string): Promise<string> {
-  const program = ['--conditions=@quorate/source', '--import', 'tsx', 'examples/src/anywhere.ts', connectString];
+  const program = ['--import', './scripts/from-source.mjs', 'examples/src/anywhere.ts', connectString];
   const child = spawn(process.execPath, program, { cwd: resolve(import.meta.dirname, '../..'), stdio: ['ignore', 'pipe', 'inherit'] });
   const [printed] = await Promise.all([text(child.stdout), once(child, 'exit')]);
   return printed;

@@ -23,7 +23,7 @@ const other = ['npx', '-y', '-p', `node@${values.node}`, 'node'];
  * @param {string} level
  */
 function hashes(engine, level) {
-  const simulator = ['--conditions=@quorate/source', '--import', 'tsx', 'checks/sim/main.ts', '--hashes'];
+  const simulator = ['--import', './scripts/from-source.mjs', 'checks/sim/main.ts', '--hashes'];
   return output([...engine, ...simulator, '--level', level, '--seeds', values.seeds, '--from', values.from]);
 }
 

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ESLint } from 'eslint';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 
 // A rule that no longer fires looks like a rule that nobody breaks, so these tests break each rule.
 
@@ -16,10 +16,7 @@ const NODE = 'packages/node/src/index.ts';
 const PLATFORM = 'packages/ports/src/platform/real-clock.ts';
 const RECIPE = 'packages/recipes/src/lock.ts';
 
-/**
- * Lints a snippet as if it were the content of `file`, and returns the broken rules. The file must
- * exist for the rules that need type information.
- */
+/** Lints a snippet as if it were the content of `file`, and returns the broken rules. */
 async function broken(file: string, code: string): Promise<string[]> {
   const [result] = await eslint.lintText(code, { filePath: join(root, file) });
   const rules = (result?.messages ?? []).map((message) => message.ruleId ?? message.message);
@@ -71,7 +68,7 @@ const everywhere = [
   ['@typescript-eslint/no-explicit-any', 'export const x = (y: any): unknown => y;'],
   ['@typescript-eslint/consistent-type-imports', "import { X } from './x.js'; export const f = (x: X): X => x;"],
   ['@typescript-eslint/ban-ts-comment', '// @ts-expect-error\nexport const x = 1;'],
-  ['@typescript-eslint/switch-exhaustiveness-check', "export function f(x: 'a' | 'b'): void { switch (x) { case 'a': f('b'); } }"],
+  ['no-warning-comments', 'export const x = 1; // oxlint-disable-line'],
   ['eqeqeq', 'export const f = (x: number): boolean => x == 1;'],
 ] as const;
 
@@ -109,12 +106,6 @@ describe('ESLint', () => {
     expect(await broken('packages/recipes/src/parts/hold.ts', code)).toEqual([]);
   });
 
-  test('a promise may not float', async () => {
-    for (const file of [WEB, NODE]) {
-      expect(await broken(file, 'declare function f(): Promise<void>; f();'), file).toEqual(['@typescript-eslint/no-floating-promises']);
-    }
-  });
-
   test('lets a web package be asynchronous, and the platform folders use the platform', async () => {
     expect(await broken(WEB, 'export async function f(p: Promise<void>): Promise<void> { await p; }')).toEqual([]);
     expect(await broken(PLATFORM, 'export const t = Date.now();')).toEqual([]);
@@ -130,6 +121,22 @@ describe('ESLint', () => {
   test('ignores eslint-disable comments', async () => {
     expect(await broken(CORE, '/* eslint-disable */\nexport const t = Date.now();')).toContain('no-restricted-globals');
   });
+});
+
+test('Oxlint checks the rules that need types, and ignores eslint-disable comments', () => {
+  const snippets = {
+    'no-floating-promises': 'Promise.resolve();',
+    'no-misused-promises': '[1].forEach(async () => {});',
+    'only-throw-error': "export function fail(): void { throw 'text'; }",
+    'switch-exhaustiveness-check': "export function f(x: 'a' | 'b'): void { switch (x) { case 'a': f('b'); } }",
+  };
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-lint-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'a.ts'), ['/* eslint-disable */', ...Object.values(snippets)].join('\n'));
+  const command = ['node_modules/oxlint/bin/oxlint', '--config', '.config/oxlint.json', folder];
+  const { stdout, status } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
+  for (const rule of Object.keys(snippets)) expect(stdout).toContain(rule);
+  expect(status).toBe(1);
 });
 
 test('Biome finds a cycle between files', () => {

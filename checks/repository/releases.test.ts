@@ -15,7 +15,7 @@ const root = resolve(import.meta.dirname, '../..');
 const place = mkdtempSync(join(tmpdir(), 'releases-'));
 afterAll(() => rmSync(place, { recursive: true }));
 
-const fromSource = ['--conditions=@quorate/source', '--import', 'tsx'];
+const fromSource = ['--import', './scripts/from-source.mjs'];
 const releases = readdirSync(join(root, 'checks/repository/releases'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
 
 describe.each(releases.map(({ name }) => name))('compatibility with %s', (release) => {

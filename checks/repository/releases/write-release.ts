@@ -2,7 +2,7 @@
  * Records a release for the compatibility tests: the stores of an ensemble, the programs in its
  * documentation, and every exported name.
  *
- *     node --conditions=@quorate/source --import tsx \
+ *     node --import ./scripts/from-source.mjs \
  *       checks/repository/releases/write-release.ts 0.2.0
  *
  * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it.

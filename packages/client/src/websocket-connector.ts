@@ -71,7 +71,8 @@ export function websocketConnector(urls: readonly string[], options: WebsocketCo
 }
 
 function platformWebSocket(): WebSocketConstructor | undefined {
-  return typeof WebSocket === 'undefined' ? undefined : WebSocket;
+  // The DOM's `send` excludes views of shared memory, which the client never sends.
+  return typeof WebSocket === 'undefined' ? undefined : (WebSocket as unknown as WebSocketConstructor);
 }
 
 class WebsocketConnection implements Connection {

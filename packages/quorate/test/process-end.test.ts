@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 /** Runs a program until its process ends by itself. Returns its output and its exit status. */
 async function run(program: string): Promise<string> {
   const source = `import { Ensemble } from 'quorate'; ${program}`;
-  const args = ['--conditions=@quorate/source', '--import', 'tsx', '--input-type=module', '--eval', source];
+  const args = ['--import', '../../../scripts/from-source.mjs', '--input-type=module', '--eval', source];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'], cwd: import.meta.dirname });
   let printed = '';
   child.stdout.on('data', (chunk) => {

@@ -1,0 +1,6 @@
+// `node --import ./scripts/from-source.mjs FILE.ts` runs a program of this repository without a
+// build. Child processes that are started by `fork` inherit the flag.
+import { register } from 'node:module';
+
+process.setSourceMapsEnabled(true);
+register('./source-hooks.mjs', import.meta.url);

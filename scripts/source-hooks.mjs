@@ -1,0 +1,55 @@
+/**
+ * Node's module hooks for the TypeScript of this repository. esbuild compiles each file once, and
+ * all processes share the result. docs/decisions/0080-where-tests-live.md compares other loaders.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+
+const CACHE = new URL('../node_modules/.cache/from-source/', import.meta.url);
+const { version } = createRequire(import.meta.url)('esbuild/package.json');
+const TYPESCRIPT = /^file:.*\.m?ts$/;
+
+/** @type {import('esbuild').TransformOptions} */
+const OPTIONS = {
+  loader: 'ts',
+  target: 'node20',
+  sourcemap: 'inline',
+  sourcesContent: false,
+  tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
+};
+
+/**
+ * Resolves a package of the workspace to its source, and `./name.js` to `./name.ts` if that exists.
+ * @type {import('node:module').ResolveHook}
+ */
+export function resolve(specifier, context, next) {
+  if (/^\..*\.[jt]s$/.test(specifier) && TYPESCRIPT.test(context.parentURL ?? '')) {
+    const url = new URL(specifier.replace(/js$/, 'ts'), context.parentURL);
+    if (existsSync(url)) return { url: url.href, shortCircuit: true };
+  }
+  return next(specifier, { ...context, conditions: ['@quorate/source', ...context.conditions] });
+}
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, next) {
+  return TYPESCRIPT.test(url) ? { format: 'module', source: await compile(url), shortCircuit: true } : next(url, context);
+}
+
+/** @param {string} url */
+async function compile(url) {
+  const source = readFileSync(new URL(url));
+  const options = { ...OPTIONS, sourcefile: url };
+  const key = createHash('sha256').update(version).update(JSON.stringify(options)).update(source);
+  const cached = new URL(key.digest('hex'), CACHE);
+  if (existsSync(cached)) return readFileSync(cached, 'utf8');
+
+  const { transform } = await import('esbuild');
+  const { code } = await transform(source, options);
+  // Rename, so that another process never reads half a file.
+  const draft = new URL(randomUUID(), CACHE);
+  mkdirSync(CACHE, { recursive: true });
+  writeFileSync(draft, code);
+  renameSync(draft, cached);
+  return code;
+}

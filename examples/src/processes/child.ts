@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 
-const READY_MS = 30_000;
+const READY_MS = 90_000;
 
 export interface ChildOptions {
   readonly program: URL;
@@ -57,12 +57,12 @@ export class Child implements AsyncDisposable {
     });
   }
 
-  /** Kills the process with SIGKILL. */
-  async kill(): Promise<void> {
+  /** Sends a signal, and waits until the process has exited. */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = this.#process;
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
     const ended = once(child, 'exit');
-    child.kill('SIGKILL');
+    child.kill(signal);
     await ended;
   }
 

@@ -3,8 +3,10 @@
  * `QuorumPeerMain`).
  */
 import { type Clock, realClock, realRandom, type Timer } from '@quorate/ports';
-import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf } from '@quorate/protocol';
+import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol';
 import {
+  type ClientLink,
+  type ClientPort,
   type Config,
   chosenOptions,
   type FoundingOptions,
@@ -223,6 +225,16 @@ export class RunningServer {
   /** The servers that could vote in a new configuration. Empty except on the serving leader. */
   get readyServers(): readonly Sid[] {
     return this.#server.readyServers;
+  }
+
+  /** The last txn that is applied here. */
+  get lastZxid(): Zxid {
+    return this.#server.lastZxid;
+  }
+
+  /** Accepts a client's connection without a socket, as from `inProcessConnector`. */
+  accept(link: ClientLink): ClientPort {
+    return this.#server.accept(link);
   }
 
   /**

@@ -171,5 +171,6 @@ export type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from '
 export { Ensemble } from './ensemble.js';
 export { EnsembleError, type EnsembleErrorCode } from './ensemble-error.js';
 export { type EnsembleOptions, SERVERS_MAX, SESSION_TIMEOUT_MAX_MS, TICK_TIME_MS } from './ensemble-options.js';
+export { inProcessConnector } from './in-process-connector.js';
 export type { EnsembleMembers } from './member-changes.js';
 export type { ServerInfo } from './place.js';

@@ -1,0 +1,64 @@
+/**
+ * Authenticates the connections between instances, by certificates or by a shared secret. Both use
+ * TLS, so no byte from a stranger reaches a parser of ours.
+ */
+import { hkdfSync } from 'node:crypto';
+import net, { type Server, type Socket } from 'node:net';
+import tls from 'node:tls';
+import type { ServerAddress } from '@quorate/client';
+import { withCurrentTls } from '@quorate/connect';
+import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
+import { isLoopback } from '../peers/peer-address.js';
+import { type PeerTls, secureContext } from '../peers/peer-tls.js';
+import type { JoinOptions } from './join-options.js';
+
+export interface InstanceSockets {
+  /** Creates a server that reports authenticated connections. */
+  createServer(onSocket: (socket: Socket) => void): Server;
+  /** Connects, and calls `onOpen` once the other end is authenticated. */
+  connect(address: ServerAddress, onOpen: () => void): Socket;
+}
+
+/**
+ * TLS with a pre-shared key and forward secrecy (RFC 7905). In TLS 1.3, a server could ignore the
+ * key and present a certificate instead.
+ */
+const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const;
+
+/** The addresses of instances change, so their host names prove nothing. */
+const ANY_HOST = { checkServerIdentity: () => undefined };
+
+export function instanceSockets({ tls: certificates, secret, insecurePeers = false }: JoinOptions): InstanceSockets {
+  if (certificates !== undefined) return withCertificates(certificates);
+  if (secret !== undefined) return withSecret(secret);
+  return {
+    createServer: (onSocket) => net.createServer(onSocket),
+    connect(address, onOpen) {
+      if (!insecurePeers && !isLoopback(address.host)) throw new Error('other machines need secret, tls or insecurePeers');
+      return net.connect(address, onOpen);
+    },
+  };
+}
+
+function withCertificates(certificates: PeerTls): InstanceSockets {
+  const context = () => secureContext(certificates);
+  return {
+    createServer: (onSocket) =>
+      withCurrentTls(
+        tls.createServer({ ...context(), requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, onSocket),
+        certificates,
+        context,
+      ),
+    connect: (address, onOpen) => tls.connect({ ...address, ...context(), ...ANY_HOST }, onOpen),
+  };
+}
+
+function withSecret(secret: string): InstanceSockets {
+  const psk = Buffer.from(hkdfSync('sha256', secret, '', 'quorate joinEnsemble', 32));
+  const client = { secureContext: tls.createSecureContext({ ...PSK_ONLY, ca: [] }), pskCallback: () => ({ psk, identity: 'quorate' }) };
+  return {
+    createServer: (onSocket) =>
+      tls.createServer({ ...PSK_ONLY, pskCallback: () => psk, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, onSocket),
+    connect: (address, onOpen) => tls.connect({ ...address, ...client, ...ANY_HOST }, onOpen),
+  };
+}

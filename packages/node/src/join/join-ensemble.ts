@@ -1,0 +1,57 @@
+/** An ensemble inside the instances of a service (docs/operating/in-your-service.md). */
+import type { Client } from '@quorate/client';
+import { EnsembleMember } from './ensemble-member.js';
+import { Instance } from './instance.js';
+import { InstanceFiles } from './instance-files.js';
+import { type JoinOptions, type JoinSettings, settingsOf } from './join-options.js';
+
+export interface JoinedEnsemble extends AsyncDisposable {
+  /** A client of the local server. `member.close` closes it. */
+  readonly client: Client;
+  readonly member: EnsembleMember;
+}
+
+/**
+ * Makes this process a member of its service's ensemble, and founds the ensemble if all instances
+ * are new. Resolves once the member serves, and has a vote if one is due to it. Until then it
+ * waits without a time limit, and logs the reason.
+ *
+ * @throws TypeError if an option is invalid, or `dataDir` holds other data.
+ * @throws ListenError if the port cannot be opened, or DiskError if the directory cannot be used.
+ * @throws the reason of `signal`.
+ *
+ * @example
+ * const { client, member } = await joinEnsemble({
+ *   name: 'shop',
+ *   dataDir: '/var/lib/shop',
+ *   members: 'shop-peers',
+ *   listen: `${process.env.POD_IP}:2888`,
+ *   secret: process.env.ENSEMBLE_SECRET,
+ * });
+ */
+export async function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
+  const settings = settingsOf(options);
+  const { signal } = settings;
+  signal?.throwIfAborted();
+  const member = new EnsembleMember(await openInstance(settings), settings);
+  try {
+    await member.ready({ signal });
+    const client = await member.connect({ signal, connectTimeoutMs: Number.POSITIVE_INFINITY });
+    return { client, member, [Symbol.asyncDispose]: () => member.close() };
+  } catch (error) {
+    await member.close();
+    throw error;
+  }
+}
+
+async function openInstance(settings: JoinSettings): Promise<Instance> {
+  const files = await InstanceFiles.open(settings);
+  try {
+    const instance = new Instance(settings, files);
+    await instance.open();
+    return instance;
+  } catch (error) {
+    await files.close();
+    throw error;
+  }
+}

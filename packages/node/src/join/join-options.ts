@@ -1,0 +1,193 @@
+/** The options of `joinEnsemble`, their defaults and their validation. */
+import type { ClientOptions } from '@quorate/client';
+import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkServerConfig, type ServerConfig } from '../config/server-config.js';
+import { type Logger, silent } from '../monitoring/server-log.js';
+import { isLoopback } from '../peers/peer-address.js';
+import type { PeerTls } from '../peers/peer-tls.js';
+import { isAddress, parseAddress } from './instance-address.js';
+import { SID_MAX } from './membership-plan.js';
+
+/** The options of a server that `joinEnsemble` controls. */
+const MANAGED = [
+  ...(['sid', 'servers', 'groups', 'dataDir', 'memory', 'storage', 'autocreate', 'abandonVoters', 'log'] as const),
+  ...(['transport', 'peerHost', 'peerTls', 'insecurePeers', 'reconfigEnabled', 'standaloneEnabled'] as const),
+];
+
+/** The options of a client of the local server. */
+export type MemberClientOptions = Omit<ClientOptions, 'connector' | 'firstServer'>;
+
+export interface JoinOptions {
+  /** The name of the service. Instances with different names never form an ensemble. */
+  readonly name: string;
+  /** This instance's own directory. It is created if it is missing. */
+  readonly dataDir: string;
+  /** The address at which the other instances reach this one, as `host:port`. */
+  readonly listen: string;
+  /**
+   * The instances as a list of `host:port`, or a DNS name that resolves to all of them. With a
+   * name, all instances use the same port. Once the ensemble exists, one running member suffices.
+   */
+  readonly members: string | readonly string[];
+  /** A random secret of at least 32 characters. It authenticates instances and encrypts traffic. */
+  readonly secret?: string | undefined;
+  /** Mutual TLS instead of `secret`. Every certificate that `ca` has signed may join. */
+  readonly tls?: PeerTls | undefined;
+  /** True to let anyone who reaches the port join. Without it, other machines need a proof. */
+  readonly insecurePeers?: boolean | undefined;
+  /** The address to bind, or `'*'` for all. Defaults to the host of `listen`. */
+  readonly bindHost?: string | undefined;
+  /**
+   * The fewest instances that may found the ensemble. It must be more than half of the instances
+   * of the first deployment. Defaults to the length of the list, or to 3 with a DNS name.
+   */
+  readonly founders?: number | undefined;
+  /** False to forbid the founding of an ensemble; true by default. */
+  readonly autocreate?: boolean | undefined;
+  /** The most voters, an odd number; 5 by default. */
+  readonly votersMax?: number | undefined;
+  /** The number of voters below which the ensemble does not shrink, an odd number; 1 by default. */
+  readonly votersMin?: number | undefined;
+  /** The absence after which a member is replaced, in milliseconds; 60,000 by default. */
+  readonly replaceAfterMs?: number | undefined;
+  /** The longest wait for the other instances in `close`, in milliseconds; 10,000 by default. */
+  readonly leaveTimeoutMs?: number | undefined;
+  /** False to only log promotions, demotions and removals; true by default. */
+  readonly autopilot?: boolean | undefined;
+  /**
+   * False to ignore SIGTERM. By default the instance gives up its vote. If the process has no other
+   * listener for SIGTERM, the instance also closes and the process exits.
+   */
+  readonly handleSigterm?: boolean | undefined;
+  /** Resolves `members` instead of DNS. Each result is a host or `host:port`. */
+  readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
+  /**
+   * Options of this instance's server. By default it has no client port, a tick of 500 ms, and
+   * session timeouts of up to 120 ticks.
+   */
+  readonly server?: Omit<ServerConfig, (typeof MANAGED)[number]> | undefined;
+  /** Options of the returned client, and defaults for `member.connect`. */
+  readonly client?: MemberClientOptions | undefined;
+  /** The logger. By default nothing is logged. */
+  readonly log?: Logger | undefined;
+  /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const DEFAULTS = {
+  founders: 3,
+  autocreate: true,
+  votersMax: 5,
+  votersMin: 1,
+  replaceAfterMs: 60_000,
+  leaveTimeoutMs: 10_000,
+  autopilot: true,
+  handleSigterm: true,
+  tickTimeMs: 500,
+  log: silent,
+};
+
+export type JoinSettings = JoinOptions & Readonly<typeof DEFAULTS>;
+
+const SECRET_LENGTH_MIN = 32;
+
+type Rule = (name: string, value: unknown) => void;
+
+const text: Rule = (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'a string that is not empty', value);
+const flag: Rule = (name, value) => checkOption(typeof value === 'boolean', name, 'true or false', value);
+const record: Rule = (name, value) => checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
+const duration: Rule = (name, value) => checkWholeOption(name, value, [1, 0x7fff_ffff]);
+
+const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
+  name: text,
+  dataDir: text,
+  listen: checkListen,
+  members: checkMembers,
+  secret: checkSecret,
+  tls: checkTls,
+  insecurePeers: flag,
+  bindHost: text,
+  founders: (name, value) => checkWholeOption(name, value, [1, SID_MAX]),
+  autocreate: flag,
+  votersMax: checkVoters,
+  votersMin: checkVoters,
+  replaceAfterMs: duration,
+  leaveTimeoutMs: duration,
+  autopilot: flag,
+  handleSigterm: flag,
+  resolve: (name, value) => checkOption(typeof value === 'function', name, 'a function', value),
+  server: checkServer,
+  client: record,
+  log: record,
+  signal: (name, value) => checkOption(value instanceof AbortSignal, name, 'an AbortSignal', value),
+};
+
+/**
+ * Validates the options and adds the defaults.
+ *
+ * @throws TypeError that names the option and its rule.
+ */
+export function settingsOf(options: JoinOptions): JoinSettings {
+  record('the options of joinEnsemble', options);
+  const { name, dataDir, listen, members, server } = options;
+  const given = {
+    name,
+    dataDir,
+    listen,
+    members,
+    ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)),
+  };
+  for (const [option, value] of Object.entries(given)) {
+    if (!Object.hasOwn(RULES, option)) throw new TypeError(`${option} is not an option of joinEnsemble`);
+    RULES[option as keyof JoinOptions](option, value);
+  }
+  checkProtection(options);
+  const founders = typeof members === 'string' ? DEFAULTS.founders : new Set(members).size;
+  const settings = { ...DEFAULTS, founders, tickTimeMs: server?.tickTimeMs ?? DEFAULTS.tickTimeMs, ...given };
+  // After the loss of its disk, a single founder would found a second ensemble at once.
+  if (founders === 1 && options.founders === undefined && settings.autocreate)
+    throw new TypeError('members lists one instance: set founders: 1 to found an ensemble alone, or autocreate: false to only join');
+  checkOption(settings.votersMin <= settings.votersMax, 'votersMin', `at most votersMax (${settings.votersMax})`, settings.votersMin);
+  return settings;
+}
+
+function checkProtection({ listen, bindHost = parseAddress(listen).host, secret, tls, insecurePeers }: JoinOptions): void {
+  if (secret !== undefined && tls !== undefined) throw new TypeError('secret and tls exclude each other: give one of them');
+  if (secret === undefined && tls === undefined && insecurePeers !== true && !isLoopback(bindHost))
+    throw new TypeError(
+      `any machine that reaches ${bindHost} could join: give secret or tls, or insecurePeers: true if the network is trusted`,
+    );
+}
+
+function checkListen(name: string, value: unknown): void {
+  const isReachable = isAddress(value) && !['0.0.0.0', '::'].includes(parseAddress(value).host);
+  checkOption(isReachable, name, "the host:port at which other instances reach this one, like '10.0.0.7:2888'", value);
+}
+
+function checkMembers(name: string, value: unknown): void {
+  const isValid = Array.isArray(value) ? value.length > 0 && value.every(isAddress) : typeof value === 'string' && isAddress(`${value}:1`);
+  checkOption(isValid, name, 'an array of host:port, or a DNS name without a port', value);
+}
+
+/** Checks the secret without repeating it in the message. */
+function checkSecret(name: string, value: unknown): void {
+  if (typeof value !== 'string' || value.length < SECRET_LENGTH_MIN)
+    throw new TypeError(`${name} must be a random string of at least ${SECRET_LENGTH_MIN} characters, as from openssl rand -hex 32`);
+}
+
+function checkTls(name: string, value: unknown): void {
+  const { key, cert, ca } = Object(value) as Partial<PeerTls>;
+  if (![key, cert, ca].every((pem) => (pem?.length ?? 0) > 0)) throw new TypeError(`${name} must have key, cert and ca, as PEM`);
+}
+
+function checkVoters(name: string, value: unknown): void {
+  checkOption(typeof value === 'number' && value % 2 === 1 && value < SID_MAX, name, `an odd number from 1 to ${SID_MAX - 1}`, value);
+}
+
+function checkServer(name: string, value: unknown): void {
+  record(name, value);
+  const config = value as ServerConfig;
+  const managed = MANAGED.find((option) => config[option] !== undefined);
+  if (managed !== undefined) throw new TypeError(`${name}.${managed} cannot be set, because joinEnsemble controls it`);
+  checkServerConfig({ ...config, memory: true });
+}

@@ -1,0 +1,138 @@
+import { membersOf } from '@quorate/protocol';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { type Entrant, planEntry } from '../src/join/entry-plan.js';
+import { type Health, type MemberState, type MembershipPlan, planMembership } from '../src/join/membership-plan.js';
+import { foundingConfig, holdsSid, plannedConfig } from '../src/join/roster.js';
+
+const LIMITS = { votersMin: 1, votersMax: 5 };
+const NOTHING: MembershipPlan = { admit: [], promote: [], demote: [], remove: [] };
+const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', f: 'FAILED', g: 'GONE' };
+
+/** Parses members with sids from 1. A letter is a health, a capital votes, and `!` is leaving. */
+function parse(text: string): MemberState[] {
+  return text.split(' ').map(([letter = '', mark], index) => {
+    const lower = letter.toLowerCase();
+    return { sid: index + 1, votes: letter !== lower, health: HEALTHS[lower] as Health, isLeaving: mark === '!' };
+  });
+}
+
+describe('planMembership', () => {
+  test.each<[string, string, Partial<MembershipPlan>, Partial<typeof LIMITS & { leader: number; applicants: number }>?]>([
+    ['a healthy ensemble stays', 'R R R', {}],
+    ['applicants get different sids', 'R R R', { admit: [4, 5] }, { applicants: 2 }],
+    ['a second voter adds nothing', 'R r', {}],
+    ['one voter becomes three', 'R r r', { promote: [2, 3] }],
+    ['a fourth voter adds nothing', 'R R R r', {}],
+    ['three voters become five', 'R R R r r', { promote: [4, 5] }],
+    ['an observer must be synchronized', 'R R R r a', {}],
+    ['a leaving observer gets no vote', 'R R R r r!', {}],
+    ['votersMax is the limit', 'R R R R R r r', {}],
+    ['a lower votersMax spares the leader', 'R R R R R', { demote: [3, 4] }, { votersMax: 3, leader: 5 }],
+    ['a spare replaces a leaving voter', 'R R! R r', { promote: [4], demote: [2] }],
+    ['a spare replaces a leaving leader', 'R! R R r', { promote: [4], demote: [1] }],
+    ['a spare replaces the only voter', 'R! r', { promote: [2], demote: [1] }],
+    ['five become three if one leaves', 'R R! R R R', { demote: [2, 5] }],
+    ['two that stay both keep their votes', 'R R R!', { demote: [3] }],
+    ['two become three again', 'R R r', { promote: [3] }],
+    ['the last instance continues alone', 'R! R R!', { demote: [1, 3] }],
+    ['votersMin keeps a leaving voter', 'R R R!', {}, { votersMin: 3 }],
+    ['a voter that has left is replaced at once', 'R R A! r', { promote: [4], demote: [3] }, { votersMin: 3 }],
+    ['nothing changes if all leave', 'R! R! R! r!', {}],
+    ['a voter keeps its vote if the rest is no quorum', 'R R! A', {}],
+    ['a short absence changes nothing', 'R R A r', {}],
+    ['an absent voter is the first to lose its vote', 'R A R R R!', { demote: [2, 5] }],
+    ['a spare replaces a voter that is gone', 'R R G r', { promote: [4], demote: [3] }],
+    ['a spare replaces a failed voter', 'R R F r', { promote: [4], demote: [3] }],
+    ['three keep a gone voter without a spare', 'R R G', {}],
+    ['five become three without a spare', 'R G R G R', { demote: [2, 4] }],
+    ['only an observer that is gone is removed', 'R R R a f g', { remove: [6] }],
+    ['a change does not reuse the sid that it frees', 'R R R g', { admit: [5], remove: [4] }, { applicants: 1 }],
+    ['an applicant waits if all sids are taken', `R${' a'.repeat(252)}`, { admit: [254] }, { applicants: 2 }],
+  ])('%s', (_, members, expected, { leader = 1, applicants = 0, ...limits } = {}) => {
+    expect(planMembership({ leader, members: parse(members), applicants }, { ...LIMITS, ...limits })).toEqual({ ...NOTHING, ...expected });
+  });
+
+  const isDependable = ({ health, isLeaving }: MemberState): boolean => health === 'READY' && !isLeaving;
+  /** Returns the number of further failures that the voters survive. */
+  const toleranceOf = (voters: readonly MemberState[]): number => voters.filter(isDependable).length - Math.floor(voters.length / 2) - 1;
+
+  test('a change keeps a quorum, never weakens the ensemble, and needs no correction', () => {
+    const others = fc.array(fc.constantFrom(...'R R R R r r r R! r! A a A! F f G g G!'.split(' ')), { maxLength: 10 });
+    const limits = fc.record({ votersMin: fc.constantFrom(1, 3), votersMax: fc.constantFrom(3, 5, 7) });
+    const property = fc.property(fc.constantFrom('R', 'R!'), others, limits, (first, rest, limit) => {
+      const members = parse([first, ...rest].join(' '));
+      const { promote, demote, remove } = planMembership({ leader: 1, members, applicants: 0 }, limit);
+      const next = members.map((one) => ({ ...one, votes: one.votes ? !demote.includes(one.sid) : promote.includes(one.sid) }));
+      const [before, after] = [members.filter(({ votes }) => votes), next.filter(({ votes }) => votes)];
+      expect([...before, ...after].filter(({ sid }) => remove.includes(sid))).toEqual([]);
+      if (promote.length + demote.length === 0) return;
+      expect(members.filter(({ sid }) => promote.includes(sid)).every(isDependable)).toBe(true);
+      expect(toleranceOf(after)).toBeGreaterThanOrEqual(before.length > limit.votersMax ? 0 : Math.max(0, toleranceOf(before)));
+      expect(after.length).toBeLessThanOrEqual(limit.votersMax);
+      expect(after.length).toBeGreaterThanOrEqual(Math.min(limit.votersMin, before.length));
+      expect(after.length % 2 === 1 || after.length === 2).toBe(true);
+      if (first === 'R') expect(demote).not.toContain(1);
+      expect(planMembership({ leader: 1, members: next, applicants: 0 }, limit)).toMatchObject({ promote: [], demote: [] });
+    });
+    fc.assert(property, { numRuns: 1_000 });
+  });
+
+  test('sids last for any number of replacements, and an earlier holder never regains one', () => {
+    let config = foundingConfig(['founder'], 5);
+    const holders = Array.from({ length: 600 }, (_, index) => {
+      const [id, version] = [`i${index}`, index + 1];
+      const members = membersOf(config).map((sid) => ({ ...(parse(sid === 1 ? 'R' : 'g')[0] as MemberState), sid }));
+      const plan = planMembership({ leader: 1, members, applicants: 1 }, LIMITS);
+      config = { ...plannedConfig(config, plan, [id]), version };
+      return { id, admission: { sid: plan.admit[0] as number, version } };
+    });
+    expect(holders.slice(251, 255).map(({ admission }) => admission.sid)).toEqual([253, 254, 2, 3]);
+    expect(holders.filter((holder) => holdsSid(holder, config))).toEqual(holders.slice(-1));
+  });
+});
+
+describe('planEntry', () => {
+  const RULES = { founders: 3, autocreate: true };
+  /** Parses `a>b` (a has nominated b) and `a@x` (a belongs to ensemble x). */
+  const entrant = ([id = '', sign, other]: string): Entrant => ({ id, [sign === '@' ? 'ensemble' : 'nominee']: other });
+  const wait = (reason: string) => ({ type: 'wait', reason: expect.stringContaining(reason) });
+
+  test.each<[string, object, { missing?: string[]; autocreate?: boolean }?]>([
+    ['b a c', { type: 'nominate', nominee: 'a' }],
+    ['a>a b>a c>a', { type: 'found', ids: ['a', 'b', 'c'] }],
+    ['a>a b>a c>a d', wait('not agreed')],
+    ['a>a b>a', wait('only 2 of 3')],
+    ['a>a b>a c>a', wait('no reply from d'), { missing: ['d'] }],
+    ['a>a b>a c>a', wait('autocreate'), { autocreate: false }],
+    ['a>a b>a c>a d@x', { type: 'join', ensemble: 'x' }],
+    ['a b@x', { type: 'join', ensemble: 'x' }, { missing: ['c'], autocreate: false }],
+    ['a b@x c@y', wait('different ensembles')],
+    ['c>b b>b a', wait('not agreed')],
+    ['b>b c>b a', { type: 'nominate', nominee: 'a' }],
+    ['c>b b>a a', { type: 'nominate', nominee: 'a' }],
+    ['b>a c d', wait('a has disappeared')],
+  ])('%s: %j', (text, expected, { missing = [], autocreate = true } = {}) => {
+    const [self, ...others] = text.split(' ').map(entrant);
+    expect(planEntry(self as Entrant, { others, missing }, { ...RULES, autocreate })).toEqual(expected);
+  });
+
+  test('five instances with partial and outdated views found exactly one ensemble', () => {
+    /** The age of the greeting that an instance has from each other one; null if it has none. */
+    const ages = fc.array(fc.constantFrom(null, null, 0, 0, 1, 2), { minLength: 5, maxLength: 5 });
+    const property = fc.property(fc.array(fc.tuple(fc.nat(4), ages), { minLength: 60 }), (steps) => {
+      const histories = [...'abcde'].map((id): Entrant[] => [{ id }]);
+      const healed = Array.from({ length: 40 }, (_, step) => [step % 5, [0, 0, 0, 0, 0]] as const);
+      for (const [index, view] of [...steps, ...healed]) {
+        const history = histories[index] as Entrant[];
+        const self = history[0] as Entrant;
+        if (self.ensemble !== undefined) continue;
+        const others = histories.flatMap((states, other) => (other === index ? [] : (states[view[other] ?? -1] ?? [])));
+        const plan = planEntry(self, { others, missing: [] }, RULES);
+        if (plan.type !== 'wait') history.unshift({ ...self, ...(plan.type === 'found' ? { ensemble: self.id } : plan) });
+      }
+      expect([...new Set(histories.map(([last]) => last?.ensemble))]).toEqual([expect.any(String)]);
+    });
+    fc.assert(property, { numRuns: 300 });
+  });
+});

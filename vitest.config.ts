@@ -3,6 +3,12 @@ import { configDefaults, defineConfig } from 'vitest/config';
 
 const conditions = ['@quorate/source'];
 
+/** Settings that resolve the packages of the workspace to their sources. */
+export const fromSource = { resolve: { conditions }, ssr: { resolve: { conditions } } };
+
+/** Tests run on slow and busy machines too; none asserts how long it takes. */
+const timeouts = { testTimeout: 180_000, hookTimeout: 60_000 };
+
 /** Tests that reload or mock a module, or that measure the heap. */
 const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
@@ -22,21 +28,18 @@ export const sharedModules = {
 };
 
 export default defineConfig({
-  resolve: { conditions },
-  ssr: { resolve: { conditions } },
   test: {
-    // Tests run on slow and busy machines too; none asserts how long it takes.
-    testTimeout: 180_000,
-    hookTimeout: 60_000,
     // Tests with sockets and files often wait, so there are more workers than cores.
     maxWorkers: availableParallelism() + 1,
     // In watch mode, Vitest does not see the imports of native modules.
     forceRerunTriggers: [...configDefaults.forceRerunTriggers, '**/!(*.test).ts'],
+    // A project that inherits `maxWorkers` by `extends` ignores the command line's value.
     projects: [
-      { extends: true, test: { name: 'isolated', include: ISOLATED } },
+      { ...fromSource, test: { ...timeouts, name: 'isolated', include: ISOLATED } },
       {
-        extends: true,
+        ...fromSource,
         test: {
+          ...timeouts,
           ...sharedModules,
           name: 'shared',
           include: ['packages/*/test/**/*.test.ts', 'checks/**/*.test.ts'],

@@ -3,9 +3,9 @@
  * packages, so `npm test` leaves them out.
  */
 import { defineConfig } from 'vitest/config';
-import base, { sharedModules } from '../../vitest.config.ts';
+import { fromSource, sharedModules } from '../../vitest.config.ts';
 
 export default defineConfig({
-  ...base,
+  ...fromSource,
   test: { ...sharedModules, include: ['checks/clients/**/*.spec.ts'], testTimeout: 60_000, hookTimeout: 60_000 },
 });

@@ -104,7 +104,8 @@ export class Founding {
     peer.effects.push({ type: 'openToLeader', to, channel: state.channel });
     const question: Message = { type: 'MEND', ensembleId: '', after: 0 as Zxid, before: 0 as Zxid, standing: peer.standing };
     peer.effects.push({ type: 'sendToLeader', channel: state.channel, message: question });
-    peer.setTimer('mend', peer.timing.tickTimeMs);
+    // The timeout includes connecting. It grows, so that slow servers can found an ensemble too.
+    peer.setTimer('mend', Math.min(peer.timing.syncLimit, 1 + state.rounds) * peer.timing.tickTimeMs);
   }
 
   #askNext(state: FoundingState, reason?: string): void {

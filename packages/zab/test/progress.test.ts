@@ -109,3 +109,25 @@ test('a server with an empty store may take several heartbeats to join the epoch
   }
   expect(ensemble.peer(3).status).toMatchObject({ epoch: 2, serving: true, votes: true });
 });
+
+test('an ensemble is founded although opening a channel takes two ticks', () => {
+  const clock = new VirtualClock();
+  const network = new MemoryNetwork({ clock });
+  const config = { version: 0, voters: [1, 2, 3] };
+  const replicas = config.voters.map((sid) => {
+    const transport = network.transport(sid);
+    const open = transport.open.bind(transport);
+    transport.open = (to, handler) => {
+      const channel = open(to, handler);
+      const send = channel.send.bind(channel);
+      const opensAtMs = clock.now() + 2 * TICK_MS;
+      channel.send = (message) => void clock.setTimer(Math.max(0, opensAtMs - clock.now()), () => send(message));
+      return channel;
+    };
+    const parts = { transport, clock, storage: new MemoryStorage({ clock }), application: new Pieces() };
+    return new Replica({ sid, config, tickTimeMs: TICK_MS, founding: { id: '0'.repeat(12) }, ...parts });
+  });
+  for (const replica of replicas) replica.start();
+  clock.advance(200 * TICK_MS);
+  expect(replicas.map(({ status }) => status.serving && status.votes)).toEqual([true, true, true]);
+});

@@ -254,8 +254,8 @@ export class Looking implements Role {
   #decide(): void {
     const { membership, timing } = this.#peer;
     if (this.#isFollowed()) return this.#lead();
-    const supporters = new Set<Sid>();
-    for (const [from, notification] of this.state.received) if (sameVote(notification.vote, this.state.vote)) supporters.add(from);
+    if (this.#peer.participates && !this.#votes) this.#adoptElected();
+    const supporters = this.#supportersOf(this.state.vote);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
     if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
@@ -265,6 +265,21 @@ export class Looking implements Role {
     if (this.state.finalizing) return;
     this.state.finalizing = true;
     this.#peer.setTimer('finalize', finalizeWaitMs(timing));
+  }
+
+  #supportersOf(vote: Vote): Set<Sid> {
+    const supporters = new Set<Sid>();
+    for (const [from, notification] of this.state.received) if (sameVote(notification.vote, vote)) supporters.add(from);
+    return supporters;
+  }
+
+  /**
+   * Adopts the voters' choice, even a suspect. A change in the candidate's log may make this server
+   * a voter. The candidate is then silent until enough such servers are connected at the same time.
+   */
+  #adoptElected(): void {
+    for (const { vote } of this.state.received.values())
+      if (elect(this.#peer, vote.leader, this.#supportersOf(vote))) this.state.vote = vote;
   }
 
   /** Returns true for a leader that has just failed this server. Its vote is not worth a wait. */

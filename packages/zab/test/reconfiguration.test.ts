@@ -99,6 +99,26 @@ test.each([
   expect(epochs).toEqual([2, 3]);
 });
 
+test('Rule 36: new voters that lack the change return to a candidate that has kept them waiting', () => {
+  const ensemble = new TestEnsemble([1]);
+  const history = [run(1, 1, 'voters 1'), run(2, 1, 'no-op')];
+  ensemble.start(1, image(2, ...history, run(2, 2, 'voters 1 2 3 4')));
+  for (const sid of [2, 3]) {
+    ensemble.start(sid, image(2, ...history));
+    ensemble.run();
+    ensemble.fire(sid, 'finalize');
+    ensemble.run();
+    // Server 1 needs both at the same time, so it does not answer.
+    ensemble.fire(sid, 'init');
+    ensemble.run();
+  }
+  ensemble.fire(1, 'election');
+  ensemble.run();
+  for (const sid of [2, 3]) ensemble.fire(sid, 'finalize');
+  ensemble.run();
+  expect(ensemble.leader()).toBe(1);
+});
+
 test('Rule 36: a change that only the joining servers have is undone', () => {
   const ensemble = interrupted([4, 5]);
   restartOnly(ensemble, ALL, [1, 2, 4, 5]);

@@ -93,7 +93,8 @@ describe('a non-member', () => {
     await until(() => founder.readyServers.includes(1));
     const addresses = new Map(founder.config.addresses).set(1, { ...one, host: 'localhost' });
     await until(() => founder.reconfigure({ ...founder.config, observers: [1], addresses }) === 0);
-    await until(() => !founder.readyServers.includes(1));
+    await until(() => /certificate is not.*"peer":1/.test(ensemble.warnings.join('\n')));
+    expect(founder.readyServers).not.toContain(1);
   });
 });
 

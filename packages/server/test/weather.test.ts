@@ -196,7 +196,7 @@ describe('under random faults', () => {
     [
       ', with local sessions and read-only servers',
       { localSessions: true, localSessionsUpgrading: true, readOnlyMode: true },
-      runs(SEEDS / 2),
+      SEEDS / 2,
     ],
   ])(`what clients are told is the history%s`, { timeout: 600_000 }, (_name, options, seeds) => {
     const seen: Seen = { readOnly: 0, begun: 0, localWrites: 0 };

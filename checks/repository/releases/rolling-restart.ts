@@ -1,8 +1,6 @@
 /**
  * Upgrades three processes of release 0.1.0 one at a time, under writes. A second rolling restart
  * switches `reconfigEnabled` on, and a fourth server joins. It needs the git history and npm.
- *
- * Arguments: the sids in the order of their restarts.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -99,21 +97,23 @@ await inTemporaryFolder(async (folder) => {
   await Promise.all(VOTERS.map((sid) => start(sid, released, [])));
   const hosts = [...servers.values()].map(({ address }) => address).join();
   const writer = await startWriter(hosts);
-  const roll = async (order: readonly number[], settings: readonly string[]): Promise<void> => {
-    for (const sid of order) {
-      await servers.get(sid)?.kill('SIGTERM');
-      await writer.progress();
-      await start(sid, current, settings);
-      await writer.progress();
-      const modes = await Promise.all(
-        [...servers.values()].map(async ({ address }) => /Mode: (\w+)/.exec(await ask(address, 'srvr'))?.[1]),
-      );
-      console.log(`server ${sid} restarted with ${settings[0] ?? 'this version'}: ${modes.join(', ')}`);
-    }
+  const restart = async (sid: number, program: string, settings: readonly string[] = []): Promise<void> => {
+    await servers.get(sid)?.kill('SIGTERM');
+    await writer.progress();
+    await start(sid, program, settings);
+    await writer.progress();
+    const modes = await Promise.all([...servers.values()].map(async ({ address }) => /Mode: (\w+)/.exec(await ask(address, 'srvr'))?.[1]));
+    console.log(
+      `server ${sid} restarted with ${settings[0] ?? (program === current ? 'this version' : RELEASE.name)}: ${modes.join(', ')}`,
+    );
   };
-  const order = process.argv.length > 2 ? process.argv.slice(2).map(Number) : VOTERS;
-  await roll(order, []);
-  await roll(order, RECONFIG);
+  // In each round, the last server first restarts unchanged, so that it follows a changed leader.
+  for (const sid of [1, 2]) await restart(sid, current);
+  await restart(3, released);
+  await restart(3, current);
+  for (const sid of [1, 2]) await restart(sid, current, RECONFIG);
+  await restart(3, current);
+  await restart(3, current, RECONFIG);
   writeFileSync(join(folder, 'auth'), AUTH);
   await start(4, current, RECONFIG, '--join', hosts, '--join-auth-file', join(folder, 'auth'));
   await writer.progress();

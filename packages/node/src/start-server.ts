@@ -30,7 +30,7 @@ import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
-import type { ServerJoin } from './server-join.js';
+import { ServerJoin } from './server-join.js';
 import { ensembleConfigOf, foundingOf, membersZnodeOf, transportOf } from './server-parts.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 import { ServerStore } from './store/server-store.js';
@@ -76,7 +76,7 @@ export async function startServer(config: ServerConfig): Promise<RunningServer> 
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
   const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);
-  const join = config.join === undefined ? undefined : new (await import('./server-join.js')).ServerJoin(config);
+  const join = config.join === undefined ? undefined : new ServerJoin(config);
   const { log = silent } = config;
   const store = new ServerStore(config, { log, clock: realClock, meter: timings });
   let transport: Transport | undefined;

@@ -93,7 +93,7 @@ export interface ServerConfig extends ChosenOptions {
    * True to start although `servers` omits voters that the store knows and that could have formed a
    * quorum without this server. Use it only if they are lost for good: writes that only they have
    * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
-   * A recorded configuration is dropped if `servers` omits any of its voters, so set this only once.
+   * A recorded configuration is dropped if `servers` omits any of its voters, so set this once.
    */
   readonly abandonVoters?: boolean | undefined;
   /** The client port; 127.0.0.1:2181 by default, or false for none. */

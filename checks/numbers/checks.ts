@@ -47,9 +47,9 @@ function availabilityCheck(name: string, fleet: Fleet, simulated: Estimate): Che
 async function* failoverChecks(): AsyncGenerator<Check> {
   for (const servers of [3, 5, 7]) {
     const closed = await failoversOf(servers, 'closed');
-    yield rangeCheck(`${servers} servers: failover ticks after the leader's connections close`, closed, [0, 0.2]);
+    yield rangeCheck(`${servers} servers: failover ticks after the leader's connections close`, closed, [0, 0.05]);
     const silent = await failoversOf(servers, 'silent');
-    yield rangeCheck(`${servers} servers: failover ticks after the leader goes silent`, silent, [SYNC_LIMIT - 0.5, SYNC_LIMIT + 1]);
+    yield rangeCheck(`${servers} servers: failover ticks after the leader goes silent`, silent, [SYNC_LIMIT / 2 - 1, SYNC_LIMIT / 2 + 0.5]);
   }
 }
 

@@ -8,8 +8,8 @@ const HOURS_PER_DAY = 24;
 const MINUTES_PER_YEAR = 365 * HOURS_PER_DAY * 60;
 const MTBF_MINUTES = 30 * HOURS_PER_DAY * 60;
 const MTTR_MINUTES = 60;
-/** A syncLimit of 10 ticks of 2 s, plus the election. */
-const FAILOVER_MINUTES = 20.2 / 60;
+/** Half of a syncLimit of 10 ticks of 2 s. */
+const FAILOVER_MINUTES = 10 / 60;
 
 /** The generators, by the table's name in the page. */
 export const tables: ReadonlyMap<string, () => string> = new Map([

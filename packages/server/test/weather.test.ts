@@ -193,11 +193,7 @@ const SEEDS = Number(process.env['SEEDS'] ?? 25);
 describe('under random faults', () => {
   it.each<[string, Partial<ServerOptions>, number]>([
     ['', {}, runs(SEEDS)],
-    [
-      ', with local sessions and read-only servers',
-      { localSessions: true, localSessionsUpgrading: true, readOnlyMode: true },
-      SEEDS / 2,
-    ],
+    [', with local sessions and read-only servers', { localSessions: true, localSessionsUpgrading: true, readOnlyMode: true }, SEEDS / 2],
   ])(`what clients are told is the history%s`, { timeout: 600_000 }, (_name, options, seeds) => {
     const seen: Seen = { readOnly: 0, begun: 0, localWrites: 0 };
     for (let seed = 1; seed <= seeds; seed++) {

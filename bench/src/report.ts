@@ -8,14 +8,6 @@ import { availableParallelism } from 'node:os';
 export interface Baseline {
   readonly name: string;
   readonly perSecond: number;
-  readonly cost?: Cost;
-}
-
-/** The latency and server CPU time of one operation. */
-export interface Cost {
-  readonly p50Ms: number;
-  readonly p99Ms: number;
-  readonly cpuUs: number;
 }
 
 /** The spread of a measurement whose rounds alternate with those of the baseline. */
@@ -24,9 +16,6 @@ export interface Rounds {
   readonly high: number;
   /** The median of the per-round ratios, which cancels temporary slowdowns of the machine. */
   readonly timesBaseline: number;
-  /** The lowest and highest ratio. */
-  readonly times?: { readonly low: number; readonly high: number };
-  readonly cost?: Cost;
 }
 
 interface Figure {
@@ -36,8 +25,6 @@ interface Figure {
   readonly timesBaseline: number;
   readonly low?: number;
   readonly high?: number;
-  readonly times?: { readonly low: number; readonly high: number };
-  readonly cost?: Cost;
 }
 
 interface Amount {
@@ -61,17 +48,15 @@ export class Report {
   heading(title: string, baseline: Baseline): void {
     this.#title = title;
     const name = 'baseline: ' + baseline.name;
-    const { perSecond, cost } = baseline;
-    console.log(`\n${title}\n  ${line(name, perSecond)}${cost === undefined ? '' : costs(cost)}`);
-    this.#figures.push({ title, name, perSecond, timesBaseline: 1, ...(cost !== undefined && { cost }) });
+    const { perSecond } = baseline;
+    console.log(`\n${title}\n  ${line(name, perSecond)}`);
+    this.#figures.push({ title, name, perSecond, timesBaseline: 1 });
   }
 
   rate(name: string, perSecond: number, baseline: Baseline, rounds?: Rounds): void {
     const { timesBaseline, ...spread } = rounds ?? { timesBaseline: perSecond / baseline.perSecond };
     const between = rounds === undefined ? '' : `   ${grouped(rounds.low)} to ${grouped(rounds.high)}`;
-    const times = rounds?.times === undefined ? '' : ` (${factor(rounds.times.low)} to ${factor(rounds.times.high)})`;
-    const took = rounds?.cost === undefined ? '' : costs(rounds.cost);
-    console.log(`  ${line(name, perSecond)}${took}   ${factor(timesBaseline).padStart(6)} × baseline${times}${between}`);
+    console.log(`  ${line(name, perSecond)}   ${factor(timesBaseline).padStart(6)} × baseline${between}`);
     this.#figures.push({ title: this.#title, name, perSecond, timesBaseline, ...spread });
   }
 
@@ -98,10 +83,6 @@ export class Report {
 
 function line(name: string, perSecond: number): string {
   return `${name.padEnd(58)} ${grouped(perSecond).padStart(12)}/s`;
-}
-
-function costs({ p50Ms, p99Ms, cpuUs }: Cost): string {
-  return `   p50 ${p50Ms.toFixed(2)} ms, p99 ${p99Ms.toFixed(2)} ms, ${cpuUs.toFixed(1)} µs of CPU`;
 }
 
 function factor(times: number): string {

@@ -14,7 +14,7 @@ import { Child } from './processes/child.ts';
 import { freePorts } from './processes/free-ports.ts';
 
 const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve'];
-const PAUSE_MS = 100;
+const PAUSE_MS = 250;
 const GIVE_UP_MS = 60_000;
 
 // Call `exit`, so that the exit handlers kill the child processes.

@@ -32,40 +32,17 @@ function resolvingTo(...hosts: number[]): Partial<JoinOptions> {
 }
 
 describe.concurrent('founding', () => {
-  test('waits for enough instances, and for every address of the name', async () => {
-    await using service = await Service.create();
-    const first = service.start([1, 2]);
-    await service.logs(/only 2 of 3 founders/);
-    service.dns.add(4);
-    const third = service.start([3]);
-    await service.logs(/^3: .*no reply from 127.0.0.4:\d+ \(ECONNREFUSED\)/);
-    expect(service.logged(FOUNDING)).toEqual([]);
-    await Promise.all([first, third, service.start([4])]);
-    expect(service.logged(FOUNDING)).toHaveLength(1);
-  });
-
-  test('happens once if DNS shows different instances to each', async () => {
-    await using service = await Service.create();
-    await Promise.all([service.start([1, 2], resolvingTo(1, 2, 3)), service.start([3, 4, 5], resolvingTo(3, 4, 5))]);
-    await service.hasMembers([1, 2, 3, 4, 5]);
-    expect(service.logged(FOUNDING)).toHaveLength(1);
-  });
-
-  test('does not happen among new instances that cannot find the old ones, without autocreate', async () => {
-    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
-    const visible = ['127.0.0.2', '127.0.0.3'];
-    const later = service.start([2, 3], { autocreate: false, resolve: async () => visible });
-    await service.logs(/autocreate is false/);
-    visible.push(service.address(1));
-    await later;
-    await expectData(service, 3);
-  });
-
   test('does not happen while the name fails to resolve', async () => {
     await using service = await Service.create({ founders: 1, resolve: () => Promise.reject(new Error('SERVFAIL')) });
     void service.start([1]);
     await service.logs(/no reply from shop.test \(SERVFAIL\)/);
     expect(service.logged(FOUNDING)).toEqual([]);
+  });
+
+  test("uses the system's resolver by default", async () => {
+    await using service = await founded([1], { founders: 1, members: 'localhost', resolve: undefined });
+    await service.start([2]);
+    await expectData(service, 2);
   });
 
   test('two ensembles stay apart, and a new instance joins neither', async () => {
@@ -79,59 +56,11 @@ describe.concurrent('founding', () => {
 });
 
 describe.concurrent('scaling', () => {
-  test('three grow to six at once, and shrink to one by stopping each leader', async () => {
-    await using service = await founded([1, 2, 3]);
-    await service.start([4, 5, 6]);
-    expect([1, 2, 3, 4, 5, 6].map((host) => service.at(host).member.server?.sid).sort()).toEqual([1, 2, 3, 4, 5, 6]);
-    for (const voters of [5, 3, 3, 2, 1]) {
-      await service.stop(await service.leader());
-      const { member } = service.at(await service.leader());
-      await service.until(() => member.members.filter(({ votes }) => votes).length === voters);
-    }
-    await expectData(service, await service.leader());
-  });
-
-  test.each([1, 3])('a rolling restart keeps the sids, and a rolling replacement the data (votersMin %i)', async (votersMin) => {
-    await using service = await founded([1, 2, 3], { votersMin });
-    for (const host of [1, 2, 3]) {
-      await service.stop(host);
-      await service.start([host]);
-      expect(service.at(host).member.votes).toBe(true);
-    }
-    expect(service.logged(/members: admit/)).toEqual([]);
-    for (const host of [1, 2, 3]) {
-      await service.stop(host);
-      await service.start([host + 3]);
-    }
-    await service.hasMembers([4, 5, 6]);
-    await expectData(service, 6);
-  });
-
   test('after all have stopped at once, any two continue at new addresses', async () => {
     await using service = await founded([1, 2, 3], { votersMin: 3 });
     await service.stop(1, 2, 3);
     await Promise.all([2, 3].map((host) => service.start([host + 10], { dataDir: service.dataDir(host) })));
     await expectData(service, 13);
-  });
-
-  test('after all have stopped in turn, the others wait for the last one', async () => {
-    await using service = await founded([1, 2, 3]);
-    for (const host of [1, 2, 3]) await service.stop(host);
-    service.lines.splice(0, Number.POSITIVE_INFINITY, ...service.logged(FOUNDING));
-    const early = service.start([1, 2]);
-    await service.logs(/^1: no leader/);
-    await Promise.all([early, service.start([3])]);
-    await service.hasMembers([1, 2, 3]);
-    await expectData(service, 1);
-  });
-
-  test('if all retire, the voters serve until the slowest instance closes', async () => {
-    await using service = await founded([1, 2, 3], { votersMin: 3 });
-    await Promise.all([1, 2, 3].map((host) => service.at(host).member.retire()));
-    const others = service.stop(1, 2);
-    for (let write = 0; write < 100; write++) await service.at(3).client.setData('/data', 'kept');
-    await Promise.all([others, service.stop(3)]);
-    expect(service.logged(/stopping after/)).toEqual([]);
   });
 
   test('without autopilot, votes change only by hand', async () => {
@@ -146,38 +75,6 @@ describe.concurrent('scaling', () => {
 });
 
 describe.concurrent('an instance returns', () => {
-  test.each(['.', 'store'])('without its directory %s, and votes again', async (lost) => {
-    await using service = await founded([1, 2, 3]);
-    await service.crash(3);
-    rmSync(join(service.dataDir(3), lost), { recursive: true });
-    await service.start([3]);
-    await service.crash(1);
-    await expectData(service, 3);
-  });
-
-  test('after its sid went to another instance, and joins with a new sid and store', async () => {
-    await using service = await founded([1, 2, 3], { replaceAfterMs: 300 });
-    await service.start([4]);
-    await service.crash(4);
-    await service.hasMembers([1, 2, 3], []);
-    await service.start([5]);
-    const witness = join(service.dataDir(4), 'store', 'witness');
-    writeFileSync(witness, '');
-    await service.start([4]);
-    expect([5, 4].map((host) => service.at(host).member.server?.sid)).toEqual([4, 5]);
-    expect(existsSync(witness)).toBe(false);
-    await expectData(service, 4);
-  });
-
-  test('after a spare has replaced it as a voter', async () => {
-    await using service = await founded([1, 2, 3], { replaceAfterMs: 300 });
-    await service.start([4]);
-    await service.crash(2);
-    await service.hasMembers([1, 3, 4], []);
-    await service.start([2]);
-    await expectData(service, 2);
-  });
-
   test('by itself if it is removed while it runs, and keeps its client', async () => {
     await using service = await founded([1], { founders: 1 });
     await service.start([2]);
@@ -263,3 +160,116 @@ test.each<[object, string]>([
 ])('the options %j are refused', (options, message) => {
   expect(() => settingsOf({ name: 'shop', dataDir: 'data', listen: '127.0.0.1:2888', members: 'shop.test', ...options })).toThrow(message);
 });
+
+if (process.env.QUORATE_THOROUGH === '1') describe.concurrent('long scenarios', longScenarios);
+
+function longScenarios(): void {
+  test('founding waits for enough instances, and for every address of the name', async () => {
+    await using service = await Service.create();
+    const first = service.start([1, 2]);
+    await service.logs(/only 2 of 3 founders/);
+    service.dns.add(4);
+    const third = service.start([3]);
+    await service.logs(/^3: .*no reply from 127.0.0.4:\d+ \(ECONNREFUSED\)/);
+    expect(service.logged(FOUNDING)).toEqual([]);
+    await Promise.all([first, third, service.start([4])]);
+    expect(service.logged(FOUNDING)).toHaveLength(1);
+  });
+
+  test('founding happens once if DNS shows different instances to each', async () => {
+    await using service = await Service.create();
+    await Promise.all([service.start([1, 2], resolvingTo(1, 2, 3)), service.start([3, 4, 5], resolvingTo(3, 4, 5))]);
+    await service.hasMembers([1, 2, 3, 4, 5]);
+    expect(service.logged(FOUNDING)).toHaveLength(1);
+  });
+
+  test('founding does not happen among new instances that cannot find the old ones, without autocreate', async () => {
+    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
+    const visible = ['127.0.0.2', '127.0.0.3'];
+    const later = service.start([2, 3], { autocreate: false, resolve: async () => visible });
+    await service.logs(/autocreate is false/);
+    visible.push(service.address(1));
+    await later;
+    await expectData(service, 3);
+  });
+
+  test('three grow to six at once, and shrink to one by stopping each leader', async () => {
+    await using service = await founded([1, 2, 3]);
+    await service.start([4, 5, 6]);
+    expect([1, 2, 3, 4, 5, 6].map((host) => service.at(host).member.server?.sid).sort()).toEqual([1, 2, 3, 4, 5, 6]);
+    for (const voters of [5, 3, 3, 2, 1]) {
+      await service.stop(await service.leader());
+      const { member } = service.at(await service.leader());
+      await service.until(() => member.members.filter(({ votes }) => votes).length === voters);
+    }
+    await expectData(service, await service.leader());
+  });
+
+  test.each([1, 3])('a rolling restart keeps the sids, and a rolling replacement the data (votersMin %i)', async (votersMin) => {
+    await using service = await founded([1, 2, 3], { votersMin });
+    for (const host of [1, 2, 3]) {
+      await service.stop(host);
+      await service.start([host]);
+      expect(service.at(host).member.votes).toBe(true);
+    }
+    expect(service.logged(/members: admit/)).toEqual([]);
+    for (const host of [1, 2, 3]) {
+      await service.stop(host);
+      await service.start([host + 3]);
+    }
+    await service.hasMembers([4, 5, 6]);
+    await expectData(service, 6);
+  });
+
+  test('after all have stopped in turn, the others wait for the last one', async () => {
+    await using service = await founded([1, 2, 3]);
+    for (const host of [1, 2, 3]) await service.stop(host);
+    service.lines.splice(0, Number.POSITIVE_INFINITY, ...service.logged(FOUNDING));
+    const early = service.start([1, 2]);
+    await service.logs(/^1: no leader/);
+    await Promise.all([early, service.start([3])]);
+    await service.hasMembers([1, 2, 3]);
+    await expectData(service, 1);
+  });
+
+  test('if all retire, the voters serve until the slowest instance closes', async () => {
+    await using service = await founded([1, 2, 3], { votersMin: 3 });
+    await Promise.all([1, 2, 3].map((host) => service.at(host).member.retire()));
+    const others = service.stop(1, 2);
+    for (let write = 0; write < 100; write++) await service.at(3).client.setData('/data', 'kept');
+    await Promise.all([others, service.stop(3)]);
+    expect(service.logged(/stopping after/)).toEqual([]);
+  });
+
+  test.each(['.', 'store'])('an instance returns without its directory %s, and votes again', async (lost) => {
+    await using service = await founded([1, 2, 3]);
+    await service.crash(3);
+    rmSync(join(service.dataDir(3), lost), { recursive: true });
+    await service.start([3]);
+    await service.crash(1);
+    await expectData(service, 3);
+  });
+
+  test('an instance returns after its sid went to another instance, and joins with a new sid and store', async () => {
+    await using service = await founded([1, 2, 3], { replaceAfterMs: 300 });
+    await service.start([4]);
+    await service.crash(4);
+    await service.hasMembers([1, 2, 3], []);
+    await service.start([5]);
+    const witness = join(service.dataDir(4), 'store', 'witness');
+    writeFileSync(witness, '');
+    await service.start([4]);
+    expect([5, 4].map((host) => service.at(host).member.server?.sid)).toEqual([4, 5]);
+    expect(existsSync(witness)).toBe(false);
+    await expectData(service, 4);
+  });
+
+  test('an instance returns after a spare has replaced it as a voter', async () => {
+    await using service = await founded([1, 2, 3], { replaceAfterMs: 300 });
+    await service.start([4]);
+    await service.crash(2);
+    await service.hasMembers([1, 3, 4], []);
+    await service.start([2]);
+    await expectData(service, 2);
+  });
+}

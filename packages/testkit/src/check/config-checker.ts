@@ -30,11 +30,14 @@ export class ConfigChecker {
 
   #checkProposal({ entry, config, before }: Change): void {
     const what = `leader ${entry.proposer} proposed ${nameConfig(config)}`;
-    if (entry.prev?.change?.isDecided === false) this.#fail('OneChange', `${what} before ${nameConfig(before)} was committed`);
-    // The leader may not know yet that a server has lost its store.
-    const marked = config.voters.filter((sid) => this.#witness.server(sid).wasMarked);
+    if (entry.prev?.change?.isDecided === false) this.#fail('OneChange', `${what} before ${nameConfig(before)} was committed`, 35);
+    // The first configuration only repeats the initial one.
+    if (formatConfig({ ...config, version: 0 }) === formatConfig(before)) return;
+    const marked = config.voters.filter(
+      (sid) => this.#witness.server(sid).marked || this.#witness.server(sid).markedFor.has(entry.proposer),
+    );
     if (!hasQuorum(config, (sid) => marked.includes(sid)))
-      this.#fail('NewQuorumReady', `${what} with marked stores at ${describeQuorum(config, marked)}`);
+      this.#fail('NewQuorumReady', `${what} with marked stores at ${describeQuorum(config, marked)}`, 39);
   }
 
   /** Checks the configurations that a server reports. It considers the first one committed. */
@@ -62,7 +65,7 @@ export class ConfigChecker {
       const holders = each.voters.filter((sid) => this.#witness.server(sid).hasStored(entry));
       if (hasQuorum(each, (sid) => holders.includes(sid))) continue;
       const which = each === before ? 'old' : 'new';
-      this.#fail('JointQuorum', `${what} without the ${which} voters: it was on disk at ${describeQuorum(each, holders)}`);
+      this.#fail('JointQuorum', `${what} without the ${which} voters: it was on disk at ${describeQuorum(each, holders)}`, 34);
     }
     change.isDecided = true;
     this.#witness.decided = change;
@@ -78,13 +81,13 @@ export class ConfigChecker {
       this.#fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)}, but its history has committed ${nameConfig({ version })}`);
     if (change === undefined || !leads || !serving) return;
     if (!isEligible(change.config, sid))
-      this.#fail('EpochEnds', `server ${sid} still serves as the leader, although it may not lead in ${nameConfig(change.config)}`);
+      this.#fail('EpochEnds', `server ${sid} still serves as the leader, although it may not lead in ${nameConfig(change.config)}`, 38);
     else if (epochOf(change.entry.zxid) === flushedCurrentEpoch && changesQuorums(change))
-      this.#fail('EpochEnds', `leader ${sid} still serves in the epoch in which ${nameConfig(change.config)} changed the quorums`);
+      this.#fail('EpochEnds', `leader ${sid} still serves in the epoch in which ${nameConfig(change.config)} changed the quorums`, 37);
   }
 
-  #fail(property: string, message: string): void {
-    this.#witness.verdict.fail(property, message);
+  #fail(property: string, message: string, rule?: number): void {
+    this.#witness.verdict.fail(property, message, rule);
   }
 }
 

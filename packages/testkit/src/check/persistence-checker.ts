@@ -42,6 +42,8 @@ export class PersistenceChecker {
 
   /** Notes that a leader received FOLLOWERINFO or OBSERVERINFO. */
   onIntroduced(leader: Sid, learner: Sid, observes: boolean): void {
+    if (observes) this.#witness.server(learner).markedFor.delete(leader);
+    else this.#witness.server(learner).markedFor.add(leader);
     if (observes) this.#observing.add(`${leader} ${learner}`);
     else this.#observing.delete(`${leader} ${learner}`);
   }
@@ -108,6 +110,7 @@ export class PersistenceChecker {
       this.#onNewLeaderAck(sid, leader, epoch);
       return;
     }
+    view.markedFor.add(leader);
     const entry = this.#witness.find(zxid);
     if (!view.marked)
       this.#fail(
@@ -180,7 +183,6 @@ export class PersistenceChecker {
         return;
       case 'saveMark':
         view.marked = order.mark !== undefined;
-        view.wasMarked ||= view.marked;
         return;
       case 'mend':
         view.marked = true;

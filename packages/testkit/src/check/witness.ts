@@ -70,8 +70,8 @@ export class ServerView {
   beforeDamage: Entry | undefined;
   /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
-  /** True if this store or an earlier one of the server was ever marked. */
-  wasMarked: boolean;
+  /** The leaders that may take the store for marked. They may not know yet that it is lost. */
+  readonly markedFor = new Set<Sid>();
   /** The configurations that the server reported last, which `ConfigChecker` verifies. */
   configs: readonly Config[];
   /** The last txn that was delivered to the application. */
@@ -93,7 +93,6 @@ export class ServerView {
   constructor(sid: Sid, root: Entry, config: Config) {
     this.sid = sid;
     this.marked = config.voters.includes(sid);
-    this.wasMarked = this.marked;
     this.configs = [config];
     this.ordered = root;
     this.flushed = root;

@@ -68,7 +68,7 @@ export class Liveness {
   readonly #clock: VirtualClock;
   readonly #pace: Pace;
   readonly #ensemble: SimEnsemble<Machine>;
-  readonly #healthy: readonly Sid[];
+  #healthy: readonly Sid[];
   readonly #load: Load;
   readonly #verdict: Verdict;
   readonly #sometimes: Sometimes;
@@ -156,7 +156,36 @@ export class Liveness {
       return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms: ${this.#describeServers()}`);
     this.#compareStates();
     this.#checkLeaderIsStable();
-    if (this.#healthy.length === this.#ensemble.inService.length) this.#checkFailOvers();
+    if (this.#healthy.length < this.#ensemble.inService.length) return;
+    this.#checkFailOvers();
+    if (this.#knobs.reconfigures === true && this.#verdict.isClean) this.#checkMove();
+  }
+
+  /**
+   * Checks that a healthy ensemble moves to entirely new voters, and then needs none of the old.
+   * An observer is down meanwhile. It must find the ensemble, although it knows no living voter.
+   */
+  #checkMove(): void {
+    const ensemble = this.#ensemble;
+    const [sleeper, ...voters] = this.#core.filter((sid) => !ensemble.config.voters.includes(sid));
+    if (sleeper === undefined || voters.length === 0) return;
+    ensemble.crash(sleeper);
+    const hasMoved = (): boolean => ensemble.required.every((config) => String(config.voters) === String(voters));
+    const insist = (): void => {
+      if (hasMoved()) return;
+      ensemble.machine(ensemble.leader ?? 0)?.reconfigurer?.reconfigure({ version: ensemble.config.version, voters, observers: [sleeper] });
+      this.#clock.setTimer(this.#knobs.tickTimeMs, insist);
+    };
+    insist();
+    const boundMs = livenessBoundMs(this.#knobs);
+    if (!this.#runUntil(hasMoved, boundMs))
+      return this.#fail(`servers ${voters} did not become the voters within ${boundMs} ms: ${this.#describeServers()}`);
+    this.#sometimes.note('ensemble moved in good weather');
+    this.#healthy = [sleeper, ...voters];
+    for (const sid of ensemble.sids) if (!this.#healthy.includes(sid)) ensemble.retire(sid);
+    ensemble.start(sleeper);
+    if (!this.#runUntil(() => this.#allServe(), boundMs))
+      this.#fail(`not all members serve ${boundMs} ms after the old voters were retired: ${this.#describeServers()}`, 41);
   }
 
   /** Checks that a healthy ensemble needs only one election after some servers crash. */

@@ -78,7 +78,8 @@ const CHANGE_CONDITIONS = [
   'change refused: another is in progress',
   'change refused: no quorum of the new voters',
   'removed server retired',
-  'retired server replaced by a new one',
+  'ensemble moved in good weather',
+  'server replaced by a new one',
 ] as const;
 
 /** The ways in which byte channels break their contract, and the findings of `framed`. */

@@ -15,6 +15,9 @@ const REFUSALS: ReadonlyMap<number, Condition> = new Map([
   [ErrorCode.NEW_CONFIG_NO_QUORUM, 'change refused: no quorum of the new voters'],
 ]);
 
+/** The number of requests with which the operator waits for a new server. */
+const TRIES_MAX = 60;
+
 /** Asks for a change, and sometimes for a second one. `strike` injects an ordinary fault. */
 export function reconfigure(scene: Scene, ambush: Ambush, strike: () => void): void {
   const { random, ensemble } = scene;
@@ -23,6 +26,8 @@ export function reconfigure(scene: Scene, ambush: Ambush, strike: () => void): v
   // A deposed leader may accept a change too, which competes with that of its successor.
   for (const sid of scene.sids) if (sid !== leader) ask(scene, sid);
   if (leader === undefined) return;
+  if (chance(random, 150)) return addNewServer(scene, leader);
+  if (chance(random, 80)) return loseEndOfLog(scene, leader);
   const after = ask(scene, leader);
   if (after === undefined) return;
   if (chance(random, 200)) soon(scene, () => ask(scene, ensemble.leader ?? leader));
@@ -41,17 +46,61 @@ export function reconfigure(scene: Scene, ambush: Ambush, strike: () => void): v
   soon(scene, pick(random, misfortunes));
 }
 
-/** Asks a server for a random change if it acts as the leader. Returns the change if it accepts. */
-function ask(scene: Scene, leader: Sid): Config | undefined {
+/** Asks a server for a change, by default a random one. Returns the change if it is accepted. */
+function ask(scene: Scene, leader: Sid, wanted?: Config): Config | undefined {
   const { random, ensemble } = scene;
   const machine = ensemble.machine(leader);
   if (machine?.reconfigurer === undefined || machine.status.state !== 'LEADING' || ensemble.isPaused(leader)) return undefined;
-  const config = drawConfig(random, machine.reconfigurer.config, { sids: ensemble.inService, leader });
+  const config = wanted ?? drawConfig(random, machine.reconfigurer.config, { sids: ensemble.inService, leader });
   const code = machine.reconfigurer.reconfigure(config);
   const refusal = REFUSALS.get(code);
   if (refusal !== undefined) scene.seen(refusal);
   scene.note(`S${leader} ${code === ErrorCode.OK ? 'accepts' : 'refuses'} the change to ${formatConfig(config).replaceAll('\n', ' ')}`);
   return code === ErrorCode.OK ? config : undefined;
+}
+
+/** Starts a new server, and insists on a change that needs its vote until the leader gives in. */
+function addNewServer(scene: Scene, leader: Sid): void {
+  const { random, ensemble } = scene;
+  const sid = pick(random, ensemble.inService);
+  if (sid === leader || ensemble.required.some(({ voters }) => voters.includes(sid))) return;
+  scene.crash(sid);
+  reinstall(scene, sid);
+  scene.restart(sid);
+  const wanted = { version: ensemble.config.version, voters: [leader, sid] };
+  const insist = (triesLeft: number): void => {
+    if (triesLeft === 0 || !ensemble.inService.includes(sid)) return;
+    // Until the new server follows, the leader may still count on the store of its predecessor.
+    const follows = ensemble.machine(sid)?.status.serving === true;
+    if (!follows || ask(scene, leader, wanted) === undefined) scene.later(millis(random, 1, 5), () => insist(triesLeft - 1));
+    else if (chance(random, 500)) soon(scene, () => bounce(scene, [sid]));
+  };
+  insist(TRIES_MAX);
+}
+
+/** Leaves a damaged voter among lagging non-voters, which must not vouch for its log's end. */
+function loseEndOfLog(scene: Scene, sid: Sid): void {
+  const { random, ensemble } = scene;
+  const { voters } = ensemble.config;
+  const others = scene.sids.filter((other) => !voters.includes(other));
+  for (const other of others) scene.crash(other);
+  scene.later(millis(random, 100, 400), () => {
+    bounce(scene, voters);
+    const disk = ensemble.disk(sid);
+    if (!ensemble.isUp(sid) && scene.canLose(sid) && disk.entries > 0) {
+      scene.note(`the first and the last entry of S${sid} rot`);
+      // A store loses track of its end only if it has other damage too.
+      disk.rot('entry', 0);
+      if (disk.entries > 0) disk.rot('entry', disk.entries - 1);
+    }
+    for (const each of [...others, sid]) scene.restart(each);
+  });
+}
+
+function reinstall(scene: Scene, sid: Sid): void {
+  scene.seen('server replaced by a new one');
+  scene.note(`S${sid} gets an empty disk and the current configuration`);
+  scene.ensemble.reinstall(sid);
 }
 
 /** Runs a task at some step of a change, from its proposal to the first txn of the next epoch. */
@@ -89,11 +138,7 @@ function dropRemoved(scene: Scene, before: Config): void {
 function provision(scene: Scene, sid: Sid): void {
   const { random, ensemble } = scene;
   if (ensemble.inService.includes(sid)) return;
-  if (chance(random, 500) && scene.canLose(sid)) {
-    scene.seen('retired server replaced by a new one');
-    scene.note(`S${sid} gets an empty disk and the current configuration`);
-    ensemble.reinstall(sid);
-  }
+  if (chance(random, 500) && scene.canLose(sid)) reinstall(scene, sid);
   ensemble.recall(sid);
   scene.restart(sid);
 }

@@ -1,5 +1,5 @@
-// `node --import ./scripts/from-source.mjs FILE.ts` runs a program of this repository without a
-// build. Child processes that are started by `fork` inherit the flag.
+// `node --import ./scripts/from-source.mjs FILE` runs a program of this repository without a build.
+// Child processes that are started by `fork` inherit the flag.
 import { register } from 'node:module';
 
 process.setSourceMapsEnabled(true);

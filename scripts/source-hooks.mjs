@@ -20,7 +20,7 @@ const OPTIONS = {
 };
 
 /**
- * Resolves a package of the workspace to its source, and `./name.js` to `./name.ts` if that exists.
+ * Resolves the packages of the workspace and relative imports to their TypeScript sources.
  * @type {import('node:module').ResolveHook}
  */
 export function resolve(specifier, context, next) {

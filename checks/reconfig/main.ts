@@ -4,7 +4,8 @@
  *     --only turnover     3 servers become 5, all are replaced, and become 3; beside Apache
  *     --only shell        zkCli.sh gets the same answers from Apache and Quorate
  *     --only clients      kazoo reconfigures, and Curator follows
- *     --only mixed        an ensemble moves from Apache servers to Quorate servers
+ *     --only mixed        a Quorate server follows an Apache leader through every kind of change
+ *     --only move         one change replaces three Apache servers with three of Quorate
  *     --ours              turnover and shell start no Apache servers
  *     --tick 2000         the tickTime, in milliseconds
  *
@@ -18,11 +19,11 @@ import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
 import { PROGRAM } from '../harness/server-processes.ts';
 import { clients } from './clients.ts';
-import { mixed } from './mixed.ts';
+import { mixed, move } from './mixed.ts';
 import { shell } from './shell.ts';
 import { turnover } from './turnover.ts';
 
-const PARTS = { turnover, shell, clients, mixed };
+const PARTS = { turnover, shell, clients, mixed, move };
 
 async function main(): Promise<boolean> {
   const { values } = parseArgs({

@@ -56,6 +56,19 @@ export function mixed(setup: Setup): Promise<void> {
   });
 }
 
+/** Follows "Without a stop" in docs/operating/from-apache.md. */
+export function move(setup: Setup): Promise<void> {
+  return Ensemble.run(setup, 'Apache', async (ensemble) => {
+    const figures = await underLoad(ensemble, async () => {
+      const lines: string[] = [];
+      while (lines.length < 3) lines.push((await ensemble.spare('Quorate')).line());
+      await ensemble.change(lines, apachesOf(ensemble));
+    });
+    printFigures(new Map([['move', figures]]), setup.tickTimeMs);
+    assertNothingLost(figures);
+  });
+}
+
 function apachesOf({ running }: Ensemble): Member[] {
   return running.filter(({ maker }) => maker === 'Apache');
 }

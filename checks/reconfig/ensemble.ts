@@ -198,7 +198,7 @@ export class Ensemble {
   }
 
   async #create(maker: Maker, count: number): Promise<Member[]> {
-    const ports = await freePorts(3 * count);
+    const ports = [...(await freePorts(3 * count))];
     while (ports.length > 0) this.#all.push(new Member(this.#all.length + 1, maker, ports.splice(0, 3)));
     return this.#all.slice(-count);
   }

@@ -5,7 +5,7 @@
  *     --only shell        zkCli.sh gets the same answers from Apache and Quorate
  *     --only clients      kazoo reconfigures, and Curator follows
  *     --only mixed        a Quorate server follows an Apache leader through every kind of change
- *     --only move         one change replaces three Apache servers with three of Quorate
+ *     --only move         two changes replace three Apache servers with three of Quorate
  *     --ours              turnover and shell start no Apache servers
  *     --tick 2000         the tickTime, in milliseconds
  *

@@ -60,9 +60,11 @@ export function mixed(setup: Setup): Promise<void> {
 export function move(setup: Setup): Promise<void> {
   return Ensemble.run(setup, 'Apache', async (ensemble) => {
     const figures = await underLoad(ensemble, async () => {
-      const lines: string[] = [];
-      while (lines.length < 3) lines.push((await ensemble.spare('Quorate')).line());
-      await ensemble.change(lines, apachesOf(ensemble));
+      const ours: Member[] = [];
+      while (ours.length < 3) ours.push(await ensemble.spare('Quorate'));
+      const lines = (role: string): string[] => ours.map((member) => member.line(role));
+      await ensemble.change(lines('observer'));
+      await ensemble.change(lines('participant'), apachesOf(ensemble));
     });
     printFigures(new Map([['move', figures]]), setup.tickTimeMs);
     assertNothingLost(figures);

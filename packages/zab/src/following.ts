@@ -280,7 +280,7 @@ export class Following implements Role {
   /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
     const { sid, membership } = this.#peer;
-    // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead the rest.
+    // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead.
     if (this.state.isApaches) return this.#peer.becomeLooking();
     if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
     if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);

@@ -1,6 +1,6 @@
 /**
- * A stream to a peer over TCP, TLS or WebSocket. The messages of one event loop turn go out in one
- * system call, unless they are large.
+ * A stream to a peer over TCP, TLS or WebSocket. Everything sent in one event loop turn goes out in
+ * one system call.
  *
  * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
  * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
@@ -10,9 +10,6 @@ import type { Duplex } from 'node:stream';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../clients/limits.js';
 
-/** The most bytes that are joined. A chunk becomes one WebSocket message, which has a limit. */
-const JOINED_BYTES_MAX = 1024 * 1024;
-
 /** Disables Nagle's algorithm and enables keep-alive. Returns the socket. */
 export function tuned(socket: Socket): Socket {
   return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS);
@@ -21,9 +18,10 @@ export function tuned(socket: Socket): Socket {
 export class PeerSocket implements ByteChannel {
   #socket: Duplex | undefined;
   #handler: ByteChannelHandler | undefined;
-  /** The bytes sent in this turn, or before a socket was attached. */
-  #unwritten: Uint8Array[] = [];
-  #unwrittenBytes = 0;
+  /** The bytes sent before a socket was attached. */
+  #early: Uint8Array[] = [];
+  #earlyBytes = 0;
+  #corked = false;
   #waitingForRoom: (() => void)[] = [];
   /** True once either end has closed the stream. */
   #closed = false;
@@ -52,17 +50,22 @@ export class PeerSocket implements ByteChannel {
     // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.once('close', () => this.#finishClose());
-    this.#write();
+    const early = this.#early;
+    this.#early = [];
+    this.#earlyBytes = 0;
+    for (const bytes of early) this.#write(socket, bytes);
     if (this.#closed) this.#linger(socket);
     else this.#notifyRoom();
   }
 
   send(bytes: Uint8Array): void {
     if (this.#closed) return;
-    // nextTick runs after the current callback and before the event loop waits for I/O.
-    if (this.#unwritten.length === 0) process.nextTick(this.#write);
-    this.#unwritten.push(bytes);
-    this.#unwrittenBytes += bytes.length;
+    if (this.#socket !== undefined) {
+      this.#write(this.#socket, bytes);
+    } else {
+      this.#early.push(bytes);
+      this.#earlyBytes += bytes.length;
+    }
     if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.destroy();
   }
 
@@ -76,7 +79,6 @@ export class PeerSocket implements ByteChannel {
     if (this.#closed) return;
     this.#closed = true;
     this.#waitingForRoom = [];
-    this.#write();
     if (this.#socket !== undefined) this.#linger(this.#socket);
   }
 
@@ -92,18 +94,21 @@ export class PeerSocket implements ByteChannel {
   }
 
   get #waitingBytes(): number {
-    return this.#unwrittenBytes + (this.#socket?.writableLength ?? 0);
+    return this.#earlyBytes + (this.#socket?.writableLength ?? 0);
   }
 
-  /** Writes the buffered messages. Joining them costs less than passing each to the stream. */
-  readonly #write = (): void => {
-    if (this.#socket === undefined) return;
-    const joins = this.#unwritten.length > 1 && this.#unwrittenBytes <= JOINED_BYTES_MAX;
-    const chunks = joins ? [Buffer.concat(this.#unwritten, this.#unwrittenBytes)] : this.#unwritten;
-    this.#unwritten = [];
-    this.#unwrittenBytes = 0;
-    for (const chunk of chunks) this.#socket.write(chunk, this.#notifyRoom);
-  };
+  #write(socket: Duplex, bytes: Uint8Array): void {
+    if (!this.#corked) {
+      this.#corked = true;
+      socket.cork();
+      // nextTick runs after the current callback and before the event loop waits for I/O.
+      process.nextTick(() => {
+        this.#corked = false;
+        socket.uncork();
+      });
+    }
+    socket.write(bytes, this.#notifyRoom);
+  }
 
   readonly #notifyRoom = (): void => {
     if (this.#closed || this.#socket === undefined || this.#waitingBytes >= PEER_ROOM_BYTES) return;

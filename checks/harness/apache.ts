@@ -72,10 +72,7 @@ interface Member {
 }
 
 /** Resolves when every server serves. */
-export async function startApache(
-  servers: number,
-  { under, java, settings }: ApacheOptions = COMPARABLE,
-): Promise<StartedApache> {
+export async function startApache(servers: number, { under, java, settings }: ApacheOptions = COMPARABLE): Promise<StartedApache> {
   if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
   const folder = await mkdtemp(join(under, 'quorate-apache-'));
   const ports = await freePorts(servers * 3);

@@ -22,6 +22,7 @@ const ISOLATED = [
  */
 export const sharedModules = {
   isolate: false,
+  setupFiles: ['checks/harness/source-lines.ts'],
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
   server: { deps: { external: [/(?<!\.test|\.spec)\.ts$/] } },

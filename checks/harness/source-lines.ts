@@ -1,0 +1,17 @@
+/**
+ * Makes stack traces in tests name the lines of the sources. Vitest replaces Node's formatter with
+ * its own, which does not know the source maps of native modules.
+ */
+import { findSourceMap } from 'node:module';
+import { afterAll } from 'vitest';
+
+const format = Error.prepareStackTrace;
+Error.prepareStackTrace = (error, sites) => format(error, sites).replace(/(file:\S+\.ts):(\d+):(\d+)/g, toSourcePosition);
+afterAll(() => {
+  Error.prepareStackTrace = format;
+});
+
+function toSourcePosition(position: string, url: string, line: string, column: string): string {
+  const entry = findSourceMap(url)?.findEntry(Number(line) - 1, Number(column) - 1);
+  return entry !== undefined && 'originalLine' in entry ? `${url}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : position;
+}

@@ -5,7 +5,7 @@ import { sources } from './declarations.mjs';
 /**
  * Bundles the `quorate` command with the code of all packages that it uses, so that it starts
  * sooner. Parts that are loaded on demand, and third-party libraries, stay separate.
- * @param {string} outdir the folder for `bin.js` and `command/`, relative to the repository.
+ * @param {string} outdir the output folder, relative to the repository.
  */
 export async function buildCommand(outdir) {
   const { build } = await import('esbuild');

@@ -24,7 +24,7 @@ import { stepsOf, type Write } from './timeline/steps.js';
 const BLOCK = 100;
 const BOUND_BLOCK = 30;
 const SET_DATA = setData('/');
-/** The requests of bare-server.ts. */
+/** The requests that a bare server knows. */
 const ECHO = Buffer.from('e');
 const WRITE = Buffer.from('w');
 

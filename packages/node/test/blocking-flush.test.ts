@@ -54,7 +54,7 @@ describe('FileDisk', () => {
       fs.rmSync(directory, { recursive: true });
     });
     await new Promise((resolve) => disk.lock(resolve));
-    const file = (await new Promise((resolve) => disk.create('a', resolve))) as DiskFile;
+    const file = (await new Promise<unknown>((resolve) => disk.create('a', resolve))) as DiskFile;
     vi.clearAllMocks();
     return {
       disk,

@@ -27,7 +27,7 @@ export function reconfigure(scene: Scene, ambush: Ambush, strike: () => void): v
   for (const sid of scene.sids) if (sid !== leader) ask(scene, sid);
   if (leader === undefined) return;
   if (chance(random, 150)) return addNewServer(scene, leader);
-  if (chance(random, 80)) return loseEndOfLog(scene, leader);
+  if (chance(random, 80)) return demoteFounders(scene, leader);
   const after = ask(scene, leader);
   if (after === undefined) return;
   if (chance(random, 200)) soon(scene, () => ask(scene, ensemble.leader ?? leader));
@@ -76,6 +76,14 @@ function addNewServer(scene: Scene, leader: Sid): void {
     else if (chance(random, 500)) soon(scene, () => bounce(scene, [sid]));
   };
   insist(TRIES_MAX);
+}
+
+/** Demotes the first voters except server 1, whose store alone can forget its end. */
+function demoteFounders(scene: Scene, leader: Sid): void {
+  const { inService, config } = scene.ensemble;
+  const voters = inService.filter((sid) => sid === 1 || inService.slice(-2).includes(sid));
+  const observers = inService.filter((sid) => !voters.includes(sid));
+  if (ask(scene, leader, { version: config.version, voters, observers }) !== undefined) scene.later(100, () => loseEndOfLog(scene, 1));
 }
 
 /** Leaves a damaged voter among lagging non-voters, which must not vouch for its log's end. */

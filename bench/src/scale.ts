@@ -20,7 +20,9 @@ export async function benchScale(workload: Workload, fractions: readonly number[
 
 async function measureSteps(workload: Workload, fraction: number, report?: Report): Promise<void> {
   const size = Math.ceil(workload.size * fraction);
-  const ensemble = await Ensemble.start({ servers: 1 });
+  // A stall of two ticks restarts all session timeouts. With the default tick of 50 ms, sessions
+  // might never expire on a busy machine.
+  const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000 });
   const client = await ensemble.connect({ sessionTimeoutMs: 60_000 });
   await nextTurn();
   const empty = memory().held;

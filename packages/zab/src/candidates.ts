@@ -75,5 +75,8 @@ export function ownVote(peer: Peer): Vote {
 
 /** Returns true for a voter that cannot be elected: it has no weight, or too few can follow it. */
 export function isPowerless(peer: Peer, sid: Sid): boolean {
+  const { config } = peer;
+  // The voter may lack the pending change that gives it weight.
+  if (config.voters.includes(sid) && !peer.membership.mayLead(sid, [config])) return true;
   return peer.membership.isVoter(sid) && !isCandidate(peer, sid);
 }

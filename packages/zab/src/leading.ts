@@ -13,7 +13,7 @@ import { foreignReason, isForeign } from './ensemble-id.js';
 import { Establishment } from './establishment.js';
 import { HistorySender } from './history-sender.js';
 import type { ChannelId, Input, TimerName } from './io.js';
-import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner } from './learners.js';
+import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner, mayPromise } from './learners.js';
 import type { Run } from './log.js';
 import type { Message, Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
@@ -123,6 +123,8 @@ export class Leading implements Role {
   #checkQuorum(): void {
     const { established, stage } = this.state;
     if (stage === 'DISCOVERY') return;
+    // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
+    if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
     if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#peer.becomeLooking();
   }
 

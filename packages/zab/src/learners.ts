@@ -76,6 +76,11 @@ export function isJoining({ stage }: Learner): boolean {
   return stage === 'INVITED' || stage === 'PROMISED' || stage === 'SNAPSHOT' || stage === 'LOG' || stage === 'SYNCHRONIZING';
 }
 
+/** Returns true if the learner's ACKEPOCH counts, or has yet to arrive. */
+export function mayPromise({ stage, promised }: Learner): boolean {
+  return promised || stage === 'INFORMED' || stage === 'INVITED';
+}
+
 /** All open learner channels. Quorums also count the leader, if it is a voter. */
 export class Learners {
   readonly #self: Sid;

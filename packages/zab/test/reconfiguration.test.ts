@@ -1,5 +1,5 @@
 /** The rules of docs/zab.md for changing the members. A txn `voters 1 2` is a configuration. */
-import { formatConfig, makeZxid } from '@quorate/protocol';
+import { formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { expect, test } from 'vitest';
 import type { Leading } from '../src/leading.js';
@@ -117,6 +117,28 @@ test('Rule 36: new voters that lack the change return to a candidate that has ke
   for (const sid of [2, 3]) ensemble.fire(sid, 'finalize');
   ensemble.run();
   expect(ensemble.leader()).toBe(1);
+});
+
+test('Rule 36: a candidate joins the round of a voter that has weight only in the pending change', () => {
+  const ensemble = new TestEnsemble([1, 2], { groups: [{ weights: new Map([1, 0].map((weight, i) => [i + 1, weight])) }] });
+  ensemble.start(1, image(1, run(1, 1, 'voters 1 2')));
+  const vote = { leader: 2, zxid: -1 as Zxid, peerEpoch: -1 };
+  ensemble.step(1, { type: 'notification', from: 2, notification: { state: 'LOOKING', electionEpoch: 7, vote } });
+  expect(ensemble.peer(1).state.electionEpoch).toBe(7);
+});
+
+test('a leader starts over if it needs the promise of a voter that has restarted since giving it', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(3, image(2, ...RECORDED));
+  leadBy(ensemble, 3, [1, 2]);
+  joinAs(ensemble, 3, { from: 2, channel: 1 })({ type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: 'test' });
+  ensemble.run();
+  const restarted = joinAs(ensemble, 3, { from: 2, channel: 2 });
+  restarted({ type: 'FOLLOWERINFO', acceptedEpoch: 3, ensembleId: 'test' });
+  restarted({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: makeZxid(2, 1) });
+  expect(ensemble.peer(3).status.state).toBe('LEADING');
+  ensemble.fire(3, 'tick');
+  expect(ensemble.peer(3).status.state).toBe('LOOKING');
 });
 
 test('Rule 36: a change that only the joining servers have is undone', () => {

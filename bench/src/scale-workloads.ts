@@ -101,7 +101,7 @@ async function largeTxns({ ensemble, size, measure }: Setup): Promise<void> {
   await measure('the end of their session', () => owner.close());
 }
 
-function creates(prefix: string, length: number, mode: 'PERSISTENT' | 'EPHEMERAL' = CreateMode.PERSISTENT) {
+function creates(prefix: string, length: number, mode: CreateMode = CreateMode.PERSISTENT) {
   return Array.from({ length }, (_, i) => ({ op: 'create', path: prefix + i, data: SMALL, mode }) as const);
 }
 

@@ -34,6 +34,14 @@ const house = [
 
 const staticImports = [{ selector: 'ImportExpression', message: 'Import statically, so that the import table sees it.' }];
 
+/** A Node package may load its own files and Node's modules on demand. The table allows both. */
+const ownImportsOnDemand = [
+  {
+    selector: String.raw`ImportExpression:not([source.value=/^(node:|\.(?!.*\x2f(src|test|packages)\x2f))/])`,
+    message: 'Import another package statically, so that the import table sees it.',
+  },
+];
+
 const coreSyntax = [
   { selector: ':function[async=true]', message: asynchrony },
   { selector: 'AwaitExpression', message: asynchrony },
@@ -80,7 +88,12 @@ function importsOf(folder, { kind, imports, libraries = [] }) {
           ],
         },
       ],
-      'no-restricted-syntax': ['error', ...house, ...staticImports, ...(kind === 'core' ? coreSyntax : [])],
+      'no-restricted-syntax': [
+        'error',
+        ...house,
+        ...(kind === 'node' ? ownImportsOnDemand : staticImports),
+        ...(kind === 'core' ? coreSyntax : []),
+      ],
     },
   };
 }

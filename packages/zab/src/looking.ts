@@ -282,6 +282,19 @@ export class Looking implements Role {
       if (elect(this.#peer, vote.leader, this.#supportersOf(vote))) this.state.vote = vote;
   }
 
+  /**
+   * Follows the choice of the other voters during a change, and returns true if it does. Their
+   * candidate may need this server for its second quorum, and they would suspect it for waiting.
+   */
+  #yieldToElected(): boolean {
+    const { vote, announced } = this.state;
+    if (!this.#votes || !announced || this.#peer.membership.all.length === 1) return false;
+    this.#adoptElected();
+    if (sameVote(vote, this.state.vote)) return false;
+    this.#conclude();
+    return true;
+  }
+
   /** Returns true for a leader that has just failed this server. Its vote is not worth a wait. */
   #isGone(sid: Sid): boolean {
     return sid === this.state.lostLeader || this.#peer.state.suspects.has(sid);
@@ -328,6 +341,7 @@ export class Looking implements Role {
       return;
     }
     if (name !== 'election') return;
+    if (this.#yieldToElected()) return;
     this.#ageSuspicions();
     this.state.attendance.calls++;
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.

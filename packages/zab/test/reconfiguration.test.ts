@@ -127,6 +127,17 @@ test('Rule 36: a candidate joins the round of a voter that has weight only in th
   expect(ensemble.peer(1).state.electionEpoch).toBe(7);
 });
 
+test('Rule 36: a voter follows a suspect that the others have elected, because a change may need it', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(1, image(2, ...RECORDED, run(2, 2, 'voters 1 3')));
+  ensemble.peer(1).suspect(3);
+  const vote = { leader: 3, zxid: makeZxid(2, 2), peerEpoch: 2 };
+  for (const from of [2, 3]) ensemble.step(1, { type: 'notification', from, notification: { state: 'LOOKING', electionEpoch: 1, vote } });
+  expect(ensemble.peer(1).status.state).toBe('LOOKING');
+  ensemble.fire(1, 'election');
+  expect(ensemble.peer(1).status).toMatchObject({ state: 'FOLLOWING', leader: 3 });
+});
+
 test('a leader starts over if it needs the promise of a voter that has restarted since giving it', () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   ensemble.start(3, image(2, ...RECORDED));

@@ -29,6 +29,8 @@ export class ElectionChecker {
   readonly #elections = new Map<Sid, Election>();
   /** The rounds in which each server may have made its decision. */
   readonly #rounds = new Map<Sid, ReadonlySet<number>>();
+  /** The last vote that each server announced, in this election or an earlier one. */
+  readonly #lastSaid = new Map<Sid, Notification>();
 
   constructor(witness: Witness) {
     this.#witness = witness;
@@ -73,6 +75,7 @@ export class ElectionChecker {
     )
       election.voteChanged = true;
     election.said = notification;
+    this.#lastSaid.set(sid, notification);
   }
 
   /** Notes that finalizeWait begins: a quorum agrees, but a better vote may still arrive. */
@@ -95,8 +98,11 @@ export class ElectionChecker {
     } else if (election !== undefined) {
       this.#elections.delete(sid);
       if (leader === sid && votes && this.#isFollowed(election, sid)) return;
-      const elected = this.#isElected(election, sid, leader as Sid, votes);
       const joined = this.#isJoined(election, sid, leader as Sid, votes);
+      // A server that briefly joined a leader of an earlier round is back in the round that it had
+      // announced, and its vote still stands.
+      election.said ??= this.#lastSaid.get(sid);
+      const elected = this.#isElected(election, sid, leader as Sid, votes);
       if (votes)
         this.#rounds.set(sid, new Set([...(elected ? saidRound(election) : []), ...(joined ? roundsWith(election, leader as Sid) : [])]));
       if (!elected && !joined) this.#reportMissingQuorum(election, sid, leader as Sid);
@@ -104,6 +110,7 @@ export class ElectionChecker {
   }
 
   onDown(sid: Sid): void {
+    this.#lastSaid.delete(sid);
     this.#elections.delete(sid);
     this.#rounds.delete(sid);
   }

@@ -3,7 +3,7 @@ import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
 import { LEADER_WAIT_MS_MIN } from '../src/leader-wait.ts';
 import { RecordedClient } from './support/recorded-client.ts';
-import { TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
+import { slowToElect, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 
 function renewal(session: bigint, timeOut = 10_000) {
   return { sessionId: session, passwd: sessionPassword(session), timeOut };
@@ -67,7 +67,7 @@ describe('three servers', () => {
   });
 
   it('answer requests received during an election once there is a leader', () => {
-    const ensemble = new TestEnsemble().ready();
+    const ensemble = slowToElect();
     const [follower] = ensemble.followers;
     const client = ensemble.client(follower!);
     ensemble.crash(ensemble.leader.sid);

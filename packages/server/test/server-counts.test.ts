@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quantileMs, type Server } from '../src/index.ts';
 import { LatencyCounts } from '../src/latency-counts.ts';
-import { TestEnsemble } from './support/test-ensemble.ts';
+import { slowToElect, TestEnsemble } from './support/test-ensemble.ts';
 
 const latency = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 3_000, noNaN: true }), fc.integer({ min: 0, max: 2_000_000 }));
 const latencies = fc.array(latency, { maxLength: 200 });
@@ -66,7 +66,7 @@ describe('latencies', () => {
   });
 
   it('of a buffered request run from its arrival to its reply', () => {
-    const ensemble = new TestEnsemble(3).ready();
+    const ensemble = slowToElect();
     const [follower] = ensemble.followers as [Server];
     const client = ensemble.client(follower);
     ensemble.crash(ensemble.leader.sid);

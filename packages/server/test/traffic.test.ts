@@ -3,7 +3,7 @@ import { ErrorCode, OpCode } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import type { Server, SessionEnd, WriteOutcome } from '../src/index.ts';
 import { Traffic } from '../src/traffic.ts';
-import { TestEnsemble } from './support/test-ensemble.ts';
+import { slowToElect, TestEnsemble } from './support/test-ensemble.ts';
 
 describe('traffic', () => {
   it('reports zero latency before the first reply, then minimum, mean and maximum', () => {
@@ -39,7 +39,7 @@ describe('traffic', () => {
   });
 
   it('measures latency from arrival to reply, including the wait for a leader', () => {
-    const ensemble = new TestEnsemble(3).ready();
+    const ensemble = slowToElect();
     const [follower] = ensemble.followers as [Server];
     const client = ensemble.client(follower);
     client.exists('/');

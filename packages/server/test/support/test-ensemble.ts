@@ -95,3 +95,10 @@ export class TestEnsemble {
     return client;
   }
 }
+
+/** Returns five servers of which one is down. Each election waits a while for its vote. */
+export function slowToElect(): TestEnsemble {
+  const ensemble = new TestEnsemble(5).ready();
+  ensemble.crash((ensemble.followers[0] as Server).sid);
+  return ensemble;
+}

@@ -19,7 +19,7 @@ function notification(state: ServerState, leader: Sid, electionEpoch: number): N
   return { state, electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch: 0 } };
 }
 
-/** Feeds the scripted actions of three voters and two spares to the checker, as the simulator would. */
+/** Feeds the scripted actions of three voters and two spares to the checker. */
 export class ZabScript {
   readonly verdict = new Verdict();
   readonly checker: ZabChecker;

@@ -88,8 +88,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SESSION_TRACKER,
-        find: ' > TICKS_OF_A_STALL * this.tickMs) this.restart(nowMs);',
-        replace: ' > Infinity) this.restart(nowMs);',
+        find: 'gapMs <= TICKS_OF_A_STALL * this.tickMs',
+        replace: 'gapMs >= 0',
       },
     ],
     expects: 'NoEarlyExpiry',

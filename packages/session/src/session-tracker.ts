@@ -30,6 +30,8 @@ export interface TrackedSession<Owner> {
   expiresAt: number;
   /** True from the decision to close the session until `close`. A touch no longer renews it. */
   closing: boolean;
+  /** True if a stall has restarted its timeout, and nothing has come from its client since. */
+  reprieved?: boolean;
   owner: Owner | undefined;
 }
 
@@ -70,6 +72,7 @@ export class SessionTracker<Owner = number> {
         timeoutMs,
         expiresAt: this.bucketOf(timeoutMs, nowMs),
         closing: false,
+        reprieved: false,
         owner: undefined,
       };
       this.sessions.set(id, session);
@@ -164,10 +167,20 @@ export class SessionTracker<Owner = number> {
 
   /**
    * Detects a stall of the caller. After more than two ticks without a call, all timeouts restart.
+   * If a session stays silent, later stalls add only their length. Otherwise a process that stalls
+   * regularly would never release the locks of a dead client.
    */
   look(nowMs: number): void {
-    if (this.lastLookMs !== undefined && nowMs - this.lastLookMs > TICKS_OF_A_STALL * this.tickMs) this.restart(nowMs);
+    const gapMs = nowMs - (this.lastLookMs ?? nowMs);
     this.lastLookMs = nowMs;
+    if (gapMs <= TICKS_OF_A_STALL * this.tickMs) return;
+    const delayMs = Math.ceil(gapMs / this.tickMs) * this.tickMs;
+    for (const session of this.sessions.values()) {
+      if (session.closing) continue;
+      const restarted = this.bucketOf(session.timeoutMs, nowMs);
+      this.moveTo(session, session.reprieved === true ? Math.min(restarted, session.expiresAt + delayMs) : restarted);
+      session.reprieved = true;
+    }
   }
 
   /** Gives every session that is not closing its full timeout again, counted from now. */
@@ -196,7 +209,11 @@ export class SessionTracker<Owner = number> {
   }
 
   private move(session: TrackedSession<Owner>, nowMs: number): void {
-    const expiresAt = this.bucketOf(session.timeoutMs, nowMs);
+    session.reprieved = false;
+    this.moveTo(session, this.bucketOf(session.timeoutMs, nowMs));
+  }
+
+  private moveTo(session: TrackedSession<Owner>, expiresAt: number): void {
     if (expiresAt === session.expiresAt) return;
     this.leave(session.id, session.expiresAt);
     session.expiresAt = expiresAt;

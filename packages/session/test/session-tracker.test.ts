@@ -140,6 +140,22 @@ describe('the buckets of ExpiryQueue', () => {
     expect(tracker.expired(60_500)).toHaveLength(1000);
   });
 
+  test('repeated stalls do not count as silence, and do not keep a silent session alive', () => {
+    const tracker = new SessionTracker(100);
+    tracker.open(1n, 1000, 0);
+    tracker.open(2n, 1000, 0);
+    const expired: [bigint, number][] = [];
+    // In every ten seconds, the server runs for 400 ms. Only session 2 is heard.
+    for (let startMs = 0; startMs < 100_000; startMs += 10_000) {
+      for (let nowMs = startMs; nowMs <= startMs + 400; nowMs += 100) {
+        tracker.look(nowMs);
+        for (const id of tracker.expired(nowMs)) expired.push([id, nowMs]);
+      }
+      tracker.touch(2n, startMs + 400);
+    }
+    expect(expired).toEqual([[1n, 30_300]]);
+  });
+
   test('look restarts all timeouts only after a stall of more than two ticks', () => {
     for (const [pauseMs, expired] of [
       [2 * TICK_MS, [1n]],

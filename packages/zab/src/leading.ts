@@ -143,7 +143,7 @@ export class Leading implements Role {
         this.#establishment.noteInfo(learner, message);
         this.#advance();
         // Without a heartbeat, the learner would wait initLimit for a leader that falls silent.
-        if (this.state.established && isJoining(learner)) this.#barrier.repeatRound(learner);
+        if (isJoining(learner)) this.#barrier.repeatRound(learner);
         return;
       case 'ACKEPOCH':
         this.#onAckEpoch(learner, message.currentEpoch, message.lastZxid);

@@ -89,6 +89,8 @@ export class Membership {
   /** Adopts the configurations of a history that has changed. */
   update(history: ConfigHistory): void {
     if (history === this.#state.history) return;
+    // A leader's snapshot and log may not prove what this server already knows to be committed.
+    this.#state.heard ??= this.#state.history.committed;
     this.#state.history = history;
     this.#reconcile();
   }

@@ -189,6 +189,28 @@ test('Rule 37: a snapshot brings its configuration, and keeps it across a restar
   expect(votersAt(ensemble, 6)).toEqual([3, 4, 5]);
 });
 
+test('a server still knows that a change is committed after it gets an older snapshot', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  const runs = [...RECORDED, run(2, 2, 'voters 1 2')];
+  ensemble.start(1, image(2, ...runs));
+  ensemble.peer(1).commit(makeZxid(2, 2));
+  ensemble.peer(1).replaceHistory({ zxid: makeZxid(0, 0), pieces: [] }, runs);
+  expect(votersAt(ensemble, 1)).toEqual([1, 2]);
+});
+
+test('a learner that joins after the first heartbeat gets one before the leader is established', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(3, image(2, ...RECORDED));
+  leadBy(ensemble, 3, [1, 2]);
+  const message = { type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: 'test' } as const;
+  joinAs(ensemble, 3, { from: 1, channel: 1 })(message);
+  ensemble.run();
+  ensemble.fire(3, 'tick');
+  joinAs(ensemble, 3, { from: 2, channel: 2 });
+  ensemble.peer(3).step({ type: 'learnerMessage', channel: 2, message });
+  expect(ensemble.peer(3).effects.at(-1)).toMatchObject({ channel: 2, message: { type: 'PING' } });
+});
+
 test('Rule 38: a leader that removes itself hands over without an election', () => {
   const ensemble = dynamic(4, 5);
   ensemble.lines.length = 0;

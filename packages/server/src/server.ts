@@ -360,7 +360,7 @@ export class Server {
   }
 
   /**
-   * Records the initial configuration in the log, if this server is the serving leader and has none.
+   * Records the initial configuration in the log, if this serving leader has none there.
    * From then on other servers can get ready to vote. `reconfigEnabled` does this by itself.
    */
   recordConfig(): void {

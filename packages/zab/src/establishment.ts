@@ -98,8 +98,8 @@ export class Establishment {
   }
 
   /**
-   * Returns true for a marked non-voter while this leader is not established. It must not depose the
-   * leader. Nor may it be overwritten yet: it may vote in a configuration that this leader missed.
+   * Returns true for a marked non-voter while this leader is not established. It must not depose
+   * the leader. Nor may it be overwritten: it may vote in a configuration that this leader missed.
    */
   #isBystander(learner: Learner): boolean {
     return !this.#term.state.established && learner.counts && !this.#term.isVoter(learner);

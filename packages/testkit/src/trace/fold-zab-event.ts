@@ -81,6 +81,10 @@ export function foldEffect(hash: TraceHash, effect: Effect): void {
       hash.fold(33);
       hash.fold(effect.to);
       return hash.fold(effect.notification.vote.zxid);
+    case 'setConfigs':
+      hash.fold(58);
+      for (const { version } of effect.configs) hash.fold(version);
+      return;
     case 'openToLeader':
       hash.fold(34);
       return hash.fold(effect.to);

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 
 const conditions = ['@quorate/source'];
@@ -22,7 +23,7 @@ const ISOLATED = [
  */
 export const sharedModules = {
   isolate: false,
-  setupFiles: ['checks/harness/source-lines.ts'],
+  setupFiles: [fileURLToPath(new URL('checks/harness/source-lines.ts', import.meta.url))],
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
   server: { deps: { external: [/(?<!\.test|\.spec)\.ts$/] } },

@@ -14,8 +14,10 @@ function findEarlyCommit(): RunRecord {
     const commit = record.events[record.violation.after ?? 0];
     const txn = record.txns?.at(-1);
     const isAlone = record.events.every(({ zxids }) => zxids === undefined || zxids[0] === zxids[1]);
+    const isAtLeader = record.events.some(({ lane, state }) => lane === commit?.lane && state?.role === 'leader');
     if (
       isAlone &&
+      isAtLeader &&
       record.faults?.length === 0 &&
       /^create2? /.test(txn?.text ?? '') &&
       record.events[txn?.request ?? 0]?.to === commit?.lane

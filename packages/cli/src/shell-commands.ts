@@ -21,6 +21,8 @@ export interface Call {
   readonly args: readonly string[];
   /** Prints a watch event when it arrives. */
   readonly onEvent: (event: WatchEvent) => void;
+  /** Reads a text file. Absent in the playground, which runs these commands in a browser. */
+  readonly readFile?: (path: string) => Promise<string>;
 }
 
 export interface Command {

@@ -1,5 +1,4 @@
 /** The shell's `config` and `reconfig` (ZooKeeper: `GetConfigCommand`, `ReconfigCommand`). */
-import { readFile } from 'node:fs/promises';
 import type { ConfigChange, StoredConfig } from '@quorate/client';
 import { formatConfig, parseConfig } from '@quorate/protocol';
 import { UsageError } from './io.js';
@@ -16,8 +15,8 @@ export async function config({ client, values, onEvent }: Call): Promise<Answer>
   return answer(values, values.clients === true ? clientsText(stored) : stored.text, stored);
 }
 
-export async function reconfig({ client, values }: Call): Promise<Answer> {
-  const stored = await client.reconfig({ ...(await changeOf(values)), fromConfig: versionOf(values) });
+export async function reconfig({ client, values, readFile }: Call): Promise<Answer> {
+  const stored = await client.reconfig({ ...(await changeOf(values, readFile)), fromConfig: versionOf(values) });
   return answer(values, `Committed new configuration:\n${stored.text}`, stored);
 }
 
@@ -31,14 +30,14 @@ function clientsText({ version, addresses }: StoredConfig): string {
   return `${version.toString(16)} ${clients.map(({ host = '0.0.0.0', port }) => `${host}:${port}`).join(',')}`;
 }
 
-async function changeOf({ file, members, add, remove }: Call['values']): Promise<ConfigChange> {
+async function changeOf({ file, members, add, remove }: Call['values'], readFile: Call['readFile']): Promise<ConfigChange> {
   if ((file ?? members) !== undefined && (add ?? remove) !== undefined)
     throw new UsageError(
       "Can't use -file or -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
     );
   if (file !== undefined && members !== undefined)
     throw new UsageError("Can't use -file and -members together (conflicting non-incremental modes)");
-  if (typeof file === 'string') return { members: await linesIn(file) };
+  if (typeof file === 'string') return { members: await linesIn(file, readFile) };
   if ([members, add, remove].flatMap(itemsOf).length === 0) throw new UsageError(RECONFIG_USAGE);
   if (!itemsOf(remove).every((sid) => /^\d+$/.test(sid)))
     throw new UsageError(`-remove takes sids like 3,4, not ${JSON.stringify(remove)}`);
@@ -51,9 +50,10 @@ function itemsOf(list: Call['values'][string]): string[] {
   return items.map((item) => item.trim()).filter((item) => item !== '');
 }
 
-async function linesIn(file: string): Promise<string[]> {
+async function linesIn(file: string, readFile: Call['readFile']): Promise<string[]> {
+  if (readFile === undefined) throw new UsageError('this shell has no files: use -members');
   try {
-    return formatConfig(parseConfig(await readFile(file, 'utf8'))).split('\n');
+    return formatConfig(parseConfig(await readFile(file))).split('\n');
   } catch (error) {
     throw new UsageError(`Error processing ${file}: ${(error as Error).message}`);
   }

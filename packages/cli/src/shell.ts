@@ -1,4 +1,6 @@
 /** `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many. */
+
+import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal } from '@quorate/client';
@@ -208,6 +210,7 @@ class Shell {
       client: this.#client,
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
+      readFile: (path) => readFile(path, 'utf8'),
       onEvent: (event) => {
         if (this.#options.json) this.#printLine(this.#io.stdout, JSON.stringify({ event }));
         else this.#printLine(this.#io.stdout, eventText(event));

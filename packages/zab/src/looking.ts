@@ -106,8 +106,13 @@ export class Looking implements Role {
   onNotification(from: Sid, notification: Notification): void {
     const { config, membership, sid } = this.#peer;
     const { state, vote } = notification;
-    this.#updateStale(from, notification);
-    if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
+    // Servers with different configurations disagree about whose vote counts. They answer each
+    // other only once per resend, or they would never stop.
+    const { heard, calls } = this.state.attendance;
+    const mayAnswer = heard.get(from)?.call !== calls || (notification.configs === undefined && !membership.isDynamic);
+    // Tell the sender about a configuration that it has missed, even if this server has no vote.
+    if (mayAnswer && membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
+    if (!heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
     if (isApacheSuccessor(this.#peer, from, notification)) return this.#peer.becomeFollowing(vote);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
@@ -116,18 +121,9 @@ export class Looking implements Role {
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
-    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification);
+    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
     else if (state === 'LOOKING') this.#onLooking(from, notification);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
-  }
-
-  /**
-   * Tells a server about a configuration that it has missed, even if this server has no vote any
-   * more. It does so once per resend, so that two servers cannot answer each other forever.
-   */
-  #updateStale(from: Sid, { configs }: Notification): void {
-    const { heard, calls } = this.state.attendance;
-    if (heard.get(from)?.call !== calls && this.#peer.membership.isAheadOf(configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
   }
 
   /** The vote to send. A non-voter only asks who leads, so it sends a vote that cannot win. */
@@ -159,12 +155,12 @@ export class Looking implements Role {
    * This server answers only if its own vote counts. Otherwise two servers could answer each other
    * forever (class `FastLeaderElection.WorkerReceiver`).
    */
-  #answerVoteless(from: Sid, { state, electionEpoch }: Notification): void {
+  #answerVoteless(from: Sid, { state, electionEpoch }: Notification, mayAnswer: boolean): void {
     const { vote } = this.state;
     if (state !== 'LOOKING' || !this.#votes || vote.peerEpoch < 0) return;
     // The round of a voter without weight counts, although its vote does not.
     if (isPowerless(this.#peer, from) && electionEpoch > this.#peer.state.electionEpoch) this.#beginRound(electionEpoch);
-    else this.#peer.notify(from, 'LOOKING', vote);
+    else if (mayAnswer) this.#peer.notify(from, 'LOOKING', vote);
   }
 
   /** Handles the vote of another LOOKING server. */

@@ -292,3 +292,12 @@ test('Rule 42: the old voters cannot vouch for the lost end of a log that has a 
   expect(ensemble.peer(1).state.damaged).toBe(true);
   expect(ensemble.peer(1).state.mending?.closed).toEqual([true]);
 });
+
+test('Rule 41: servers that disagree about who votes do not answer each other for ever', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(1, image(2, ...RECORDED));
+  ensemble.start(4, image(2, ...RECORDED, run(2, 2, 'voters 3 4 5')));
+  // Server 4 tells server 1 of its later round, and server 1 takes that for an observer's question.
+  ensemble.peer(4).state.electionEpoch++;
+  expect(ensemble.run()).toBeLessThan(30);
+});

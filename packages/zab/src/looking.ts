@@ -24,6 +24,9 @@ import { compareVotes, sameLeadership, sameVote } from './vote.js';
 /** The number of resends, a little over a tick in all, before a server offers its history. */
 const RESENDS_BEFORE_OFFER = 3;
 
+/** The number of resends, about a tick and a half, within which a candidate must be heard. */
+const RESENDS_OF_HEARSAY = 4;
+
 interface LookingState {
   vote: Vote;
   /** The latest vote of each server in this round, whatever its state. */
@@ -121,6 +124,8 @@ export class Looking implements Role {
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
+    // A suspect may pass on the vote of another server that only it can hear.
+    if (state === 'LOOKING' && this.#peer.state.suspects.has(from) && vote.leader !== sid && !heard.has(vote.leader)) return;
     if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
     else if (state === 'LOOKING') this.#onLooking(from, notification);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
@@ -197,6 +202,8 @@ export class Looking implements Role {
   #isBetter(vote: Vote, than: Vote): boolean {
     // If elected, an Apache server that is behind a follower would stall for its whole initLimit.
     if (isAheadOf(this.#peer, vote)) return false;
+    // A leader that has just given up may have a stalled disk or a bad link. Try the others first.
+    if (vote.leader === this.state.lostLeader && this.state.resends === 0 && this.#peer.state.apaches.size === 0) return false;
     return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
   }
 
@@ -340,10 +347,25 @@ export class Looking implements Role {
     if (this.#yieldToElected()) return;
     this.#ageSuspicions();
     this.state.attendance.calls++;
+    if (this.#withdrawHearsay()) return;
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
     this.#announce();
+  }
+
+  /**
+   * Starts a new round if this server votes for a candidate that it has never heard, and returns
+   * true if it does. The candidate may be mute, while others pass on its vote.
+   */
+  #withdrawHearsay(): boolean {
+    const { sid, state } = this.#peer;
+    const { vote, attendance, finalizing } = this.state;
+    if (!this.#votes || finalizing || state.apaches.size > 0 || attendance.calls < RESENDS_OF_HEARSAY) return false;
+    if (vote.leader === sid || attendance.heard.has(vote.leader)) return false;
+    this.#peer.suspect(vote.leader);
+    this.#beginRound(state.electionEpoch + 1);
+    return true;
   }
 
   /** Stands for election among Apache servers, once a better candidate has had time to appear. */

@@ -1,6 +1,7 @@
 /** The rules of docs/zab.md that shorten the time without a leader. */
+import { makeZxid } from '@quorate/protocol';
 import { expect, test } from 'vitest';
-import type { TestEnsemble } from './ensemble.js';
+import { TestEnsemble } from './ensemble.js';
 import { serving } from './scenes.js';
 
 /** Lets half ticks pass on some followers, without a heartbeat from their leader. */
@@ -60,4 +61,31 @@ test('Rule 44: a minority waits for all of syncLimit, and a heartbeat ends its d
     silence(ensemble, minority, 10);
   }
   expect(ensemble.lines.filter((line) => line.includes('LOOKING'))).toEqual([]);
+});
+
+test('Rule 5: a server withdraws its vote for a candidate that it knows only from others', () => {
+  const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
+  ensemble.start(1);
+  const notification = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 5, zxid: makeZxid(9, 9), peerEpoch: 9 } } as const;
+  ensemble.step(1, { type: 'notification', from: 2, notification });
+  const votes = [1, 2, 3, 4].map(() => {
+    ensemble.fire(1, 'election');
+    return ensemble.peer(1).role.vote.leader;
+  });
+  expect(votes).toEqual([5, 5, 5, 1]);
+});
+
+test('Rule 5: the followers of a leader that has given up try another server first', () => {
+  const ensemble = serving([1, 2, 3]);
+  ensemble.step(3, { type: 'timer', name: 'init' });
+  expect(ensemble.elect()).toBe(2);
+});
+
+test('Rule 5: a server ignores a candidate that it knows only from a suspect', () => {
+  const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
+  ensemble.start(1);
+  ensemble.peer(1).suspect(2);
+  const notification = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 5, zxid: makeZxid(9, 9), peerEpoch: 9 } } as const;
+  ensemble.step(1, { type: 'notification', from: 2, notification });
+  expect(ensemble.peer(1).role.vote.leader).toBe(1);
 });

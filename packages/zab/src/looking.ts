@@ -122,12 +122,13 @@ export class Looking implements Role {
     // candidate for which this server is voting.
     const own = this.state.vote;
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
+    const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
     // A suspect may pass on the vote of another server that only it can hear.
     if (state === 'LOOKING' && this.#peer.state.suspects.has(from) && vote.leader !== sid && !heard.has(vote.leader)) return;
     if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
-    else if (state === 'LOOKING') this.#onLooking(from, notification);
+    else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
   }
 
@@ -169,9 +170,8 @@ export class Looking implements Role {
   }
 
   /** Handles the vote of another LOOKING server. */
-  #onLooking(from: Sid, notification: Notification): void {
+  #onLooking(from: Sid, notification: Notification, hadDecided: boolean): void {
     const { state } = this.#peer;
-    const hadDecided = this.state.decided.delete(from);
     if (notification.electionEpoch < state.electionEpoch && this.#hasRound) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);
       return;

@@ -1,7 +1,8 @@
 /** The rules of docs/zab.md that shorten the time without a leader. */
 import { makeZxid } from '@quorate/protocol';
+import type { ServerState } from '@quorate/zab';
 import { expect, test } from 'vitest';
-import { TestEnsemble } from './ensemble.js';
+import { BLANK, TestEnsemble } from './ensemble.js';
 import { serving } from './scenes.js';
 
 /** Lets half ticks pass on some followers, without a heartbeat from their leader. */
@@ -88,4 +89,17 @@ test('Rule 5: a server ignores a candidate that it knows only from a suspect', (
   const notification = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 5, zxid: makeZxid(9, 9), peerEpoch: 9 } } as const;
   ensemble.step(1, { type: 'notification', from: 2, notification });
   expect(ensemble.peer(1).role.vote.leader).toBe(1);
+});
+
+test('Rule 3: a leader that looks again is not joined, even if its new vote does not count', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(1, BLANK);
+  const hear = (from: number, state: ServerState, leader: number): void => {
+    const vote = { leader, zxid: makeZxid(9, 9), peerEpoch: 9 };
+    ensemble.step(1, { type: 'notification', from, notification: { state, electionEpoch: 7, vote } });
+  };
+  hear(3, 'LEADING', 3);
+  hear(3, 'LOOKING', 1);
+  hear(2, 'FOLLOWING', 3);
+  expect(ensemble.peer(1).status.state).toBe('LOOKING');
 });

@@ -454,7 +454,7 @@ export class Following implements Role {
   }
 
   onLeaderClosed(channel: ChannelId): void {
-    if (channel === this.state.channel) this.#peer.becomeLooking(this.state.serving ? this.#leader : undefined);
+    if (channel === this.state.channel) this.#peer.becomeLooking(this.state.serving || this.state.beats ? this.#leader : undefined);
   }
 
   onNotification(from: Sid, notification: Notification): void {

@@ -126,7 +126,10 @@ export class Looking implements Role {
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
     // A suspect may pass on the vote of another server that only it can hear.
-    if (state === 'LOOKING' && this.#peer.state.suspects.has(from) && vote.leader !== sid && !heard.has(vote.leader)) return;
+    if (state === 'LOOKING' && this.#peer.state.suspects.has(from) && vote.leader !== sid && !heard.has(vote.leader)) {
+      this.state.received.delete(from);
+      return this.#decide();
+    }
     if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
     else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);

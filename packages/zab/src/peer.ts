@@ -251,6 +251,8 @@ export class Peer {
     const { isApache, configs } = notification;
     if (isApache === true) this.state.apaches.add(from);
     else this.state.apaches.delete(from);
+    // A suspect that has finished an election and answers is neither deaf nor mute.
+    if (notification.state === 'FOLLOWING') this.state.suspects.delete(from);
     if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
       if (isForeign(this.state.ensembleId, configs.ensembleId)) return;
       if (this.membership.hear(from, configs)) {
@@ -272,7 +274,7 @@ export class Peer {
 
   // Roles
 
-  /** @param lostLeader the leader under which this server has served, if its channel has closed. */
+  /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
     // The first leader chooses the founding id. Discard the id of a leader that failed before
     // anything was written.

@@ -103,3 +103,24 @@ test('Rule 3: a leader that looks again is not joined, even if its new vote does
   hear(2, 'FOLLOWING', 3);
   expect(ensemble.peer(1).status.state).toBe('LOOKING');
 });
+
+test("Rule 1: a suspect's vote is withdrawn even if its next vote is ignored", () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  ensemble.start(2);
+  ensemble.peer(2).suspect(1);
+  const waits = [2, 3].map((leader) => {
+    const vote = { ...ensemble.peer(2).role.vote, leader };
+    ensemble.step(2, { type: 'notification', from: 1, notification: { state: 'LOOKING', electionEpoch: 1, vote } });
+    return ensemble.hasTimer(2, 'finalize');
+  });
+  expect(waits).toEqual([true, false]);
+});
+
+test('Rule 5: a suspicion ends when the suspect answers as a follower', () => {
+  const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
+  ensemble.start(1);
+  ensemble.peer(1).suspect(2);
+  const vote = { leader: 3, zxid: makeZxid(9, 9), peerEpoch: 9 };
+  ensemble.step(1, { type: 'notification', from: 2, notification: { state: 'FOLLOWING', electionEpoch: 1, vote } });
+  expect(ensemble.peer(1).state.suspects.size).toBe(0);
+});

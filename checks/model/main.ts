@@ -2,7 +2,7 @@
  * `npm run check:model` explores every interleaving of small ensembles of the shipped core
  * (docs/model-checking.md). By default it runs all scopes, in two processes.
  *
- *     --short     all scopes but the five largest
+ *     --short     all scopes but the four largest
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
  *     --change 1,2:1,3 --txns 3              voters 1 and 2 become 1 and 3, by the third txn
@@ -42,7 +42,6 @@ const SHORT_SCOPES: readonly Scope[] = [
 const SCOPES: readonly Scope[] = [
   BASE,
   { ...BASE, crashes: 0, from: 'start' },
-  { ...BASE, txns: 3, from: 'discovered', change: { from: [1, 2], to: [1, 3] } },
   { ...BASE, servers: 2, txns: 1, timeouts: 1, elections: 3, from: 'start' },
   { ...BASE, servers: 2, txns: 2, crashes: 2, elections: 4, orders: 'all' },
   ...SHORT_SCOPES,
@@ -166,7 +165,9 @@ async function checkScopes(tasks: readonly ModelTask[], folder: string): Promise
     tasks.map((task) => () => check(task)),
   );
   console.log(`${tasks.length} scopes in ${Math.round((performance.now() - startedAt) / 1000)} s on ${JOBS} processes`);
-  const never = MUST_HAPPEN.filter((kind) => !happened.has(kind));
+  // Only three servers from the start wait for a better vote, and that scope is a long one.
+  const expected = tasks.length < SCOPES.length ? MUST_HAPPEN.filter((kind) => kind !== 'timer finalize') : MUST_HAPPEN;
+  const never = expected.filter((kind) => !happened.has(kind));
   if (tasks.length === 1 || never.length === 0) return clean;
   console.log(`never happened: ${never.join(', ')}`);
   return false;

@@ -38,7 +38,7 @@ export async function etcdLeads(port: number): Promise<boolean | undefined> {
   return metrics?.includes('\netcd_server_has_leader 1') ? metrics.includes('\netcd_server_is_leader 1') : undefined;
 }
 
-/** One connection, for one run of one workload. */
+/** A connection that is used for a single run of a workload. */
 export class EtcdSession {
   readonly #socket: Socket;
   readonly #work: EtcdWork;

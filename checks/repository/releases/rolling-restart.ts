@@ -45,7 +45,7 @@ function releasedProgram(folder: string): Promise<string> {
   return bundle(pathToFileURL(join(packages, 'cli/src/bin.ts')), { folder });
 }
 
-/** One session that writes without a break, and remembers what was acknowledged. */
+/** Starts a session that writes continuously and records each acknowledged write. */
 async function startWriter(hosts: string) {
   const client = await connect(hosts, { sessionTimeoutMs: WAIT_MS_MAX, retry: false });
   await client.create('/rolling');

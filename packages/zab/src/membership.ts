@@ -60,7 +60,7 @@ export class Membership {
     return heard === undefined ? this.quorums : [heard];
   }
 
-  /** Those configurations, and the changes that other voters may be about to complete. */
+  /** The configurations in `own`, plus the pending changes that other voters have reported. */
   get all(): readonly Config[] {
     return [...this.own, ...this.#state.proposed.values()];
   }

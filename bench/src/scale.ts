@@ -20,8 +20,8 @@ export async function benchScale(workload: Workload, fractions: readonly number[
 
 async function measureSteps(workload: Workload, fraction: number, report?: Report): Promise<void> {
   const size = Math.ceil(workload.size * fraction);
-  // A stall of two ticks restarts all session timeouts. With the default tick of 50 ms, sessions
-  // might never expire on a busy machine.
+  // A stall of over two ticks extends all session timeouts. With the default tick of 50 ms,
+  // sessions would expire late on a busy machine.
   const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000 });
   const client = await ensemble.connect({ sessionTimeoutMs: 60_000 });
   await nextTurn();

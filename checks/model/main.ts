@@ -165,7 +165,7 @@ async function checkScopes(tasks: readonly ModelTask[], folder: string): Promise
     tasks.map((task) => () => check(task)),
   );
   console.log(`${tasks.length} scopes in ${Math.round((performance.now() - startedAt) / 1000)} s on ${JOBS} processes`);
-  // Only three servers from the start wait for a better vote, and that scope is a long one.
+  // `--short` omits the only scope that waits for a better vote: three servers from the start.
   const expected = tasks.length < SCOPES.length ? MUST_HAPPEN.filter((kind) => kind !== 'timer finalize') : MUST_HAPPEN;
   const never = expected.filter((kind) => !happened.has(kind));
   if (tasks.length === 1 || never.length === 0) return clean;

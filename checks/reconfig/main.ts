@@ -1,7 +1,7 @@
 /**
  * `npm run test:reconfig` changes the members of ensembles of server processes while they serve.
  *
- *     --only turnover     3 servers become 5, all are replaced, and become 3; beside Apache
+ *     --only turnover     3 servers grow to 5, are all replaced, and shrink to 3; Apache too
  *     --only shell        zkCli.sh gets the same answers from Apache and Quorate
  *     --only clients      kazoo reconfigures, and Curator follows
  *     --only mixed        a Quorate server follows an Apache leader through every kind of change

@@ -15,8 +15,9 @@ const NO_QUORUM = 'No quorum of new config is connected';
 const MARSHALLING = 'MarshallingError';
 
 /**
- * Each command, with a part of our answer. Apache's answer must be identical, unless a part of it
- * follows (docs/compatibility.md). `{1}` is a server's line, and `{a}` an unused port.
+ * Each command, with a part of our answer. Apache's answer must be identical, unless the third
+ * element gives a part of it (docs/compatibility.md).
+ * `{1}` is a server's line, and `{a}` an unused port.
  */
 const SCRIPT: readonly (readonly [command: string, ours: string, apache?: string])[] = [
   ['config', 'server.3='],

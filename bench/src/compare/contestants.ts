@@ -8,7 +8,7 @@ import type { Launcher, Member, Setup } from './cluster.js';
 import { etcdLeads } from './etcd.js';
 import type { Protocol } from './order.js';
 
-/** The number of ticks without a heartbeat after which a follower gives up its leader. */
+/** The ticks after which a follower leaves a silent leader. A Quorate quorum needs only half. */
 const SYNC_LIMIT = 5;
 
 export interface Contestant extends Launcher {

@@ -65,7 +65,7 @@ const server = createServer((request, response) => {
     () => response.writeHead(503).end(),
   );
 });
-// The member gives up its vote by itself. Its client keeps working for the requests in progress.
+// On SIGTERM the member gives up its vote. Its client keeps working for the requests in progress.
 process.once('SIGTERM', () => server.close(() => void member.close().then(() => process.exit(0))));
 
 void followPrice();

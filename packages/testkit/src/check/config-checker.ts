@@ -2,7 +2,7 @@
  * Checks changes of the configuration (docs/decisions/0081).
  *
  * - OneChange: a leader proposes a change only after the one before it is committed.
- * - NewQuorumReady: by then a quorum of the new voters has earned its marks.
+ * - NewQuorumReady: a leader proposes a change only if a quorum of its voters has marked stores.
  * - JointQuorum: a change is committed only once quorums of the old and the new voters have it.
  * - ConfigAgreement: a server uses only committed configurations, never goes back to an older one
  *   while it runs, and keeps up with its own history.

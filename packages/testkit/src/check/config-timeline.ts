@@ -1,9 +1,9 @@
 /**
- * Says which configuration counts when (docs/decisions/0081). It follows from the proposed and
- * committed txns alone, and shares no code with the membership of `zab`.
+ * Derives the configurations in force from the proposed and committed txns alone
+ * (docs/decisions/0081). It shares no code with the membership of `zab`.
  *
  * A change is *pending* from its proposal, *decided* once a leader has committed it, and *complete*
- * once a txn of a later epoch is committed too. Only then can the old voters be spared.
+ * once a txn of a later epoch is committed too. Only then may the old voters be stopped.
  */
 import { epochOf } from '@quorate/protocol';
 import type { Config, Sid } from '@quorate/zab';
@@ -23,7 +23,7 @@ export function requiredConfigs(witness: Witness): readonly Config[] {
   return pending === undefined ? required : [...required, pending.config];
 }
 
-/** Returns the undecided change that this leader or the next may still commit. */
+/** Returns the undecided change that the current leader or the next may still commit. */
 export function pendingChange({ changes, newestEpoch, servers }: Witness): Change | undefined {
   const change = changes.findLast(({ entry }) => epochOf(entry.zxid) === newestEpoch);
   if (change === undefined || change.isDecided) return undefined;
@@ -31,13 +31,13 @@ export function pendingChange({ changes, newestEpoch, servers }: Witness): Chang
   return tips.some((tip) => holds(tip, change.entry)) ? change : undefined;
 }
 
-/** Returns the configurations of which a leader with this history needs a quorum each. */
+/** Returns the configurations in each of which a leader with this history needs a quorum. */
 export function quorumsAt({ config }: Witness, { change }: Entry): readonly Config[] {
   if (change === undefined) return [config];
   return change.isDecided ? [change.config] : [change.before, change.config];
 }
 
-/** Returns the newest configuration that a history proves to be committed by itself. */
+/** Returns the newest configuration that this history alone proves to be committed. */
 export function provenConfig({ config }: Witness, tip: Entry): Config {
   const { change } = tip;
   if (change === undefined) return config;

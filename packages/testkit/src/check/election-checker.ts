@@ -44,7 +44,7 @@ export class ElectionChecker {
     if (!configs.some(({ voters }) => voters.includes(from))) return;
     // A vote for this server does not count if this server has lost its store.
     if (leader === sid && !this.#witness.votes(sid)) return;
-    // Neither does a vote for a candidate of a configuration that this server does not know.
+    // A vote counts only if its candidate may lead in a configuration that this server knows.
     if (this.#witness.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));

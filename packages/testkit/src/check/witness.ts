@@ -70,7 +70,7 @@ export class ServerView {
   beforeDamage: Entry | undefined;
   /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
-  /** The leaders that may take the store for marked. They may not know yet that it is lost. */
+  /** The leaders that may believe that the store is marked, even if it has since been lost. */
   readonly markedFor = new Set<Sid>();
   /** The configurations that the server reported last, which `ConfigChecker` verifies. */
   configs: readonly Config[];

@@ -40,7 +40,7 @@ export class ZabChecker {
   readonly #pieces = new Map<string, Uint8Array[]>();
   /** The payloads of the current `propose` input. Their append is the proposal. */
   #proposing: { readonly sid: Sid; readonly payloads: readonly Uint8Array[] } | undefined;
-  /** The current input, if it is a notification. It counts under the news that it brings. */
+  /** The current input, if it is a notification. Its vote counts under its own `configs`. */
   #notified: (Input & { readonly type: 'notification' }) | undefined;
 
   constructor(options: ZabCheckerOptions) {
@@ -175,7 +175,7 @@ export class ZabChecker {
     }
   }
 
-  /** Counts the current notification again, because its news may have restarted the election. */
+  /** Counts the current notification again, because its `configs` may restart the election. */
   #recount(sid: Sid): void {
     if (this.#notified?.notification.configs !== undefined)
       this.#election.onNotification(sid, this.#notified.from, this.#notified.notification);

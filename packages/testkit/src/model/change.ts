@@ -1,4 +1,4 @@
-/** The configurations of a scope with a change. The content of a txn says whether it is one. */
+/** The configurations of a scope with a change. A txn's content says whether it sets one. */
 import { decodeUtf8, encodeUtf8, formatConfig } from '@quorate/protocol';
 import { type Config, type ConfigReader, readConfig } from '@quorate/zab';
 import type { Scope } from './scope.js';

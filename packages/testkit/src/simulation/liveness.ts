@@ -103,7 +103,7 @@ export class Liveness {
     this.#timesLooked = options.timesLooked;
   }
 
-  /** The servers that must serve. No leader calls a non-member, so it must know a server to ask. */
+  /** The servers that must serve. No leader calls a non-member, which must know a member to ask. */
   get #core(): readonly Sid[] {
     if (this.#knobs.reconfigures !== true) return this.#healthy;
     const members = membersOf(this.#ensemble.config);
@@ -124,7 +124,7 @@ export class Liveness {
     const { config } = this.#ensemble;
     const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;
     if (this.#ensemble.isQuorum(counts)) return this.run();
-    // Only the other side of an unfinished change lacks a quorum, so a leader is possible.
+    // A leader is possible if only the other configuration of an unfinished change lacks a quorum.
     if (hasQuorum(config, counts)) return;
     this.#sometimes.note('stays down, for too many disks are lost');
     for (const sid of this.#core) {

@@ -15,7 +15,7 @@ const REFUSALS: ReadonlyMap<number, Condition> = new Map([
   [ErrorCode.NEW_CONFIG_NO_QUORUM, 'change refused: no quorum of the new voters'],
 ]);
 
-/** The number of requests with which the operator waits for a new server. */
+/** The limit on the operator's attempts to make a new server a voter. */
 const TRIES_MAX = 60;
 
 /** Asks for a change, and sometimes for a second one. `strike` injects an ordinary fault. */
@@ -59,7 +59,7 @@ function ask(scene: Scene, leader: Sid, wanted?: Config): Config | undefined {
   return code === ErrorCode.OK ? config : undefined;
 }
 
-/** Starts a new server, and insists on a change that needs its vote until the leader gives in. */
+/** Starts a new server, and repeatedly asks the leader for a change that needs its vote. */
 function addNewServer(scene: Scene, leader: Sid): void {
   const { random, ensemble } = scene;
   const sid = pick(random, ensemble.inService);
@@ -70,7 +70,7 @@ function addNewServer(scene: Scene, leader: Sid): void {
   const wanted = { version: ensemble.config.version, voters: [leader, sid] };
   const insist = (triesLeft: number): void => {
     if (triesLeft === 0 || !ensemble.inService.includes(sid)) return;
-    // Until the new server follows, the leader may still count on the store of its predecessor.
+    // Until the new server follows, the leader may still count on the old store of that sid.
     const follows = ensemble.machine(sid)?.status.serving === true;
     if (!follows || ask(scene, leader, wanted) === undefined) scene.later(millis(random, 1, 5), () => insist(triesLeft - 1));
     else if (chance(random, 500)) soon(scene, () => bounce(scene, [sid]));
@@ -78,7 +78,10 @@ function addNewServer(scene: Scene, leader: Sid): void {
   insist(TRIES_MAX);
 }
 
-/** Demotes the first voters except server 1, whose store alone can forget its end. */
+/**
+ * Makes server 1 and the last two servers the only voters, and then damages the log of server 1.
+ * No other simulated store can lose track of its log's end.
+ */
 function demoteFounders(scene: Scene, leader: Sid): void {
   const { inService, config } = scene.ensemble;
   const voters = inService.filter((sid) => sid === 1 || inService.slice(-2).includes(sid));

@@ -44,7 +44,7 @@ export class LogDisk implements ServerDisk {
   readonly #saving = new Set<{ superseded: boolean }>();
   #snapshotsSkipped = 0;
   #failure: string | undefined;
-  /** True from a crash that pending writes survived until the next recovery has rewritten them. */
+  /** True if pending writes have survived a crash, and no recovery has rewritten them yet. */
   #hasUnconfirmedWrites = false;
 
   constructor(options: SimDiskOptions) {

@@ -37,7 +37,7 @@ export interface ClientMachineOptions
    * The length of the prefix that each path gets on its way to the server, in bytes; 0 when absent.
    */
   readonly pathPrefixBytes?: number | undefined;
-  /** The path by which the connector reaches `/zookeeper/config`; that path when absent. */
+  /** The path by which the client reads the configuration; `/zookeeper/config` when absent. */
   readonly configPath?: string | undefined;
   /** Called after every change of `state`. */
   readonly onState?: ((state: ClientState) => void) | undefined;

@@ -376,7 +376,8 @@ export class ClientMachine {
    * timeout (ZooKeeper: `connectTimeout`), and before `connect` gives up.
    */
   get #attemptMs(): number {
-    // A host name may have turned out to be several servers.
+    // A host name may have resolved to several servers. But if the connector reports the members,
+    // its count includes removed servers, and the rotation has the right one.
     const resolved = this.#connector.subscribeToConfig === undefined ? this.#connector.servers : 1;
     return Math.min(this.#session.timeoutMs, this.#connectTimeoutMs) / Math.max(resolved, this.#rotation.size);
   }
@@ -410,7 +411,10 @@ export class ClientMachine {
     this.#reportState();
   }
 
-  /** Switches to the connection of a move once it is open and every sent call is answered. */
+  /**
+   * Switches to the connection of a move once it is open and every sent call is answered. If no
+   * such connection is open, sends the waiting calls on the current one.
+   */
   #advanceMove(): void {
     if (!this.#move.isOpen) return this.#sendWaiting();
     if (this.#sent.length > 0) return;

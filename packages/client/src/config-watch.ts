@@ -23,7 +23,7 @@ export class ConfigWatch {
   #isDynamic = false;
   /** The epoch of the last read on this connection; −1 if a read is due. */
   #epoch = -1;
-  /** The read that is not answered yet. It will show every change that is reported before it. */
+  /** The unanswered read. Its reply includes any change whose event arrives in the meantime. */
   pending: Call | undefined;
 
   constructor(options: ConfigWatchOptions) {
@@ -46,7 +46,8 @@ export class ConfigWatch {
 
   /** Notes the zxid of a reply, and reads the configuration if that is due. */
   onReply(zxid: Zxid): void {
-    // An epoch counts from its first txn, which may be the first configuration.
+    // A zxid with counter 0 counts toward the previous epoch. So the read waits for the first txn
+    // of the new epoch, which may be the first configuration.
     const epoch = epochOf(Math.max(0, zxid - 1) as Zxid);
     if (epoch <= this.#epoch) return;
     this.#epoch = epoch;

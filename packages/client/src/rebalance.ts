@@ -22,7 +22,8 @@ export function chooseTargets({ current, before, after }: ServerChange, random: 
   const added = order.filter((server) => !old.has(server));
   // If the ensemble grows, each server keeps the share old / after of its clients.
   if (after.includes(current)) return randomBelow(random, after.length) < old.size ? [] : added;
-  // If it shrinks, each kept server needs 1 / after − 1 / old of all clients from the removed ones.
+  // If the ensemble shrinks, each kept server must gain the share (1 / after − 1 / old) of all
+  // clients. They come from the removed servers.
   const removed = old.size - kept.length;
   const prefersKept = randomBelow(random, after.length * removed) < kept.length * (old.size - after.length);
   return prefersKept ? [...kept, ...added] : [...added, ...kept];

@@ -34,7 +34,7 @@ export class ServerRotation {
   /** The servers that the client was given at its start. */
   readonly seeds: readonly number[];
   readonly #random: Random;
-  /** The preferred servers and the fallbacks, each with the next one first. */
+  /** The preferred servers. Here and in `#fallback`, the next server to try comes first. */
   #order: number[];
   #fallback: number[] = [];
   /** The server that the caller has chosen, until the first attempt. */

@@ -12,7 +12,7 @@ import { recordedConfigs } from './store/recorded-config.js';
 
 /** The longest wait for the ensemble, unless the store knows the members. */
 const ANSWER_MS_MAX = 60_000;
-/** The longest wait if it does. The ensemble may have no quorum until this server starts. */
+/** The longest wait if the store knows the members. They may need this server for a quorum. */
 const RESTART_ANSWER_MS_MAX = 2_000;
 const RETRY_MS = 200;
 const CLOSE_MS_MAX = 1_000;

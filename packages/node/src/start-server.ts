@@ -409,7 +409,10 @@ export class RunningServer {
     }
   }
 
-  /** The client port that this server's entry in `servers` names. It may name a proxy's instead. */
+  /**
+   * The listener on the client port that this server's entry in `servers` names. Undefined if the
+   * entry names no port, or another one such as a proxy's.
+   */
   get #advertised(): MovingListener | undefined {
     const port = this.#config.servers?.find(({ sid }) => sid === this.sid)?.client?.port;
     return [this.#client, this.#secureClient].find((listener) => listener !== undefined && listener.all[0]?.port === port);
@@ -420,7 +423,10 @@ export class RunningServer {
     return this.config.version > 0 && membersOf(this.config).includes(this.sid);
   }
 
-  /** True for a non-member that has been a member. A joining server starts with an empty store. */
+  /**
+   * True for a non-member that has been a member. A store with data at startup is taken as a sign
+   * of that, because a joining server starts with an empty one.
+   */
   get #isRemoved(): boolean {
     if (this.config.version === 0 || this.#isMember || this.#joining !== undefined) return false;
     return this.#wasMember || this.#store.found?.isEmpty === false;
@@ -471,7 +477,7 @@ export class RunningServer {
     });
   }
 
-  /** Stops a standalone server that has no vote, because no other server could ever give it one. */
+  /** Stops a sole voter that cannot vote, because no other server could ever give it its vote. */
   #checkVote(): void {
     const { found } = this.#store;
     if (found === undefined || this.config.voters.some((voter) => voter !== this.sid)) return;

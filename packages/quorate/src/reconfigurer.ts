@@ -1,9 +1,10 @@
 /**
  * Changes the members of an in-process ensemble, and keeps its servers in step with them.
  *
- * A change only starts its new servers and proposes a configuration, again after each lost leader.
- * A separate loop starts missing members and stops the servers that are not members. So that also
- * happens after an aborted call, after a client's `reconfig`, and when old stores are opened.
+ * A change starts its new servers and proposes a configuration. If the proposal is lost with its
+ * leader, the change proposes it again. A separate loop starts missing members and stops the
+ * servers that are not members. That loop also runs after an aborted call, after a client's
+ * `reconfig`, and when old stores are opened.
  */
 import type { CallOptions } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
@@ -16,7 +17,7 @@ import { checkKeys, type EnsembleMembers, nextConfig, ownMembers, withMember, wi
 import { type Place, roleOf } from './place.js';
 import type { ServerGroup } from './server-group.js';
 
-/** The rate of the loop while it has work. No event says that a server is ready or idle. */
+/** The rate of the loop. It polls, because no event says that a server is ready or idle. */
 const ROUNDS_PER_TICK = 10;
 
 /** The time that a removed server waits for its clients to leave: two ticks. */
@@ -37,7 +38,7 @@ export class Reconfigurer {
   #quorums: Config;
   #timer: Timer | undefined;
   #round = 0;
-  /** The number of rounds for which surplus servers could have been stopped. */
+  /** The number of rounds for which the surplus servers have waited for their clients to leave. */
   #drainRounds = 0;
 
   constructor(group: ServerGroup) {
@@ -185,7 +186,10 @@ export class Reconfigurer {
     return this.#missing.length === 0 && this.#surplus.length === 0;
   }
 
-  /** The members that were never started. An interrupted change in old stores needs its own too. */
+  /**
+   * The members that were never started. Until the first leader serves, they include the members of
+   * a change that is pending in the stores, because the election needs them.
+   */
   get #missing(): Sid[] {
     const { config, places, isStarted, leader } = this.#group;
     const pending = isStarted || leader !== undefined ? [] : places.flatMap(({ server }) => server?.pendingConfig ?? []);

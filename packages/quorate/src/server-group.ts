@@ -141,7 +141,10 @@ export class ServerGroup {
     for (const place of places) this.startServer(place);
   }
 
-  /** Starts a member that a store or a client has named. Its store or the leader tells it more. */
+  /**
+   * Starts a member that a store or a client's `reconfig` has named. The server learns the current
+   * configuration from its own store or from the leader.
+   */
   startMember(sid: Sid): void {
     const place = this.addPlace(sid, this.#founders);
     try {

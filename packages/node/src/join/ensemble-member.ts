@@ -1,4 +1,4 @@
-/** Drives an instance through time, from its start to its graceful stop. */
+/** Runs the steps of an instance on a timer, from its start to its graceful stop. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS } from '@quorate/client';
 import { realClock } from '@quorate/ports';
@@ -16,7 +16,10 @@ import { onSigterm } from './sigterm.js';
 
 const STEPS_PER_TICK = 5;
 
-/** The steps between two rounds of probes, per instance. So the rate of probes is constant. */
+/**
+ * The steps between two rounds of probes, to be multiplied by the number of instances. So an
+ * instance sends probes at about the same rate, however large the service is.
+ */
 const STEPS_PER_PROBE = { waiting: 3, idle: 20 };
 
 /** The longest wait for the first probes. They reveal a removal, or a copied directory. */

@@ -14,9 +14,12 @@ export interface Identity {
   /** The id of the first ensemble that this instance has seen. It never changes. */
   readonly ensemble?: string | undefined;
   readonly admission?: Admission | undefined;
-  /** The text of the configuration that admitted this instance; in a greeting, of the newest. */
+  /**
+   * The text of the configuration with which this instance was admitted or founded the ensemble. A
+   * greeting has the newest configuration that its sender knows instead.
+   */
   readonly config?: string | undefined;
-  /** True once the ensemble is known to have a history, so an empty store must not found it. */
+  /** True once the ensemble is known to have a history. An empty store is then a lost one. */
   readonly isFounded?: boolean | undefined;
 }
 
@@ -29,7 +32,7 @@ interface Admission {
 /** A LEAVING instance gives up its vote. A CLOSING instance has also closed its sessions. */
 export type Phase = 'RUNNING' | 'LEAVING' | 'CLOSING';
 
-/** The ids of the members for which the leader has made every change that it is going to make. */
+/** The ids of the members for which the leader plans no further change. */
 export interface Settled {
   readonly staying: readonly string[];
   readonly leaving: readonly string[];
@@ -41,7 +44,7 @@ export interface Greeting extends Identity {
   readonly phase: Phase;
   /** The addresses of the instances that reply to the sender. */
   readonly contacts: readonly string[];
-  /** Present only in a leader's greeting. */
+  /** Present only in the greeting of a leader that has no change to make. */
   readonly settled?: Settled | undefined;
   /** True if the caller continues the connection as a channel of Zab. */
   readonly opensChannel?: boolean | undefined;

@@ -1,6 +1,7 @@
 /**
  * Authenticates the connections between instances, by certificates or by a shared secret. Both use
- * TLS, so no byte from a stranger reaches a parser of ours.
+ * TLS, so no byte from a stranger reaches a parser of ours. With neither, the connections are plain
+ * TCP.
  */
 import { hkdfSync } from 'node:crypto';
 import net, { type Server, type Socket } from 'node:net';
@@ -20,8 +21,8 @@ export interface InstanceSockets {
 }
 
 /**
- * TLS with a pre-shared key and forward secrecy (RFC 7905). In TLS 1.3, a server could ignore the
- * key and present a certificate instead.
+ * TLS with a pre-shared key and forward secrecy (RFC 7905). The version is 1.2, because in 1.3 a
+ * server could ignore the key and present a certificate instead.
  */
 const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const;
 

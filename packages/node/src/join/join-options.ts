@@ -33,7 +33,10 @@ export interface JoinOptions {
   readonly secret?: string | undefined;
   /** Mutual TLS instead of `secret`. Every certificate that `ca` has signed may join. */
   readonly tls?: PeerTls | undefined;
-  /** True to let anyone who reaches the port join. Without it, other machines need a proof. */
+  /**
+   * True to let anyone who reaches the port join. Otherwise an address other than loopback needs
+   * `secret` or `tls`.
+   */
   readonly insecurePeers?: boolean | undefined;
   /** The address to bind, or `'*'` for all. Defaults to the host of `listen`. */
   readonly bindHost?: string | undefined;
@@ -50,13 +53,16 @@ export interface JoinOptions {
   readonly votersMin?: number | undefined;
   /** The absence after which a member is replaced, in milliseconds; 60,000 by default. */
   readonly replaceAfterMs?: number | undefined;
-  /** The longest wait for the other instances in `close`, in milliseconds; 10,000 by default. */
+  /**
+   * The longest wait for the other instances in `retire` and `close`, in milliseconds; 10,000 by
+   * default.
+   */
   readonly leaveTimeoutMs?: number | undefined;
   /** False to only log promotions, demotions and removals; true by default. */
   readonly autopilot?: boolean | undefined;
   /**
-   * False to ignore SIGTERM. By default the instance gives up its vote. If the process has no other
-   * listener for SIGTERM, the instance also closes and the process exits.
+   * False to add no listener for SIGTERM. By default the signal makes the instance give up its
+   * vote. If the process has no other listener, the instance also closes and the process exits.
    */
   readonly handleSigterm?: boolean | undefined;
   /** Resolves `members` instead of DNS. Each result is a host or `host:port`. */

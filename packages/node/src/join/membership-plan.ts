@@ -74,7 +74,8 @@ function chooseVoters({ leader, members }: Situation, { votersMin, votersMax }: 
   // If three voters became one while two stay, a write would be acknowledged with a single copy.
   const fewest = Math.min(voters.length, Math.max(votersMin, Math.min(VOTERS_TOLERANT, staying.length + spares.length)));
   const count = Math.min(votersMax, Math.max(strongest, fewest));
-  // A short absence causes no change. It does count in a change that happens anyway.
+  // A short absence causes no change. But if the voters change anyway, an absent voter ranks below
+  // the synchronized members that stay.
   if (count === voters.length && expected.length === voters.length) return voters;
 
   const chosen = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || a.sid - b.sid).slice(0, count);

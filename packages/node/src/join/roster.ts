@@ -24,7 +24,10 @@ export function holdsSid({ id, admission }: Pick<Identity, 'id' | 'admission'>, 
   return admission !== undefined && (config.version < admission.version || idOf(config, admission.sid) === id);
 }
 
-/** Returns the configuration of a new ensemble. Its other founders join it as observers later. */
+/**
+ * Returns the configuration of a new ensemble. It lists only the voters, an odd number up to
+ * `votersMax`. The remaining instances join later, as observers.
+ */
 export function foundingConfig(ids: readonly string[], votersMax: number): Config {
   const founders = ids.slice(0, oddAtMost(Math.min(ids.length, votersMax)));
   const addresses = new Map(founders.map((id, index) => [index + 1, addressOf(id)]));

@@ -22,7 +22,7 @@ export function onSigterm(member: Stoppable): () => void {
       stop();
       void member.retire();
     } else {
-      // Raising the signal again would not end the first process of a container.
+      // This exits instead of raising the signal again, which PID 1 of a container would ignore.
       void Promise.all(members.map((each) => each?.close())).then(() => process.exit(EXIT_STATUS));
     }
   };

@@ -124,7 +124,7 @@ function fullConnectionLine(info: ConnectionInfo): string {
   return ` ${connectionText(info)},${fields.join(',')})\n`;
 }
 
-/** Returns the text of `conf`, or with the initial members that of `initial_configuration`. */
+/** Returns the text of `conf`. For `initial_configuration`, pass the initial members. */
 export function confText(view: ServerView, members = view.server.config): string {
   const lines = configurationOf(view).map(([name, value]) => `${name}=${value}\n`);
   const membership = isEnsemble(view) ? [`membership: \n${formatConfig(members)}\n`] : [];

@@ -130,7 +130,10 @@ export class TcpPeerStreams implements PeerStreams {
     return this.#configs.flatMap((addresses) => addresses.get(sid) ?? []);
   }
 
-  /** Returns true if a member matches its address, or a non-member the one it announces, if any. */
+  /**
+   * Returns true if a peer may use its sid. A member must match one of its configured addresses. A
+   * non-member must match the address that it announces, if it announces one.
+   */
   #allows(identity: Identity, announced?: string): boolean {
     const addresses = this.#addressesOf(identity.sid);
     if (addresses.length > 0) return addresses.some((address) => identity.matches(address));

@@ -281,8 +281,8 @@ class File implements DiskFile {
   /** Schedules a call in the event loop. Returns false if the thread pool has to do the work. */
   #tryBlocking(call: () => void, callback: Callback<undefined>): boolean {
     const budget = this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
-    // The sockets go first. So a leader flushes while its proposal travels, and the requests of all
-    // other ready sockets share the next flush.
+    // `setImmediate` lets the sockets go first. So a leader flushes while its proposal travels, and
+    // the requests of all other ready sockets share the next flush.
     if (budget !== undefined) setImmediate(() => callback(budget.spend(call), undefined));
     return budget !== undefined;
   }

@@ -84,7 +84,7 @@ export class ServerStore {
     };
   }
 
-  /** Recovers the store. If this is called before the server starts, it gets the same image. */
+  /** Recovers the store. A server that starts after this call gets the same image. */
   read(): Promise<StoredImage> {
     this.#image ??= this.#recover();
     return this.#image;

@@ -74,7 +74,10 @@ export interface ClientFrontOptions {
   readonly localSessionsUpgrading: boolean;
   readonly readOnlyMode: boolean;
   readonly superDigest: string | undefined;
-  /** The data of `/zookeeper/config` until a configuration is recorded; by default the tree's. */
+  /**
+   * The data of `/zookeeper/config` until a configuration is recorded; undefined to use the data in
+   * the tree.
+   */
   readonly members: Uint8Array | undefined;
   readonly requestThrottle: RequestThrottle | undefined;
   readonly connectionThrottle: ConnectionThrottle | undefined;

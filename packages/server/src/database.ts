@@ -29,7 +29,7 @@ const FORMAT_VERSION_FUZZY = 3;
 /** The text of a recorded configuration, followed by one of the formats above. */
 const FORMAT_VERSION_CONFIG = 4;
 
-/** A bound on the version and that text. A character has at most three bytes. */
+/** The most bytes that the version and the configuration take, at three bytes per character. */
 const CONFIG_HEAD_BYTES_MAX = 8 + 3 * CONFIG_LENGTH_MAX;
 
 /** The start of an Apache snapshot (`FileHeader`): "ZKSN", a version and an unused number. */

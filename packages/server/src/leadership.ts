@@ -289,7 +289,7 @@ export class Leadership {
     this.#proposeConfig(NO_SESSION, NO_CXID, reconfig.initial);
   }
 
-  /** Proposes a configuration for the server's owner. Returns the code of a refusal, or OK. */
+  /** Proposes a configuration for `Server.reconfigure`. Returns the code of a refusal, or OK. */
   reconfigure(config: Config): number {
     const { database, reconfig } = this.#options;
     if (reconfig === undefined) return ErrorCode.RECONFIG_DISABLED;

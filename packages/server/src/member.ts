@@ -235,7 +235,10 @@ export class Member implements Application {
     this.#front.runAll();
   }
 
-  /** True if clients may reconfigure. A standalone server refuses that, as in ZooKeeper. */
+  /**
+   * True if a new leader records the initial configuration, so that clients can reconfigure. A
+   * standalone server does not, as in ZooKeeper.
+   */
   get #recordsConfig(): boolean {
     const { reconfig } = this.#options;
     return reconfig?.enabled === true && !(reconfig.standaloneEnabled && membersOf(reconfig.initial).length === 1);

@@ -2,7 +2,7 @@
 import { CONFIG_LENGTH_MAX, ErrorCode, formatConfig, type MemberAddress, membersOf, type ReconfigRequest } from '@quorate/protocol';
 import { type Config, readConfig } from '@quorate/zab';
 
-/** A leader's settings for reconfiguration, and its questions to Zab. */
+/** A leader's settings for reconfiguration, and the state of Zab that the checks need. */
 export interface ReconfigPolicy {
   /** True if clients may change the configuration. */
   readonly enabled: boolean;

@@ -360,8 +360,9 @@ export class Server {
   }
 
   /**
-   * Records the initial configuration in the log, if this serving leader has none there.
-   * From then on other servers can get ready to vote. `reconfigEnabled` does this by itself.
+   * Records the initial configuration, if this server is the serving leader and its history has
+   * none. From then on, other servers can get ready to vote. With `reconfigEnabled`, a leader does
+   * this by itself.
    */
   recordConfig(): void {
     this.#member.reconfigurer?.recordConfig();
@@ -370,6 +371,9 @@ export class Server {
   /**
    * Proposes a configuration, regardless of ACLs and `reconfigEnabled`. `onConfig` reports it once
    * it is committed. Like any proposal, it may be lost if the leader fails.
+   *
+   * If no configuration is recorded yet, this call records the initial one instead, and returns
+   * RECONFIG_IN_PROGRESS. Call again with the version that `onConfig` then reports.
    *
    * @param config the new members, with the `version` of the configuration that they replace.
    * @returns `ErrorCode.OK`, the code that would refuse a reconfig request, or CONNECTION_LOSS if

@@ -57,8 +57,8 @@ export interface Application {
  */
 export interface Reconfiguration extends ConfigReader {
   /**
-   * Proposes a txn that changes nothing. The leader needs one in each epoch: in a log it proves
-   * that the last change is complete, and its ACK proves that a joining server can vote.
+   * Proposes a txn that changes nothing. The leader needs one in each epoch. In a log, this txn
+   * proves that the last change is complete. Its ACK proves that a joining server can vote.
    */
   proposeNoOp(): void;
 }

@@ -44,9 +44,9 @@ export function isAheadOf({ membership, sid, state, votes }: Peer, vote: Vote): 
 }
 
 /**
- * Returns true if the sender is an Apache server that a removed leader has named as its successor,
- * and this server should follow it. Its vote is empty until a quorum follows it, and it ignores
- * elections for initLimit (`QuorumPeer.updateVote`).
+ * Returns true if this server should follow the sender: an Apache server that a removed leader has
+ * named as its successor. The successor's vote is empty until a quorum follows it, and the
+ * successor ignores elections for initLimit (`QuorumPeer.updateVote`).
  */
 export function isApacheSuccessor(peer: Peer, from: Sid, { isApache, state, vote }: Notification): boolean {
   const isNamed = isApache === true && state === 'LEADING' && vote.leader === from && vote.peerEpoch < 0;
@@ -76,7 +76,7 @@ export function ownVote(peer: Peer): Vote {
 /** Returns true for a voter that cannot be elected: it has no weight, or too few can follow it. */
 export function isPowerless(peer: Peer, sid: Sid): boolean {
   const { config } = peer;
-  // The voter may lack the pending change that gives it weight.
+  // A pending change may give the voter weight, but the voter may not have that change yet.
   if (config.voters.includes(sid) && !peer.membership.mayLead(sid, [config])) return true;
   return peer.membership.isVoter(sid) && !isCandidate(peer, sid);
 }

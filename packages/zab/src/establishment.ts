@@ -98,8 +98,9 @@ export class Establishment {
   }
 
   /**
-   * Returns true for a marked non-voter while this leader is not established. It must not depose
-   * the leader. Nor may it be overwritten: it may vote in a configuration that this leader missed.
+   * Returns true for a marked non-voter while this leader is not established. Such a learner must
+   * not depose the leader. Its history must not be overwritten either, because it may be a voter in
+   * a configuration that this leader has missed.
    */
   #isBystander(learner: Learner): boolean {
     return !this.#term.state.established && learner.counts && !this.#term.isVoter(learner);

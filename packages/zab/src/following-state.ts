@@ -46,7 +46,7 @@ export interface FollowingState {
   beats: boolean;
   /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
-  /** The servers known to miss the leader, once this server does; undefined until then. */
+  /** The servers that no longer hear the leader. Undefined while this server still hears it. */
   doubters: Set<Sid> | undefined;
   /** SYNC replies that wait until the txns committed before them are delivered. */
   syncs: SyncReply[];

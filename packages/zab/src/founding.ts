@@ -67,7 +67,7 @@ export class Founding {
     else this.#askNext(state);
   }
 
-  /** Starts over at once if a voter has come up that this server could not reach. */
+  /** Starts a new round at once if a voter appears that this round has failed to reach. */
   onAppeared(sid: Sid): void {
     const state = this.#state;
     const index = this.#others.indexOf(sid);

@@ -278,8 +278,8 @@ export class Leading implements Role {
     learner.acked = zxid;
     if (this.state.stage === 'SYNCHRONIZATION') this.#advance();
     else this.#establishment.admit(learner);
-    // A joining server need not wait for the next heartbeat to earn its mark. A new epoch would
-    // dismiss other learners that are still being synchronized.
+    // Begin the epoch that marks a new server now, and not at the next heartbeat. Skip this if
+    // other learners are still being synchronized, because a new epoch dismisses them.
     if (this.#peer.membership.isDynamic && !this.#term.learners.some(isJoining)) this.#pauseIfDue();
   }
 
@@ -357,7 +357,10 @@ export class Leading implements Role {
     if (this.state.stage === 'BROADCAST' && this.#succession.isDue()) this.#succession.pause();
   }
 
-  /** Notifies the members that do not follow. All servers that they know may have been replaced. */
+  /**
+   * Notifies the members that do not follow this leader. Such a member cannot find the ensemble by
+   * itself if all the servers that it knows have been replaced.
+   */
   #callAbsentMembers(): void {
     const { membership, config, sid } = this.#peer;
     if (!membership.isDynamic) return;

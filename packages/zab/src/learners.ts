@@ -46,9 +46,12 @@ export interface Learner {
   told: readonly Sid[];
   /** True once this leader has sent it UPTODATE, in any epoch. Its requests are then accepted. */
   serves: boolean;
-  /** True if it joined without a vote. It then receives only committed txns. */
+  /** True while it receives only committed txns, because it joined with OBSERVERINFO. */
   observes: boolean;
-  /** True if quorums count it, if it is a voter. After OBSERVERINFO that takes a new epoch. */
+  /**
+   * True if quorums count it whenever it is a voter. After OBSERVERINFO, this stays false until the
+   * learner has joined the leader's next epoch.
+   */
   counts: boolean;
   /** True once its mark is known to be durable: it sent FOLLOWERINFO or acknowledged a txn. */
   marked: boolean;

@@ -43,7 +43,7 @@ export class Membership {
     return this.#state.history.committed ?? this.initial;
   }
 
-  /** The configurations of which this server, as leader, needs a quorum each. */
+  /** The configurations in force for a leader. It needs a quorum of each. */
   get quorums(): readonly Config[] {
     const { pending } = this.#state.history;
     return pending === undefined ? [this.committed] : [this.committed, pending];
@@ -71,7 +71,7 @@ export class Membership {
     return all.length === 1 ? this.newest.voters : [...new Set(all.flatMap(({ voters }) => voters))];
   }
 
-  /** True once a configuration is committed in the log. Only then can the members change. */
+  /** True once this server knows a committed configuration. Only then can the members change. */
   get isDynamic(): boolean {
     return this.#state.history.committed !== undefined || this.#state.heard !== undefined;
   }
@@ -112,7 +112,7 @@ export class Membership {
     };
   }
 
-  /** Learns from another server. Returns true if it knew a newer committed configuration. */
+  /** Records another server's configurations. Returns true if its committed one is newer. */
   hear(from: Sid, news: ConfigNews): boolean {
     const state = this.#state;
     const committed = readConfig(news.committed);
@@ -121,7 +121,8 @@ export class Membership {
       state.heard = committed;
       this.#reconcile();
     }
-    // If only joining servers have a change, the voters elect a leader without it, which undoes it.
+    // Only a voter's pending change counts. If only joining servers have the change, the voters
+    // elect a leader that lacks it, and that leader truncates it.
     const pending = this.newest.voters.includes(from) ? readConfig(news.pending) : undefined;
     if (pending !== undefined && pending.version > this.#version && pending.version !== state.proposed.get(from)?.version) {
       state.proposed.set(from, pending);
@@ -146,7 +147,10 @@ export class Membership {
     return this.isDynamic ? this.newest.version : 0;
   }
 
-  /** Drops what was heard once the history has caught up with it, or it is outdated. */
+  /**
+   * Commits the pending change if another server has reported it as committed. Then drops the
+   * reports that are outdated or already in the history.
+   */
   #reconcile(): void {
     const state = this.#state;
     const { heard, history, proposed } = state;

@@ -22,7 +22,7 @@ export interface Notification {
   readonly vote: Vote;
   /** True if the sender is an Apache server, which cannot serve under a Quorate leader. */
   readonly isApache?: true;
-  /** The sender's configurations. Absent until its history has recorded one. */
+  /** The sender's configurations. Absent if it knows only its initial one. */
   readonly configs?: ConfigNews;
 }
 

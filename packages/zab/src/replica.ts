@@ -163,7 +163,10 @@ export class Replica {
     return this.#leading?.ready ?? [];
   }
 
-  /** Serving leader: returns true if the ready servers are a quorum of `config` with a leader. */
+  /**
+   * Serving leader: returns true if the ready servers are a quorum of `config`, and one of them may
+   * lead under it.
+   */
   isQuorumReady(config: Config): boolean {
     const ready = this.readyServers;
     return hasQuorum(config, (sid) => ready.includes(sid)) && ready.some((sid) => this.#peer?.membership.mayLead(sid, [config]));

@@ -8,7 +8,7 @@
 
 const TXNS_DEFAULT = 100_000;
 
-/** By default, a large snapshot is followed by one txn for this many of its bytes. */
+/** The bytes of the last snapshot per txn of the default interval, if the state is large. */
 const SNAPSHOT_BYTES_PER_TXN = 1024;
 
 /** The total size of txns that triggers a snapshot, unless the last snapshot was larger. */

@@ -10,7 +10,8 @@
  * - The txn counter is about to run out.
  * - A voter has promised a later epoch and cannot follow this one.
  * - A voter has returned without its store. It has forgotten its promises, so it counts again only
- *   in an epoch that a quorum of other servers promised after its return.
+ *   in an epoch that a quorum of other servers promised after its return. In a dynamic ensemble,
+ *   this applies to every server that joins without a mark.
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
@@ -66,7 +67,7 @@ export class Succession {
     this.#establishment.beginEpoch();
   }
 
-  /** Resets a learner for the next epoch. A voter that was observing now receives proposals. */
+  /** Resets a learner for the next epoch. If it is to earn a mark, it now receives proposals. */
   #resetForNextEpoch(learner: Learner): void {
     learner.stage = 'INFORMED';
     learner.promised = false;
@@ -74,7 +75,7 @@ export class Succession {
     if (this.#term.peer.shouldParticipate(learner.sid)) learner.observes = false;
   }
 
-  /** Returns true if a voter needs a new epoch in order to follow or to regain its vote. */
+  /** Returns true if a learner needs a new epoch in order to follow or to earn its mark. */
   isDue(): boolean {
     return this.#term.learners.some(
       (learner) =>

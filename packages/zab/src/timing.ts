@@ -38,8 +38,8 @@ export function finalizeWaitMs(timing: Timing): number {
 }
 
 /**
- * Returns the half ticks of silence after which a follower asks the others whether they still hear
- * the leader: half of syncLimit, but at least three missed heartbeats.
+ * Returns the half ticks of silence after which a follower tells the other voters that the leader
+ * is silent: half of syncLimit, but at least three missed heartbeats.
  */
 export function doubtHalfTicks({ syncLimit }: Timing): number {
   return Math.max(syncLimit, 4);

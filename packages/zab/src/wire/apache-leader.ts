@@ -156,7 +156,10 @@ export class ApacheLeader {
     this.#run = { type, zxid, payloads: [payload], bytes: data.length };
   }
 
-  /** Defers a commit. That is safe: commits are cumulative, and other packets flush it first. */
+  /**
+   * Defers a commit. That is safe: commits are cumulative, and once this server serves, other
+   * packets flush the commit first.
+   */
   #onCommit(zxid: Zxid): void {
     this.#commit = zxid;
     this.#lastCommit = zxid;

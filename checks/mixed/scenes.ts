@@ -91,10 +91,32 @@ async function bringHistory({ theirs, ours }: Mixed, { wiped }: { readonly wiped
   await last.close();
   await until('the last txn is applied here', () => ours.server.tree.find(`${path}/last`) !== undefined);
   // Apache's log now starts at a snapshot and cannot be replayed. Compare the last digest instead.
-  const txn = (await readLogs(behind.logFolder)).find(({ header }) => header.zxid === ours.server.lastZxid);
-  assert.ok(txn !== undefined && ours.server.tree.digest !== undefined);
-  if (txn.digest !== undefined) assert.equal(formatDigest(ours.server.tree.digest), formatDigest(txn.digest));
+  const { digest, txns } = await stateAndLog(ours, behind);
+  const logged = txns.at(-1)?.digest;
+  assert.equal(logged && formatDigest(logged), behind.writesDigests ? digest : undefined);
   assert.deepEqual([ours.failures, ours.violations], [[], []]);
+}
+
+interface StateAndLog {
+  readonly digest: string;
+  readonly nodeCount: number;
+  readonly txns: readonly DecodedTxn[];
+}
+
+/**
+ * Returns the current state of our tree, and an Apache server's log up to the same txn. Our tree
+ * may advance while the log is read. The log may lag, because two other servers are a quorum.
+ */
+async function stateAndLog({ server }: Mixed['ours'], { logFolder }: Theirs): Promise<StateAndLog> {
+  const { lastZxid, tree } = server;
+  assert.ok(tree.digest !== undefined, 'our server keeps a digest');
+  const state = { digest: formatDigest(tree.digest), nodeCount: tree.nodeCount };
+  let txns: DecodedTxn[] = [];
+  await until('Apache has logged our last txn', async () => {
+    txns = (await readLogs(logFolder)).filter(({ header }) => header.zxid <= lastZxid);
+    return txns.at(-1)?.header.zxid === lastZxid;
+  });
+  return { ...state, txns };
 }
 
 /** Replays txns that have no digests. */
@@ -114,17 +136,12 @@ async function expectSameTree({ theirs, ours }: Mixed): Promise<void> {
   await client.create('/end-', '', { mode: CreateMode.PERSISTENT_SEQUENTIAL });
   const { path } = await client.create('/end-', '', { mode: CreateMode.PERSISTENT_SEQUENTIAL });
   await until('the last txn is applied here', () => ours.server.tree.find(path) !== undefined);
-  const log = await readLogs(leader.logFolder);
-  const txns = log.filter(({ header }) => header.zxid <= ours.server.lastZxid);
+  const { digest, nodeCount, txns } = await stateAndLog(ours, leader);
+  const logged = txns.at(-1)?.digest;
+  assert.equal(logged && formatDigest(logged), leader.writesDigests ? digest : undefined);
   const { tree } = leader.writesDigests ? replay(txns) : applied(txns);
-  const last = txns.at(-1);
-  assert.ok(tree.digest !== undefined && ours.server.tree.digest !== undefined);
-  assert.equal(last?.header.zxid, ours.server.lastZxid);
-  // Apache logs digests unless they are disabled.
-  if (last?.digest !== undefined) assert.equal(formatDigest(ours.server.tree.digest), formatDigest(last.digest));
-  assert.equal(last?.digest !== undefined, leader.writesDigests);
-  assert.equal(formatDigest(ours.server.tree.digest), formatDigest(tree.digest));
-  assert.equal(ours.server.tree.nodeCount, tree.nodeCount);
+  assert.equal(tree.digest && formatDigest(tree.digest), digest);
+  assert.equal(tree.nodeCount, nodeCount);
   assert.deepEqual(ours.failures, []);
   assert.deepEqual(ours.violations, []);
   await client.close();

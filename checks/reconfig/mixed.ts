@@ -96,7 +96,7 @@ async function missChange(ensemble: Ensemble, role: string, plan: 'DIFF' | 'SNAP
   leader.log = '';
   await ours.start();
   await hasRole(ours, role);
-  assert.match(leader.log, plan === 'SNAP' ? /Sending snapshot/ : /Sending DIFF/);
+  await until(`the leader has logged a ${plan}`, () => leader.log.includes(plan === 'SNAP' ? 'Sending snapshot' : 'Sending DIFF'));
 }
 
 async function assertOneConfig(ensemble: Ensemble): Promise<void> {

@@ -7,8 +7,8 @@ import { SeededRandom } from '@quorate/ports';
 import { magnitude } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { choosePlaces, Ours, Theirs } from '../harness/mixed-ensemble.ts';
-import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
-import { until } from '../harness/until.ts';
+import { CONTAINER_CHECK_INTERVAL_MS, SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
+import { until, WAIT_MS } from '../harness/until.ts';
 import { leaderOf } from '../mixed/scenes.ts';
 
 import { grow } from './grow.ts';
@@ -16,9 +16,11 @@ import { differences, type View, viewOf } from './view.ts';
 
 /** Longer than a run. */
 const SESSION_TIMEOUT_MS = 600_000;
-const WAIT_MS = 60_000;
 const ZNODES_MAX = 2_000;
-const PROPERTIES = [`zookeeper.DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`];
+const PROPERTIES = [
+  `zookeeper.DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`,
+  `znode.container.checkIntervalMs=${CONTAINER_CHECK_INTERVAL_MS}`,
+];
 
 type Session = NonNullable<ClientOptions['session']>;
 
@@ -83,6 +85,7 @@ export class Run {
     const server = await startServer({
       ...{ dataDir, client: { port: 0 }, admin: { port: 0, unrestricted: true } },
       ...{ superDigest: SUPER_DIGEST, maxSessionTimeoutMs: SESSION_TIMEOUT_MS, log: undefined },
+      containerCheckIntervalMs: CONTAINER_CHECK_INTERVAL_MS,
     });
     await server.ready();
     await this.#compare(move, server.clientAddress as string);

@@ -2,11 +2,11 @@
 // its names and options still exist. `checks/repository/releases/write-release.ts` adds a release.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { connect, startServer } from '@quorate/node';
 import { afterAll, describe, expect, test } from 'vitest';
+import { freePorts } from '../harness/free-ports.ts';
 import { contentOf } from './releases/content.ts';
 import { helpOf } from './releases/help.ts';
 import { restoreStore } from './releases/shrunk-store.ts';
@@ -23,9 +23,8 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
 
   test('stores open whole, with the sessions that were alive', async () => {
     const sids = [1, 2, 3];
-    const servers = await Promise.all(
-      sids.map(async (sid) => ({ sid, host: '127.0.0.1', quorumPort: await freePort(), electionPort: await freePort() })),
-    );
+    const ports = [...(await freePorts(2 * sids.length))];
+    const servers = sids.map((sid) => ({ sid, host: '127.0.0.1', quorumPort: ports.pop() as number, electionPort: ports.pop() as number }));
     const running = await Promise.all(
       sids.map((sid) => {
         const dataDir = join(place, release, String(sid));
@@ -77,12 +76,3 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
     }
   });
 });
-
-function freePort(): Promise<number> {
-  return new Promise((done) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => done(port));
-    });
-  });
-}

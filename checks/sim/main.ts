@@ -174,8 +174,11 @@ async function runMany(options: Options): Promise<boolean> {
       tally.add(outcome);
       const { failures } = tally;
       const failed = failures[failures.length - 1]?.seed === outcome.seed;
-      if (!failed || failures.length > FAILURES_EXPLAINED) return;
-      const simulation = simulationOf(outcome.seed, options);
+      if (!failed) return;
+      const { seed, violation } = outcome;
+      if (failures.length > FAILURES_EXPLAINED)
+        return console.log(`seed ${seed} fails too: ${violation?.property ?? 'Determinism'}: ${violation?.message.split('\n')[0] ?? ''}`);
+      const simulation = simulationOf(seed, options);
       console.log(explain(simulation, outcome, options));
       if (options.shrink) shrinkAndReport(simulation, simulate(simulation), options);
     },
@@ -192,8 +195,6 @@ function report(tally: Tally, { jobs, level, reconfig }: Options, total: string)
     `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,
   );
   for (const line of tally.sometimes(conditions)) console.log(line);
-  for (const { seed, violation } of tally.failures.slice(FAILURES_EXPLAINED))
-    console.log(`seed ${seed} fails too: ${violation?.property ?? 'Determinism'}: ${violation?.message.split('\n')[0] ?? ''}`);
   for (const line of tally.outages()) console.log(line);
   const never = tally.never(conditions);
   if (never.length > 0) console.log(`${never.length} conditions were never met`);

@@ -89,6 +89,14 @@ function changeOf(text: string): NonNullable<Scope['change']> {
   return { from, to };
 }
 
+/** @throws RangeError if the change could never happen within its scope. */
+function checkChange({ change, txns, servers }: Scope): void {
+  if (change === undefined) return;
+  if (txns < 3) throw new RangeError(`--change is the third txn, so --txns must be at least 3, not ${txns}`);
+  const stranger = [...change.from, ...change.to].find((sid) => sid < 1 || sid > servers);
+  if (stranger !== undefined) throw new RangeError(`--change may name the servers 1 to ${servers}, not ${stranger}`);
+}
+
 function readOptions(): Options {
   const { values } = parseArgs({
     options: {
@@ -133,6 +141,7 @@ function readOptions(): Options {
     from,
     orders: values['every-order'] ? 'all' : 'one',
   };
+  checkChange(scope);
   const named = values['every-order'] || Object.keys(values).some((name) => !HOW.has(name));
   const order = values.dfs ? 'depth' : 'breadth';
   const statesMax = number('max-states', STATES_MAX, 1);

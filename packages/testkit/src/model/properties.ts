@@ -151,8 +151,14 @@ export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number):
   const earlier = ghosts.committed.filter(({ zxid }) => epochOf(zxid) < epoch);
   if (!beginsWith(initial, earlier))
     fail('LeaderCompleteness', `server ${server.sid} became the leader of epoch ${epoch} although it lacks a committed transaction`, 8);
-  const config = configAfter(ghosts.scope, initial);
-  const holders = quorumShortfall(ghosts, config, ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial));
+  const shortfallAfter = (history: readonly Entry[]): string | undefined =>
+    quorumShortfall(
+      ghosts,
+      configAfter(ghosts.scope, history),
+      ({ currentEpoch, entries }) => currentEpoch >= epoch && beginsWith(entries, initial),
+    );
+  // A change that is still pending needs a quorum of the old voters too.
+  const holders = shortfallAfter(initial) ?? shortfallAfter(earlier);
   if (holders !== undefined)
     fail(
       'QuorumSynchronization',

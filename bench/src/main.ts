@@ -1,6 +1,6 @@
 /**
- * `npm run bench` runs all benchmarks, or those named after `--`. `scale` selects all of
- * `scale:znodes`, `scale:sessions` and so on.
+ * `npm run bench` runs the benchmarks named after `--`, or all except the slow `scale`. That name
+ * selects `scale:znodes`, `scale:sessions` and so on.
  *
  *     --quick       a short run
  *     --json FILE   saves the figures
@@ -60,5 +60,5 @@ if (unknown !== undefined) {
 }
 console.log(`Node ${process.versions.node}. Rates are medians; compare them only within one run.`);
 for (const [name, part] of Object.entries(parts))
-  if (positionals.length === 0 || positionals.some((word) => selects(word, name))) await part();
+  if (positionals.length === 0 ? !selects('scale', name) : positionals.some((word) => selects(word, name))) await part();
 if (values.json !== undefined) report.save(values.json);

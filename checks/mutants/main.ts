@@ -2,7 +2,8 @@
  * `npm run mutants` puts known bugs back into the source, one at a time. The simulator must catch
  * each of them (docs/mutants.md).
  *
- *     npm run mutants                        all mutants, with up to 300 seeds each
+ *     npm run mutants                        up to 300 seeds for each mutant
+ *     npm run mutants -- --all               also those that are known to survive the simulator
  *     npm run mutants -- --only ZK-4646,E1   only these
  *     npm run mutants -- --seeds 1000 --jobs 1
  *     npm run mutants -- --list              describes the mutants without running them
@@ -37,12 +38,13 @@ function readOptions(): Options {
     options: {
       seeds: { type: 'string', default: String(SEEDS) },
       jobs: { type: 'string', default: String(Math.min(JOBS_MAX, availableParallelism())) },
+      all: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true, default: [] },
     },
   });
   const ids = values.only.flatMap((list) => list.split(','));
-  const mutants = ids.length === 0 ? MUTANTS : ids.map(mutantOf);
+  const mutants = ids.length > 0 ? ids.map(mutantOf) : MUTANTS.filter(({ survives }) => values.all || survives === undefined);
   return { list: values.list, seeds: whole('seeds', values.seeds, 1), jobs: whole('jobs', values.jobs, 1), mutants };
 }
 

@@ -30,6 +30,11 @@ function statedRules(): number[] {
   return [...text.matchAll(/^\| (\d+) \|/gm)].map(([, number]) => Number(number));
 }
 
+/** Returns the files that have tests of a rule. */
+function filesOf(rule: number | undefined): string[] {
+  return FILES_OF_RULES.filter((file) => new RegExp(`Rule ${rule}\\b`).test(readFileSync(resolve(ROOT, file), 'utf8')));
+}
+
 /** A Vitest instance that is reused for many mutants, so it transforms only the changed files. */
 class Runner {
   readonly #vitest: Vitest;
@@ -63,7 +68,7 @@ class Runner {
       test === undefined ? new RegExp(`^Rule ${rule}:? `) : new RegExp(test.name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')),
     );
     // Each file loads all sources again, so stop at the first one with a failure.
-    for (const file of test === undefined ? FILES_OF_RULES : [test.file]) {
+    for (const file of test === undefined ? filesOf(rule) : [test.file]) {
       const path = resolve(ROOT, file);
       const { testModules } = await this.#vitest.runTestSpecifications([this.#vitest.getRootProject().createSpecification(path)]);
       // Vitest also returns the stale results of files from earlier runs.

@@ -12,6 +12,10 @@ const IN_NODE = `${PROGRAM}import { connect } from '@quorate/node';
 export const client = connect('127.0.0.1:2181');
 `;
 
+const IN_BROWSER = `${PROGRAM}import { websocketConnector } from '@quorate/client';
+export const connector = websocketConnector(['wss://a'], { WebSocket });
+`;
+
 const UNDER_FAULTS = `import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
 export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
 `;
@@ -40,7 +44,7 @@ const all: readonly Settings[] = [
   { name: 'bundler', program: IN_NODE, compilerOptions: { ...node, module: 'esnext', moduleResolution: 'bundler' } },
   {
     name: 'browser',
-    program: PROGRAM,
+    program: IN_BROWSER,
     compilerOptions: { ...shared, types: [], lib: ['es2022', 'dom'], module: 'esnext', moduleResolution: 'bundler' },
   },
 ];

@@ -18,13 +18,16 @@ import { ServerMessageReader } from './server-message-reader.js';
  */
 export const RESPONSE_BYTES_MAX = 128 * 1024 * 1024;
 
+/** `Uint8Array<ArrayBuffer>`, which browsers demand, in a form that older compilers can read. */
+type UnsharedBytes = ReturnType<Uint8Array['slice']>;
+
 /**
  * The parts of a WebSocket that are used here. The WebSockets of browsers and of the package `ws`
  * have them.
  */
 export interface WebSocketLike {
   binaryType: string;
-  send(bytes: Uint8Array): void;
+  send(bytes: UnsharedBytes): void;
   close(): void;
   /** Ends the connection at once. Only the package `ws` has it. */
   terminate?(): void;
@@ -84,7 +87,7 @@ class WebsocketConnection implements Connection {
    */
   #handler: ConnectionHandler | undefined;
   /** The messages that were sent before the socket was open; undefined once it is open. */
-  #early: Uint8Array[] | undefined = [];
+  #early: UnsharedBytes[] | undefined = [];
   #reason: Error | undefined;
 
   constructor(socket: WebSocketLike, handler: ConnectionHandler, responseBytesMax: number) {
@@ -106,7 +109,7 @@ class WebsocketConnection implements Connection {
   send(message: ClientMessage): void {
     if (this.#handler === undefined) return;
     this.#reader.noteSent(message);
-    const bytes = encodeClientMessage(message);
+    const bytes = encodeClientMessage(message) as UnsharedBytes;
     if (this.#early === undefined) this.#socket.send(bytes);
     else this.#early.push(bytes);
   }

@@ -109,13 +109,10 @@ export class Looking implements Role {
   onNotification(from: Sid, notification: Notification): void {
     const { config, membership, sid } = this.#peer;
     const { state, vote } = notification;
-    // Servers with different configurations disagree about whose vote counts. They answer each
-    // other only once per resend, or they would never stop.
-    const { heard, calls } = this.state.attendance;
-    const mayAnswer = heard.get(from)?.call !== calls || (notification.configs === undefined && !membership.isDynamic);
+    const mayAnswer = this.#mayAnswer(from, notification);
     // Tell the sender about a configuration that it has missed, even if this server has no vote.
     if (mayAnswer && membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
-    if (!heard.has(from)) this.#founding.onAppeared(from);
+    if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
     if (isApacheSuccessor(this.#peer, from, notification)) return this.#peer.becomeFollowing(vote);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
@@ -125,14 +122,28 @@ export class Looking implements Role {
     const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
-    // A suspect may pass on the vote of another server that only it can hear.
-    if (state === 'LOOKING' && this.#peer.state.suspects.has(from) && vote.leader !== sid && !heard.has(vote.leader)) {
+    if (state === 'LOOKING' && this.#isHearsayOfSuspect(from, vote)) {
       this.state.received.delete(from);
       return this.#decide();
     }
     if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
     else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
+  }
+
+  /**
+   * Returns false if an answer could start an endless exchange. Servers with different
+   * configurations disagree about whose vote counts, so they answer each other once per resend.
+   */
+  #mayAnswer(from: Sid, { configs }: Notification): boolean {
+    const { heard, calls } = this.state.attendance;
+    return heard.get(from)?.call !== calls || (configs === undefined && !this.#peer.membership.isDynamic);
+  }
+
+  /** Returns true if a suspect votes for a candidate that perhaps only the suspect can hear. */
+  #isHearsayOfSuspect(from: Sid, { leader }: Vote): boolean {
+    const { sid, state } = this.#peer;
+    return state.suspects.has(from) && leader !== sid && !this.state.attendance.heard.has(leader);
   }
 
   /** The vote to send. A non-voter only asks who leads, so it sends a vote that cannot win. */

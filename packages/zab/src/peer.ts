@@ -84,7 +84,8 @@ export class Peer {
     const { sid, config, configReader, image, founding } = options;
     checkConfig(config);
     const configs = configsOf(configReader, image.snapshot, image.runs);
-    // A recorded configuration overrides the given one. A single voter founds without observers.
+    // A recorded configuration overrides the given one. The observer of a single voter must not
+    // found an ensemble.
     const isRecorded = (configs.committed ?? configs.pending) !== undefined;
     const keepsMark = isRecorded || (config.voters.length === 1 && config.voters[0] !== sid);
     const mark = founding === undefined || keepsMark ? image.mark : markAtStart(image, config, founding);

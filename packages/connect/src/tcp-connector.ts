@@ -146,7 +146,10 @@ function isTcpConnector(connector: Connector): connector is TcpConnector {
 function connectorTo(places: Places, onHopeless?: (error: CertificateError) => void): TcpConnector {
   const { hosts, service, chroot, responseBytesMax } = places;
   const connections = new TcpConnections(places, onHopeless);
-  const members = new MemberAddresses(service === undefined ? hosts : [], places.contextOf !== undefined);
+  const isTls = places.contextOf !== undefined;
+  const members = new MemberAddresses(service === undefined ? hosts : [], isTls);
+  // A configuration does not list secure ports. For a service, only its DNS records have them.
+  const knowsPorts = !isTls || service === undefined;
   return {
     places,
     chroot,
@@ -154,7 +157,7 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
     get servers() {
       return connections.servers;
     },
-    indexOfMember: (sid, config) => members.indexOf(sid, config),
+    ...(knowsPorts && { indexOfMember: members.indexOf.bind(members) }),
     connect(index, handler) {
       const connection = new TcpConnection(handler, responseBytesMax);
       const member = members.at(index);

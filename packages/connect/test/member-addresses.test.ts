@@ -41,3 +41,9 @@ test('a TLS client speaks TLS to a learned address', async () => {
   socket.destroy();
   expect(recordType).toBe(22);
 });
+
+test('a TLS client of a DNS service does not learn the plaintext ports', () => {
+  const config = parseConfig('server.1=a:1:2;2181');
+  expect(tcpConnector('dns-srv://zk.example').indexOfMember?.(1, config)).toBeGreaterThan(0);
+  expect(tcpConnector('dns-srv://zk.example', { tls: {} }).indexOfMember?.(1, config)).toBeUndefined();
+});

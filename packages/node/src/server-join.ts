@@ -42,10 +42,10 @@ export class ServerJoin {
 
   /** Returns the options with the ensemble's members. A new server is among them as an observer. */
   async resolve(image: StoredImage): Promise<ServerConfig> {
-    const recorded = recordedConfigs(image, this.#config).at(-1);
+    const recorded = recordedConfigs(image, this.#config);
     const { version, voters, groups, addresses } = await this.#fetch(recorded);
     if (version === 0 || addresses === undefined) throw this.#refusal(REFUSALS.UNIMPLEMENTED as string);
-    const hasOwnData = recorded === undefined && image.mark?.isPending !== true && image.mark !== undefined;
+    const hasOwnData = recorded.length === 0 && image.mark?.isPending !== true && image.mark !== undefined;
     if (hasOwnData && !addresses.has(this.#own.sid)) throw this.#refusal(USED_STORE);
     const members = new Map(addresses).set(this.#own.sid, this.#own);
     return {
@@ -72,7 +72,8 @@ export class ServerJoin {
   }
 
   /** Returns the ensemble's configuration, or the recorded one if no member answers. */
-  async #fetch(recorded: Config | undefined): Promise<Config> {
+  async #fetch(configs: readonly Config[]): Promise<Config> {
+    const recorded = configs.at(-1);
     const { signal } = this.#join;
     const timeout = AbortSignal.timeout(recorded === undefined ? ANSWER_MS_MAX : RESTART_ANSWER_MS_MAX);
     let current: Config;
@@ -85,7 +86,9 @@ export class ServerJoin {
     }
     this.#checkSid(current);
     // If this server is the only voter of its store's ensemble, another ensemble has answered.
-    if (recorded?.voters.every((sid) => sid === this.#own.sid) === true) throw this.#refusal(USED_STORE);
+    // A pending change to that effect proves nothing, because the others may have undone it.
+    const voters = new Set(configs.flatMap((config) => config.voters));
+    if (voters.size === 1 && voters.has(this.#own.sid)) throw this.#refusal(USED_STORE);
     return current;
   }
 

@@ -1,8 +1,9 @@
-/** Connections from peers that arrive while a server still reads its store. */
+/** Connections from peers that arrive while a server still reads its store, or that stall. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { realRandom, VirtualClock } from '@quorate/ports';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { EARLY_PEER_MS_MAX } from '../src/clients/limits.js';
 import { bindPeerStreams } from '../src/peers/peer-streams.js';
 import { addresses, until } from './support/peer-world.js';
@@ -31,5 +32,14 @@ test('an early connection is served after the start, and stays open', async () =
 test('an early connection is closed if the start takes long', async () => {
   const { clock, socket } = await earlyConnection();
   clock.advance(EARLY_PEER_MS_MAX);
+  expect(await once(socket, 'close')).toEqual([false]);
+});
+
+test('a connection that never begins its TLS handshake is closed', async () => {
+  const servers = await addresses();
+  const tls = await (await Authority.found('ensemble')).issue('127.0.0.1');
+  const streams = await bindPeerStreams({ sid: 1, servers, tls, clock: new VirtualClock(), random: realRandom });
+  onTestFinished(() => streams.stop());
+  const socket = connect(servers.get(1)?.quorumPort as number, '127.0.0.1');
   expect(await once(socket, 'close')).toEqual([false]);
 });

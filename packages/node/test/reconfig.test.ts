@@ -2,10 +2,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { LogStorage } from '@quorate/log';
+import { CONFIG_PATH, encodeTxn, encodeUtf8, makeZxid, OpCode } from '@quorate/protocol';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { examineDataDirectory, exportApache, formatStore, type ServerConfig } from '../src/index.js';
+import { ServerJoin } from '../src/server-join.js';
 import { addressOf, ChangingEnsemble, clientOf } from './support/changing-ensemble.ts';
 import { until } from './support/peer-world.ts';
 
@@ -71,6 +73,17 @@ test('a member moves its three ports, and finds them again after a restart', asy
   await ensemble.stopAll();
   const again = [await ensemble.start(one), await ensemble.start(two)];
   await Promise.all(again.map((server) => server.ready()));
+});
+
+test('a member finds the others although they have moved their ports while it was down', async () => {
+  const { ensemble, three, join } = await pair();
+  const absent = await ensemble.start(three, [], { join });
+  await absent.ready();
+  await absent.close();
+  await ensemble.change([await addressOf(1), await addressOf(2), three]);
+  const again = await ensemble.start(three);
+  await until(() => again.status.serving);
+  expect(await (await clientOf(again)).exists('/both')).toBeTruthy();
 });
 
 describe('a non-member', () => {
@@ -142,6 +155,19 @@ describe('join', () => {
     onTestFinished(() => timeout.mockRestore());
     await expect(ensemble.start(three, [], { join })).rejects.toThrow('its store has been in use');
     expect(founder.config.voters).toEqual([2]);
+  });
+
+  test('accepts a store whose change to a single voter may have been undone', async () => {
+    const { one, join } = await founded();
+    const payloads = ['server.1=a:1:2\nserver.2=b:1:2', 'server.1=a:1:2'].map((text, index) =>
+      encodeTxn(
+        { clientId: 0n, cxid: 0, zxid: makeZxid(1, index + 1), time: 0, type: OpCode.setData },
+        { type: OpCode.setData, isReconfig: true, path: CONFIG_PATH, data: encodeUtf8(text), version: -1 },
+      ),
+    );
+    const image = { acceptedEpoch: 1, currentEpoch: 1, mark: undefined, snapshot: undefined, runs: [{ zxid: makeZxid(1, 1), payloads }] };
+    const { servers } = await new ServerJoin({ sid: 1, servers: [one], join }).resolve(image);
+    expect(servers).toContainEqual(expect.objectContaining({ sid: 1 }));
   });
 });
 

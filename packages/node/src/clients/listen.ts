@@ -3,6 +3,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { hostPort } from '@quorate/connect';
 import { type ClientLink, checkWholeOption } from '@quorate/server';
 import type { Logger } from '../monitoring/server-log.js';
 import { listenAt } from '../sockets/listen-port.js';
@@ -232,7 +233,7 @@ export class Listener {
 
   /** The address for a connect string: `127.0.0.1:2181`, `[::1]:2181`. */
   get address(): string {
-    return this.host.includes(':') ? `[${this.host}]:${this.port}` : `${this.host}:${this.port}`;
+    return hostPort(this.host, this.port);
   }
 
   /** The number of open connections. */

@@ -1,6 +1,7 @@
 /** Runs the steps of an instance on a timer, from its start to its graceful stop. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type CallOptions, Client, CONNECT_TIMEOUT_MS } from '@quorate/client';
+import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client';
 import { realClock } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol';
 import type { Sid } from '@quorate/server';
@@ -104,7 +105,7 @@ export class EnsembleMember {
     });
     this.#clients.add(client);
     client.onState((state) => {
-      if (state === 'CLOSED' || state === 'EXPIRED') this.#clients.delete(client);
+      if (isFinal(state)) this.#clients.delete(client);
     });
     return client;
   }

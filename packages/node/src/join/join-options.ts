@@ -1,9 +1,10 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
+
 import type { ClientOptions } from '@quorate/client';
 import { checkOption, checkWholeOption } from '@quorate/server';
 import { checkServerConfig, type ServerConfig } from '../config/server-config.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
-import { isLoopback } from '../peers/peer-address.js';
+import { isLoopback, isWildcard } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 import { isAddress, parseAddress } from './instance-address.js';
 import { SID_MAX } from './membership-plan.js';
@@ -11,7 +12,7 @@ import { SID_MAX } from './membership-plan.js';
 /** The options of a server that `joinEnsemble` controls. */
 const MANAGED = [
   ...(['sid', 'servers', 'groups', 'dataDir', 'memory', 'storage', 'autocreate', 'abandonVoters', 'log'] as const),
-  ...(['transport', 'peerHost', 'peerTls', 'insecurePeers', 'reconfigEnabled', 'standaloneEnabled'] as const),
+  ...(['transport', 'peerHost', 'peerTls', 'insecurePeers', 'reconfigEnabled', 'standaloneEnabled', 'join'] as const),
 ];
 
 /** The options of a client of the local server. */
@@ -166,7 +167,7 @@ function checkProtection({ listen, bindHost = parseAddress(listen).host, secret,
 }
 
 function checkListen(name: string, value: unknown): void {
-  const isReachable = isAddress(value) && !['0.0.0.0', '::'].includes(parseAddress(value).host);
+  const isReachable = isAddress(value) && !isWildcard(parseAddress(value).host);
   checkOption(isReachable, name, "the host:port at which other instances reach this one, like '10.0.0.7:2888'", value);
 }
 

@@ -6,6 +6,7 @@
  * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, which a link
  * in a web page cannot send. Session ids are hexadecimal strings.
  */
+import { hostPort } from '@quorate/connect';
 import { counterOf, formatSessionId, formatZxid } from '@quorate/protocol';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
@@ -237,7 +238,7 @@ function votingView(view: ServerView): object {
         {
           server_addresses: [`${host}:${quorumPort}`],
           election_addresses: [`${host}:${electionPort}`],
-          client_address: sid === view.server.sid ? clientAddressOf(view) : client ? `${client.host ?? '0.0.0.0'}:${client.port}` : '',
+          client_address: sid === view.server.sid ? clientAddressOf(view) : client ? hostPort(client.host ?? '0.0.0.0', client.port) : '',
           learner_type: 'participant',
         },
       ]),

@@ -119,6 +119,8 @@ export class PeerPorts {
             () => secureContext(tls),
           );
     server.maxConnections = this.#connectionsMax;
+    // Node reports a handshake timeout, but leaves the socket open.
+    server.on('tlsClientError', (_, socket: Socket) => socket.destroy());
     return server.on('connection', (socket: Socket) => {
       this.#sockets.add(socket);
       socket.once('close', () => this.#sockets.delete(socket));

@@ -87,7 +87,7 @@ export class TcpPeerStreams implements PeerStreams {
 
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
     const { tls, clock, random } = this.#options;
-    const address = announced === undefined ? this.#endpointOf(to, purpose) : parseEndpoint(announced);
+    const address = this.#announcedEndpoint(to, announced) ?? this.#endpointOf(to, purpose);
     const stream = this.#newSocket();
     stream.handle(handler);
     if (address === undefined || this.#stopped) {
@@ -97,6 +97,12 @@ export class TcpPeerStreams implements PeerStreams {
       dial(stream, { address, tls, clock, random, tries: purpose === 'LEARNER' ? LEARNER_TRIES : 1 });
     }
     return stream;
+  }
+
+  /** Parses an announced address. A member may announce another port, but not another host. */
+  #announcedEndpoint(sid: Sid, announced = ''): Endpoint | undefined {
+    const endpoint = parseEndpoint(announced);
+    return this.#allows({ sid, matches: ({ host }) => host === endpoint?.host }) ? endpoint : undefined;
   }
 
   setConfigs(configs: readonly Config[]): void {

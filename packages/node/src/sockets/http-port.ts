@@ -1,8 +1,10 @@
 /** A small HTTP server that routes by method and path, with short timeouts. */
+
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { hostPort } from '@quorate/connect';
 import type { HttpPort } from '../config/server-config.js';
 import { listenAt } from './listen-port.js';
 
@@ -85,7 +87,7 @@ function pathOf(target: string): string | undefined {
 
 function addressOf(server: Server): string {
   const { address, port } = server.address() as AddressInfo;
-  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+  return hostPort(address, port);
 }
 
 function closed(server: Server): Promise<void> {

@@ -18,7 +18,8 @@ export interface PeerStreams {
   /**
    * Opens a stream that can be used at once. If `to` is unreachable, only `onClose` is called.
    *
-   * @param announced the `host:port` from the last election hello of `to`, if it is not a member.
+   * @param announced the `host:port` from the last election hello of `to`. For a member, it
+   * counts only if the host is the configured one.
    */
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel;
   /** Receives the members and their addresses, like `Transport.setConfigs`. */

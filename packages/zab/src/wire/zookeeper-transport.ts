@@ -154,12 +154,22 @@ class ZookeeperTransport implements Transport {
       random,
       writer,
       answerTimeoutMs,
-      open: (handler) => this.#streams.open(peer, 'ELECTION', handler, this.#members.has(peer) ? undefined : this.#announced.get(peer)),
+      open: (handler) => this.#streams.open(peer, 'ELECTION', handler, this.#takeAnnounced(peer)),
       onNotification: (notification) => {
         if (!this.#stopped) this.#handler?.onNotification(peer, notification);
       },
       onBadMessage: (message) => this.#context.onViolation({ rule: 'BAD_MESSAGE', message, peer, purpose: 'ELECTION' }),
     });
+  }
+
+  /**
+   * Returns the address at which a peer has asked to be dialled. A member may have moved while this
+   * server was down, so its announcement counts for one attempt.
+   */
+  #takeAnnounced(peer: Sid): string | undefined {
+    const address = this.#announced.get(peer);
+    if (this.#members.has(peer)) this.#announced.delete(peer);
+    return this.#isDynamic ? address : undefined;
   }
 
   /**

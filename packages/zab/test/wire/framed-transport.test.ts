@@ -1,8 +1,9 @@
 /** Tests that `framed` meets the contract of `Transport` over a correct byte network. */
+import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
-import { FRAME_BODY_BYTES_MAX, type Message } from '@quorate/zab';
+import { FRAME_BODY_BYTES_MAX, framed, MemoryByteNetwork, type Message } from '@quorate/zab';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { runs } from '../../../../checks/harness/runs.ts';
 import { FramedPair, round, Station, sync } from '../support/framed-pair.js';
 import * as any from './arbitraries.js';
@@ -372,4 +373,12 @@ test('no callback runs inside a call to the transport', () => {
   expect([...quiet.heard, ...pair.two.heard]).toEqual([]);
   pair.settle();
   expect(quiet.heard.sort()).toEqual(['room', 'to 9 closed']);
+});
+
+test('the byte transport is told of new members', () => {
+  const clock = new VirtualClock();
+  const bytes = Object.assign(new MemoryByteNetwork({ clock }).transport(1), { setConfigs: vi.fn() });
+  const configs = [{ version: 7, voters: [1, 4] }];
+  framed(bytes, { sid: 1, ensembleId: 'test', clock, random: new SeededRandom(1) }).setConfigs?.(configs);
+  expect(bytes.setConfigs).toHaveBeenCalledWith(configs);
 });

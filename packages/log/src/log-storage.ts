@@ -22,6 +22,7 @@ import { closed, type Segment } from './segment.js';
 import { SEGMENT_HEAD_BYTES } from './segment-header.js';
 import { type Batch, batchOf, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
 import { writeSnapshot } from './snapshot-file.js';
+import { SnapshotPace } from './snapshot-pace.js';
 import { makeSegmentFile, removeFile, SpareSegment } from './spare-segment.js';
 import { type Steps, wait } from './steps.js';
 import { Tasks } from './tasks.js';
@@ -77,6 +78,7 @@ export class LogStorage implements Storage {
   /** The writer of the last segment; undefined if the next append begins a new one. */
   #writer: SegmentWriter | undefined;
   #nextId = 1;
+  readonly #pace = new SnapshotPace();
   /** The log's last zxid once all pending writes have completed. */
   #tail = 0 as Zxid;
   readonly #lane: Order[] = [];
@@ -260,6 +262,7 @@ export class LogStorage implements Storage {
       });
       writer = next;
     }
+    this.#pace.onLogged(batch.bytes);
     yield* writer.append(batch);
   }
 
@@ -398,7 +401,7 @@ export class LogStorage implements Storage {
     }
     const entry: SnapshotEntry = { id: this.#nextId++, zxid };
     try {
-      yield* writeSnapshot(this.#disk, entry, pieces);
+      yield* writeSnapshot(this.#disk, entry, pieces, this.#pace);
     } catch (error) {
       if (!isNoSpace(error)) throw error;
       pending.superseded = true;

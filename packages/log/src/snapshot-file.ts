@@ -7,6 +7,7 @@ import { CRC32_START, counterOf, crc32, crc32Of, crc32OfBytes, crc32OfInt, epoch
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
+import { SnapshotPace } from './snapshot-pace.js';
 import { type Steps, wait } from './steps.js';
 
 const MAGIC = 0x5153_4e50;
@@ -20,25 +21,23 @@ const CHUNK_HEADER_BYTES = 8;
 const CHUNK_BYTES_MAX = 64 * 1024;
 
 /**
- * Writes a snapshot, flushes it, and reads it back. Each piece is taken when the one before it is
- * written. The snapshot counts once a manifest names it.
+ * Writes a snapshot, flushes it, and reads it back. The pieces are taken only as they are written.
+ * The snapshot counts once a manifest names it.
  *
  * @throws DiskError if the disk fails, or if the snapshot does not read as it was written.
  */
-export function* writeSnapshot(disk: Disk, { id, zxid }: SnapshotEntry, pieces: Iterable<Uint8Array>): Steps<void> {
+export function* writeSnapshot(
+  disk: Disk,
+  { id, zxid }: SnapshotEntry,
+  pieces: Iterable<Uint8Array>,
+  pace = new SnapshotPace(),
+): Steps<void> {
   const name = fileName('snapshot', id);
   const file = yield* wait<DiskFile>((done) => disk.create(name, done));
   yield* wait<void>((done) => file.write(0, header(id, zxid), done));
   let at = HEADER_BYTES;
-  let chain = id;
   let flushed = 0;
-  for (const chunk of chunksOf(pieces)) {
-    const bytes = new Uint8Array(CHUNK_HEADER_BYTES + chunk.length);
-    const view = new DataView(bytes.buffer);
-    chain = chunkChecksum({ chain, at, chunk });
-    view.setUint32(0, chunk.length);
-    view.setUint32(4, chain);
-    bytes.set(chunk, CHUNK_HEADER_BYTES);
+  for (const bytes of pace.gather(encodeChunks(id, pieces))) {
     yield* wait<void>((done) => file.write(at, bytes, done));
     at += bytes.length;
     if (at - flushed < BACKGROUND_FLUSH_BYTES) continue;
@@ -48,7 +47,24 @@ export function* writeSnapshot(disk: Disk, { id, zxid }: SnapshotEntry, pieces: 
   yield* wait<void>((done) => file.flush(done));
   yield* wait<void>((done) => disk.flushDirectory(done));
   file.close();
-  if (!(yield* isReadable(disk, { id, zxid }))) throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
+  if (!(yield* readChunks(disk, { id, zxid }, { pace })))
+    throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
+}
+
+/** Returns the chunks as they are stored, each with its length and checksum. */
+function* encodeChunks(id: number, pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  let at = HEADER_BYTES;
+  let chain = id;
+  for (const chunk of chunksOf(pieces)) {
+    const bytes = new Uint8Array(CHUNK_HEADER_BYTES + chunk.length);
+    const view = new DataView(bytes.buffer);
+    chain = chunkChecksum({ chain, at, chunk });
+    view.setUint32(0, chunk.length);
+    view.setUint32(4, chain);
+    bytes.set(chunk, CHUNK_HEADER_BYTES);
+    yield bytes;
+    at += bytes.length;
+  }
 }
 
 /** Returns the pieces, cut to the size of a chunk, and an empty one at the end: the seal. */
@@ -60,18 +76,19 @@ function* chunksOf(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
 /** Returns the pieces of a snapshot, or undefined if it is missing or corrupt. */
 export function* readSnapshot(disk: Disk, entry: SnapshotEntry): Steps<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = [];
-  return (yield* readChunks(disk, entry, (chunk) => pieces.push(chunk))) ? pieces : undefined;
+  return (yield* readChunks(disk, entry, { onChunk: (chunk) => pieces.push(chunk) })) ? pieces : undefined;
 }
 
-function* isReadable(disk: Disk, entry: SnapshotEntry): Steps<boolean> {
-  return yield* readChunks(disk, entry, () => {});
+interface Reading {
+  readonly onChunk?: (chunk: Uint8Array) => void;
+  readonly pace?: SnapshotPace;
 }
 
-function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, onChunk: (chunk: Uint8Array) => void): Steps<boolean> {
+function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, reading: Reading): Steps<boolean> {
   let file: DiskFile | undefined;
   try {
     file = yield* wait<DiskFile>((done) => disk.open(fileName('snapshot', id), done));
-    return yield* readFile(file, { id, zxid }, onChunk);
+    return yield* readFile(file, { id, zxid }, reading);
   } catch (error) {
     if (error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO')) return false;
     throw error;
@@ -80,13 +97,14 @@ function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, onChunk: (chunk: U
   }
 }
 
-function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, onChunk: (chunk: Uint8Array) => void): Steps<boolean> {
+function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace }: Reading): Steps<boolean> {
   let buffer: Uint8Array = new Uint8Array(0);
   let bufferAt = 0;
   const held = (offset: number, length: number): Uint8Array | undefined =>
     offset + length > bufferAt + buffer.length ? undefined : buffer.subarray(offset - bufferAt, offset - bufferAt + length);
   function* bytes(offset: number, length: number): Steps<Uint8Array> {
-    buffer = yield* wait<Uint8Array>((done) => file.read(offset, Math.max(READ_BYTES, length), done));
+    const wanted = Math.max(READ_BYTES, length, (pace?.takeChunks() ?? 0) * CHUNK_BYTES_MAX);
+    buffer = yield* wait<Uint8Array>((done) => file.read(offset, wanted, done));
     bufferAt = offset;
     return buffer.subarray(0, length);
   }
@@ -102,7 +120,7 @@ function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, onChunk: (chunk:
     const chunk = held(at + CHUNK_HEADER_BYTES, length) ?? (yield* bytes(at + CHUNK_HEADER_BYTES, length));
     if (chunk.length < length || checksum !== chunkChecksum({ chain, at, chunk })) return false;
     if (length === 0) return true;
-    onChunk(chunk);
+    onChunk?.(chunk);
     chain = checksum;
     at += CHUNK_HEADER_BYTES + length;
   }

@@ -14,6 +14,7 @@ export { isApacheTxn, isReconfigTxn, markApacheTxn } from './apache-txn.js';
 export { assert, InvariantError, maybe, unreachable } from './assert.js';
 export { decodeClientMessage, encodeClientMessage, readClientMessage, writeClientMessage } from './client-messages.js';
 export type { Codec } from './codec.js';
+export { concatBytes } from './concat-bytes.js';
 export {
   type ConnectOptions,
   type DecodedConnectRequest,

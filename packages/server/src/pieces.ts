@@ -1,4 +1,5 @@
 /** Splits and joins snapshots, which are never sent or written as one block. */
+import { concatBytes } from '@quorate/protocol';
 
 const PIECE_BYTES = 64 * 1024;
 
@@ -11,14 +12,7 @@ export function piecesOf(bytes: Uint8Array): Uint8Array[] {
 
 /** Concatenates pieces. */
 export function joined(pieces: readonly Uint8Array[]): Uint8Array {
-  if (pieces.length === 1) return pieces[0] as Uint8Array;
-  const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  return bytes;
+  return pieces.length === 1 ? (pieces[0] as Uint8Array) : concatBytes(pieces);
 }
 
 /** Concatenates the first pieces, up to the one that reaches `bytes`. */

@@ -23,6 +23,7 @@
  */
 import {
   type Acl,
+  concatBytes,
   JuteReader,
   JuteWriter,
   OPEN_ACL_UNSAFE,
@@ -53,14 +54,7 @@ const PIECE_BYTES = 64 * 1024;
 
 /** Writes a tree. */
 export function encodeTree(store: ZnodeStore, lastZxid: Zxid, digest?: TxnDigest): Uint8Array {
-  const pieces = [...encodePieces(store.freeze(), { lastZxid, digest }, PIECE_BYTES)];
-  const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  return bytes;
+  return concatBytes([...encodePieces(store.freeze(), { lastZxid, digest }, PIECE_BYTES)]);
 }
 
 /** The moment that a snapshot shows. */

@@ -2,10 +2,10 @@
  * Checks ReplicaDigest: at a given zxid all servers have the same state, byte for byte, whether
  * they applied txns or restored a snapshot.
  */
-import { formatZxid, type Zxid } from '@quorate/protocol';
+import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol';
 import type { Sid, Snapshot } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
-import { joined, sameBytes } from './witness.js';
+import { sameBytes } from './witness.js';
 
 interface Seen {
   readonly sid: Sid;
@@ -22,7 +22,7 @@ export class ReplicaDigestChecker {
 
   /** Compares a server's state with the first state that was seen at the same zxid. */
   onState(sid: Sid, { zxid, pieces }: Snapshot): void {
-    const bytes = joined(pieces);
+    const bytes = concatBytes(pieces);
     const first = this.#seen.get(zxid);
     if (first === undefined) this.#seen.set(zxid, { sid, bytes });
     else if (!sameBytes(first.bytes, bytes))

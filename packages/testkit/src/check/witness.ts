@@ -240,17 +240,6 @@ export function isReplaceable({ servers, committed }: Witness, config: Config, s
   });
 }
 
-/** Concatenates the pieces of a snapshot. */
-export function joined(pieces: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  return bytes;
-}
-
 /** Names a txn in the message of a violation. */
 export function nameTxn(zxid: Zxid): string {
   return `transaction ${formatZxid(zxid)}`;

@@ -1,7 +1,17 @@
 /** A minimal replicated state machine: a count of txns and an order-sensitive digest of them. */
-import { assert, decodeUtf8, ErrorCode, encodeUtf8, formatConfig, JuteReader, JuteWriter, parseConfig, type Zxid } from '@quorate/protocol';
+import {
+  assert,
+  concatBytes,
+  decodeUtf8,
+  ErrorCode,
+  encodeUtf8,
+  formatConfig,
+  JuteReader,
+  JuteWriter,
+  parseConfig,
+  type Zxid,
+} from '@quorate/protocol';
 import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab';
-import { joined } from '../check/witness.js';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */
@@ -39,7 +49,7 @@ export class LedgerMachine implements Machine, Application {
       application: this,
       reconfiguration: {
         inTxn: configInLedgerTxn,
-        inSnapshot: ({ pieces }) => configInLedgerTxn(joined(pieces).subarray(STATE_BYTES)),
+        inSnapshot: ({ pieces }) => configInLedgerTxn(concatBytes(pieces).subarray(STATE_BYTES)),
         proposeNoOp: () => this.propose(new Uint8Array(TXN_BYTES)),
       },
       tickTimeMs: knobs.tickTimeMs,
@@ -92,7 +102,7 @@ export class LedgerMachine implements Machine, Application {
     writer.int(this.#count);
     writer.int(this.#digest);
     writer.zxid(this.#last);
-    return joined([writer.finish(), this.#configText]);
+    return concatBytes([writer.finish(), this.#configText]);
   }
 
   deliver(run: Run): void {
@@ -114,7 +124,7 @@ export class LedgerMachine implements Machine, Application {
   }
 
   restore(pieces: readonly Uint8Array[]): void {
-    const bytes = joined(pieces);
+    const bytes = concatBytes(pieces);
     const reader = new JuteReader(bytes);
     this.#count = reader.int();
     this.#digest = reader.int();

@@ -5,7 +5,9 @@
  * The bytes of one turn are joined and split at random positions, so a connection can end in the
  * middle of a frame. The channels keep their contract unless `spoil` is set.
  */
+
 import { type Random, randomBelow } from '@quorate/ports';
+import { concatBytes } from '@quorate/protocol';
 import {
   type ByteChannel,
   type ByteChannelHandler,
@@ -169,7 +171,7 @@ class SimByteChannel implements ByteChannel {
 
   #flush(): void {
     if (this.#pending.length === 0) return;
-    const bytes = concat(this.#pending);
+    const bytes = concatBytes(this.#pending);
     this.#pending = [];
     for (const chunk of cut(this.#options.random, bytes)) this.#sendChunk(chunk);
   }
@@ -220,18 +222,6 @@ class SimByteChannel implements ByteChannel {
     const others = [...this.#siblings].filter((sibling) => sibling !== this);
     return others.length === 0 ? undefined : pick(this.#options.random, others);
   }
-}
-
-function concat(parts: readonly Uint8Array[]): Uint8Array {
-  let length = 0;
-  for (const part of parts) length += part.length;
-  const bytes = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }
 
 /** The share of turns whose bytes are split into several chunks, per thousand. */

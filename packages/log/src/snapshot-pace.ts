@@ -1,0 +1,42 @@
+/**
+ * Lets a snapshot keep up with the log (docs/decisions/0090-snapshots-by-size.md).
+ *
+ * A snapshot makes one disk call per turn of the event loop, and a busy server logs thousands of
+ * txns in a turn. So the size of each call grows with the bytes logged since the last call.
+ */
+import { concatBytes } from '@quorate/protocol';
+
+/** The growth of the log that earns a snapshot one more chunk, in bytes. */
+const LOG_BYTES_PER_CHUNK = 8 * 1024;
+
+/** The most chunks in one call. It bounds the time that a snapshot adds to a turn. */
+const CHUNKS_MAX = 64;
+
+export class SnapshotPace {
+  #loggedBytes = 0;
+
+  onLogged(bytes: number): void {
+    this.#loggedBytes += bytes;
+  }
+
+  /** Returns the number of chunks for the next disk call. */
+  takeChunks(): number {
+    const earned = Math.floor(this.#loggedBytes / LOG_BYTES_PER_CHUNK);
+    this.#loggedBytes = 0;
+    return Math.min(CHUNKS_MAX, 1 + earned);
+  }
+
+  /** Joins the chunks of each write. The first write has one chunk. */
+  *gather(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
+    const gathered: Uint8Array[] = [];
+    let count = 1;
+    this.#loggedBytes = 0;
+    for (const chunk of chunks) {
+      gathered.push(chunk);
+      if (gathered.length < count) continue;
+      yield concatBytes(gathered.splice(0));
+      count = this.takeChunks();
+    }
+    if (gathered.length > 0) yield concatBytes(gathered);
+  }
+}

@@ -54,6 +54,8 @@ interface PendingSnapshot {
   readonly zxid: Zxid;
   /** True if a snapshot from the leader was installed after this one was requested. */
   superseded: boolean;
+  /** The number of orders that preceded the snapshot. */
+  readonly after: number;
 }
 
 export class LogStorage implements Storage {
@@ -382,11 +384,14 @@ export class LogStorage implements Storage {
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     if (this.#tasks.refuses(done)) return;
-    const pending: PendingSnapshot = { zxid, superseded: false };
+    const pending: PendingSnapshot = { zxid, after: this.#ordered, superseded: false };
     this.#saving.add(pending);
     this.#tasks.runInBackground(
       () => this.#saveSnapshot(pending, pieces),
-      this.#tasks.answering<void>((error) => done(error ?? undefined)),
+      this.#tasks.answering<void>((error) => {
+        this.#saving.delete(pending);
+        done(error ?? undefined);
+      }),
     );
   }
 
@@ -407,6 +412,8 @@ export class LogStorage implements Storage {
       pending.superseded = true;
       this.#notice({ type: 'snapshotSkipped', zxid });
     }
+    // The snapshot fits only the history that the earlier orders produce.
+    yield* this.#untilCompleted(pending.after);
     if (!pending.superseded) yield* this.#restructure(() => this.#keepSnapshot(entry, pending));
     if (!this.#snapshots.includes(entry)) yield* removeFile(this.#disk, fileName('snapshot', entry.id));
   }

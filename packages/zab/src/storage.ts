@@ -45,7 +45,8 @@ export interface Storage {
   /**
    * Saves a local snapshot. Once it is durable, the store may drop the entries that it covers. The
    * store reads the pieces at its own pace, so a large state need not be written in one turn. An
-   * `installSnapshot` call supersedes a save that is still in progress.
+   * `installSnapshot` call supersedes a save that is still in progress. The snapshot belongs to the
+   * history after all earlier calls, so it must not be recovered with a log that they replace.
    */
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
   /**

@@ -6,8 +6,8 @@
  */
 import { concatBytes } from '@quorate/protocol';
 
-/** The growth of the log that earns a snapshot one more chunk, in bytes. */
-const LOG_BYTES_PER_CHUNK = 8 * 1024;
+/** The growth of the log that earns one more chunk, in bytes: the size of a piece of the tree. */
+const LOG_BYTES_PER_CHUNK = 32 * 1024;
 
 /** The most chunks in one call. It bounds the time that a snapshot adds to a turn. */
 const CHUNKS_MAX = 64;

@@ -246,8 +246,8 @@ export class Client extends SessionHolder {
   }
 
   /**
-   * Sets a persistent watch, which stays until it is removed. It gets an event forevery change at
-   * the path, and with `recursive` also forevery change below the path. The znode need not exist.
+   * Sets a persistent watch, which stays until it is removed. It gets an event for every change at
+   * the path, and with `recursive` also for every change below the path. The znode need not exist.
    * The client sets the watch again on every new connection. The watch ends with the session.
    * ZooKeeper servers before 3.6 do not support it.
    *

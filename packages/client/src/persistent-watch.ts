@@ -7,7 +7,7 @@ import type { WatchEvent, Watcher } from './watch-registry.js';
  * A persistent watch, which stays until it is removed: on one path, or also on everything below it.
  * `Client.addWatch` sets it.
  *
- * It gets an event forevery change, in the order of the changes, and before any reply that shows
+ * It gets an event for every change, in the order of the changes, and before any reply that shows
  * the change: `NODE_CREATED`, `NODE_DELETED` and `NODE_DATA_CHANGED`, and `NODE_CHILDREN_CHANGED`
  * unless it is recursive. No server keeps the changes that happen while the client is between two
  * connections. After such a time the watch gets `EVENTS_MISSED`: something may have changed, so

@@ -38,7 +38,7 @@ export class ServerMessageReader {
     this.#splitter = new FrameSplitter(responseBytesMax);
   }
 
-  /** Notes a message to the server. Call this forevery message, before it is sent. */
+  /** Notes a message to the server. Call this for every message, before it is sent. */
   noteSent(message: ClientMessage): void {
     if (message.kind === 'request' && message.xid > 0) this.#types.set(message.xid, message.request.type);
   }

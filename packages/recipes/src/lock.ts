@@ -57,7 +57,7 @@ export class Lock extends LineLock<'lock'> {
 
 /**
  * A lock that any number of readers share, or that one writer has alone. Its znodes are those of
- * Curator's `InterProcessReadWriteLock`. It is fair: a client waits forevery writer that came
+ * Curator's `InterProcessReadWriteLock`. It is fair: a client waits for every writer that came
  * before it. So a writer is not starved by readers that keep coming.
  *
  * Each side is used like a `Lock`. The fencing token of a reader is greater than that of every

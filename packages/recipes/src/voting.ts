@@ -3,7 +3,7 @@ import type { CallOptions, Client } from '@quorate/client';
 import { Ballot, type BallotRule, type DecisionOptions } from './parts/ballot.js';
 import type { ZnodeOptions } from './parts/parents.js';
 
-/** The outcome of a voting. It is the same forevery client that asks. */
+/** The outcome of a voting. It is the same for every client that asks. */
 export interface VotingOutcome {
   /** The choice that has won; undefined if none has. */
   readonly choice: string | undefined;

@@ -21,7 +21,7 @@ interface ItemSource {
   isFree(item: Item, options: CallOptions): Promise<boolean>;
   /**
    * True if items that are put later come after all present ones. Otherwise the items are listed
-   * forevery take.
+   * for every take.
    */
   readonly isLasting: boolean;
 }

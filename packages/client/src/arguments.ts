@@ -39,8 +39,8 @@ export interface CallOptions {
    * True if a write may be done twice. The client then repeats it like a read if its outcome is
    * unknown. False when absent.
    *
-   * The second attempt may fail because the first one succeeded: a `create` by NODE_EXISTS, a
-   * `delete` by NO_NODE, a call with a version by BAD_VERSION.
+   * The second attempt may fail because the first one succeeded: a `create` with NODE_EXISTS, a
+   * `delete` with NO_NODE, a versioned call with BAD_VERSION.
    */
   readonly idempotent?: boolean | undefined;
 }
@@ -101,7 +101,7 @@ export interface RemoveWatchesOptions extends WatcherTypeOptions {
 export interface VersionOptions extends CallOptions {
   /**
    * The version that the znode must have. If it has another, the call rejects with BAD_VERSION.
-   * When this is absent or −1, any version is right.
+   * When this is absent or −1, any version matches.
    */
   readonly version?: number | undefined;
 }
@@ -218,7 +218,7 @@ export function ownBytes(data: Data | undefined, name = 'data'): Uint8Array {
   }
   if (data === undefined) return new Uint8Array(0);
   // The constructor always copies, while the `slice` of a subclass may not. A Uint8Array of another
-  // realm is no instance of the one here, but has the same tag.
+  // realm is not an instance of the one here, but has the same tag.
   if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
   throw new TypeError(`${name} must be a Uint8Array or a string, not ${describe(data)}`);
 }

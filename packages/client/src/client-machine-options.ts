@@ -42,8 +42,8 @@ export interface ClientMachineOptions
   /** Called after every change of `state`. */
   readonly onState?: ((state: ClientState) => void) | undefined;
   /**
-   * Called when the lease of the session is over: once each time after `keepLease` has found it
-   * good, and when the session ends.
+   * Called when the lease of the session is over: once after each time that `keepLease` has found
+   * it good, and when the session ends.
    *
    * The code is CONNECTION_LOSS if no leader has answered for too long, and SESSION_EXPIRED if the
    * session ends.

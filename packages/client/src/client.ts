@@ -323,7 +323,8 @@ export class Client extends SessionHolder {
 
   /**
    * Returns an async iterable of the names of a znode's children and the Stat of the znode. It
-   * gives them again each time that a child is created or deleted. Otherwise it is as `watchData`.
+   * gives them again each time that a child is created or deleted. Otherwise it works like
+   * `watchData`.
    */
   watchChildren(path: string, options?: CallOptions): AsyncIterable<{ children: string[]; stat: Stat } | undefined> {
     return follow(this, path, followedChildren(this, path), options);
@@ -333,10 +334,10 @@ export class Client extends SessionHolder {
    * Reads the names of a znode's children in pages, in the order in which the children were
    * created. Use it if the list is too long for one reply.
    *
-   * A child that exists all the time comes at least once. It may come again, because the list
+   * A child that exists throughout is listed at least once. It may be repeated, because the list
    * begins anew if the last child of a page is deleted before the next page is read.
    *
-   * @throws ZooKeeperError UNIMPLEMENTED if the server is one of Apache ZooKeeper, which does not
+   * @throws ZooKeeperError UNIMPLEMENTED if the server is Apache ZooKeeper, which does not
    * know this request.
    *
    * @example
@@ -353,7 +354,7 @@ export class Client extends SessionHolder {
 
   /**
    * Returns an async iterable of the Stat of a znode. It gives the Stat again each time that the
-   * znode is created, deleted or given data. Otherwise it is as `watchData`.
+   * znode is created, deleted or given data. Otherwise it works like `watchData`.
    */
   watchExists(path: string, options?: CallOptions): AsyncIterable<Stat | undefined> {
     return follow(this, path, followedStat(this, path), options);

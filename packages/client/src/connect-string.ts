@@ -1,7 +1,7 @@
 /**
  * Parses ZooKeeper's connect string (class `ConnectStringParser`): `host:port,host:port/chroot`.
  *
- * The port is 2181 if it is left out. An IPv6 address stands in brackets. The chroot comes once,
+ * The port is 2181 if it is left out. An IPv6 address goes in brackets. The chroot comes once,
  * after the last server.
  */
 import { pathFault } from '@quorate/protocol';

@@ -21,8 +21,8 @@ export interface Connection {
   close(): void;
   /**
    * Ends the connection at once, and drops what was not sent yet. `close` is called instead if this
-   * is absent. But `close` alone lets a server that does not read any more keep the connection
-   * open, and with it the process alive.
+   * is absent. But with `close` alone, a server that has stopped reading can keep the connection
+   * open and the process alive.
    */
   abort?(): void;
 }

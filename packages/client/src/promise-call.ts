@@ -17,8 +17,7 @@ import type { SkippedReply } from './server-message-reader.js';
 import type { Watcher } from './watch-registry.js';
 
 /**
- * Makes the result of the caller from the response to its request. It may throw the error that the
- * caller shall get instead.
+ * Turns a response into the caller's result. It may instead throw an error for the caller.
  */
 export type Select<T> = (response: Response | undefined, request: Request) => T;
 
@@ -29,7 +28,7 @@ export interface CallTerms {
   readonly retries: Retries<PromiseCall<unknown>>;
   /** The rule by which calls are retried; undefined if none are. */
   readonly rule: RetryRule | undefined;
-  /** True if the caller allows that the request is performed twice. */
+  /** True if the caller allows the request to be performed twice. */
   readonly idempotent: boolean;
   /** The root of the client, for error messages; undefined if it is the root of the servers. */
   readonly chroot: string | undefined;
@@ -130,7 +129,7 @@ export class PromiseCall<T> extends Call {
     );
   }
 
-  /** Returns a hint which znode is missing: for a create that is the parent. */
+  /** Returns a hint about which znode is missing: for a create that is the parent. */
   protected explain(code: ErrorName): string | undefined {
     if (code !== 'NO_NODE' || !('path' in this.request)) return undefined;
     const chroot = this.terms?.chroot;

@@ -3,7 +3,7 @@
  *
  * - After CONNECTION_LOSS the outcome is unknown. So only three kinds of calls are retried: reads,
  *   `sync`, and writes that the caller allows to be done twice.
- * - After THROTTLED_OP of a server every call is retried, because nothing was done.
+ * - After THROTTLED_OP from a server, every call is retried, because nothing was done.
  *
  * A call is retried a limited number of times, within a limited time, after pauses that grow and
  * are partly random.
@@ -45,7 +45,7 @@ export const DEFAULT_RULE: RetryRule = { attemptsMax: 5, totalMs: 60_000, pauseM
  * The rule that repeats a read for as long as the session lives.
  *
  * It is for loops and caches, which end only with the session. The client refuses none of their
- * reads, however many other calls are waiting. Each loop or cache makes only few reads at a time.
+ * reads, however many other calls are waiting. Each loop or cache makes only a few reads at a time.
  */
 export const WHILE_IT_LIVES: RetryRule = { ...DEFAULT_RULE, attemptsMax: Number.MAX_SAFE_INTEGER, totalMs: Number.MAX_SAFE_INTEGER };
 

@@ -51,8 +51,8 @@ export class Transaction<Operations extends readonly Operation[] = []> {
   }
 
   /**
-   * Adds a check. The transaction fails unless the znode exists and has the version. Any version is
-   * right if `version` is absent.
+   * Adds a check. The transaction fails unless the znode exists and has the version. Any version
+   * matches if `version` is absent.
    */
   check(path: string, version?: number): Transaction<[...Operations, Of<'check'>]> {
     return this.#add({ op: 'check', path, version });

@@ -98,8 +98,8 @@ export class TypedValue<Input, Output = Input> {
   }
 
   /**
-   * Replaces the value by `value`, as that is at the call. The request is sent at once. If the
-   * schema checks asynchronously, it is sent when the check is done.
+   * Replaces the value with `value` as it is at the time of the call. The request is sent at once.
+   * If the schema checks asynchronously, it is sent when the check is done.
    *
    * @throws ZooKeeperError NO_NODE if there is no znode.
    * @throws ZooKeeperError BAD_VERSION if the znode has another version.
@@ -110,7 +110,7 @@ export class TypedValue<Input, Output = Input> {
   }
 
   /**
-   * Creates the znode with `value`. Otherwise it is as `set`.
+   * Creates the znode with `value`. Otherwise it works like `set`.
    *
    * @throws ZooKeeperError NODE_EXISTS if the znode exists.
    * @throws ZooKeeperError NO_NODE if the parent does not exist.

@@ -14,7 +14,7 @@ import { ServerMessageReader } from './server-message-reader.js';
  * otherwise.
  *
  * A list of children can be much longer than any request. This limit allows a list of about two
- * million names. A longer answer fails only its own call, by BAD_ARGUMENTS.
+ * million names. A longer answer fails only its own call, with BAD_ARGUMENTS.
  */
 export const RESPONSE_BYTES_MAX = 128 * 1024 * 1024;
 
@@ -43,7 +43,7 @@ export interface WebsocketConnectorOptions {
   readonly WebSocket?: WebSocketConstructor | undefined;
   /**
    * The length of the longest answer that the client accepts, in bytes; 128 MiB when absent. A
-   * longer one fails its call by BAD_ARGUMENTS.
+   * longer one fails its call with BAD_ARGUMENTS.
    */
   readonly responseBytesMax?: number | undefined;
 }
@@ -53,7 +53,7 @@ export interface WebsocketConnectorOptions {
  * `@quorate/node`).
  *
  * @param urls the URL of each server: `['wss://zk1.example', 'wss://zk2.example']`.
- * @throws TypeError if a URL is not one of WebSocket, or if the platform has no WebSocket.
+ * @throws TypeError if a URL is not a WebSocket URL, or if the platform has no WebSocket.
  *
  * @example
  * const client = await Client.connect({ connector: websocketConnector(['wss://zk1.example']) });

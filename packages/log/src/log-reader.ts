@@ -51,7 +51,7 @@ function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: P
     file = yield* wait<DiskFile>((done) => disk.open(fileName('segment', segment.id), done));
     return yield* readRecords(new SegmentReader(file, segment.id), segment, range, progress);
   } catch (error) {
-    // The file was removed since, because a newer snapshot covers it.
+    // The file has since been removed, because a newer snapshot covers it.
     if (error instanceof DiskError && error.code === 'NOT_FOUND') return false;
     throw error;
   } finally {

@@ -73,7 +73,7 @@ export class LogStorage implements Storage {
   readonly #tasks: Tasks;
   readonly #spare: SpareSegment;
   #recovered: Recovered | undefined;
-  /** True if the history is damaged. Nothing may be added to it before it was cut or replaced. */
+  /** True if the history is damaged. Nothing may be added to it until it is cut or replaced. */
   #damaged = false;
   #segments: Segment[] = [];
   #snapshots: SnapshotEntry[] = [];

@@ -32,7 +32,7 @@ export class SegmentWriter {
   readonly segment: Segment;
   readonly #file: DiskFile;
   readonly #reserved: number;
-  /** The offset that the last note has. */
+  /** The offset in the last note. */
   #notedTo: number;
   #nextNote: NoteSlot = 0;
 

@@ -1,11 +1,10 @@
 /**
  * A directory of files, as a port: a store writes to it. Implement it to keep a store on something
- * else than the files of an operating system.
+ * other than the files of an operating system.
  *
  * Everything that was written survives the end of the process. Only what was flushed survives a
  * loss of power. A file's own `flush` covers its bytes and its length, and `flushDirectory` covers
- * the names that exist. Of everything else any part may survive, in any order and in pieces of
- * sectors.
+ * the names that exist. Any part of the rest may survive, in any order and in pieces of sectors.
  *
  * The calls of one file take effect in their order. A callback is never called before the method
  * has returned, nor after `close`.

@@ -56,7 +56,7 @@ export interface EnsembleOptions extends ChosenOptions {
   /**
    * Returns the store from which a server recovers. Called at every start of the server. Format the
    * stores of the voters once, before the first start (`MemoryStorage.format`). Do not format the
-   * store of a server that is added later. If the stores record other members than `servers` and
+   * store of a server that is added later. If the stores record members other than `servers` and
    * `observers`, the recorded ones run.
    *
    * The default stores are in memory and need no formatting. They survive `crash` and `restart`,

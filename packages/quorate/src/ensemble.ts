@@ -84,7 +84,7 @@ export class Ensemble {
   }
 
   /**
-   * Waits until a leader serves, and with `server` that server too.
+   * Waits until a leader serves, and until `server` serves if that option is given.
    *
    * @returns the sid of the leader.
    * @throws the signal's reason; EnsembleError UNKNOWN_SERVER, CLOSED.
@@ -214,7 +214,7 @@ export class Ensemble {
 
   /**
    * Hands the leadership over to another server without an election. Everything that was proposed
-   * is committed, clients keep their connections, and the new leader does what they ask for
+   * is committed, clients keep their connections, and the new leader handles the requests made
    * meanwhile. Resolves when the new leader serves.
    *
    * @returns the sid of the new leader; not `to` if that server has failed meanwhile.

@@ -36,7 +36,7 @@ export class ProcessHold {
     this.noteUse();
   }
 
-  /** Notes that so many requests were answered, or never will be. */
+  /** Notes that this many requests were answered, or never will be. */
   noteAnswers(count: number): void {
     this.#unanswered -= count;
   }

@@ -16,8 +16,8 @@ const DELAY_MS_MAX = 2 ** 40;
  * A queue whose items can be taken once their time has come, the earliest one first.
  *
  * The client that puts an item computes that time by its wall clock, and the client that takes it
- * compares the time with its own. So the time is as exact as these two clocks agree. Every take
- * lists all items, so the queue is made for some thousands of them.
+ * compares the time with its own. So the delay is off by the difference between these clocks. Every
+ * take lists all items, so the queue is made for some thousands of them.
  *
  * @example
  * const queue = new DelayQueue(client, '/queues/reminders');

@@ -12,8 +12,8 @@ export interface RegisterOptions<T> extends CallOptions {
   /** The name of the instance: one component of a path. Consistent hashing goes by it. */
   readonly id: string;
   /**
-   * The data that callers need, such as the address of the instance. It may be anything that has a
-   * form in JSON.
+   * The data that callers need, such as the address of the instance. It may be anything that JSON
+   * can represent.
    */
   readonly data: T;
   readonly schema?: StandardSchema<unknown, T> | undefined;

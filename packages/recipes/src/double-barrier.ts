@@ -41,7 +41,7 @@ const OPENING_BYTES_MAX = 1_040_000;
 
 /**
  * The time that the last member has to open the round before the others try, in milliseconds. If
- * all members tried as soon as they can, each of them would list the whole directory.
+ * all members tried as soon as they could, each of them would list the whole directory.
  */
 const LAST_ONE_MS = 200;
 
@@ -189,7 +189,7 @@ export class DoubleBarrier {
   /**
    * Waits until the round of a place is open, and returns the round.
    *
-   * @throws RecipeError LOST if the place is removed before.
+   * @throws RecipeError LOST if the place is removed before that.
    */
   async #untilOpen(place: Place, options: CallOptions): Promise<Round> {
     for (let opens = false; ; opens = true) {

@@ -98,13 +98,13 @@ export class Joined extends Hold {
   }
 
   /**
-   * Replaces the data that others can read of this member, after earlier calls.
+   * Replaces the data of this member, which others can read. Waits for earlier calls first.
    *
    * @throws ZooKeeperError NO_NODE if this client is not a member any more.
    */
   async update(data: Data): Promise<void> {
     const own = ownData('data', data);
-    // Only this client writes to the znode, so to write the same data twice does no harm.
+    // Only this client writes to the znode, so writing the same data twice does no harm.
     const update = this.#previous.then(() => persevere(this.#client, () => this.#client.setData(this.path, own)));
     this.#previous = update.catch(() => {});
     await update;

@@ -20,8 +20,8 @@ export interface SemaphoreOptions extends LockOptions {
 /**
  * A limited number of permits. It is fair: the client that came first gets the next permit.
  *
- * Below its path are two lines, as in Curator's `InterProcessSemaphoreV2`. In `leases` stand the
- * clients that have a permit, in `locks` those that want one. Only the first client in `locks`
+ * Below its path are two lines, as in Curator's `InterProcessSemaphoreV2`. Clients that have a
+ * permit stand in `leases`, and those that want one in `locks`. Only the first client in `locks`
  * watches `leases`, so that a release wakes one client.
  *
  * @example

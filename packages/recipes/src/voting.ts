@@ -21,7 +21,7 @@ export interface VotingOutcome {
  *
  * It is decided as soon as more than half of all voters have made the same choice, or as soon as no
  * choice can reach that any more. A client that has waited long enough can take the decision from
- * the votes that there are. Nobody votes twice, and a voter that comes after the decision gets an
+ * the votes cast so far. Nobody votes twice, and a voter that comes after the decision gets an
  * error.
  *
  * The znodes stay, so that everybody can read the outcome. Remove them when nobody needs it any
@@ -48,7 +48,7 @@ export class Voting {
   }
 
   /**
-   * Opens the voting. To open it again for the same voters changes nothing.
+   * Opens the voting. Opening it again for the same voters changes nothing.
    *
    * @throws RecipeError CONFLICT if it is open for other voters.
    * @throws TypeError if the voters are wrong.
@@ -60,8 +60,8 @@ export class Voting {
   /**
    * Votes, once. Repeating the same vote changes nothing.
    *
-   * @throws TypeError if the choice is no string, or so long that the votes of all would not fit
-   * into one znode.
+   * @throws TypeError if the choice is not a string, or is so long that all votes together would
+   * not fit into one znode.
    * @throws RecipeError CONFLICT if the voter has no vote, has voted otherwise, or comes too late.
    * Then the vote does not count.
    * @throws ZooKeeperError NO_NODE if the voting is not open.

@@ -8,7 +8,7 @@ import { Lock } from '../src/index.js';
 const WAITERS = 1_000;
 const RELEASES = 20;
 
-/** Counts the events of watches, and the requests of the client's own. */
+/** Counts the events of watches, and the client's own requests. */
 class Counting implements Connector {
   events = 0;
   requests = 0;

@@ -33,7 +33,7 @@ describe.each([Queue, AckQueue])('the order of a queue: %o', (Kind) => {
   it('is kept for a taker that is alone again, whatever others took meanwhile', async () => {
     const [mine, theirs] = [new Kind(place.client, '/q'), new Kind(await place.settled(place.ensemble.connect()), '/q')];
     await place.settled(putNumbers(mine, 0, 60));
-    // The other takers leave some of the items that this taker has listed, and none the next time.
+    // The other takers first leave some of the items that this taker has listed, and then none.
     for (const [until, next] of [
       [20, 21],
       [60, 61],

@@ -53,7 +53,7 @@ export class WatchTable<W> {
   private readonly recursive = new PathWatchers<W>();
   private readonly tables = [this.data, this.child, this.persistent, this.recursive];
 
-  /** Sets a watch. To set the same watch again changes nothing. */
+  /** Sets a watch. Setting the same watch again changes nothing. */
   add(kind: WatchKind, path: string, watcher: W): void {
     this.tableOf(kind).add(path, watcher);
   }

@@ -5,8 +5,8 @@
  *     per znode, in pre-order: string path, buffer data, long list, StatPersisted
  *     string  "/", which marks the end: the path of the root is empty here
  *
- * The znodes are not of one moment, because txns are applied while the snapshot is written.
- * `replay.ts` brings such a tree to one moment.
+ * The znodes are captured at different moments, because txns are applied while the snapshot is
+ * written. `replay.ts` brings such a tree to one moment.
  */
 import { type Acl, type JuteReader, OPEN_ACL_UNSAFE, ProtocolError, readAclList } from '@quorate/protocol';
 import { isBuiltIn } from './built-in-znodes.js';
@@ -22,7 +22,7 @@ const PATH_LENGTH_MAX = 0xfffff;
  * Adds the tree to a store that has only the built-in znodes. The reader then stands after the
  * tree.
  *
- * @throws ProtocolError if the bytes are no such tree.
+ * @throws ProtocolError if the bytes do not encode such a tree.
  */
 export function readApacheTree(reader: JuteReader, store: ZnodeStore): void {
   const lists = new Map(reader.vector((from): [bigint, readonly Acl[]] => [from.long(), readAclList(from)], LIST_BYTES_MIN));

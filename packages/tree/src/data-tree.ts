@@ -217,7 +217,7 @@ export class DataTree {
 
   /**
    * Returns ZooKeeper's internal cversion: the number of children that were ever created. The names
-   * of sequential znodes are made from it. The cversion in `stat` is another number.
+   * of sequential znodes are made from it. The cversion in `stat` is a different number.
    */
   cversion(node: NodeHandle): number {
     return this.liveInt(node, Int.cversion);
@@ -418,7 +418,7 @@ export class DataTree {
    * Returns the tree that `serialize` has written. It is equal in everything that can be observed.
    *
    * @throws ProtocolError if `serialize` has not written these bytes. Its code is BAD_VALUE if they
-   * can be read, but make no tree, or one with another digest.
+   * can be read, but do not form a tree, or form one with another digest.
    */
   static deserialize(bytes: Uint8Array, options?: DataTreeOptions): DataTree {
     const { store, lastZxid, digest } = decodeTree(bytes, options);
@@ -439,7 +439,7 @@ export class DataTree {
    * @param reader stands at the beginning of the tree, after the sessions. Afterwards it stands
    * after the tree.
    * @param lastZxid the last txn that the snapshot has as a whole.
-   * @throws ProtocolError if the bytes are no such tree.
+   * @throws ProtocolError if the bytes do not encode such a tree.
    */
   static readApache(reader: JuteReader, lastZxid: Zxid, options?: DataTreeOptions): DataTree {
     const store = builtInZnodes(options);

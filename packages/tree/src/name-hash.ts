@@ -4,8 +4,8 @@
  *
  * Clients choose the names. If they knew the hash, they could choose thousands of names with the
  * same hash, and each search for one of them would pass all the others. This hash is
- * HalfSipHash-1-3 (Aumasson and Bernstein, "SipHash: a fast short-input PRF", with halves of the
- * width). Without the key, nobody can find such names better than by chance.
+ * HalfSipHash-1-3 (Aumasson and Bernstein, "SipHash: a fast short-input PRF", with half-width
+ * words). Without the key, nobody can find such names better than by chance.
  */
 
 /**

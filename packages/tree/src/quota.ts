@@ -10,8 +10,8 @@
  *
  * A znode counts only in the quota with the longest path above it.
  *
- * ZooKeeper counts the stats anew when it loads a snapshot. Here they are data like all others, so
- * that all servers have the same.
+ * ZooKeeper counts the stats anew when it loads a snapshot. Here they are ordinary data, so that
+ * they are the same on all servers.
  */
 import { encodeUtf8 } from '@quorate/protocol';
 
@@ -75,7 +75,7 @@ export type QuotaNumbers = ReadonlyMap<string, bigint>;
 
 /**
  * Reads numbers that are written like `count=5,bytes=-1=;byteHardLimit=9`. Returns undefined for
- * other data, at which ZooKeeper fails.
+ * other data, on which ZooKeeper fails.
  */
 export function parseQuota(data: Uint8Array | null): QuotaNumbers | undefined {
   const numbers = new Map<string, bigint>();

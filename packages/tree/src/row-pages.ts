@@ -1,9 +1,9 @@
 /**
  * Rows of numbers in pages of 1,024 rows. Each row has a fixed number of float64s and of int32s.
  *
- * A row is no object, so the garbage collector sees a thousand objects for a million rows. A page
- * never moves, so growing copies nothing and makes no pause. Only the first page begins small and
- * doubles, so that a small tree takes little memory.
+ * A row is not an object, so the garbage collector sees a thousand objects for a million rows. A
+ * page never moves, so growing copies nothing and causes no pause. Only the first page begins small
+ * and doubles, so that a small tree takes little memory.
  *
  * `freeze` returns the rows as they are at that moment, for a snapshot that is written while the
  * rows change. Both share their pages. Before a shared page is changed, it is copied (84 KiB, some

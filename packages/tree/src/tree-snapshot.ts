@@ -86,7 +86,7 @@ export function* encodePieces(image: StoreImage, moment: Moment, pieceBytesMax: 
  * Reads a tree that `encodeTree` has written. It checks that the znodes make a tree, but not the
  * digest.
  *
- * @throws ProtocolError if the bytes are no tree.
+ * @throws ProtocolError if the bytes do not encode a tree.
  */
 export function decodeTree(bytes: Uint8Array, layout?: StoreLayout): { store: ZnodeStore; lastZxid: Zxid; digest: TxnDigest | undefined } {
   // The reader need not copy buffers, because the store copies the data that it gets.

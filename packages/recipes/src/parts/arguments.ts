@@ -3,7 +3,7 @@ import type { Data } from '@quorate/client';
 
 /**
  * Refuses an option that does not exist: a misspelt one would be ignored, and the recipe would do
- * something else than its caller wrote.
+ * something other than what its caller wrote.
  *
  * @throws TypeError that names the option and lists those that exist.
  */
@@ -58,7 +58,7 @@ export function checkComponent(name: string, value: string): void {
  */
 export function ownData(name: string, data: Data): Data {
   if (typeof data === 'string') return data;
-  // The second test knows bytes of another realm, such as those of a worker or of a test runner.
+  // The second test accepts bytes from another realm, such as a worker or a test runner.
   if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
   throw new TypeError(`${name} must be a string or a Uint8Array, not ${describe(data)}`);
 }

@@ -121,7 +121,7 @@ export class Backlog {
     return { items: items.sort((a, b) => a.rank - b.rank || compareSequence(a.number, b.number)), pzxid };
   }
 
-  /** Resolves when there may be other items than in a listing. */
+  /** Resolves when the items may differ from those in a listing. */
   untilChanged({ pzxid }: Listing, options: CallOptions): Promise<void> {
     return this.#watchpost.untilChanged(
       this.directory,

@@ -13,7 +13,7 @@ export interface Children {
 const NONE: Children = { names: [], pzxid: NO_ZXID };
 
 /**
- * Returns the children of a directory; none if it does not exist. In both cases the watch is left.
+ * Returns the children of a directory; none if it does not exist. In both cases the watch is set.
  * It fires when a child is created or deleted, or when the directory is.
  */
 export async function childrenOf(client: Client, directory: string, options?: WatchOptions): Promise<Children> {

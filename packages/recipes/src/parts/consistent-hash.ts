@@ -44,8 +44,7 @@ export function memberFor(key: string, members: Iterable<string>): string | unde
 }
 
 /**
- * Divides partitions among members. Each member gets the same number of partitions, or one more
- * than another.
+ * Divides partitions among members. The shares of any two members differ by at most one partition.
  *
  * The pairs with the greatest weights come first, and a member that has its share takes no more. So
  * few partitions move when members come and go. The order of both lists does not matter, and a name

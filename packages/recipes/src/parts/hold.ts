@@ -46,8 +46,8 @@ export class Hold implements AsyncDisposable {
   }
 
   /**
-   * A signal that aborts when the hold is no longer safe. Until then, nobody else holds the
-   * same.
+   * A signal that aborts when the hold is no longer safe. Until then, nobody else holds the same
+   * thing.
    *
    * Its reason is
    * - a ZooKeeperError CONNECTION_LOSS or SESSION_EXPIRED if the session may be about to end,
@@ -69,8 +69,8 @@ export class Hold implements AsyncDisposable {
    * exist. A second call waits for the first one. If the signal aborts, only the wait ends.
    *
    * @throws the signal's reason.
-   * @throws ZooKeeperError NO_AUTH if the ACL of the directory forbids it. It is no error if the
-   * session has ended.
+   * @throws ZooKeeperError NO_AUTH if the ACL of the directory forbids it. It is not an error if
+   * the session has ended.
    */
   async release(options?: CallOptions): Promise<void> {
     if (this.#released === undefined) {

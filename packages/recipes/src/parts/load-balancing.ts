@@ -45,7 +45,7 @@ export function anyOfThem(): Balancer {
 
 /**
  * Returns a balancer that chooses the instance with the fewest calls of this client under way, or
- * any of them if several have as few. It does not know the calls of other clients.
+ * any of those that tie. It does not know the calls of other clients.
  */
 export function leastLoaded(): Balancer {
   return ({ candidates, random }) => {

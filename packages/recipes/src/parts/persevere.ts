@@ -31,7 +31,7 @@ export function persevere<T>(client: Client, call: () => Promise<T>, options?: C
 /**
  * Retries a call that waits in line whenever its znode is deleted by another client.
  *
- * @throws any other error of the call than RecipeError LOST.
+ * @throws any error of the call other than RecipeError LOST.
  * @throws the signal's reason.
  */
 export function standAgain<T>(client: Client, call: () => Promise<T>, options?: CallOptions): Promise<T> {

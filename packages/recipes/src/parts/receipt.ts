@@ -2,7 +2,7 @@
  * Txns that are performed exactly once, even if the connection is lost.
  *
  * If the connection is lost during a multi, the client does not know whether the multi was
- * performed, and to repeat it might perform it twice. So each multi first writes the receipt, an
+ * performed, and repeating it might perform it twice. So each multi first writes the receipt, an
  * ephemeral znode of this client, at the version that the receipt must have by now. Such a multi
  * can be repeated until it is answered: if it was performed before, the receipt has a later
  * version, and the server refuses the repetition as a whole.

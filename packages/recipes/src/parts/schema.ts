@@ -8,7 +8,7 @@ import { RecipeError } from './recipe-error.js';
  *
  * @param path the path of the znode, for error messages.
  * @throws RecipeError INVALID_DATA if the schema rejects the value.
- * @throws TypeError if the value has no form in JSON, or if the schema is no Standard Schema.
+ * @throws TypeError if JSON cannot represent the value, or if the schema is not a Standard Schema.
  */
 export async function encodeValue<T>(path: string, value: T, schema: StandardSchema<unknown, T> | undefined): Promise<string> {
   await validate(path, value, schema);

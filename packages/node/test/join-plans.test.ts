@@ -9,7 +9,10 @@ const LIMITS = { votersMin: 1, votersMax: 5 };
 const NOTHING: MembershipPlan = { admit: [], promote: [], demote: [], remove: [] };
 const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', f: 'FAILED', g: 'GONE' };
 
-/** Parses members with sids from 1. A letter is a health, a capital votes, and `!` is leaving. */
+/**
+ * Parses members with sids from 1. Each letter gives a member's health. A capital marks a voter,
+ * and `!` marks a member that is leaving.
+ */
 function parse(text: string): MemberState[] {
   return text.split(' ').map(([letter = '', mark], index) => {
     const lower = letter.toLowerCase();

@@ -54,7 +54,10 @@ export interface ChosenOptions {
    * milliseconds; 0 (no limit) when absent.
    */
   readonly containerNeverUsedMaxMs?: number | undefined;
-  /** Limits on a server's outstanding requests; only 64 MiB when absent. Each must be above 0. */
+  /**
+   * Limits on a server's outstanding requests; each must be above 0. When absent, the only limit is
+   * 64 MiB in total.
+   */
   readonly requestThrottle?: RequestThrottle | undefined;
   /** The rate limit for new connections; none when absent. Each number must be above 0. */
   readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;

@@ -48,8 +48,8 @@ export interface ServerOptions extends ChosenOptions {
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /**
-   * The data of `/zookeeper/config`: the server list in ZooKeeper's format, as UTF-8. The znode is
-   * empty when absent. A recorded configuration replaces it.
+   * The data of `/zookeeper/config`: the server list in ZooKeeper's format, as UTF-8. Without it
+   * the znode is empty. A recorded configuration replaces it.
    */
   readonly members?: Uint8Array;
   /** The rate limit for new connections, with its source of randomness; none when absent. */

@@ -212,7 +212,7 @@ describe('handshakes', () => {
     const refused = ensemble.client(ensemble.leader);
     expect([first, second, third, refused].map(({ isClosed }) => isClosed)).toEqual([false, false, false, true]);
     ensemble.run(700);
-    // Two tokens: a session may come back, a new one may not begin.
+    // Two tokens: a session may come back, but a new one may not begin.
     expect(ensemble.client(ensemble.leader).isClosed).toBe(true);
     const { sessionId } = first;
     const back = ensemble.client(ensemble.leader, { sessionId, passwd: sessionPassword(sessionId) });

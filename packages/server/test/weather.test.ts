@@ -16,7 +16,7 @@ interface Entry {
   readonly txn: Txn;
 }
 
-/** A client that goes on at another server when its connection ends. */
+/** A client that moves to another server when its connection ends. */
 class Wanderer {
   connection: RecordedClient | undefined;
   sessionId = 0n;
@@ -100,7 +100,7 @@ function storm(seed: number, options: Partial<ServerOptions>): Seen {
         const up = [...ensemble.servers.values()];
         client.connect(up[below(up.length)]!, options.readOnlyMode === true && client.xid % 2 === 0);
       }
-      // As every client of ZooKeeper, it sends nothing before its handshake is answered.
+      // Like every ZooKeeper client, it sends nothing before its handshake is answered.
       for (let burst = below(4); burst > 0 && client.connection?.connected !== undefined && client.sessionId !== 0n; burst--) {
         const path = `/k${below(6)}`;
         const xid = ++client.xid;

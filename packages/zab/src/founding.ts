@@ -37,7 +37,7 @@ export class Founding {
     this.#peer = peer;
   }
 
-  /** The founding in progress; undefined if this server is no founder or all have agreed. */
+  /** The founding in progress; undefined if this server is not a founder or all have agreed. */
   get #state(): FoundingState | undefined {
     const { founding } = this.#peer.state;
     return founding?.greatest === undefined && !this.#peer.membership.isDynamic ? founding : undefined;

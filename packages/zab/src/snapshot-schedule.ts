@@ -8,7 +8,7 @@
 
 const TXNS_DEFAULT = 100_000;
 
-/** The bytes of the last snapshot per txn of the default interval, if the state is large. */
+/** The divisor that turns the size of a large snapshot into the default interval in txns. */
 const SNAPSHOT_BYTES_PER_TXN = 1024;
 
 /** The total size of txns that triggers a snapshot, unless the last snapshot was larger. */

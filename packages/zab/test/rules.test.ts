@@ -660,7 +660,7 @@ describe('Rule 10', () => {
     ensemble.run();
     ensemble.flush(3);
     ensemble.run();
-    // Both followers have acknowledged, the leader's own epoch is not yet durable.
+    // Both followers have acknowledged, but the leader's own epoch is not yet durable.
     expect(kinds(ensemble.heldOrders(3))).toEqual(['saveCurrentEpoch']);
     ensemble.propose(3, 'too early');
     ensemble.run();

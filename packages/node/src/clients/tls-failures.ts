@@ -4,7 +4,7 @@ import type { TLSSocket } from 'node:tls';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import type { ListenerCounts } from './listener-counts.js';
 
-/** The shortest time between two log lines with the same code, so that clients cannot flood it. */
+/** The shortest time between two log lines with the same code, to prevent a flood. */
 const REPEAT_MS = 60_000;
 
 export class TlsFailures {

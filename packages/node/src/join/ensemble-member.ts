@@ -18,7 +18,7 @@ import { onSigterm } from './sigterm.js';
 const STEPS_PER_TICK = 5;
 
 /**
- * The steps between two rounds of probes, to be multiplied by the number of instances. So an
+ * The number of steps between two rounds of probes, per instance of the service. So an
  * instance sends probes at about the same rate, however large the service is.
  */
 const STEPS_PER_PROBE = { waiting: 3, idle: 20 };

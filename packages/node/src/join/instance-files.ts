@@ -8,7 +8,7 @@ import { type Identity, parseIdentity, randomId } from './identity.js';
 const IDENTITY_FILE = 'instance.json';
 const STORE = 'store';
 
-/** The files that show a store of an instance, of a plain server, or of Apache ZooKeeper. */
+/** The files that indicate the store of an instance, of a plain server, or of Apache ZooKeeper. */
 const DATA = /^(?:store|manifest-.|version-2)$/;
 
 export class InstanceFiles {

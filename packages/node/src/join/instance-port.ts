@@ -1,6 +1,6 @@
 /**
  * The one port of an instance. The caller sends its greeting, and the other end replies with its
- * own. A greeting is JSON behind a 32-bit length. The connection then ends, or carries Zab.
+ * own. A greeting is a 32-bit length followed by JSON. The connection then ends, or carries Zab.
  */
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { realClock } from '@quorate/ports';

@@ -26,7 +26,7 @@ export interface MemberState {
   readonly sid: Sid;
   readonly votes: boolean;
   readonly health: Health;
-  /** True if the member has announced that it stops. */
+  /** True if the member has announced that it is stopping. */
   readonly isLeaving: boolean;
 }
 

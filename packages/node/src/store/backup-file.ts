@@ -1,5 +1,5 @@
 /**
- * A backup: the state of a server, exact at one zxid, as a file that knows its end.
+ * A backup: the exact state of a server at one zxid, as a file with an end marker.
  *
  *     int     "QBAK"
  *     int     version, 1

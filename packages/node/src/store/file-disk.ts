@@ -111,7 +111,8 @@ export class FileDisk implements Disk {
         }
         const file = new File(descriptor, {
           call: (answered, begin) => this.#call(name, answered, begin),
-          // Another call, such as the flush of a snapshot, could keep the device busy for long.
+          // Another call, such as the flush of a snapshot, could keep the device busy for a long
+          // time.
           budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
           isClosed: () => this.#closed,
           onClosed: () => this.#open.delete(file),

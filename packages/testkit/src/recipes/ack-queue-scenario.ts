@@ -20,7 +20,7 @@ export const ackQueueScenario: Scenario = {
       stage.cast('producer', (actor) => produce(stage, actor, jobs)),
       ...Array.from({ length: consumers }, (_, index) => stage.cast(`consumer-${index}`, (actor) => consume(stage, actor, jobs))),
     ]);
-    // The claims of consumers that have died are gone after their sessions.
+    // The claims of dead consumers disappear when their sessions end.
     await stage.cast('rest', (actor) => consumeRest(actor, jobs), { unharmed: true });
     jobs.judge();
     await judgeNothingLeft(stage, PATH, ['items', 'takers', 'claims']);
@@ -69,14 +69,14 @@ class Jobs {
   readonly #holders = new Map<string, Holders>();
   readonly #attempts = new Map<string, number>();
   readonly #acknowledged = new Set<string>();
-  /** The items for whose acknowledgement no answer has come. */
+  /** The items whose acknowledgement got no reply. */
   readonly #maybeAcknowledged = new Set<string>();
 
   constructor(stage: Stage) {
     this.#stage = stage;
   }
 
-  /** Works at an item for a while, and then acknowledges or releases it. */
+  /** Works on an item for a while, and then acknowledges or releases it. */
   async have(actor: Actor, delivery: Delivery): Promise<void> {
     const item = this.#note(actor, delivery);
     const holders = this.#holders.get(item) ?? new Holders(this.#stage);

@@ -1,6 +1,6 @@
 /**
  * A contest for a lock: several processes try again and again to acquire it, with and without a
- * limit for the wait, and hold it for a while. All scenarios of locks use this.
+ * timeout, and hold it for a while. All lock scenarios use this.
  */
 import { type Hold, isRecipeError, type WaitOptions } from '@quorate/recipes';
 import type { Actor, Stage } from '../scenario/scenario.js';

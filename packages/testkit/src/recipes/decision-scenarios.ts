@@ -1,4 +1,4 @@
-/** Decisions of several processes: votings and two-phase commits. */
+/** Decisions among several processes: votes and two-phase commits. */
 import { type CommitChoice, isRecipeError, TwoPhaseCommit, Voting, type VotingOutcome } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';

@@ -34,8 +34,8 @@ export const discoveryScenario: Scenario = {
     await Promise.all([
       ...['a', 'b', 'c'].map((name) => stage.cast(name, (actor) => comeAndGo(stage, actor, registry))),
       ...callerKinds(stage, registry).map((kind) => stage.cast(kind.name, (actor) => callAgainAndAgain(stage, actor, registry, kind))),
-      // If these processes could lose their sessions, one of them might be missing at the moment in
-      // which a caller looks.
+      // If these processes could lose their sessions, one of them might be missing just when a
+      // caller looks.
       ...STAYING.map((name) => stage.cast(name, (actor) => comeToStay(stage, actor, registry), { unharmed: true })),
     ]);
     await judgeNothingLeft(stage, DIRECTORY);
@@ -44,7 +44,7 @@ export const discoveryScenario: Scenario = {
 
 /** The data of an instance. */
 interface InstanceData {
-  /** The number of the registration, among all that there ever were. */
+  /** The number of the registration, counted over the whole run. */
   readonly number: number;
   /** 1 at first, and 2 after an update. */
   readonly edition: number;
@@ -148,7 +148,7 @@ class Registration {
   }
 }
 
-/** All registrations that there ever were. It judges which of them a caller may be given. */
+/** The record of all registrations in a run. It judges which of them a caller may be given. */
 class Registry {
   readonly #stage: Stage;
   readonly #all: Registration[] = [];
@@ -320,11 +320,11 @@ async function callOnce(stage: Stage, view: ServiceView<InstanceData>, call: () 
 }
 
 /**
- * Calls `sync`, and waits until the view has read what that brought: the directory at most, then
- * what an earlier read had missed, then what has changed meanwhile.
+ * Calls `sync`, and waits until the view has read the changes that it revealed. At most, the view
+ * reads the directory, then anything that an earlier read missed, then any later changes.
  *
  * @returns the time at which the sync began; undefined if the connection was lost, because then the
- * view reads again at any time.
+ * view may read again at any time.
  */
 async function bringUpToDate(stage: Stage, actor: Actor, registry: Registry, view: ServiceView<InstanceData>): Promise<number | undefined> {
   const { id, client, pause } = actor;

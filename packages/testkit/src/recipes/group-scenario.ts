@@ -16,8 +16,7 @@ export const groupScenario: Scenario = {
     await Promise.all([
       ...['a', 'b', 'c'].map((name) => stage.cast(name, (actor) => comeAndGo(stage, actor))),
       ...['viewer-a', 'viewer-b'].map((name) => stage.cast(name, (actor) => lookOn(stage, actor))),
-      // If this process could lose its session, the group might be empty at the moment in which a
-      // viewer looks.
+      // If this process could lose its session, the group might be empty just when a viewer looks.
       stage.cast('last', (actor) => comeToStay(stage, actor), { unharmed: true }),
     ]);
     await judgeNothingLeft(stage, PATH);

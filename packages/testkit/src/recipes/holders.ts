@@ -2,10 +2,10 @@
  * The holders of a lock, a permit or an item, and the times at which they held it. The times are
  * those of the stage.
  *
- * A process holds from the moment in which it was given the hold until the hold's signal has
- * aborted, the process has released it, or the process has died. A process that stands still does
- * nothing. So its hold counts only until it stood still, unless it goes on and acts before the
- * signal has aborted.
+ * A process holds from the moment it was given the hold until the hold's signal has
+ * aborted, the process has released it, or the process has died. A paused process does nothing. So
+ * its hold counts only until the pause began, unless it resumes and acts before the signal has
+ * aborted.
  */
 import type { Hold } from '@quorate/recipes';
 import type { Actor, Stage } from '../scenario/scenario.js';
@@ -95,7 +95,7 @@ export class Holders {
   }
 
   /**
-   * Fails the scenario if two processes held at the same time what excludes each other, or if a
+   * Fails the scenario if two processes had conflicting holds at the same time, or if a
    * token is not greater than that of an earlier holder.
    *
    * @param excludes returns true if two kinds of holds exclude each other; if absent, any two do.
@@ -123,8 +123,8 @@ export class Holders {
 }
 
 /**
- * Returns the time until which a process surely held. If it stood still after its last action, that
- * is the moment in which it began to; otherwise it is now.
+ * Returns the time until which a process surely held. If it was paused after its last action, that
+ * is the start of the pause; otherwise it is now.
  */
 function lastActive({ frozenAtMs }: Actor, actedAtMs: number, nowMs: number): number {
   return frozenAtMs !== undefined && frozenAtMs >= actedAtMs ? frozenAtMs : nowMs;

@@ -8,8 +8,8 @@ const PATH = '/orders';
 const PARTITIONS = ['p0', 'p1', 'p2', 'p3', 'p4', 'p5', 'p6'];
 
 /**
- * Members divide partitions among them, while they come, go and die. A partition has one owner at a
- * time. In the end each partition has an owner, and each member its share.
+ * Members divide partitions among themselves while they come, go and die. A partition has one owner
+ * at a time. In the end each partition has an owner, and each member its share.
  */
 export const partitionerScenario: Scenario = {
   name: 'partitioner',
@@ -49,7 +49,7 @@ async function runUntil(partitioner: Partitioner, end: Promise<void>): Promise<v
 class Ownership {
   readonly #stage: Stage;
   readonly #owners = new Map<string, Holders>();
-  /** The member that works at each partition. */
+  /** The member that works on each partition. */
   readonly #working = new Map<string, { readonly actor: Actor; readonly signal: AbortSignal }>();
   /** The newest partitioner of each part. */
   readonly #partitioners = new Map<string, Partitioner>();
@@ -83,7 +83,7 @@ class Ownership {
     };
     await this.#owners.get(partition)?.keep(actor, held, { kind: partition, forMs: Number.POSITIVE_INFINITY });
     if (this.#working.get(partition)?.signal === signal) this.#working.delete(partition);
-    // Much code of applications ends like this.
+    // Application code often ends like this.
     if (chance(actor.random, 500)) signal.throwIfAborted();
   }
 

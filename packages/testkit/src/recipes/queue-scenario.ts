@@ -107,7 +107,7 @@ class Ledger {
   readonly #maybePut = new Set<string>();
   /** The taker of each item. */
   readonly #taken = new Map<string, string>();
-  /** The takes whose end is not known. */
+  /** The takes whose outcome is unknown. */
   readonly #open = new Set<object>();
 
   constructor(stage: Stage) {

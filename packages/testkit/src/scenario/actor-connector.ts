@@ -16,7 +16,7 @@ export interface ActorConnectorOptions {
   /** The connector to the servers. */
   readonly inner: Connector;
   readonly process: ActorProcess;
-  /** Returns the fate of the next request. Called for each request of a client's own. */
+  /** Returns the fate of the next request. Called for each request with a positive xid. */
   readonly fateOf: () => Fate;
   /** Called when a request or a reply is lost, and its connection with it. */
   readonly onLoss: () => void;
@@ -44,7 +44,7 @@ export class ActorConnector implements Connector {
     return connection;
   }
 
-  /** Ends all connections, as the network may do it. */
+  /** Ends all connections, as a network failure would. */
   cutAll(): void {
     for (const connection of [...this.#open]) connection.cut();
   }
@@ -54,7 +54,7 @@ export class ActorConnector implements Connector {
     this.#heldUp ??= [];
   }
 
-  /** Delivers everything that was held up, in its order. */
+  /** Delivers everything that was held up, in order. */
   deliver(): void {
     const heldUp = this.#heldUp ?? [];
     this.#heldUp = undefined;
@@ -76,7 +76,7 @@ class ActorConnection implements Connection {
   readonly #options: ActorConnectorOptions;
   readonly #handler: ConnectionHandler;
   readonly #open: Set<ActorConnection>;
-  /** Runs a task when the network delivers the message for which the task stands. */
+  /** Runs a task when the network delivers the corresponding message. */
   readonly #transmit: (task: () => void) => void;
   #inner: Connection | undefined;
   #ended = false;

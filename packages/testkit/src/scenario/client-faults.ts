@@ -23,7 +23,7 @@ const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
 /** The mean time between two faults, in session timeouts. */
 const MEAN_PAUSE = 0.4;
 
-/** The number of calls of `tempt`, of a thousand, after which a fault follows. */
+/** The share of calls to `tempt` that are followed by a fault, per thousand. */
 const TEMPTED_PERMILLE = 150;
 
 /** The longest time between a call of `tempt` and its fault, in session timeouts. */

@@ -151,7 +151,7 @@ export class PartRunner {
 
   // The end
 
-  /** Ends all faults of the process, and tells the part to come to its end. */
+  /** Ends all faults of the process, and tells the part to finish. */
   finish(): void {
     this.#plannedFate = 'pass';
     this.#endIsolation();

@@ -1,6 +1,6 @@
 /**
  * Runs of a scenario by the real clock, against servers that exist already, such as those of Apache
- * ZooKeeper. The processes and connections of the clients have faults, the servers have none.
+ * ZooKeeper. The processes and connections of the clients have faults; the servers have none.
  */
 import { Client, type Connector } from '@quorate/client';
 import { realClock } from '@quorate/ports';
@@ -27,7 +27,7 @@ export interface LiveRun {
   readonly record: readonly string[];
 }
 
-/** The time that a scenario may take to come to its end after the last fault, in milliseconds. */
+/** The time that a scenario may take to finish after the last fault, in milliseconds. */
 const ENDING_MS = 30_000;
 
 /** Runs a scenario once. */

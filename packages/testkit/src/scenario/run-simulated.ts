@@ -90,8 +90,8 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
 /**
  * Returns the numbers that differ from seed to seed.
  *
- * A session must last longer than a follower may serve without its leader. The margin must be so
- * great that the client's lease is over before that: see `Client.leaseSignal`.
+ * A session must last longer than a follower may serve without its leader. The margin must be large
+ * enough for the client's lease to end first: see `Client.leaseSignal`.
  */
 export function scenarioKnobs({ seed, servers, runMs }: SimulatedRunOptions): Knobs {
   const knobs = drawKnobs(seed, { servers });
@@ -107,7 +107,7 @@ export function scenarioKnobs({ seed, servers, runMs }: SimulatedRunOptions): Kn
     sessions: 'ensemble',
     readOnlyMode: false,
     quotas: 'none',
-    // The simulator of servers tests how they store and send. Here that should cost little time.
+    // The server simulation already tests storage and transport, so keep them cheap here.
     logDisks: false,
     framed: false,
     spoilPermille: 0,

@@ -23,8 +23,8 @@ export interface InterruptedRun extends SimulatedRun {
 }
 
 /**
- * The time for which parts go on, in virtual milliseconds, unless the options give another. In a
- * part of this time the first leader is elected.
+ * The default time for which parts run, in virtual milliseconds. It includes the election of the
+ * first leader.
  */
 const RUN_MS = 1_500;
 

@@ -20,7 +20,7 @@ export interface RunEnvironment {
    * that is not possible.
    */
   expire(client: Client): boolean;
-  /** Called when a task of a process has run, so that promises may wait for their turn. */
+  /** Called when a task of a process has run, so promises may be waiting for their turn. */
   onTaskRun(): void;
   note(text: string): void;
   /** Shades a lane of the picture, if there is one, until the returned function is called. */
@@ -128,7 +128,7 @@ export class ScenarioRun implements Stage {
     }
   }
 
-  /** Ends all faults of processes, and tells every part to come to its end. */
+  /** Ends all faults of processes, and tells every part to finish. */
   finish(): void {
     this.note('over');
     this.#isOver = true;

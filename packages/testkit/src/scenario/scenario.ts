@@ -84,7 +84,7 @@ export interface Stage {
   /** Adds a line to the record, which a failure shows and the hash of a simulated run covers. */
   note(text: string): void;
   /**
-   * Counts something that ought to happen at some seed of many. The tests fail if it never has.
+   * Counts something that should happen in at least one seed. The tests fail if it never does.
    */
   seen(condition: string): void;
 }
@@ -111,15 +111,15 @@ export interface Actor {
   /** A connected client. It is closed when the part returns. */
   readonly client: Client;
   readonly random: Random;
-  /** A signal that aborts when all faults have ended and the part has to come to its end. */
+  /** A signal that aborts when all faults have ended and the part has to finish. */
   readonly over: AbortSignal;
   /** True unless the process is paused or has died. */
   readonly isRunning: boolean;
   /** The time of the stage at which the process died; undefined while it lives. */
   readonly diedAtMs: number | undefined;
   /**
-   * The time at which a session of the living process was ended from outside, as an operator can do
-   * it. No lease protects against that. Undefined if it was not.
+   * The time at which a session of the living process was ended from outside, for example by an
+   * operator. No lease protects against that. Undefined if it was not.
    */
   readonly evictedAtMs: number | undefined;
   /** The time at which the process last began to stand still; undefined if it never did. */

@@ -60,7 +60,7 @@ export interface Knobs {
   readonly spoilPermille: number;
 }
 
-/** Weights under which a majority may be no quorum. The fourth server can never lead. */
+/** Weights under which a majority may not be a quorum. The fourth server can never lead. */
 const WEIGHTS = [2, 1, 2, 0, 2];
 
 /** Returns the voters, observers and weights that the knobs describe. */

@@ -103,7 +103,10 @@ export class Liveness {
     this.#timesLooked = options.timesLooked;
   }
 
-  /** The servers that must serve. No leader calls a non-member, which must know a member to ask. */
+  /**
+   * The servers that must serve. A non-member counts only if it knows a member to ask, because no
+   * leader contacts it.
+   */
   get #core(): readonly Sid[] {
     if (this.#knobs.reconfigures !== true) return this.#healthy;
     const members = membersOf(this.#ensemble.config);

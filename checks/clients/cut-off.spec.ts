@@ -1,6 +1,6 @@
 /**
  * Each of three servers is cut off from the others once. A client that was connected there goes on
- * elsewhere: its session and its ephemeral survive. How long it had no answer is printed.
+ * elsewhere: its session and its ephemeral survive. The test prints how long it had no answer.
  *
  * `MAKERS=apache,ours` measures Apache's servers first, to compare. They are not judged, because
  * their clients sometimes wait for half a minute, or lose the session.

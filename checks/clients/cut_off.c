@@ -1,4 +1,4 @@
-/* Changes an ephemeral of its own again and again; says when each change that was made had begun. */
+/* Updates its own ephemeral in a loop, and prints the start time of each successful update. */
 #include <stdio.h>
 #include <sys/time.h>
 #include <unistd.h>

@@ -55,7 +55,7 @@ export interface FloodResult {
   readonly faults: readonly string[];
 }
 
-/** Divides the connections among the kinds; half are mute. Claimers connect later, given room. */
+/** Divides the connections among the kinds; half are mute. Claimers connect once there is room. */
 function countsOf(connections: number): Readonly<Record<Exclude<Kind, 'claimer'>, number>> {
   const hasty = Math.min(50, Math.floor(connections / 40));
   // Few are deaf, because each takes ten megabytes of kernel buffers.

@@ -1,4 +1,4 @@
-/** Runs of the scenarios against Apache ZooKeeper, by the real clock. */
+/** Runs of the scenarios against Apache ZooKeeper, in real time. */
 import { Client, type Connector } from '@quorate/client';
 import { tcpConnector } from '@quorate/node';
 import { isZooKeeperError, joinPath } from '@quorate/protocol';

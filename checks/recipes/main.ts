@@ -6,7 +6,7 @@
  *     npm run test:recipes -- --only lock,semaphore     only these scenarios
  *     npm run test:recipes -- --only lock --seed 42     one seed, twice, with its events
  *     npm run test:recipes -- --only lock --interrupt   only interruptions
- *     npm run test:recipes -- --apache                  against Apache ZooKeeper, by the real clock
+ *     npm run test:recipes -- --apache                  against Apache ZooKeeper, in real time
  *     npm run test:recipes -- --odd 60                  60 minutes of odd values, names and numbers
  *                                                       of participants, and of tasks that throw
  *     npm run test:recipes -- --odd-seed 42             one run of these

@@ -1,4 +1,4 @@
-/** The child process of scenarios-run.ts. It runs scenarios on order, and sends the outcomes. */
+/** The child process of scenarios-run.ts. It runs scenarios on request, and sends the outcomes. */
 import { describeInterruption, runSimulated, runWithInterruptions, type Scenario } from '@quorate/testkit';
 import { allScenarios, interruptedOf } from './scenarios.ts';
 import { turn } from './turn.ts';

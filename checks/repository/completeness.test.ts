@@ -46,7 +46,7 @@ test('every recipe is exported, documented and tested', () => {
     .map((file) => file.slice(0, -3).replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()));
   for (const place of ['recipes/src/index.ts', 'quorate/src/index.ts', 'recipes/README.md', 'recipes/docs', 'recipes/test'])
     expectIn(`packages/${place}`, recipes);
-  // SharedValue has no scenario of its own. That of VersionedConfig covers the cell they share.
+  // SharedValue has no scenario of its own. VersionedConfig's covers the cell they share.
   expectIn(
     'packages/testkit/src/recipes',
     recipes.filter((name) => name !== 'SharedValue'),

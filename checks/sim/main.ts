@@ -49,7 +49,7 @@ interface Options extends SeedOptions {
   readonly hashes: boolean;
 }
 
-/** The number of seeds from which a run must reach every coverage condition. */
+/** A run with at least this many seeds must reach every coverage condition. */
 const SEEDS_FOR_ALL_CONDITIONS = 1000;
 /** The number of failures that are reported in full. Later ones get one line each. */
 const FAILURES_EXPLAINED = 3;

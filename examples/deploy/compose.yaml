@@ -1,4 +1,5 @@
-# Three servers on one machine, to try an ensemble: docker compose --file examples/deploy/compose.yaml up
+# Three servers on one machine, to try an ensemble:
+#   docker compose --file examples/deploy/compose.yaml up
 # Clients connect to 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183.
 x-server: &server
   image: quorate

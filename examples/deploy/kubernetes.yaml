@@ -1,4 +1,5 @@
-# Three servers on Kubernetes 1.28 or newer: kubectl apply --filename examples/deploy/kubernetes.yaml
+# Three servers on Kubernetes 1.28 or newer:
+#   kubectl apply --filename examples/deploy/kubernetes.yaml
 # Clients in the same namespace connect to quorate:2181.
 apiVersion: v1
 kind: Service

@@ -24,7 +24,7 @@ interface Course extends Place {
   /** The number of calls of the handler, and of those that failed by themselves. */
   tries: number;
   failures: number;
-  /** The greatest number of an attempt. */
+  /** The highest attempt number so far. */
   lastAttempt: number;
   /** The owner that handled the message last. */
   handledBy: Tenure | undefined;
@@ -157,7 +157,7 @@ export class GroupRecord {
    * Checks a message that a consumer is about to give up. The message must have been tried as often
    * as the letter says; only attempts that the end of an owner has cut short may be missing.
    *
-   * This is checked now, not in the end. If this consumer ends before it has stored that the
+   * This is checked now, not at the end. If this consumer ends before it has stored that the
    * message was given up, the next one goes on with it. It tries the message again if `triesMax` is
    * greater by then.
    */

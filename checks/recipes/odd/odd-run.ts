@@ -13,7 +13,7 @@ export function gameOf(seed: number): Game {
   return games[seed % games.length] as Game;
 }
 
-/** The number of games, and of the seeds that play each of them once. */
+/** The number of games. This many consecutive seeds play each game once. */
 export const GAMES = games.length;
 
 /** Plays one seed, and prints any violation. Returns true if there is none. */

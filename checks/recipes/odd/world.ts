@@ -6,10 +6,10 @@ import { randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
 import { type Client, Ensemble, isRecipeError } from 'quorate';
 import { turn } from '../turn.ts';
 
-/** The time after which a participant is taken to wait for ever, in virtual milliseconds. */
+/** The time after which a participant counts as stuck, in virtual milliseconds. */
 const FOR_EVER_MS = 600_000;
 
-/** Values that tasks throw, and reasons of signals. */
+/** Values that tasks throw, and abort reasons. */
 const THROWN: readonly unknown[] = [
   undefined,
   null,
@@ -86,7 +86,7 @@ export class World {
     return this.pick(this.clients);
   }
 
-  /** Returns different names. */
+  /** Returns distinct names. */
   names(count: number): string[] {
     return Array.from({ length: count }, (_, index) => (index < NAMES.length ? (NAMES[index] as string) : `${this.pick(NAMES)}${index}`));
   }

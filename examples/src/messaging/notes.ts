@@ -32,7 +32,7 @@ export class Notes {
   #position: number;
   /** The number of tries of the next message that failed or died with their owner. */
   #failed: number;
-  /** The number of started tries of the next message, which the next save writes. */
+  /** The number of tries started for the next message. The next save writes this number. */
   #begun: number;
   /** The number of messages that must still be recorded one by one. */
   #careful: number;

@@ -1,8 +1,8 @@
 /**
  * Time, as a port. Nothing in a core reads the clock of the platform; it is given one of these.
  *
- * Monotonic time drives every timeout. Wall time may jump. It is read only for `ctime`, `mtime` and
- * session ids.
+ * Monotonic time drives every timeout. Wall time may jump. It is read for timestamps such as
+ * `ctime`, for session ids, and to notice that the machine was suspended.
  */
 export interface Clock {
   /** Returns the monotonic milliseconds since an arbitrary origin. They may have a fraction. */

@@ -1,14 +1,4 @@
-import {
-  CreateMode,
-  concatBytes,
-  ErrorCode,
-  encodeUtf8,
-  OPEN_ACL_UNSAFE,
-  OpCode,
-  type Request,
-  type Txn,
-  type Zxid,
-} from '@quorate/protocol';
+import { CreateMode, ErrorCode, encodeUtf8, OPEN_ACL_UNSAFE, OpCode, type Request, type Txn, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { describe, expect, it } from 'vitest';
 import type { WireConnection } from '../src/check/client-history.ts';
@@ -20,7 +10,7 @@ const END: Request = { type: OpCode.closeSession };
 
 describe('local sessions', () => {
   /** Starts a server and opens a local session there. */
-  function concatBytes(): { readonly script: ClientScript; readonly client: WireConnection } {
+  function joined(): { readonly script: ClientScript; readonly client: WireConnection } {
     const script = new ClientScript({ localSessions: true, enforcesQuotas: false });
     script.checker.onBegun(1);
     script.checker.onBegun(2);
@@ -40,7 +30,7 @@ describe('local sessions', () => {
   }
 
   it('are resumed and closed by their own server, and unknown to the others', () => {
-    const { script, client } = concatBytes();
+    const { script, client } = joined();
     script.create(client, '/a');
     taken(script, 1, SESSION);
     script.answerHandshake(script.dial(2, SESSION), 0, NOWHERE);
@@ -51,20 +41,20 @@ describe('local sessions', () => {
   });
 
   it('cannot be resumed at another server', () => {
-    const { script } = concatBytes();
+    const { script } = joined();
     taken(script, 2, SESSION);
     expect(script.property).toBe('LocalSession');
   });
 
   it('end when their server restarts', () => {
-    const { script } = concatBytes();
+    const { script } = joined();
     script.checker.onBegun(1);
     taken(script, 1, SESSION);
     expect(script.property).toBe('LocalSession');
   });
 
   it('cannot be resumed after they are closed', () => {
-    const { script, client } = concatBytes();
+    const { script, client } = joined();
     script.create(client, '/a');
     script.reply(client, script.send(client, END), script.last);
     taken(script, 1, SESSION);
@@ -72,7 +62,7 @@ describe('local sessions', () => {
   });
 
   it('cannot own ephemerals', () => {
-    const { script, client } = concatBytes();
+    const { script, client } = joined();
     ephemeral(script, client, { type: OpCode.error, err: ErrorCode.EPHEMERAL_ON_LOCAL_SESSION });
     expect(script.verdict.violation).toBeUndefined();
     ephemeral(script, client, createTxn('/a', 1, true));
@@ -80,7 +70,7 @@ describe('local sessions', () => {
   });
 
   it('can own ephemerals and move to other servers after an upgrade', () => {
-    const { script, client } = concatBytes();
+    const { script, client } = joined();
     script.commit({ type: OpCode.createSession, timeOut: 400 });
     ephemeral(script, client, createTxn('/a', 1, true));
     taken(script, 2, SESSION);

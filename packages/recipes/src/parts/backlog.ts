@@ -14,8 +14,8 @@ export const ITEMS_MAX = 10_000;
 
 /**
  * The greatest number of items of a queue, whatever its options say. A taker lists all items in one
- * answer, with some 35 bytes for each, and a client accepts answers of up to 16 MiB. If there were
- * more items, nobody could take any.
+ * answer, with some 35 bytes for each. This limit keeps that answer below 16 MiB. If the answer
+ * were too long for a client, nobody could take any item.
  */
 const LISTED_MAX = 400_000;
 

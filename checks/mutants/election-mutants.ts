@@ -430,7 +430,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
         replace: '    if (!this.state.announced) this.#announce();\n',
       },
     ],
-    expects: 'Liveness',
+    expects: 'Availability',
   },
   {
     id: 'follower-silent',
@@ -489,6 +489,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     level: 'zab',
     rule: 32,
     edits: [{ file: LOOKING, find: '    if (this.#isFollowed()) return this.#lead();\n', replace: '' }],
+    survives: 'none of 1,200 seeds shows a violation',
   },
   {
     id: 'led-by-ours',

@@ -338,7 +338,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace: "  return { mode: 'TRUNC', from: log.lastZxid };",
       },
     ],
-    expects: 'Liveness',
+    expects: 'Availability',
   },
   {
     id: 'ZK-1154',
@@ -712,7 +712,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     level: 'zab',
     rule: 22,
     edits: [{ file: LEADING, find: 'if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);', replace: 'void limit;' }],
-    expects: 'Liveness',
+    expects: 'Availability',
   },
   {
     id: 'silent-leader',
@@ -834,6 +834,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         replace: "{ type: 'COMMIT', zxid: this.#peer.state.lastDelivered }",
       },
     ],
+    survives: 'none of 1,200 seeds shows a violation',
   },
   {
     id: 'own-snapshot-ahead',

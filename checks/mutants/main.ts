@@ -2,10 +2,10 @@
  * `npm run mutants` puts known bugs back into the source, one at a time. The simulator must catch
  * each of them (docs/mutants.md).
  *
- *     npm run mutants                        up to 300 seeds for each mutant
+ *     npm run mutants                        up to 1,000 seeds for each mutant
  *     npm run mutants -- --all               also those that are known to survive the simulator
  *     npm run mutants -- --only ZK-4646,E1   only these
- *     npm run mutants -- --seeds 1000 --jobs 1
+ *     npm run mutants -- --seeds 300 --jobs 1
  *     npm run mutants -- --list              describes the mutants without running them
  *
  * Exits with 1 if a mutant survives unexpectedly or the unchanged source fails, and with 2 if the
@@ -30,7 +30,7 @@ interface Options {
 }
 
 const CHILD = new URL('./seeds-child.ts', import.meta.url);
-const SEEDS = 300;
+const SEEDS = 1_000;
 const JOBS_MAX = 2;
 
 function readOptions(): Options {

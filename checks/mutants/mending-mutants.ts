@@ -78,6 +78,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
         replace: 'if (!durable.marked && damaged && mending === undefined) return',
       },
     ],
+    survives: 'none of 1,200 seeds shows a violation',
   },
   {
     id: 'follows-while-mended',

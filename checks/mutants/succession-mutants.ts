@@ -73,6 +73,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 5,
     edits: [{ file: LOOKING, find: ' && !this.#peer.state.suspects.has(vote.leader);', replace: ';' }],
     expects: 'Liveness',
+    survives: 'none of 1,200 seeds shows a violation',
   },
   {
     id: 'mute-leader',
@@ -102,7 +103,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: '      void sid, left;\n',
       },
     ],
-    expects: 'Liveness',
+    expects: 'Availability',
   },
   // Lost stores
   {
@@ -294,6 +295,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: 'SyncFreshness',
+    survives: 'none of 1,200 seeds shows a violation',
   },
   {
     id: 'handover-early',

@@ -1,18 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FRAME_BYTES_MAX, FrameSplitter, frame, type ProtocolErrorCode } from '../src/index.js';
+import { concatBytes, FRAME_BYTES_MAX, FrameSplitter, frame, type ProtocolErrorCode } from '../src/index.js';
 import { run } from './arbitraries.js';
 import { hex, sameBytes } from './hex.js';
-
-function concat(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
-}
 
 function drain(splitter: FrameSplitter): Uint8Array[] {
   const bodies: Uint8Array[] = [];
@@ -30,7 +20,7 @@ test('a frame is a length and the bytes', () => {
 
 test('every way to cut a short stream in three gives the same frames', () => {
   const bodies = [hex('01'), hex(''), hex('0203040506'), hex('07')];
-  const stream = concat(bodies.map(frame));
+  const stream = concatBytes(bodies.map(frame));
   for (let first = 0; first <= stream.length; first++) {
     for (let second = first; second <= stream.length; second++) {
       const splitter = new FrameSplitter();
@@ -50,7 +40,7 @@ test('any frames in any chunks, taken out at any time, come out as they went in'
       fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 20 }),
       fc.infiniteStream(fc.tuple(fc.integer({ min: 1, max: 400 }), fc.boolean())),
       (bodies, cuts) => {
-        const stream = concat(bodies.map(frame));
+        const stream = concatBytes(bodies.map(frame));
         const splitter = new FrameSplitter();
         const out: Uint8Array[] = [];
         for (let at = 0; at < stream.length; ) {
@@ -166,7 +156,7 @@ test('nextReader returns the same bodies, and its views are never overwritten', 
       fc.infiniteStream(fc.tuple(fc.integer({ min: 1, max: 400 }), fc.boolean())),
       (bodies, cuts) => {
         // Each body is a buffer, so that the reader gives a view.
-        const stream = concat(bodies.map((body) => frame(frame(body))));
+        const stream = concatBytes(bodies.map((body) => frame(frame(body))));
         const splitter = new FrameSplitter();
         const views: unknown[] = [];
         const take = (): void => {

@@ -310,13 +310,23 @@ describe('limits', () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
-    const own = await listening({ linksBytesMax: 1_500_000 });
-    const first = await deaf(own, 60_000);
-    const second = await deaf(own, 60_000);
-    await first.closed;
-    expect(await Promise.race([second.closed.then(() => 'closed'), new Promise((resolve) => setImmediate(() => resolve('open')))])).toBe(
-      'open',
-    );
+    // One reply of 20 MB fits the limit, but two do not. Neither fits the buffers of the kernel.
+    const own = await listening({ linksBytesMax: 30_000_000 });
+    const ops = Array.from({ length: 20 }, () => ({ type: OpCode.getData, path: '/large', watch: false }) as const);
+    const sockets: Socket[] = [];
+    for (const { socket, splitter } of [await rawSocket(own), await rawSocket(own)]) {
+      socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut: 60_000 }));
+      await nextFrame(socket, splitter);
+      socket.removeAllListeners('data');
+      socket.write(encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.multiRead, ops } }));
+      await once(socket, 'readable');
+      sockets.push(socket);
+    }
+    const getsReply = async (socket: Socket): Promise<boolean> => {
+      for await (const _chunk of socket) if (socket.bytesRead > 20_000_000) return true;
+      return false;
+    };
+    expect(await Promise.all(sockets.map((socket) => getsReply(socket).catch(() => false)))).toEqual([false, true]);
   });
 
   test('the server stops reading from a client that does not read, and later resumes', async () => {

@@ -71,9 +71,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'decision 10',
     level: 'zab',
     rule: 5,
-    edits: [{ file: LOOKING, find: ' && !this.#peer.state.suspects.has(vote.leader);', replace: ';' }],
-    expects: 'Liveness',
-    survives: 'none of 1,200 seeds shows a violation',
+    edits: [{ file: PEER, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
+    expects: 'Availability',
   },
   {
     id: 'mute-leader',

@@ -112,7 +112,8 @@ export async function measure(timeMs: number, size: number, batch: () => void | 
   return median(rates);
 }
 
-export function median(rates: readonly number[]): number {
-  const sorted = [...rates].sort((a, b) => a - b);
-  return sorted[sorted.length >> 1] as number;
+/** Returns the median. For an even count, that is the mean of the two middle values. */
+export function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return ((sorted[(sorted.length - 1) >> 1] as number) + (sorted[sorted.length >> 1] as number)) / 2;
 }

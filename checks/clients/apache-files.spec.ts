@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { connect, examineDataDirectory, exportApache, importApache } from '@quorate/node';
 import { CreateMode } from '@quorate/protocol';
 import { afterAll, expect, test } from 'vitest';
-import { COMPARABLE, startApache } from '../harness/apache.ts';
+import { startApache } from '../harness/apache.ts';
 import { contentOf, fill } from './apache-content.ts';
 import { startOn } from './apache-server.ts';
 
@@ -63,10 +63,10 @@ test('Apache serves the same tree after an import and an export', {
 });
 
 test('an import from an Apache ensemble keeps its epochs', { timeout: 180_000 }, async () => {
-  const apache = await startApache(3, { ...COMPARABLE, under: root });
+  const apache = await startApache(3, root);
   const written = join(root, 'from-ensemble');
   try {
-    const client = await open(`127.0.0.1:${apache.servers[0]?.port}`);
+    const client = await open(`127.0.0.1:${apache.ports[0]}`);
     await fill(client);
     const before = await contentOf(client);
     await client.close();

@@ -55,7 +55,7 @@ const servers = [
     server: 'Apache ZooKeeper 3.8.0',
     start: async () => {
       const apache = await startApache(1);
-      return { connectString: `127.0.0.1:${apache.servers[0]?.port}`, stop: () => apache.close() };
+      return { connectString: `127.0.0.1:${apache.ports[0]}`, stop: () => apache.close() };
     },
   },
   { server: 'Quorate', start: () => ServedEnsemble.start(1) },

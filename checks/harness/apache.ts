@@ -25,44 +25,32 @@ const START_TIMEOUT_MS = 60_000;
 const WORD_TIMEOUT_MS = 500;
 const STOP_TIMEOUT_MS = 5_000;
 
-export interface ApacheOptions {
-  /** The parent of the temporary folder. */
-  readonly under: string;
-  /** Options of the JVM. */
-  readonly java: readonly string[];
-  /** Extra lines for zoo.cfg. */
-  readonly settings: readonly string[];
-}
-
 /** Running Apache servers. */
 export interface StartedApache extends Started {
-  /** The servers, in the order of `ways`. */
-  readonly servers: readonly { readonly port: number; readonly pid: number }[];
+  /** The client ports, in the order of `ways`. */
+  readonly ports: readonly number[];
   /** The folder of the leader's txn log. */
   readonly logFolder: string;
 }
 
-/** The options for the differential test. */
-export const COMPARABLE: ApacheOptions = {
-  under: tmpdir(),
-  java: [
-    `-Dzookeeper.DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`,
-    '-Dzookeeper.extendedTypesEnabled=true',
-    '-Dzookeeper.enforceQuota=true',
-    `-Dznode.container.checkIntervalMs=${CONTAINER_CHECK_INTERVAL_MS}`,
-    '-Dzookeeper.forceSync=no',
-    // By default a server that finds no peers doubles its retry interval, up to a minute.
-    '-Dzookeeper.fastleader.maxNotificationInterval=400',
-    // Tuned for runs of a few minutes, with three JVMs on one machine.
-    ...['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
-  ],
-  settings: [
-    `tickTime=${TICK_TIME_MS}`,
-    `minSessionTimeout=${SESSION_TIMEOUT_MIN_MS}`,
-    `maxSessionTimeout=${SESSION_TIMEOUT_MAX_MS}`,
-    'preAllocSize=1024',
-  ],
-};
+const JAVA_OPTIONS = [
+  `-Dzookeeper.DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`,
+  '-Dzookeeper.extendedTypesEnabled=true',
+  '-Dzookeeper.enforceQuota=true',
+  `-Dznode.container.checkIntervalMs=${CONTAINER_CHECK_INTERVAL_MS}`,
+  '-Dzookeeper.forceSync=no',
+  // By default a server that finds no peers doubles its retry interval, up to a minute.
+  '-Dzookeeper.fastleader.maxNotificationInterval=400',
+  // Tuned for runs of a few minutes, with three JVMs on one machine.
+  ...['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
+];
+
+const SETTINGS = [
+  `tickTime=${TICK_TIME_MS}`,
+  `minSessionTimeout=${SESSION_TIMEOUT_MIN_MS}`,
+  `maxSessionTimeout=${SESSION_TIMEOUT_MAX_MS}`,
+  'preAllocSize=1024',
+];
 
 interface Member {
   readonly sid: number;
@@ -71,8 +59,8 @@ interface Member {
   readonly electionPort: number;
 }
 
-/** Resolves when every server serves. */
-export async function startApache(servers: number, { under, java, settings }: ApacheOptions = COMPARABLE): Promise<StartedApache> {
+/** Starts servers in a new folder below `under`, and resolves when all of them serve. */
+export async function startApache(servers: number, under = tmpdir()): Promise<StartedApache> {
   if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
   const folder = await mkdtemp(join(under, 'quorate-apache-'));
   const ports = await freePorts(servers * 3);
@@ -85,9 +73,9 @@ export async function startApache(servers: number, { under, java, settings }: Ap
       const home = join(folder, String(member.sid));
       await mkdir(join(home, 'data'), { recursive: true });
       await writeFile(join(home, 'data', 'myid'), String(member.sid));
-      await writeFile(join(home, 'zoo.cfg'), [...configuration(home, member, members), ...settings, ''].join('\n'));
+      await writeFile(join(home, 'zoo.cfg'), [...configuration(home, member, members), ...SETTINGS, ''].join('\n'));
       const main = `org.apache.zookeeper.server.${servers === 1 ? 'ZooKeeperServerMain' : 'quorum.QuorumPeerMain'}`;
-      return launch([...java, '-cp', JAR, main, join(home, 'zoo.cfg')]);
+      return launch([...JAVA_OPTIONS, '-cp', JAR, main, join(home, 'zoo.cfg')]);
     }),
   );
   const close = async (): Promise<void> => {
@@ -97,10 +85,10 @@ export async function startApache(servers: number, { under, java, settings }: Ap
   try {
     const modes = await Promise.all(members.map(({ clientPort }, i) => modeOf(clientPort, processes[i] as ChildProcess)));
     const leader = Math.max(0, modes.indexOf('leader'));
-    const all = members.map(({ clientPort: port }, i) => ({ port, pid: processes[i]?.pid as number }));
+    const all = members.map(({ clientPort }) => clientPort);
     const inOrder = [...all.slice(leader), ...all.slice(0, leader)];
     const logFolder = join(folder, String(leader + 1), 'data', 'version-2');
-    return { servers: inOrder, ways: inOrder.map(({ port }) => tcpWay(port)), logFolder, close };
+    return { ports: inOrder, ways: inOrder.map((port) => tcpWay(port)), logFolder, close };
   } catch (error) {
     await close();
     throw error;

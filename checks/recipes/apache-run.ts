@@ -19,7 +19,7 @@ const LINES_SHOWN = 60;
 export async function playAgainstApache(scenarios: readonly Scenario[], seed: number): Promise<boolean> {
   const apache = await startApache(1);
   try {
-    const connector = tcpConnector(apache.servers.map(({ port }) => `127.0.0.1:${port}`).join(','));
+    const connector = tcpConnector(`127.0.0.1:${apache.ports[0]}`);
     let failures = 0;
     for (const scenario of scenarios) {
       const startedAt = performance.now();

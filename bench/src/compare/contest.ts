@@ -1,8 +1,10 @@
 /** Runs contestants in alternating rounds, and prints their figures as rows of a Markdown table. */
+
+import { median } from '../report.js';
 import { Cluster, type Setup } from './cluster.js';
 import type { Contestant } from './contestants.js';
 import { prepare } from './load.js';
-import { median, rounded, tableHead, tableRow } from './table.js';
+import { rounded, tableHead, tableRow } from './table.js';
 
 /** The result of each round, for each contestant that took part. */
 export type Results<T> = ReadonlyMap<Contestant, readonly T[]>;

@@ -2,13 +2,13 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { OpCode } from '@quorate/protocol';
+import { median } from '../report.js';
 import { Cluster, ONE_IN_MEMORY } from './cluster.js';
 import type { Contest } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { residentBytes } from './processes.js';
 import { setData } from './requests.js';
 import { call, openSession } from './session.js';
-import { median } from './table.js';
 
 const WATCHERS = 1_000;
 const IDLE_SESSIONS = 5_000;

@@ -81,7 +81,7 @@ export async function openNodeZooKeeperClient(servers: string): Promise<Scenario
     },
     setAcl: (path, acl, version) => call((done) => client.setACL(path, listOf(acl), version, done)),
     auth: (scheme, proof) => Promise.resolve(client.addAuthInfo(scheme, Buffer.from(proof))),
-    sync: () => Promise.reject(new Error('it has no sync')),
+    sync: () => Promise.reject(new Error('node-zookeeper-client has no sync')),
     multi: (operations) => {
       const transaction = client.transaction();
       for (const operation of operations) {

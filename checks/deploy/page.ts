@@ -79,6 +79,7 @@ async function serve(machine: Machine, script: string): Promise<Running> {
       printed += data;
       if (/^serving as .*$/m.test(printed)) resolve();
     });
+    setTimeout(() => reject(new Error(`${machine.name} does not serve after two minutes: ${printed}`)), 120_000).unref();
     void ended.then(() => reject(new Error(`${machine.name} has ended: ${printed}`)));
   });
   console.log(`${machine.name}: ${printed.trimEnd().replaceAll('\n', `\n${machine.name}: `)}`);

@@ -49,7 +49,7 @@ const all: readonly Settings[] = [
   },
 ];
 
-/** Checks small programs. @param compiler the folder of a version of TypeScript */
+/** Compiles small programs with the TypeScript in the folder `compiler`. */
 export async function tryTypes(folder: string, compiler: string, major: number): Promise<void> {
   for (const { name, program, compilerOptions, until = Infinity } of all) {
     if (major >= until) continue;

@@ -58,10 +58,7 @@ export class ChildIndex {
     return hash;
   }
 
-  /**
-   * Adds a znode, which must know its parent already, under the hash that `reserve` has returned
-   * for its name.
-   */
+  /** Adds a znode under the hash that `reserve` has returned. Its parent must already be set. */
   add(node: NodeHandle, hash: number): void {
     const { rows } = this;
     rows.setInt(node, Int.hash, hash);
@@ -84,10 +81,7 @@ export class ChildIndex {
     rows.setInt(before, Int.bucketNext, next);
   }
 
-  /**
-   * Adds a bucket, and moves those znodes to it which belong there. They all come from one other
-   * bucket.
-   */
+  /** Adds a bucket by splitting an existing one. */
   private split(): void {
     const { rows } = this;
     const added = this.addBucket();

@@ -1,6 +1,7 @@
 /** `quorate may-stop`: checks that a server is safe to stop, for scripts and pre-stop hooks. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { hostPort } from '@quorate/protocol';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
@@ -32,7 +33,7 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
   const { values, positionals } = parseArgs({ args: [...args], options: mayStopOptions, allowPositionals: true });
   if (positionals.length > 1) throw new UsageError(`may-stop takes one admin port, not ${positionals.join(' ')}`);
   const { host = '127.0.0.1', port } = placeOf('may-stop', positionals[0] ?? '8080');
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  const address = hostPort(host, port);
   if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is not an address: give HOST:PORT, like 127.0.0.1:8080`);
   const endMs = performance.now() + 1_000 * numberOf('--wait', values.wait ?? '0');
   for (let told = ''; ; ) {

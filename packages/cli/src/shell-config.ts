@@ -1,6 +1,6 @@
 /** The shell's `config` and `reconfig` (ZooKeeper: `GetConfigCommand`, `ReconfigCommand`). */
 import type { ConfigChange, StoredConfig } from '@quorate/client';
-import { formatConfig, parseConfig } from '@quorate/protocol';
+import { formatConfig, hostPort, parseConfig } from '@quorate/protocol';
 import { UsageError } from './io.js';
 import type { Answer, Call } from './shell-commands.js';
 import { statJson, statText } from './shell-text.js';
@@ -27,7 +27,7 @@ function answer(values: Call['values'], shown: string, { text, stat }: StoredCon
 /** Returns the version and the client addresses. */
 function clientsText({ version, addresses }: StoredConfig): string {
   const clients = [...(addresses?.values() ?? [])].flatMap(({ client }) => client ?? []);
-  return `${version.toString(16)} ${clients.map(({ host = '0.0.0.0', port }) => `${host}:${port}`).join(',')}`;
+  return `${version.toString(16)} ${clients.map(({ host = '0.0.0.0', port }) => hostPort(host, port)).join(',')}`;
 }
 
 async function changeOf({ file, members, add, remove }: Call['values'], readFile: Call['readFile']): Promise<ConfigChange> {

@@ -1,8 +1,8 @@
+export { hostPort } from '@quorate/protocol';
 export { CertificateError, type CertificateErrorCode } from './certificate-error.js';
 export { fileText } from './file-text.js';
 export { FrameWriter, type FrameWriterOptions } from './frame-writer.js';
 export { HostAddresses } from './host-addresses.js';
-export { hostPort } from './host-port.js';
 export { type ConnectorTls, connect, connectBy, type TcpConnectorOptions, tcpConnector } from './tcp-connector.js';
 export {
   identityOf,

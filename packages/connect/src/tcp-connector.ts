@@ -22,11 +22,10 @@ import {
   ServerMessageReader,
 } from '@quorate/client';
 import { realRandom } from '@quorate/ports';
-import { type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol';
+import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage } from '@quorate/protocol';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
-import { hostPort } from './host-port.js';
 import { MemberAddresses } from './member-addresses.js';
 import type { RenewableTls } from './tls-files.js';
 

@@ -7,6 +7,9 @@ import { formatServerLine, type MemberAddress, parseServerLine } from './server-
 /** The znode that holds the configuration. */
 export const CONFIG_PATH = '/zookeeper/config';
 
+/** The highest sid. It fills the top byte of a session id, where 255 marks a TTL instead. */
+export const SID_MAX = 254;
+
 /** The longest text of a configuration, in characters. 254 servers with long names fit. */
 export const CONFIG_LENGTH_MAX = 65_536;
 

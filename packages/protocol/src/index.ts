@@ -33,6 +33,7 @@ export {
   type Group,
   membersOf,
   parseConfig,
+  SID_MAX,
 } from './ensemble-config.js';
 export { CONTAINER_OWNER, isTtl, sessionOf, TTL_MS_MAX, ttlOf, ttlOwner } from './ephemeral-owner.js';
 export { ErrorCode, type ErrorName, errorName, isZooKeeperError, ZooKeeperError, type ZooKeeperErrorOptions } from './errors.js';
@@ -106,7 +107,7 @@ export type {
   SyncResponse,
   WhoAmIResponse,
 } from './responses.js';
-export { formatServerLine, type MemberAddress, parseServerLine, type ServerLine } from './server-line.js';
+export { formatServerLine, hostPort, type MemberAddress, parseServerLine, type ServerLine } from './server-line.js';
 export { decodeServerMessage, encodeServerMessage, writeServerMessage } from './server-messages.js';
 export { formatSessionId } from './session-id.js';
 export { STAT_BYTES, type Stat, statCodec } from './stat.js';

@@ -49,10 +49,11 @@ export function parseServerLine(text: string): ServerLine | string {
 
 /** Formats the value as ZooKeeper does. */
 export function formatServerLine({ host, quorumPort, electionPort, observer, client }: ServerLine): string {
-  const peer = `${bracketed(host)}:${quorumPort}:${electionPort}:${observer ? 'observer' : 'participant'}`;
-  return client === undefined ? peer : `${peer};${bracketed(client.host ?? '0.0.0.0')}:${client.port}`;
+  const peer = `${hostPort(host, quorumPort)}:${electionPort}:${observer ? 'observer' : 'participant'}`;
+  return client === undefined ? peer : `${peer};${hostPort(client.host ?? '0.0.0.0', client.port)}`;
 }
 
-function bracketed(host: string): string {
-  return host.includes(':') ? `[${host}]` : host;
+/** Formats a host and a port as in a URL, with an IPv6 address in brackets. */
+export function hostPort(host: string, port: number): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -7,7 +7,7 @@
  * per millisecond and if its wall clock did not go back. Otherwise an id could be given twice, so
  * the leader checks that before it proposes a createSession.
  */
-import { assert, CONTAINER_OWNER } from '@quorate/protocol';
+import { assert, CONTAINER_OWNER, SID_MAX } from '@quorate/protocol';
 
 /** The ids that one server gives from its start to its end. */
 export class SessionIds {
@@ -19,7 +19,7 @@ export class SessionIds {
    * once at the start of the server.
    */
   constructor({ sid, wallMs }: { readonly sid: number; readonly wallMs: number }) {
-    assert(Number.isInteger(sid) && sid >= 0 && sid <= 254, 'a sid fits into a byte, and is not that of a TTL');
+    assert(Number.isInteger(sid) && sid >= 0 && sid <= SID_MAX, 'a sid fits into a byte, and is not that of a TTL');
     assert(Number.isSafeInteger(wallMs), 'wall time is a whole number of milliseconds');
     // In Java this is ((time << 24) >>> 8) | (sid << 56), on a signed long.
     const time = BigInt.asUintN(64, BigInt(wallMs) << 24n) >> 8n;

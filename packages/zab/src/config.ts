@@ -1,4 +1,4 @@
-import { type EnsembleConfig, formatConfig, type Group, parseConfig } from '@quorate/protocol';
+import { type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol';
 
 export type { Group };
 
@@ -85,7 +85,8 @@ export function checkConfig({ voters, observers = [], groups, neverLead = [] }: 
   if (voters.length === 0) throw new RangeError('an ensemble has at least one voter');
   const seen = new Set<Sid>();
   for (const sid of [...voters, ...observers]) {
-    if (!Number.isInteger(sid) || sid < 1 || sid > 254) throw new RangeError(`a sid is a whole number from 1 to 254, not ${sid}`);
+    if (!Number.isInteger(sid) || sid < 1 || sid > SID_MAX)
+      throw new RangeError(`a sid is a whole number from 1 to ${SID_MAX}, not ${sid}`);
     if (seen.has(sid)) throw new RangeError(`server ${sid} is named twice: list it once, as a voter or an observer`);
     seen.add(sid);
   }

@@ -3,7 +3,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { hostPort } from '@quorate/connect';
+import { hostPort } from '@quorate/protocol';
 import { type ClientLink, checkWholeOption } from '@quorate/server';
 import type { Logger } from '../monitoring/server-log.js';
 import { listenAt } from '../sockets/listen-port.js';

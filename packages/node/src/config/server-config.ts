@@ -1,6 +1,6 @@
 /** The options of `startServer`, and their validation. */
 import type { ConnectorTls } from '@quorate/connect';
-import { formatServerLine, type MemberAddress, parseServerLine } from '@quorate/protocol';
+import { formatServerLine, type MemberAddress, parseServerLine, SID_MAX } from '@quorate/protocol';
 import {
   type ChosenOptions,
   type Config,
@@ -141,7 +141,7 @@ const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peer
 export function checkServerConfig(config: ServerConfig): void {
   for (const [name, value] of Object.entries(config)) {
     if (value === undefined || checkChosenOption(name, value)) continue;
-    if (name === 'sid') checkWholeOption(name, value, [1, 254]);
+    if (name === 'sid') checkWholeOption(name, value, [1, SID_MAX]);
     else if (booleans.has(name)) checkOption(typeof value === 'boolean', name, 'true or false', value);
     else if (functions.has(name)) checkOption(typeof value === 'function', name, 'a function', value);
     else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
@@ -213,7 +213,7 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
   checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'an array with every server of the ensemble', servers);
   const seen = new Set<Sid>();
   for (const server of servers) {
-    checkWholeOption('servers: sid', server.sid, [1, 254]);
+    checkWholeOption('servers: sid', server.sid, [1, SID_MAX]);
     if (seen.has(server.sid)) throw new TypeError(`servers: server ${server.sid} is named twice`);
     seen.add(server.sid);
     checkOption(

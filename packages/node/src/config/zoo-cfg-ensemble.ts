@@ -1,12 +1,11 @@
 /** Reads the servers of an ensemble from zoo.cfg, and this server's id from `myid`. */
 import { join } from 'node:path';
 import { fileText } from '@quorate/connect';
-import { parseServerLine } from '@quorate/protocol';
+import { parseServerLine, SID_MAX } from '@quorate/protocol';
 import type { Group, Sid } from '@quorate/server';
 import type { ServerAddress, ServerConfig } from './server-config.js';
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
 
-const SID_MAX = 254;
 const WEIGHT_MAX = 0x7fff_ffff;
 
 /** The client address in a `server.N` line. */

@@ -3,7 +3,7 @@
  * `members`, from incoming calls, and from the contacts of other instances.
  */
 import { lookup } from 'node:dns/promises';
-import { hostPort } from '@quorate/connect';
+import { hostPort } from '@quorate/protocol';
 import type { Survey } from './entry-plan.js';
 import type { Greeting } from './identity.js';
 import { isAddress, parseAddress } from './instance-address.js';

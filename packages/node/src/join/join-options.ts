@@ -1,13 +1,13 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
 import type { ClientOptions } from '@quorate/client';
+import { SID_MAX } from '@quorate/protocol';
 import { checkOption, checkWholeOption } from '@quorate/server';
 import { checkServerConfig, type ServerConfig } from '../config/server-config.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 import { isAddress, parseAddress } from './instance-address.js';
-import { SID_MAX } from './membership-plan.js';
 
 /** The options of a server that `joinEnsemble` controls. */
 const MANAGED = [

@@ -5,9 +5,9 @@
  * - The voters change only if a quorum of the new ones is synchronized and stays.
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
  */
-import type { Sid } from '@quorate/server';
 
-export const SID_MAX = 254;
+import { SID_MAX } from '@quorate/protocol';
+import type { Sid } from '@quorate/server';
 
 /** The fewest voters that survive a failure. */
 const VOTERS_TOLERANT = 3;

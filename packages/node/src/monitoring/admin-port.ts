@@ -6,8 +6,7 @@
  * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, which a link
  * in a web page cannot send. Session ids are hexadecimal strings.
  */
-import { hostPort } from '@quorate/connect';
-import { counterOf, formatSessionId, formatZxid } from '@quorate/protocol';
+import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { ensembleConfigOf } from '../server-parts.js';

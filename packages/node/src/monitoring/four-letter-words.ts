@@ -6,7 +6,7 @@
  * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
-import { formatConfig, formatSessionId, formatZxid } from '@quorate/protocol';
+import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol';
 import type { ConnectionInfo, WatchEntry } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { operationName } from './operation-names.js';
@@ -101,8 +101,7 @@ function clientsText({ server }: ServerView): string {
 }
 
 function connectionText({ address = 'in-process', remotePort = 0, outstanding, received, sent }: ConnectionInfo): string {
-  const host = address.includes(':') ? `[${address}]` : address;
-  return `/${host}:${remotePort}[1](queued=${outstanding},recved=${received},sent=${sent}`;
+  return `/${hostPort(address, remotePort)}[1](queued=${outstanding},recved=${received},sent=${sent}`;
 }
 
 function fullConnectionLine(info: ConnectionInfo): string {

@@ -1,7 +1,8 @@
 /** A server's election and quorum ports. They follow its address in the configuration. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { hostPort, withCurrentTls } from '@quorate/connect';
+import { withCurrentTls } from '@quorate/connect';
+import { hostPort } from '@quorate/protocol';
 import type { ChannelPurpose } from '@quorate/zab';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { listenAt } from '../sockets/listen-port.js';

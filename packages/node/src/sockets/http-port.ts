@@ -4,7 +4,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { hostPort } from '@quorate/connect';
+import { hostPort } from '@quorate/protocol';
 import type { HttpPort } from '../config/server-config.js';
 import { listenAt } from './listen-port.js';
 

@@ -16,6 +16,7 @@ import {
   JuteReader,
   JuteWriter,
   ProtocolError,
+  SID_MAX,
   unreachable,
   type Zxid,
 } from '@quorate/protocol';
@@ -152,7 +153,7 @@ export function readEnsembleId(reader: JuteReader): string {
 
 export function readSid(reader: JuteReader): Sid {
   const sid = reader.int();
-  if (sid < 1 || sid > 254) throw new ProtocolError('BAD_VALUE', `no server has the number ${sid}`);
+  if (sid < 1 || sid > SID_MAX) throw new ProtocolError('BAD_VALUE', `no server has the number ${sid}`);
   return sid;
 }
 

@@ -2,7 +2,7 @@
  * The wire format of the election port: the hello (class `QuorumCnxManager`) and the
  * length-prefixed notifications (class `FastLeaderElection`).
  */
-import { decodeUtf8, EPOCH_MAX, encodeUtf8, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
+import { decodeUtf8, EPOCH_MAX, encodeUtf8, JuteReader, type JuteWriter, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol';
 import type { ServerState } from '../application.js';
 import { readConfig, type Sid } from '../config.js';
 import type { Notification, Vote } from '../messages.js';
@@ -58,7 +58,7 @@ export function takeElectionHello(queue: ByteQueue): ElectionHello | undefined {
   const head = new JuteReader(queue.peek(HELLO_HEAD_BYTES));
   if (!PROTOCOLS.includes(head.long())) throw new ProtocolError('BAD_VALUE', 'the election hello has an unknown protocol version');
   const sid = Number(head.long());
-  if (!(sid >= 1 && sid <= 254)) throw new ProtocolError('BAD_VALUE', `no server has the number ${sid}`);
+  if (!(sid >= 1 && sid <= SID_MAX)) throw new ProtocolError('BAD_VALUE', `no server has the number ${sid}`);
   const length = head.int();
   if (length < 0 || length > ADDRESS_BYTES_MAX) throw new ProtocolError('BAD_VALUE', `an address has ${length} bytes`);
   if (queue.length < HELLO_HEAD_BYTES + length) return undefined;

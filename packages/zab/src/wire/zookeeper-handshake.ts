@@ -5,7 +5,7 @@
  * servers ignore any bytes after these, so Quorate servers identify themselves there. After
  * LEADERINFO, two Quorate servers switch to their own packet type (docs/decisions/0020).
  */
-import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
+import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../config.js';
 import type { Message } from '../messages.js';
 import { readEnsembleId, readSid, writeEnsembleId } from './message-codec.js';
@@ -72,7 +72,7 @@ export function readLearnerHello({ type, zxid, data }: QuorumPacket): LearnerHel
   if (purpose === undefined) throw new ProtocolError('BAD_VALUE', `expected a learner's hello, but got a packet of type ${type}`);
   const reader = new JuteReader(data ?? new Uint8Array(0));
   const from = reader.longNumber();
-  if (from < 1 || from > 254) throw new ProtocolError('BAD_VALUE', `no server has the number ${from}`);
+  if (from < 1 || from > SID_MAX) throw new ProtocolError('BAD_VALUE', `no server has the number ${from}`);
   reader.int();
   reader.long();
   return {

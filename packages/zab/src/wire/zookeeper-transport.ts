@@ -1,5 +1,5 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { encodeUtf8, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol';
+import { encodeUtf8, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol';
 import type { Config, Sid } from '../config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
@@ -125,7 +125,7 @@ class ZookeeperTransport implements Transport {
     this.#members = new Set(configs.flatMap(membersOf));
     this.#streams.setConfigs?.(configs);
     const own = configs[0]?.addresses?.get(this.#context.sid);
-    if (own !== undefined) this.#electionAddress = `${own.host.includes(':') ? `[${own.host}]` : own.host}:${own.electionPort}`;
+    if (own !== undefined) this.#electionAddress = hostPort(own.host, own.electionPort);
   }
 
   stop(): void {

@@ -1,5 +1,5 @@
 import { oneIn, type Random } from '@quorate/ports';
-import { EPOCH_MAX, formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
+import { EPOCH_MAX, formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol';
 import type { Message, Notification, Run, Sid, Standing } from '@quorate/zab';
 import { between, magnitude, pick } from '../../world/random-streams.js';
 import { randomBytes } from '../random-bytes.js';
@@ -27,7 +27,6 @@ export const LEADER_TYPES: readonly MessageType[] = [
 ];
 
 const COUNTER_MAX = 0xffff_ffff;
-const SID_MAX = 254;
 const NO_ZXID = -1 as Zxid;
 const ENSEMBLE_IDS = ['', 'shop', 'two words\n"quoted"', 'zürich-東京-🦓'];
 

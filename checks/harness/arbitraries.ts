@@ -10,3 +10,4 @@ export {
   zxid,
 } from '../../packages/testkit/src/fast-check/client-requests.ts';
 export { message, messages, notification, notifications } from '../../packages/testkit/src/fast-check/peer-messages.ts';
+export { unicodeText } from '../../packages/testkit/src/fast-check/unicode-text.ts';

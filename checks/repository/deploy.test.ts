@@ -54,6 +54,7 @@ function kubernetesFaults(objects: readonly KubernetesObject[]): string[][] {
     strict: true,
     noEmit: true,
     skipLibCheck: true,
+    lib: ['lib.es5.d.ts'],
     types: [],
   };
   const host = ts.createCompilerHost(options);

@@ -19,6 +19,9 @@ type Tamper = (message: ServerMessage) => ServerMessage | undefined;
 
 const untouched: Tamper = (message) => message;
 
+/** Removes the zxid from each event, like Apache ZooKeeper 3.8 (docs/compatibility.md). */
+const older: Tamper = (message) => (message.kind === 'event' ? { ...message, zxid: -1 as Zxid } : message);
+
 /** Passes everything that a server sends through `tamper`. */
 function tampered(tamper: Tamper): (accept: Accept) => Accept {
   return (accept) => (link) =>
@@ -68,11 +71,11 @@ const BY_STEP: ReadonlySet<string> = new Set([
 ]);
 
 describe('a run', () => {
-  test('finds no difference between equal servers', async () => {
-    const { found, tally } = await between(untouched, untouched, { runs: 15, stepsMax: 40 });
+  test('finds only the listed difference between otherwise equal servers, and counts it', async () => {
+    const { found, tally } = await between(older, untouched, { runs: 15, stepsMax: 40 });
     expect(found === undefined ? [] : columns(found.again.laps)).toEqual([]);
     expect(tally.histories).toBe(15);
-    expect([...tally.rows.keys()].filter((row) => !BY_STEP.has(row))).toEqual([]);
+    expect([...tally.rows.keys()].filter((row) => !BY_STEP.has(row))).toEqual(['the zxid in the header of an event']);
     expect(tally.outcomes.get('create')?.get('OK')).toBeGreaterThan(0);
   });
 
@@ -88,11 +91,8 @@ describe('a run', () => {
   });
 
   test('finds an event of another type', async () => {
-    const deaf =
-      (ensemble: Tamper): Tamper =>
-      (message) =>
-        message.kind === 'event' && message.type === 2 ? { ...message, type: 3 } : ensemble(message);
-    const { found } = await between(untouched, deaf(untouched), { runs: 50, stepsMax: 40 });
+    const retyped: Tamper = (message) => (message.kind === 'event' && message.type === 2 ? { ...message, type: 3 } : message);
+    const { found } = await between(untouched, retyped, { runs: 50, stepsMax: 40 });
     expect(found?.steps.length).toBeLessThanOrEqual(5);
     expect(columns(found?.again.laps ?? []).join('\n')).toContain('theirs "nodeDeleted", ours "nodeDataChanged"');
   });
@@ -123,17 +123,8 @@ describe('a run', () => {
     expect(asked).toBe(1);
   });
 
-  test('explains a difference that is listed, and counts it', async () => {
-    // Apache ZooKeeper 3.8 has no zxid in an event; docs/compatibility.md says so.
-    const older: Tamper = (message) => (message.kind === 'event' ? { ...message, zxid: -1 as Zxid } : message);
-    const { found, tally } = await between(older, untouched, { runs: 15, stepsMax: 40 });
-    expect(found === undefined ? [] : columns(found.again.laps)).toEqual([]);
-    expect(tally.rows.get('the zxid in the header of an event')).toBeGreaterThan(0);
-  });
-
   test('reports a listed difference if the sides are swapped', async () => {
-    const older: Tamper = (message) => (message.kind === 'event' ? { ...message, zxid: -1 as Zxid } : message);
-    const { found } = await between(untouched, older, { runs: 50, stepsMax: 40 });
+    const { found } = await between(untouched, older, { runs: 50, stepsMax: 40, shrinksMax: 0 });
     expect(found?.again.differs).toBe(true);
   });
 });

@@ -8,11 +8,12 @@ import { columns } from '../differential/columns.ts';
 import { differential } from '../differential/differential.ts';
 import { startModel } from '../differential/model.ts';
 import { startVirtual } from '../differential/ours.ts';
+import { runs } from '../harness/runs.ts';
 
 // The long form is `npm run test:differential -- --model --runs N`.
 test.each([
-  { servers: 1, seed: 1, runs: 25 },
-  { servers: 3, seed: 2, runs: 15 },
+  { servers: 1, seed: 1, runs: runs(50) },
+  { servers: 3, seed: 2, runs: runs(50) },
 ])('$servers server(s) and the model answer the same to histories of several sessions', async ({ servers, ...options }) => {
   const clock = new VirtualClock();
   const ours = await startVirtual(servers, clock);

@@ -77,6 +77,8 @@ export class FakeConnection implements Connection {
   readonly index: number;
   readonly handler: ConnectionHandler;
   readonly sent: ClientMessage[] = [];
+  /** The requests with ordinary xids, in order. */
+  readonly requests: RequestMessage[] = [];
   readonly #log: (line: string) => void;
   closed = false;
   /** How many of the sent requests were answered. */
@@ -90,6 +92,7 @@ export class FakeConnection implements Connection {
 
   send(message: ClientMessage): void {
     this.sent.push(message);
+    if (message.kind === 'request' && message.xid > 0) this.requests.push(message);
     this.#log(`send ${describe(message)}`);
   }
 
@@ -115,11 +118,6 @@ export class FakeConnection implements Connection {
       passwd: new Uint8Array(16).fill(7),
       readOnly,
     });
-  }
-
-  /** The requests with ordinary xids, in order. */
-  get requests(): RequestMessage[] {
-    return this.sent.filter((message): message is RequestMessage => message.kind === 'request' && message.xid > 0);
   }
 
   get unanswered(): number {

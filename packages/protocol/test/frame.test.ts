@@ -10,6 +10,12 @@ function drain(splitter: FrameSplitter): Uint8Array[] {
   return bodies;
 }
 
+function countFrames(splitter: FrameSplitter): number {
+  let count = 0;
+  while (splitter.next() !== undefined) count++;
+  return count;
+}
+
 const failsWith = (code: ProtocolErrorCode) => expect.objectContaining({ code });
 
 test('a frame is a length and the bytes', () => {
@@ -79,7 +85,7 @@ test('a million small frames in one chunk take linear time', () => {
   const splitter = new FrameSplitter();
   splitter.push(stream);
   // Compacting after each frame would move 2.5 * 10^12 bytes and time out.
-  expect(drain(splitter).length).toBe(1_000_000);
+  expect(countFrames(splitter)).toBe(1_000_000);
 });
 
 test('a stream with a large backlog takes linear time', () => {
@@ -93,7 +99,7 @@ test('a stream with a large backlog takes linear time', () => {
     splitter.next();
     splitter.push(one);
   }
-  expect(drain(splitter).length).toBe(800_000);
+  expect(countFrames(splitter)).toBe(800_000);
 });
 
 test('the longest frame is accepted, and a longer one is refused before its body arrives', () => {

@@ -85,7 +85,8 @@ const mutated = fc
     fc.array(fc.tuple(fc.nat(), fc.oneof(fc.constantFrom(0, 0x7f, 0x80, 0xff), fc.integer({ min: 0, max: 255 }))), { maxLength: 4 }),
   )
   .map(([whole, cut, changes]) => {
-    const bytes = cut % 3 === 0 ? whole.slice(0, cut % (whole.length + 1)) : whole.slice();
+    const length = [cut % (whole.length + 1), whole.length, whole.length + 1][cut % 3] as number;
+    const bytes = Uint8Array.from({ length }, (_, at) => whole[at] ?? 0);
     for (const [at, value] of changes) if (bytes.length > 0) bytes[at % bytes.length] = value;
     return bytes;
   });

@@ -1,6 +1,7 @@
 /** Compares with the platform's TextEncoder and TextDecoder, which the package does not use. */
 import fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { unicodeText } from '../../../checks/harness/arbitraries.ts';
 import { runs } from '../../../checks/harness/runs.ts';
 import { decodeUtf8, encodeUtf8, isProtocolError } from '../src/index.js';
 import { run } from './arbitraries.js';
@@ -27,7 +28,7 @@ function ourDecode(bytes: Uint8Array): string | undefined {
 }
 
 test('any text is encoded and decoded as the platform does it', () => {
-  const text = fc.oneof(fc.string(), fc.string({ unit: 'binary' }), fc.string({ unit: 'binary', minLength: 1000, maxLength: 3000 }));
+  const text = fc.oneof(fc.string(), unicodeText(), unicodeText({ minLength: 1000, maxLength: 3000 }));
   fc.assert(
     fc.property(text, (value) => {
       const bytes = encodeUtf8(value);
@@ -49,13 +50,11 @@ test('every code point there is', () => {
 });
 
 test('any bytes are accepted or refused as the platform does it', () => {
-  const nearly = fc
-    .tuple(fc.string({ unit: 'binary', maxLength: 8 }), fc.nat(), fc.integer({ min: 0, max: 255 }))
-    .map(([value, at, byte]) => {
-      const bytes = encoder.encode(value);
-      if (bytes.length > 0) bytes[at % bytes.length] = byte;
-      return bytes;
-    });
+  const nearly = fc.tuple(unicodeText({ maxLength: 8 }), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([value, at, byte]) => {
+    const bytes = encoder.encode(value);
+    if (bytes.length > 0) bytes[at % bytes.length] = byte;
+    return bytes;
+  });
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 8 }), nearly), (bytes) => {
       expect(ourDecode(bytes)).toBe(platformDecode(bytes));
@@ -65,17 +64,13 @@ test('any bytes are accepted or refused as the platform does it', () => {
 });
 
 test('boundary values of two-, three- and four-byte sequences', () => {
-  // Most sequences are invalid, and their stack traces would take most of the time.
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  onTestFinished(() => {
-    Error.stackTraceLimit = stackTraceLimit;
-  });
   const edges = [0x00, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xff];
+  // Only the range of the second byte depends on the first (Unicode, table 3-7).
+  const continuationEdges = [0x7f, 0x80, 0xbf, 0xc0];
   for (let first = 0x80; first <= 0xff; first++) {
     for (const second of edges) {
-      for (const third of edges) {
-        for (const fourth of edges) {
+      for (const third of continuationEdges) {
+        for (const fourth of continuationEdges) {
           const bytes = Uint8Array.of(first, second, third, fourth);
           if (ourDecode(bytes) !== platformDecode(bytes)) expect.fail(`different for ${bytes}`);
         }

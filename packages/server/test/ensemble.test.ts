@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { EventType, OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
@@ -412,7 +413,7 @@ describe('three servers', () => {
     ensemble.start(away);
     ensemble.ready();
     expect(restored).toBe(true);
-    expect(ensemble.server(away).tree.serialize()).toEqual(ensemble.leader.tree.serialize());
+    assert.deepEqual(ensemble.server(away).tree.serialize(), ensemble.leader.tree.serialize());
     expect([...ensemble.server(away).sessions]).toEqual([...ensemble.leader.sessions]);
     const renewed = ensemble.client(ensemble.server(away), renewal(keeper.sessionId));
     expect(renewed.connected?.sessionId).toBe(keeper.sessionId);

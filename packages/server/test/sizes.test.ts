@@ -3,7 +3,6 @@ import type { NodeHandle } from '@quorate/tree';
 import { expect, test } from 'vitest';
 import { canBeForwarded, REPLY_BYTES_MAX, REQUEST_BYTES_MAX, TXN_BYTES_MAX } from '../src/sizes.ts';
 import { WATCHED_PATHS_LENGTH_MAX } from '../src/watch-events.ts';
-import { Pipeline } from './support/pipeline.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 const AUTH: readonly Acl[] = [{ perms: 31, id: { scheme: 'auth', id: '' } }];
@@ -11,20 +10,7 @@ const AUTH: readonly Acl[] = [{ perms: 31, id: { scheme: 'auth', id: '' } }];
 const create = (path: string, { flags = 0, acl = OPEN_ACL_UNSAFE, bytes = 0 } = {}) =>
   ({ type: OpCode.create, path, data: new Uint8Array(bytes), acl, flags }) as const;
 
-test('a session can close even if the paths of its ephemerals do not fit in a txn', () => {
-  const pipeline = new Pipeline();
-  const parent = `/${'x'.repeat(1_000_000)}`;
-  pipeline.write(create(parent));
-  const count = Math.ceil(TXN_BYTES_MAX / parent.length) + 1;
-  for (let index = 0; index < count; index++) pipeline.write(create(`${parent}/${index}`, { flags: 1 }));
-  pipeline.apply(count - 1);
-  pipeline.closeSession(1n);
-  pipeline.apply();
-  expect(pipeline.tree.ephemeralCount).toBe(0);
-  expect(pipeline.tree.childCount(pipeline.tree.find(parent) as NodeHandle)).toBe(0);
-});
-
-test('a watch fires for an ephemeral that the closeSession txn does not list', () => {
+test('a session closes and fires watches even if the paths of its ephemerals do not fit in a txn', () => {
   const ensemble = new TestEnsemble(1).ready();
   const owner = ensemble.client(ensemble.leader);
   const watcher = ensemble.client(ensemble.leader);
@@ -33,10 +19,18 @@ test('a watch fires for an ephemeral that the closeSession txn does not list', (
   for (let bytes = 0; bytes <= TXN_BYTES_MAX; bytes += parent.length) owner.send(create(`${parent}/${bytes}`, { flags: 1 }));
   ensemble.settle();
   watcher.send({ type: OpCode.exists, path: `${parent}/0`, watch: true });
+  const txnLengths: number[] = [];
+  ensemble.onEffect = (_sid, effect) => {
+    if (effect.type === 'deliver') txnLengths.push(...effect.run.payloads.map(({ length }) => length));
+  };
+  // This ephemeral is still pending when the leader prepares the closeSession.
+  owner.send(create(`${parent}/last`, { flags: 1 }));
   owner.send({ type: OpCode.closeSession });
   ensemble.settle();
   expect(watcher.messages.at(-1)).toMatchObject({ kind: 'event', type: EventType.nodeDeleted });
-  expect(ensemble.leader.tree.ephemeralCount).toBe(0);
+  expect(txnLengths.at(-1)).toBeLessThan(TXN_BYTES_MAX);
+  const { tree } = ensemble.leader;
+  expect([tree.ephemeralCount, tree.childCount(tree.find(parent) as NodeHandle)]).toEqual([0, 0]);
 });
 
 test('a multi whose txn would be too large is refused as a whole', () => {

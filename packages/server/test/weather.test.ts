@@ -2,6 +2,7 @@
  * Runs clients through crashes, restarts, partitions and session moves, and checks their replies
  * against the history that all servers share.
  */
+import assert from 'node:assert/strict';
 import { SeededRandom } from '@quorate/ports';
 import { decodeTxn, ErrorCode, NO_ZXID, OpCode, type Txn, type TxnHeader, type Zxid } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
@@ -41,7 +42,7 @@ class Wanderer {
         if (message.readOnly) this.readOnly++;
         if (message.timeOut === 0) this.#isShared = false;
       } else if (message.kind === 'reply') {
-        expect(message.zxid, 'zxids do not go back').toBeGreaterThanOrEqual(this.lastZxid);
+        assert(message.zxid >= this.lastZxid, 'zxids do not go back');
         this.lastZxid = message.zxid;
         if (message.xid > 0) this.answered.push({ session: this.sessionId, xid: message.xid, zxid: message.zxid, err: message.err });
       }
@@ -75,18 +76,18 @@ function storm(seed: number, options: Partial<ServerOptions>): Seen {
   const below = (bound: number): number => random.uint32() % bound;
   const ensemble = new TestEnsemble(3, { snapshotEvery: 40, ...options });
   const history: Entry[] = [];
-  const cursors = new Map<number, Zxid>();
-  ensemble.onEffect = (sid, effect) => {
-    if (effect.type === 'restore') cursors.set(sid, effect.snapshot.zxid);
+  const payloads = new Map<Zxid, Uint8Array>();
+  ensemble.onEffect = (_sid, effect) => {
     if (effect.type !== 'deliver') return;
     effect.run.payloads.forEach((payload) => {
       const entry = decodeTxn(payload);
-      const known = history.find(({ header }) => header.zxid === entry.header.zxid);
+      const known = payloads.get(entry.header.zxid);
       if (known === undefined) {
         expect(entry.header.zxid).toBeGreaterThan(history.at(-1)?.header.zxid ?? 0);
         history.push(entry);
+        payloads.set(entry.header.zxid, payload);
       } else {
-        expect(entry).toEqual(known);
+        assert.deepEqual(payload, known);
       }
     });
   };
@@ -145,7 +146,7 @@ function storm(seed: number, options: Partial<ServerOptions>): Seen {
 
   const [first, ...others] = [...ensemble.servers.values()];
   for (const other of others) {
-    expect(other.tree.serialize()).toEqual(first!.tree.serialize());
+    assert.deepEqual(other.tree.serialize(), first!.tree.serialize());
     expect([...other.sessions]).toEqual([...first!.sessions]);
   }
   const { begun } = checkHistory(history, clients);

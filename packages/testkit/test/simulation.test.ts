@@ -1,13 +1,14 @@
 import type { Zxid } from '@quorate/protocol';
 import type { Message } from '@quorate/zab';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
 import { type Level, type SimulationOptions, type SimulationResult, shrink, simulate } from '../src/index.ts';
 import { altered, earlyCompletions, forgetful, lyingOnceUsed } from './support/unfaithful-ports.ts';
 
 /** Short runs of a few seeds. `npm run sim` covers many long ones. */
 const short = { runMs: 8000 };
 
-function runs(count: number, options: Omit<SimulationOptions, 'seed'>): SimulationResult[] {
+function simulateSeeds(count: number, options: Omit<SimulationOptions, 'seed'>): SimulationResult[] {
   return Array.from({ length: count }, (_, i) => simulate({ ...options, seed: i + 1 }));
 }
 
@@ -18,7 +19,7 @@ describe('a simulation', () => {
     ['server', 3],
     ['server', 5],
   ])('violates no property at level %s with %i servers', (level, servers) => {
-    for (const { seed, violation } of runs(1, { level, servers, knobs: short }))
+    for (const { seed, violation } of simulateSeeds(1, { level, servers, knobs: short }))
       expect({ seed, violation }).toEqual({ seed, violation: undefined });
   });
 
@@ -30,9 +31,9 @@ describe('a simulation', () => {
 
   it('passes and is deterministic with the real store on every disk', () => {
     const knobs = { runMs: 8000, faultEveryMs: 700, logDisks: true };
-    const results = runs(2, { level: 'zab', knobs });
+    const results = simulateSeeds(runs(2), { level: 'zab', knobs });
     for (const { seed, violation } of results) expect({ seed, violation }).toEqual({ seed, violation: undefined });
-    expect(simulate({ seed: 2, level: 'zab', knobs }).traceHash).toBe(results[1]?.traceHash);
+    expect(simulate({ seed: 1, level: 'zab', knobs }).traceHash).toBe(results[0]?.traceHash);
   });
 
   it('gives the same trace for the same seed, whatever ran in between', () => {
@@ -45,7 +46,7 @@ describe('a simulation', () => {
   });
 
   it('formats its last events as a message sequence', () => {
-    const simulation = simulate({ seed: 1, knobs: short, eventsKept: 20_000 });
+    const simulation = simulate({ seed: 1, knobs: { runMs: 2000 }, eventsKept: 20_000 });
     expect(simulation.lastEvents(1000)).toHaveLength(1000);
     const lines = simulation.lastEvents(20_000);
     expect(lines.some((line) => /S\d -> S\d PROPOSAL 0x/.test(line))).toBe(true);
@@ -69,12 +70,20 @@ describe('a simulation', () => {
 
 describe('a component that breaks its contract', () => {
   it('is detected: storage that completes before it has flushed', () => {
-    const results = runs(3, { level: 'zab', knobs: short, wrapStorage: (storage, _sid, process) => earlyCompletions(storage, process) });
+    const results = simulateSeeds(3, {
+      level: 'zab',
+      knobs: short,
+      wrapStorage: (storage, _sid, process) => earlyCompletions(storage, process),
+    });
     for (const { violation } of results) expect(violation?.property).toBe('AckHonesty');
   });
 
   it.each(['saveAcceptedEpoch', 'saveCurrentEpoch'] as const)('is detected: storage that ignores %s', (order) => {
-    const results = runs(3, { level: 'zab', knobs: short, wrapStorage: (storage, _sid, process) => forgetful(storage, process, order) });
+    const results = simulateSeeds(3, {
+      level: 'zab',
+      knobs: short,
+      wrapStorage: (storage, _sid, process) => forgetful(storage, process, order),
+    });
     for (const { violation } of results) expect(violation).toBeDefined();
   });
 
@@ -83,7 +92,7 @@ describe('a component that breaks its contract', () => {
       message.type === 'PROPOSAL'
         ? [{ ...message, run: { ...message.run, payloads: message.run.payloads.map(() => new Uint8Array(3)) } }]
         : [message];
-    const results = runs(2, { level: 'zab', knobs: short, wrapTransport: (transport) => altered(transport, change) });
+    const results = simulateSeeds(2, { level: 'zab', knobs: short, wrapTransport: (transport) => altered(transport, change) });
     for (const { violation } of results) expect(violation?.property).toBe('Integrity');
   });
 
@@ -95,7 +104,7 @@ describe('a component that breaks its contract', () => {
   });
 
   it('is tolerated: a channel that duplicates proposals or loses txns within an epoch', () => {
-    for (let seed = 1; seed <= 3; seed++) {
+    for (let seed = 1; seed <= runs(3); seed++) {
       let count = 0;
       let ended = false;
       const spoil = (message: Message): Message[] => {
@@ -119,7 +128,7 @@ describe('a component that breaks its contract', () => {
 
   it('is tolerated: a byte channel that corrupts its frames', () => {
     const knobs = { ...short, framed: true, spoilPermille: 10 };
-    const results = runs(2, { level: 'zab', knobs });
+    const results = simulateSeeds(2, { level: 'zab', knobs });
     for (const { seed, violation } of results) expect({ seed, violation }).toEqual({ seed, violation: undefined });
     const found = results.flatMap(({ sometimes }) => sometimes).filter(([condition]) => condition === 'found: CORRUPT_FRAME');
     expect(found).not.toEqual([]);
@@ -137,8 +146,8 @@ describe('a failure', () => {
     const options = failing(seed ?? 0);
     const first = simulate(options);
     expect(isLarge(first)).toBe(true);
-    const { options: small, result, runs } = shrink(options, first, { runsMax: 50 });
-    expect(runs).toBeLessThanOrEqual(50);
+    const { options: small, result, runs: attempts } = shrink(options, first, { runsMax: 50 });
+    expect(attempts).toBeLessThanOrEqual(50);
     expect(result.violation?.property).toBe('AckHonesty');
     expect(simulate(small).traceHash).toBe(result.traceHash);
     // One crash is enough, because the storage lies after its first restart.

@@ -1,6 +1,7 @@
 import { framed, type Transport } from '@quorate/zab';
 import { CreateMode, Lock } from 'quorate';
 import { describe, expect, test } from 'vitest';
+import { runs as defaultRuns } from '../../../checks/harness/runs.ts';
 import {
   type Actor,
   type Fault,
@@ -16,7 +17,7 @@ import {
 import { formatSchedule, Holders, recipeScenarios, type Scenario } from '../src/index.ts';
 
 /** The number of schedules that a correct program has to pass. */
-const runs = Number(process.env.QUORATE_RUNS ?? 2);
+const runs = Number(process.env.QUORATE_RUNS ?? defaultRuns(5));
 const seed = Number(process.env.QUORATE_SEED ?? 1);
 
 async function failureOf(run: Promise<unknown>): Promise<ViolationError> {

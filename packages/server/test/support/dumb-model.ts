@@ -104,7 +104,8 @@ export class DumbModel {
   }
 
   below(path: string): string[] {
-    return [...this.nodes.keys()].filter((other) => other !== path && other.startsWith(path === '/' ? '/' : `${path}/`));
+    const prefix = path === '/' ? '/' : `${path}/`;
+    return [...this.nodes.keys()].filter((other) => other !== path && other.startsWith(prefix));
   }
 
   stat(path: string): Stat {

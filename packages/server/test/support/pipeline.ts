@@ -1,4 +1,6 @@
 /** Runs prepare and apply separately: proposals wait until `apply` is called. */
+
+import { isDeepStrictEqual } from 'node:util';
 import { decodeTxn, encodeTxn, type Id, makeZxid, OpCode, parentOf, type Txn, type TxnDigest, type TxnHeader } from '@quorate/protocol';
 import { DataTree, type TxnResult } from '@quorate/tree';
 import { expect } from 'vitest';
@@ -54,10 +56,9 @@ export class Pipeline {
   /** Checks that everything is applied and that every record, cached or not, matches the tree. */
   expectNothingPending(): void {
     const fresh = new PendingChanges(this.tree);
-    for (const path of this.#paths) {
-      expect(this.changes.isPending(path), path).toBe(false);
-      expect(withoutZxid(this.changes.find(path)), path).toEqual(withoutZxid(fresh.find(path)));
-    }
+    const isStale = (path: string): boolean =>
+      this.changes.isPending(path) || !isDeepStrictEqual(withoutZxid(this.changes.find(path)), withoutZxid(fresh.find(path)));
+    expect([...this.#paths].filter(isStale)).toEqual([]);
     expect(this.changes.digest()).toEqual(fresh.digest());
   }
 

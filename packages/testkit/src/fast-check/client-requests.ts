@@ -11,6 +11,7 @@ import {
   type Zxid,
 } from '@quorate/protocol';
 import * as fc from 'fast-check';
+import { unicodeText } from './unicode-text.js';
 
 /** Returns an arbitrary of valid paths. Most are made of a few names, so that they collide. */
 export function paths(): fc.Arbitrary<string> {
@@ -41,8 +42,7 @@ export const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
 export const int64 = fc.oneof(fc.constant(0n), fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }));
 export const bytes = fc.uint8Array({ maxLength: 200 });
 export const nullableBytes = fc.option(bytes, { nil: null });
-/** Text without lone surrogates, which UTF-8 cannot encode. */
-export const text = fc.oneof(fc.string({ maxLength: 40 }), fc.string({ unit: 'binary', maxLength: 40 }));
+export const text = fc.oneof(fc.string({ maxLength: 40 }), unicodeText({ maxLength: 40 }));
 export const ordinaryZxid = fc
   .tuple(fc.integer({ min: 0, max: 2 ** 21 - 1 }), fc.integer({ min: 0, max: 2 ** 32 - 1 }))
   .map(([epoch, counter]) => makeZxid(epoch, counter));

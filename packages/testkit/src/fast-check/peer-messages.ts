@@ -1,16 +1,16 @@
 /** Arbitraries of the messages between servers. The tests of Zab's codecs use them too. */
-import { formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
+import { formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol';
 import type { Message, Notification, Run } from '@quorate/zab';
 import * as fc from 'fast-check';
+import { unicodeText } from './unicode-text.js';
 
 const epoch = fc.integer({ min: 0, max: 2 ** 21 - 1 });
 const counter = fc.oneof(fc.integer({ min: 0, max: 100 }), fc.integer({ min: 0, max: 2 ** 32 - 1 }));
 const zxid = fc.tuple(epoch, counter).map(([e, c]) => makeZxid(e, c));
-const sid = fc.integer({ min: 1, max: 254 });
+const sid = fc.integer({ min: 1, max: SID_MAX });
 const whole = fc.oneof(fc.nat(), fc.maxSafeInteger());
 const bytes = fc.uint8Array({ maxLength: 60 });
-/** Text without lone surrogates, which UTF-8 cannot encode. */
-const ensembleId = fc.oneof(fc.constant(''), fc.string({ maxLength: 30 }), fc.string({ unit: 'binary', maxLength: 30 }));
+const ensembleId = fc.oneof(fc.constant(''), fc.string({ maxLength: 30 }), unicodeText({ maxLength: 30 }));
 
 const transactions: fc.Arbitrary<Run> = fc
   .record({ zxid, payloads: fc.array(bytes, { minLength: 1, maxLength: 6 }) })

@@ -5,6 +5,9 @@
 import { findSourceMap } from 'node:module';
 import { afterAll } from 'vitest';
 
+// Vitest asks for 100 frames, which slows down the tests that provoke thousands of errors.
+Error.stackTraceLimit = 15;
+
 const format = Error.prepareStackTrace;
 Error.prepareStackTrace = (error, sites) => format(error, sites).replace(/(file:\S+\.ts):(\d+):(\d+)/g, toSourcePosition);
 afterAll(() => {

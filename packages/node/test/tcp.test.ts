@@ -323,7 +323,11 @@ describe('limits', () => {
       sockets.push(socket);
     }
     const getsReply = async (socket: Socket): Promise<boolean> => {
-      for await (const _chunk of socket) if (socket.bytesRead > 20_000_000) return true;
+      let bytes = 0;
+      for await (const { length } of socket) {
+        bytes += length;
+        if (bytes > 20_000_000) return true;
+      }
       return false;
     };
     expect(await Promise.all(sockets.map((socket) => getsReply(socket).catch(() => false)))).toEqual([false, true]);

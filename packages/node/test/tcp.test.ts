@@ -313,24 +313,19 @@ describe('limits', () => {
     // One reply of 20 MB fits the limit, but two do not. Neither fits the buffers of the kernel.
     const own = await listening({ linksBytesMax: 30_000_000 });
     const ops = Array.from({ length: 20 }, () => ({ type: OpCode.getData, path: '/large', watch: false }) as const);
-    const sockets: Socket[] = [];
-    for (const { socket, splitter } of [await rawSocket(own), await rawSocket(own)]) {
+    const clients = [await rawSocket(own), await rawSocket(own)];
+    for (const { socket, splitter } of clients) {
       socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut: 60_000 }));
       await nextFrame(socket, splitter);
-      socket.removeAllListeners('data');
+      splitter.bytesMax = 30_000_000;
       socket.write(encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.multiRead, ops } }));
-      await once(socket, 'readable');
-      sockets.push(socket);
+      await once(socket, 'data');
+      socket.pause();
     }
-    const getsReply = async (socket: Socket): Promise<boolean> => {
-      let bytes = 0;
-      for await (const { length } of socket) {
-        bytes += length;
-        if (bytes > 20_000_000) return true;
-      }
-      return false;
-    };
-    expect(await Promise.all(sockets.map((socket) => getsReply(socket).catch(() => false)))).toEqual([false, true]);
+    const outcomes = clients.map(({ socket, splitter, closed }) =>
+      Promise.any([closed.then(() => 'closed'), nextFrame(socket.resume(), splitter).then(() => 'answered')]),
+    );
+    expect(await Promise.all(outcomes)).toEqual(['closed', 'answered']);
   });
 
   test('the server stops reading from a client that does not read, and later resumes', async () => {

@@ -1,5 +1,6 @@
 import { randomBelow } from '@quorate/ports';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { runs, stride } from '../../../checks/harness/runs.ts';
 import {
   Client,
   type Connector,
@@ -14,7 +15,7 @@ import {
 } from '../src/index.js';
 import { settle } from './virtual-time.js';
 
-const SEEDS = Array.from({ length: process.env.QUORATE_THOROUGH ? 30 : 6 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: runs(30) }, (_, seed) => seed);
 
 async function started(options: EnsembleOptions = {}, clock = new VirtualClock()) {
   const until = <T>(promise: Promise<T>) => settle(clock, promise, 20_000);
@@ -141,7 +142,7 @@ test.each(SEEDS)('a change survives crashes and restarts (seed %i)', async (seed
 
 test('stores reopen with their own members, wherever close has interrupted a change', async () => {
   const outcomes = new Set<string>();
-  for (let steps = 0, isDone = false; !isDone; steps += process.env.QUORATE_THOROUGH ? 2 : 10) {
+  for (let steps = 0, isDone = false; !isDone; steps += stride(2)) {
     const clock = new VirtualClock();
     const ports = customPorts(clock);
     const { ensemble, until, step } = await started(ports, clock);

@@ -19,7 +19,7 @@ export class SeededRandom implements Random {
       let z = state;
       z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
       z = Math.imul(z ^ (z >>> 15), 0x735a2d97);
-      return z ^ (z >>> 15);
+      return (z ^ (z >>> 15)) >>> 0;
     };
     this.#a = next();
     this.#b = next();
@@ -28,12 +28,11 @@ export class SeededRandom implements Random {
   }
 
   uint32(): number {
-    // The state is signed, because V8 stores larger integers as floating-point numbers.
-    const result = (this.#a + this.#b + this.#counter) | 0;
-    this.#counter = (this.#counter + 1) | 0;
-    this.#a = this.#b ^ (this.#b >>> 9);
-    this.#b = (this.#c + (this.#c << 3)) | 0;
-    this.#c = (((this.#c << 21) | (this.#c >>> 11)) + result) | 0;
-    return result >>> 0;
+    const result = (((this.#a + this.#b) >>> 0) + this.#counter) >>> 0;
+    this.#counter = (this.#counter + 1) >>> 0;
+    this.#a = (this.#b ^ (this.#b >>> 9)) >>> 0;
+    this.#b = (this.#c + (this.#c << 3)) >>> 0;
+    this.#c = (((this.#c << 21) | (this.#c >>> 11)) + result) >>> 0;
+    return result;
   }
 }

@@ -1,7 +1,6 @@
 import { type Exploration, explore, type Scope } from '@quorate/testkit';
 import { Peer } from '@quorate/zab';
 import { afterEach, expect, test, vi } from 'vitest';
-import { runs } from '../../../checks/harness/runs.ts';
 
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const TINY: Scope = { ...NONE, servers: 2, txns: 1, crashes: 1, elections: 3, from: 'elected', orders: 'one' };
@@ -14,7 +13,7 @@ afterEach(() => {
 });
 
 test.each<[string, Scope]>([
-  ['from after an election', { ...TINY, elections: runs(2) }],
+  ['from after an election', { ...TINY, elections: 2 }],
   ['from the start', { ...TINY, from: 'start', elections: 1 }],
   ['with a timeout', { ...TINY, crashes: 0, timeouts: 1 }],
   ['with a cut', { ...TINY, crashes: 0, cuts: 1 }],

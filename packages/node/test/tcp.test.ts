@@ -275,8 +275,8 @@ describe('limits', () => {
   });
 
   /** Opens a session that requests a hundred megabytes and reads nothing. */
-  async function deaf(to: Listener, timeOut: number) {
-    const { socket, splitter, closed } = await rawSocket(to);
+  async function deaf(timeOut: number) {
+    const { socket, splitter, closed } = await rawSocket();
     socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut }));
     const { sessionId, passwd } = decodeConnectResponse(await nextFrame(socket, splitter));
     socket.pause();
@@ -298,7 +298,7 @@ describe('limits', () => {
       begin.call(this, 20);
     });
     closers.push(() => watch.mockRestore());
-    const { sessionId, passwd, closed } = await deaf(listener, 24_000);
+    const { sessionId, passwd, closed } = await deaf(24_000);
     await closed;
     expect(watch).toHaveBeenCalledWith(8_000);
     const { socket, splitter } = await rawSocket();
@@ -310,7 +310,8 @@ describe('limits', () => {
     const writer = await connected();
     await writer.create('/large', new Uint8Array(1_000_000));
     await writer.sync();
-    // One reply of 20 MB fits the limit, but two do not. Neither fits the buffers of the kernel.
+    // A reply of 20 MB is too large for the kernel's buffers, so the server has to hold it.
+    // The limit allows one such reply, but not two.
     const own = await listening({ linksBytesMax: 30_000_000 });
     const ops = Array.from({ length: 20 }, () => ({ type: OpCode.getData, path: '/large', watch: false }) as const);
     const clients = [await rawSocket(own), await rawSocket(own)];

@@ -7,7 +7,7 @@ import { formatServerLine, type MemberAddress, parseServerLine } from './server-
 /** The znode that holds the configuration. */
 export const CONFIG_PATH = '/zookeeper/config';
 
-/** The highest sid. It fills the top byte of a session id, where 255 marks a TTL instead. */
+/** The highest sid. A sid is the top byte of a session id, and 255 is reserved for TTL znodes. */
 export const SID_MAX = 254;
 
 /** The longest text of a configuration, in characters. 254 servers with long names fit. */

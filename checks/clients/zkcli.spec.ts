@@ -6,6 +6,7 @@ import { foundEnsemble, PROGRAM, type ServeProcess } from '../harness/server-pro
 
 const ZKCLI = '/usr/share/zookeeper/bin/zkCli.sh';
 const START_MS_MAX = 30_000;
+const SHELL_MS_MAX = 50_000;
 const TIMEOUT_MS = 60_000;
 
 let server: ServeProcess;
@@ -40,22 +41,39 @@ interface Said {
   readonly errors: readonly string[];
 }
 
-const EVENT = /\nWATCHER::\n\nWatchedEvent state:(\w+) type:(\w+) path:(\S*)\n?/g;
+// A second thread prints each event in two calls, so an answer can come between the two parts.
+const EVENT_HEADING = '\nWATCHER::\n';
+const EVENT = /\nWatchedEvent state:\w+ type:(\w+) path:(\S*)\n/g;
 
-function type(...lines: readonly string[]): Promise<Said> {
+/**
+ * Types the commands, and quits once `lastEvent` has appeared. The shell exits without waiting for
+ * the thread that prints events.
+ */
+function type(commands: readonly string[], lastEvent: string): Promise<Said> {
   return new Promise((resolve, reject) => {
     const args = ['-waitforconnection', '-server', server.address];
-    const shell = execFile(ZKCLI, args, { timeout: TIMEOUT_MS }, (error, stdout, stderr) =>
-      error === null ? resolve(said(stdout, stderr)) : reject(error),
+    const { stdin, stdout } = execFile(ZKCLI, args, { timeout: SHELL_MS_MAX }, (error, output, errors) =>
+      error === null ? resolve(said(output, errors)) : reject(new Error(`the shell failed after printing:\n${output}`, { cause: error })),
     );
-    shell.stdin?.end(`${[...lines, 'quit'].join('\n')}\n`);
+    let printed = '';
+    stdout?.on('data', (text: string) => {
+      printed += text;
+      // Closing the session causes one more event, which the exit could cut short.
+      if (stdin?.writable && eventsIn(printed).includes(lastEvent)) stdin.end('printwatches off\nquit\n');
+    });
+    stdin?.write(`${commands.join('\n')}\n`);
   });
+}
+
+function eventsIn(stdout: string): string[] {
+  return [...stdout.matchAll(EVENT)].filter(([, kind]) => kind !== 'None').map(([, kind, path]) => `${kind} ${path}`);
 }
 
 /** Separates the events, which can appear anywhere, and masks zxids and times. */
 function said(stdout: string, stderr: string): Said {
-  const events = [...stdout.matchAll(EVENT)].filter(([, , kind]) => kind !== 'None').map(([, , kind, path]) => `${kind} ${path}`);
+  const events = eventsIn(stdout);
   const answers = stdout
+    .replaceAll(EVENT_HEADING, '')
     .replace(EVENT, '')
     .replace(/^[^]*JLine support is disabled\n/, '')
     .replace(/0x1\d{8}/g, 'ZXID')
@@ -66,11 +84,12 @@ function said(stdout: string, stderr: string): Said {
 test(
   'reads, writes, creates ephemerals and sequentials, watches, and reports errors',
   async () => {
-    const { answers, events, errors } = await type(
+    const commands = [
       ...['create /shop shoes', 'create -e -s /shop/visit- me', 'get -s /shop', 'set -v 0 /shop boots', 'set -v 0 /shop hats', 'ls -R /'],
       ...['setAcl /shop world:anyone:cdra', 'getAcl /shop', 'whoami', 'addWatch /shop', 'create /shop/sale today', 'sync /shop'],
       ...['get /nothing', 'deleteall /shop', 'ls /'],
-    );
+    ];
+    const { answers, events, errors } = await type(commands, 'NodeDeleted /shop');
     expect(events).toEqual(['NodeCreated /shop/sale', 'NodeDeleted /shop/sale', 'NodeDeleted /shop/visit-0000000000', 'NodeDeleted /shop']);
     expect(errors).toMatchInlineSnapshot(`
       [

@@ -168,6 +168,8 @@ export class StreamLink implements ClientLink {
 
   /** Closes the connection immediately. */
   destroy(): void {
+    // Write callbacks still run before 'close'. They must not report the memory as held again.
+    this.#ended = true;
     this.#socket.destroy();
   }
 

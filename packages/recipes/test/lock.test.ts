@@ -5,7 +5,7 @@
 import { CreateMode } from '@quorate/protocol';
 import { type Client, Ensemble, SeededRandom, VirtualClock } from 'quorate';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Hold, isRecipeError, LeaderSelector, Lock, ReadWriteLock, Semaphore } from '../src/index.js';
+import { Hold, isRecipeError, LeaderSelector, Lock, MultiLock, ReadWriteLock, Semaphore } from '../src/index.js';
 
 let clock: VirtualClock;
 let ensemble: Ensemble;
@@ -203,4 +203,12 @@ describe('znodes of other programs in the same line', () => {
     }
     expect(ends).toEqual(['__READ__', '__WRIT__', 'read-', 'write-']);
   });
+});
+
+it('a MultiLock lists its fencing tokens in the order of the paths', async () => {
+  const locks = ['/locks/b', '/locks/a'].map((path) => new Lock(client, path));
+  const { holds, fencingTokens } = await settled(new MultiLock(locks).acquire());
+  expect(holds.map(({ path }) => path.split('/')[2])).toEqual(['a', 'b']);
+  const stats = await settled(Promise.all(holds.map(({ path }) => client.exists(path))));
+  expect(fencingTokens).toEqual(stats.map((stat) => stat?.czxid));
 });

@@ -1,5 +1,6 @@
 /** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
+import { SID_MAX } from '@quorate/protocol';
 import {
   type ChosenOptions,
   checkChosenOption,
@@ -10,8 +11,8 @@ import {
   type Transport,
 } from '@quorate/server';
 
-/** The greatest number of servers: sids are one byte of a session id, and 255 is taken. */
-export const SERVERS_MAX = 254;
+/** The greatest number of servers: one for each sid. */
+export const SERVERS_MAX = SID_MAX;
 
 /** The default number of voters. */
 export const SERVERS = 3;

@@ -9,6 +9,7 @@ import { connect, examineDataDirectory, exportApache, importApache } from '@quor
 import { CreateMode } from '@quorate/protocol';
 import { afterAll, expect, test } from 'vitest';
 import { startApache } from '../harness/apache.ts';
+import { until } from '../harness/until.ts';
 import { contentOf, fill } from './apache-content.ts';
 import { startOn } from './apache-server.ts';
 
@@ -59,6 +60,9 @@ test('Apache serves the same tree after an import and an export', {
   const back = await importApache({ directory: written, dataDir: await folder('back'), ensembleId: 'test' });
   expect(back.znodes).toBe(imported.znodes + 40);
   expect(back.digests.agreed).toBe(back.digests.compared);
+  // The kill may have interrupted a snapshot, which Apache writes in a thread of its own.
+  expect(back.spared.length).toBeLessThanOrEqual(1);
+  for (const { file } of back.spared) await rm(file);
   expect(await examineDataDirectory({ directory: written })).toMatchObject({ verdict: 'OK', state: { lastZxid: back.lastZxid } });
 });
 
@@ -70,6 +74,11 @@ test('an import from an Apache ensemble keeps its epochs', { timeout: 180_000 },
     await fill(client);
     const before = await contentOf(client);
     await client.close();
+    // The leader's log may lag, because the two followers are a quorum.
+    await until('the leader has logged the end of the session', async () => {
+      const { state } = await examineDataDirectory({ directory: apache.logFolder });
+      return state?.sessions === 0;
+    });
     const store = await folder('of-ensemble');
     const imported = await importApache({ directory: apache.logFolder, dataDir: store, ensembleId: 'test' });
     expect(imported).toMatchObject({ acceptedEpoch: 1, currentEpoch: 1, sessions: 0 });

@@ -18,9 +18,11 @@ export async function readLogs(folder: string): Promise<DecodedTxn[]> {
 
 /**
  * Yields the records of a file. Each has a checksum, a length, a body and the letter B. The
- * unwritten rest of the file is zero.
+ * unwritten rest of the file is zero. A running server may not have finished the header or the
+ * last record.
  */
 function* recordsOf(log: Buffer): Generator<Uint8Array> {
+  if (log.length < HEADER_BYTES) return;
   if (log.readInt32BE(0) !== MAGIC) throw new Error('a log begins with ZKLG');
   let at = HEADER_BYTES;
   while (at + CHECKSUM_BYTES + 4 < log.length) {
@@ -28,6 +30,7 @@ function* recordsOf(log: Buffer): Generator<Uint8Array> {
     if (length === 0) return;
     const start = at + CHECKSUM_BYTES + 4;
     at = start + length + 1;
+    if (log[at - 1] === 0 || at > log.length) return;
     if (log[at - 1] !== END_OF_RECORD) throw new Error('a record of a log ends with a B');
     yield new Uint8Array(log.subarray(start, start + length));
   }

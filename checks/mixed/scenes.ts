@@ -211,7 +211,12 @@ export const scenes: readonly Scene[] = [
     name: 'drops a txn that was never committed',
     async play(mixed) {
       const { theirs, ours } = mixed;
-      await leaderOf(theirs);
+      const { clientPort } = await leaderOf(theirs);
+      // If our server lagged, the ghost would take the zxid of a real txn.
+      await until(
+        'our server has caught up',
+        async () => Number(/^Zxid: (\w+)$/m.exec(await srvr(clientPort))?.[1]) === ours.server.lastZxid,
+      );
       const zxid = (ours.server.lastZxid + 1) as Zxid;
       await ours.stop();
       const ghost = { type: OpCode.create, path: '/ghost', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 } as const;

@@ -18,7 +18,8 @@ let served: ServedEnsemble;
 let scratch: string;
 
 beforeAll(async () => {
-  served = await ServedEnsemble.start();
+  // The shell asks for 30 s. A short limit makes the ephemerals of a dead shell expire soon.
+  served = await ServedEnsemble.start({ maxSessionTimeoutMs: 2_000 });
   scratch = mkdtempSync(join(tmpdir(), 'quorate-c-client-'));
 });
 afterAll(async () => {
@@ -143,7 +144,7 @@ test('the library does a multi, and none of it when one part fails', () => {
       output += chunk.toString();
     });
     child.once('error', reject);
-    child.once('exit', () => {
+    child.once('close', () => {
       try {
         expect(output.trim().split('\n')).toEqual([
           'multi: 0',

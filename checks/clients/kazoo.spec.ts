@@ -16,7 +16,7 @@ test('the lock of kazoo: one holds it, the other waits', async () => {
   child.stderr.on('data', (chunk: Buffer) => {
     errors += chunk.toString();
   });
-  await new Promise((resolve) => child.once('exit', resolve));
+  await new Promise((resolve) => child.once('close', resolve));
   await served.stop();
   expect(errors).toBe('');
   expect(output.trim().split('\n')).toEqual(['lock first []', "lock ['second']"]);

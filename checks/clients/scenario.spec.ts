@@ -58,8 +58,8 @@ const servers = [
       return { connectString: `127.0.0.1:${apache.ports[0]}`, stop: () => apache.close() };
     },
   },
-  { server: 'Quorate', start: () => ServedEnsemble.start(1) },
-  { server: 'Quorate, three servers', start: () => ServedEnsemble.start(3) },
+  { server: 'Quorate', start: () => ServedEnsemble.start({ servers: 1 }) },
+  { server: 'Quorate, three servers', start: () => ServedEnsemble.start({ servers: 3 }) },
 ];
 
 describe.each(servers)('$server', ({ start }) => {

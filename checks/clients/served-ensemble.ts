@@ -1,5 +1,5 @@
 import { type Listener, listen } from '@quorate/node';
-import { Ensemble } from 'quorate';
+import { Ensemble, type EnsembleOptions } from 'quorate';
 
 /** Servers in this process behind one port of 127.0.0.1. */
 export class ServedEnsemble {
@@ -11,9 +11,8 @@ export class ServedEnsemble {
     this.#listener = listener;
   }
 
-  static async start(servers = 3): Promise<ServedEnsemble> {
-    // Clients ask for up to 30 s. A short limit makes the ephemerals of a dead client expire soon.
-    const ensemble = await Ensemble.start({ servers, maxSessionTimeoutMs: 2_000 });
+  static async start(options: EnsembleOptions = {}): Promise<ServedEnsemble> {
+    const ensemble = await Ensemble.start(options);
     return new ServedEnsemble(ensemble, await listen(ensemble, { host: '127.0.0.1', port: 0 }));
   }
 

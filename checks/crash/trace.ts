@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@quorate/node';
 import type { Sid } from '@quorate/zab';
-import { srvr } from '../harness/apache.ts';
+import { ask } from '../harness/ask.ts';
 import { foundEnsemble, type ServeProcess } from '../harness/server-processes.ts';
 import { readSystemCalls, type SystemCall } from './system-calls.ts';
 
@@ -56,7 +56,7 @@ export async function traceWrites(program: string, folder: string): Promise<Trac
   try {
     await Promise.all(servers.map((server) => server.start(START_MS_MAX)));
     for (const server of servers) {
-      modes.push(/^Mode: (\w+)$/m.exec(await srvr(server.port))?.[1] ?? 'nothing');
+      modes.push(/^Mode: (\w+)$/m.exec(await ask(server.address, 'srvr'))?.[1] ?? 'nothing');
       await writeOneByOne(server);
     }
   } finally {

@@ -31,7 +31,7 @@ export function runModel(program: string, task: ModelTask, onProgress?: (progres
       else outcome = report.outcome;
     });
     child.on('error', reject);
-    child.on('exit', (code) => {
+    child.on('close', (code) => {
       if (outcome === undefined) reject(new Error(`a process of the model checker ended with status ${code}`));
       else resolve(outcome);
     });

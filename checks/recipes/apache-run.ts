@@ -6,12 +6,12 @@ import { runLive, type Scenario } from '@quorate/testkit';
 import { startApache } from '../harness/apache.ts';
 
 /** The time during which there are faults, in milliseconds. */
-const RUN_MS = 2_500;
+const RUN_MS = 3_750;
 /**
  * The session timeout, in milliseconds. It is longer than the least timeout that a server with
  * ticks of 50 ms gives, so that a busy machine does not end a session.
  */
-const SESSION_TIMEOUT_MS = 600;
+const SESSION_TIMEOUT_MS = 900;
 /** The number of lines of the record that a failure shows. */
 const LINES_SHOWN = 60;
 

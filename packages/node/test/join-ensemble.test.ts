@@ -233,7 +233,7 @@ function longScenarios(): void {
   });
 
   test('if all retire, the voters serve until the slowest instance closes', async () => {
-    await using service = await founded([1, 2, 3], { votersMin: 3 });
+    await using service = await founded([1, 2, 3], { votersMin: 3, leaveTimeoutMs: 60_000 });
     await Promise.all([1, 2, 3].map((host) => service.at(host).member.retire()));
     const others = service.stop(1, 2);
     for (let write = 0; write < 100; write++) await service.at(3).client.setData('/data', 'kept');

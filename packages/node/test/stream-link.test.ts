@@ -4,30 +4,19 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type ServerMessage } from '@quorate/protocol';
 import { expect, onTestFinished, test } from 'vitest';
-import { EventFrames } from '../src/clients/event-frames.js';
-import { FlushScheduler } from '../src/clients/flush-scheduler.js';
-import { LinkMemory } from '../src/clients/link-memory.js';
-import { noCounts } from '../src/clients/listener-counts.js';
-import { type LinkPort, originOf, StreamLink } from '../src/clients/stream-link.js';
+import { type LinkPort, type LinkShare, originOf, StreamLink } from '../src/clients/stream-link.js';
+import { linkShare } from './support/link-share.js';
 
 const MB = 1_000_000;
 
 /** Opens a link on loopback, to a client that never reads. */
-async function openLink(memory: LinkMemory, receive: LinkPort['receive'] = () => {}) {
+async function openLink(share: LinkShare, receive: LinkPort['receive'] = () => {}) {
   const listener = createServer().listen(0, '127.0.0.1');
   await once(listener, 'listening');
   const client = connect((listener.address() as AddressInfo).port, '127.0.0.1').on('error', () => {});
   const [socket] = (await once(listener, 'connection')) as [Socket];
   listener.close();
   onTestFinished(() => void client.destroy());
-  const share = {
-    flushes: new FlushScheduler(),
-    counts: noCounts(),
-    events: new EventFrames(),
-    turns: { isOver: false, wait: setImmediate },
-    memory,
-    answerWord: () => undefined,
-  };
   const limits = { handshakeTimeoutMs: 60_000, outboxBytesMax: 100 * MB };
   const link = new StreamLink(socket, () => ({ receive, heard: () => {}, closed: () => {} }), limits, share, originOf(socket));
   return { link, client, socket, closed: new Promise((resolve) => socket.on('close', resolve)) };
@@ -36,8 +25,8 @@ async function openLink(memory: LinkMemory, receive: LinkPort['receive'] = () =>
 test('a link that is disconnected at the memory limit causes no other disconnection', async () => {
   // A message of 20 MB is too large for the kernel's buffers, so the link has to hold it.
   const message: ServerMessage = { kind: 'event', type: 1, state: 3, path: '/'.padEnd(20 * MB, 'a'), zxid: NO_ZXID };
-  const memory = new LinkMemory(50 * MB);
-  const [first, second] = [await openLink(memory), await openLink(memory)];
+  const share = linkShare(50 * MB);
+  const [first, second] = [await openLink(share), await openLink(share)];
   first.link.send(message);
   await nextTurn();
   first.link.send(message);
@@ -50,7 +39,7 @@ test('a link that is disconnected at the memory limit causes no other disconnect
 
 test('a destroyed link drops the requests that it has not handled yet', async () => {
   const kinds: string[] = [];
-  const { link, client, closed } = await openLink(new LinkMemory(MB), ({ kind }) => {
+  const { link, client, closed } = await openLink(linkShare(MB), ({ kind }) => {
     kinds.push(kind);
     link.destroy();
   });

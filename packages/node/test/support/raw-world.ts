@@ -16,11 +16,8 @@ import {
 } from '@quorate/protocol';
 import { MemoryNetwork, MemoryStorage, Server } from '@quorate/server';
 import { VirtualClock } from 'quorate';
-import { EventFrames } from '../../src/clients/event-frames.js';
-import { FlushScheduler } from '../../src/clients/flush-scheduler.js';
-import { LinkMemory } from '../../src/clients/link-memory.js';
-import { noCounts } from '../../src/clients/listener-counts.js';
 import { StreamLink } from '../../src/clients/stream-link.js';
+import { linkShare } from './link-share.js';
 
 /** The header of a reply, or the reply to a handshake. */
 export type Answer = { readonly xid: number; readonly err: number } | { readonly timeOut: number; readonly sessionId: bigint };
@@ -116,14 +113,7 @@ export class RawClient {
 
   constructor(server: Server) {
     const limits = { handshakeTimeoutMs: 10_000, outboxBytesMax: 1 << 24 };
-    const share = {
-      flushes: new FlushScheduler(),
-      counts: noCounts(),
-      events: new EventFrames(),
-      turns: { isOver: false, wait: setImmediate },
-      memory: new LinkMemory(1 << 24),
-      answerWord: () => undefined,
-    };
+    const share = linkShare(1 << 24);
     // The link needs no reference: its listeners on the socket keep it alive.
     const origin = { address: '127.0.0.1', remotePort: 0, ids: [], socket: this.#socket as unknown as Socket };
     void new StreamLink(this.#socket as unknown as Duplex, (link) => server.accept(link), limits, share, origin);

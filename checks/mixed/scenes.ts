@@ -212,7 +212,7 @@ export const scenes: readonly Scene[] = [
     async play(mixed) {
       const { theirs, ours } = mixed;
       const { clientPort } = await leaderOf(theirs);
-      // If our server lagged, the ghost would take the zxid of a real txn.
+      // If our server lagged, the txn below would reuse the zxid of a committed txn.
       await until(
         'our server has caught up',
         async () => Number(/^Zxid: (\w+)$/m.exec(await srvr(clientPort))?.[1]) === ours.server.lastZxid,

@@ -8,13 +8,12 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
-import { Discovery, LeaderLatch, VersionedConfig } from '@quorate/recipes';
+import { Discovery, VersionedConfig } from '@quorate/recipes';
 import { Load } from './http-service/load.ts';
 import {
   CONFIGURATION,
   type Configuration,
   type Instance,
-  JOB,
   RUNS,
   type Run,
   SERVICE,
@@ -49,6 +48,7 @@ try {
   await until('all instances are called', () => load.versions.size === NAMES.length);
   console.log(`callers are answered by ${[...load.versions.keys()].sort().join(', ')}`);
   await changeConfiguration(load);
+  await until('the job has run', async () => (await lastRun()) !== undefined);
   for (const name of NAMES) await killInstance(name, load);
   await killServers(load);
   await load.end();
@@ -68,12 +68,15 @@ async function changeConfiguration(load: Load): Promise<void> {
 
 async function killInstance(name: string, load: Load): Promise<void> {
   const instance = instances.get(name) as Child;
-  const isLeader = (await new LeaderLatch(client, JOB).leader()) === name;
+  const before = (await lastRun()) as Run;
+  const isLeader = before.name === name;
   await instance.kill();
   await sleep(SETTLE_MS);
   await instance.start();
   load.versions.delete(name);
   await until(`${name} is called again`, () => load.versions.has(name));
+  // The job moves only when the session of the killed instance has expired.
+  if (isLeader) await until('the job has moved', async () => (await lastRun())?.token !== before.token);
   console.log(`killed ${name}${isLeader ? ', which ran the job' : ''}; it is back after ${load.answered} calls`);
 }
 
@@ -94,10 +97,7 @@ async function report(load: Load): Promise<boolean> {
   const tries = [...load.byTries].sort(([a], [b]) => a - b).map(([count, calls]) => `${calls} at try ${count}`);
   console.log(`${load.answered} calls were answered: ${tries.join(', ')}; ${load.failures.length} were not`);
   for (const failure of load.failures.slice(0, 5)) console.log(`  ${failure}`);
-  await client.sync();
-  const names = (await client.getChildren(RUNS)).children.sort();
-  const read = names.map(async (name) => JSON.parse(new TextDecoder().decode((await client.getData(`${RUNS}/${name}`)).data)) as Run);
-  const runs = await Promise.all(read);
+  const runs = await Promise.all((await runNames()).map(readRun));
   const turns = runs.filter(({ token }, index) => token !== runs[index - 1]?.token);
   const isOneAtATime = turns.every(({ token }, index) => index === 0 || token > (turns[index - 1] as Run).token);
   const who = turns.map(({ name }) => name).join(', then ');
@@ -105,9 +105,24 @@ async function report(load: Load): Promise<boolean> {
   return load.failures.length === 0 && isOneAtATime && turns.length > 1;
 }
 
-async function until(what: string, condition: () => boolean): Promise<void> {
+/** Returns the names of the znodes that record the job's runs, oldest first. */
+async function runNames(): Promise<string[]> {
+  await client.sync();
+  return (await client.getChildren(RUNS)).children.sort();
+}
+
+async function readRun(name: string): Promise<Run> {
+  return JSON.parse(new TextDecoder().decode((await client.getData(`${RUNS}/${name}`)).data)) as Run;
+}
+
+async function lastRun(): Promise<Run | undefined> {
+  const name = (await runNames()).at(-1);
+  return name === undefined ? undefined : readRun(name);
+}
+
+async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
   const giveUpAt = performance.now() + GIVE_UP_MS;
-  while (!condition()) {
+  while (!(await condition())) {
     if (performance.now() > giveUpAt) throw new Error(`timed out waiting until ${what}`);
     await sleep(10);
   }

@@ -5,16 +5,19 @@
  * The name is resolved again for every connection. Every address is used once, in random order,
  * before any is repeated. This spreads clients over the servers and skips a dead or silent one.
  */
-import dns from 'node:dns';
+import type { LookupAddress } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { type Random, randomBelow } from '@quorate/ports';
+import { HostResolver } from './host-resolver.js';
 
 export class HostAddresses {
   readonly #random: Random;
+  readonly #resolver: HostResolver;
   readonly #names = new Map<string, { count: number; readonly used: Set<string> }>();
 
-  constructor(random: Random) {
+  constructor(random: Random, resolver = new HostResolver({ forgetsRemovedNames: true })) {
     this.#random = random;
+    this.#resolver = resolver;
   }
 
   /**
@@ -22,9 +25,9 @@ export class HostAddresses {
    * needs `autoSelectFamily: false`.
    */
   readonly lookup: LookupFunction = (host, options, done) => {
-    dns.lookup(host, { ...options, all: true }, (error, found) => {
+    this.#resolver.lookup(host, { ...options, all: true }, (error, found) => {
       if (error) return done(error, '');
-      const { address, family } = this.next(host, found, (each) => each.address);
+      const { address, family } = this.next(host, found as LookupAddress[], (each) => each.address);
       done(null, address, family);
     });
   };

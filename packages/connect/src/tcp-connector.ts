@@ -5,7 +5,6 @@
  * Host names and SRV records are resolved again for every connection, and their servers are tried
  * in turn.
  */
-import dns from 'node:dns';
 import { connect as connectSocket, isIP, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls';
 import {
@@ -26,6 +25,7 @@ import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage }
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
+import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import type { RenewableTls } from './tls-files.js';
 
@@ -172,7 +172,9 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
 class TcpConnections {
   readonly #places: Places;
   readonly #onHopeless: ((error: CertificateError) => void) | undefined;
-  readonly #addresses = new HostAddresses(realRandom);
+  // The address of a removed name may belong to another ensemble by now.
+  readonly #resolver = new HostResolver({ forgetsRemovedNames: true });
+  readonly #addresses = new HostAddresses(realRandom, this.#resolver);
   /** The number of consecutive connections that failed a certificate check. */
   #certificateFailures = 0;
 
@@ -187,11 +189,14 @@ class TcpConnections {
 
   /** Opens a connection to one of the servers of a service. */
   openService(service: string, connection: TcpConnection): void {
-    dns.resolveSrv(service, (error, records) => {
-      if (error || records.length === 0) return connection.fail(error ?? new Error(`${service} has no SRV records`));
-      const { name: host, port } = this.#addresses.next(service, records, (record) => hostPort(record.name, record.port));
-      this.open({ host, port }, connection);
-    });
+    this.#resolver
+      .services(service)
+      .then((records) => {
+        if (connection.isClosed) return;
+        const { name: host, port } = this.#addresses.next(service, records, (record) => hostPort(record.name, record.port));
+        this.open({ host, port }, connection);
+      })
+      .catch((error: Error) => connection.fail(error));
   }
 
   open({ host, port }: ServerAddress, connection: TcpConnection): void {

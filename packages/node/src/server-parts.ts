@@ -22,6 +22,7 @@ import { nameOf } from '@quorate/zab';
 import { checkImported } from './apache/unimported-data.js';
 import { isStandalone, type ServerConfig } from './config/server-config.js';
 import type { Logger } from './monitoring/server-log.js';
+import { withoutRepeats } from './monitoring/without-repeats.js';
 import { peerTransport } from './peers/peer-transport.js';
 import { readBackup, restoredName } from './store/backup-file.js';
 import { FileDisk } from './store/file-disk.js';
@@ -172,10 +173,11 @@ export function membersZnodeOf(config: ServerConfig): Pick<ServerOptions, 'membe
 }
 
 /** Creates the transport to the peers. A standalone server gets one that opens no ports. */
-export async function transportOf(config: ServerConfig, log: Logger): Promise<Transport> {
+export async function transportOf(config: ServerConfig, logger: Logger): Promise<Transport> {
   const { sid = 1, servers = [], transport, peerHost, peerTls, insecurePeers } = config;
   if (transport !== undefined) return transport();
   if (isStandalone(config)) return new MemoryNetwork({ clock: realClock }).transport(sid);
+  const log = withoutRepeats(logger);
   return peerTransport({
     sid,
     config: ensembleConfigOf(config),
@@ -188,6 +190,14 @@ export async function transportOf(config: ServerConfig, log: Logger): Promise<Tr
     random: realRandom,
     payloads: zookeeperPayloads,
     onListenError: (err) => log.warn({ sid, err }, 'this server cannot listen at its configured address, and keeps its old ports'),
+    onDialFailure: (peer, address, error) =>
+      log.warn({ sid, peer, address }, `server ${peer} cannot be reached at ${address}: ${causeOf(error)}`),
+    onStaleName: (name, error) => log.warn({ sid }, `${name} cannot be resolved, so its last known address is used: ${causeOf(error)}`),
     onViolation: (violation) => log.warn({ sid, violation }, 'a peer was cut off'),
   });
+}
+
+/** Describes a failed dial or lookup. If a name has several addresses, the error has no message. */
+function causeOf({ code, syscall, message }: NodeJS.ErrnoException): string {
+  return code !== undefined && (syscall === 'connect' || message === '') ? code : message.trim();
 }

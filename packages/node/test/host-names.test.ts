@@ -14,29 +14,32 @@ import { ownNameKnown } from '../src/peers/own-name.js';
 /** The records of the mocked DNS. */
 const names = new Map<string, readonly string[]>();
 const services = new Map<string, readonly dns.SrvRecord[]>();
+/** The code with which every lookup fails, during an outage. */
+let outage: string | undefined;
 const closers: (() => unknown)[] = [];
 
 beforeEach(() => {
-  const notFound = (name: string): NodeJS.ErrnoException => Object.assign(new Error(`no ${name}`), { code: 'ENOTFOUND' });
+  const notFound = (name: string): NodeJS.ErrnoException => Object.assign(new Error(`no ${name}`), { code: outage ?? 'ENOTFOUND' });
   vi.spyOn(dns, 'lookup').mockImplementation(((name: string, ...rest: readonly unknown[]) => {
     const done = rest.at(-1) as (error: Error | null, found?: unknown, family?: number) => void;
     if (isIP(name) !== 0) return process.nextTick(done, null, name, isIP(name));
     const found = names.get(name)?.map((address) => ({ address, family: 4 }));
     const isForAll = (rest[0] as { readonly all?: boolean }).all === true;
     process.nextTick(() => {
-      if (found === undefined) done(notFound(name));
+      if (found === undefined || outage !== undefined) done(notFound(name));
       else if (isForAll) done(null, found);
       else done(null, found[0]?.address, 4);
     });
   }) as never);
   vi.spyOn(dns, 'resolveSrv').mockImplementation((name, done) => {
     const found = services.get(name);
-    process.nextTick(() => (found === undefined ? done(notFound(name), []) : done(null, [...found])));
+    process.nextTick(() => (found === undefined || outage !== undefined ? done(notFound(name), []) : done(null, [...found])));
   });
 });
 
 afterEach(async () => {
   vi.restoreAllMocks();
+  outage = undefined;
   names.clear();
   services.clear();
   for (const close of closers.splice(0).reverse()) await close();
@@ -101,6 +104,47 @@ test('SRV records lead to the servers', async () => {
   const client = await connected('dns-srv://_zookeeper._tcp.example/at');
   expect(Buffer.from((await client.getData('/')).data).toString()).toBe('127.0.0.3');
   await expect(connect('dns-srv://one.example,two.example')).rejects.toThrow('a service stands for all servers');
+});
+
+test.each(['zk-1.example:PORT', 'dns-srv://_zookeeper._tcp.example'])('a client of %s reconnects while DNS is down', async (hosts) => {
+  const ensemble = await Ensemble.start({ servers: 1 });
+  closers.push(() => ensemble.close());
+  const first = await listen(ensemble, { port: 0 });
+  const { port } = first;
+  names.set('zk-1.example', ['127.0.0.1']);
+  services.set('_zookeeper._tcp.example', [{ name: 'zk-1.example', port, priority: 1, weight: 1 }]);
+  const client = await connected(hosts.replace('PORT', String(port)));
+  outage = 'EAI_AGAIN';
+  const reconnected = new Promise((resolve) => client.onState((state) => state === 'CONNECTED' && resolve(state)));
+  await first.close();
+  const second = await listen(ensemble, { port });
+  closers.push(() => second.close());
+  await reconnected;
+  expect(await client.exists('/')).toBeDefined();
+});
+
+test('servers elect a leader while DNS is down, and say why they miss the old one', async () => {
+  const ports = await freePorts(6);
+  const servers = [1, 2, 3].map((sid) => {
+    names.set(`zk-${sid}`, ['127.0.0.1']);
+    return { sid, host: `zk-${sid}`, quorumPort: ports[sid - 1] as number, electionPort: ports[sid + 2] as number };
+  });
+  const warnings: string[] = [];
+  const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
+  const options = { servers, memory: true, client: false, tickTimeMs: 200, peerHost: '127.0.0.1', log } as const;
+  const all = await Promise.all(servers.map(({ sid }) => startServer({ ...options, sid })));
+  closers.push(...all.map((server) => () => server.close()));
+  await Promise.all(all.map((server) => server.ready()));
+  const leader = all.find(({ status }) => status.mode === 'leader') as (typeof all)[number];
+  const others = all.filter((server) => server !== leader);
+  const { epoch } = leader.status;
+  outage = 'EAI_AGAIN';
+  await leader.close();
+  await vi.waitFor(() => expect(others.map(({ status }) => status.serving && status.epoch > epoch)).toEqual([true, true]), 20_000);
+  expect(warnings).toContainEqual(expect.stringMatching(/^zk-\d cannot be resolved, so its last known address is used/));
+  await others[0]?.close();
+  const refused = `server ${leader.sid} cannot be reached at zk-${leader.sid}:${ports[leader.sid + 2]}: ECONNREFUSED`;
+  await vi.waitFor(() => expect(warnings).toContain(refused), 20_000);
 });
 
 test('a server waits for its own name, but not for ever', async () => {

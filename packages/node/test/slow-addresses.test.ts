@@ -2,6 +2,7 @@
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, Socket } from 'node:net';
+import { HostResolver } from '@quorate/connect';
 import { realClock, realRandom } from '@quorate/ports';
 import { afterEach, expect, test, vi } from 'vitest';
 import { dial } from '../src/peers/peer-dial.js';
@@ -27,7 +28,15 @@ test('each address of a peer gets enough time to survive a lost SYN', async () =
   const stream = new PeerSocket(ended);
   const carried = vi.spyOn(stream, 'carry');
   const address = { host: 'peer.example', port };
-  dial(stream, { address, tls: undefined, clock: realClock, random: realRandom, tries: 1 });
+  dial(stream, {
+    address,
+    tls: undefined,
+    clock: realClock,
+    random: realRandom,
+    tries: 1,
+    lookup: new HostResolver().lookup,
+    onFailure() {},
+  });
 
   await vi.waitFor(() => expect(carried.mock.calls.length + ended.mock.calls.length).toBe(1), 10_000);
   const wasEnded = ended.mock.calls.length > 0;

@@ -7,7 +7,7 @@ import { hkdfSync } from 'node:crypto';
 import net, { type Server, type Socket } from 'node:net';
 import tls from 'node:tls';
 import type { ServerAddress } from '@quorate/client';
-import { withCurrentTls } from '@quorate/connect';
+import { HostResolver, withCurrentTls } from '@quorate/connect';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { isLoopback } from '../peers/peer-address.js';
 import { type PeerTls, secureContext } from '../peers/peer-tls.js';
@@ -17,7 +17,7 @@ export interface InstanceSockets {
   /** Creates a server that reports authenticated connections. */
   createServer(onSocket: (socket: Socket) => void): Server;
   /** Connects, and calls `onOpen` once the other end is authenticated. */
-  connect(address: ServerAddress, onOpen: () => void): Socket;
+  connect(address: ServerAddress & Pick<net.TcpNetConnectOpts, 'lookup'>, onOpen: () => void): Socket;
 }
 
 /**
@@ -29,7 +29,13 @@ const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2'
 /** The addresses of instances change, so their host names prove nothing. */
 const ANY_HOST = { checkServerIdentity: () => undefined };
 
-export function instanceSockets({ tls: certificates, secret, insecurePeers = false }: JoinOptions): InstanceSockets {
+export function instanceSockets(options: JoinOptions): InstanceSockets {
+  const { createServer, connect } = authenticatedSockets(options);
+  const { lookup } = new HostResolver();
+  return { createServer, connect: (address, onOpen) => connect({ ...address, lookup }, onOpen) };
+}
+
+function authenticatedSockets({ tls: certificates, secret, insecurePeers = false }: JoinOptions): InstanceSockets {
   if (certificates !== undefined) return withCertificates(certificates);
   if (secret !== undefined) return withSecret(secret);
   return {

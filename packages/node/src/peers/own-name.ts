@@ -12,9 +12,10 @@ const PAUSE_MS = 500;
  */
 export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
   if (host === '*' || isIP(host) !== 0) return;
-  for (let waitedMs = 0; waitedMs < WAIT_MS_MAX; waitedMs += PAUSE_MS) {
+  const giveUpAtMs = clock.now() + WAIT_MS_MAX;
+  for (let tries = 0; clock.now() < giveUpAtMs; tries++) {
     if (await isKnown(host)) return;
-    if (waitedMs === 0) process.emitWarning(`waiting for ${host}, the name of this server, to resolve`);
+    if (tries === 0) process.emitWarning(`waiting for ${host}, the name of this server, to resolve`);
     await new Promise<void>((resolve) => clock.setTimer(PAUSE_MS, resolve));
   }
 }

@@ -1,7 +1,9 @@
 /** The streams between a server and its peers, over TCP or TLS. */
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
+import { HostResolver } from '@quorate/connect';
 import type { Clock, Random } from '@quorate/ports';
+import { hostPort } from '@quorate/protocol';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
 import { ownNameKnown } from './own-name.js';
@@ -17,6 +19,10 @@ export interface PeerStreamsOptions extends PeerPortsOptions {
   readonly servers: ReadonlyMap<Sid, PeerAddress>;
   readonly clock: Clock;
   readonly random: Random;
+  /** Called with the reason each time a peer cannot be reached. */
+  readonly onDialFailure?: ((peer: Sid, address: string, error: Error) => void) | undefined;
+  /** Called each time the lookup of a peer's name fails, and its last known address is used. */
+  readonly onStaleName?: ((name: string, error: Error) => void) | undefined;
 }
 
 /**
@@ -53,6 +59,7 @@ interface Identity {
 export class TcpPeerStreams implements PeerStreams {
   readonly #options: PeerStreamsOptions;
   readonly #ports: PeerPorts;
+  readonly #resolver: HostResolver;
   /** The open streams, each with the identity that a new configuration must confirm. */
   readonly #sockets = new Map<PeerSocket, Identity | undefined>();
   /** The addresses in each current configuration, the committed one first. */
@@ -67,6 +74,10 @@ export class TcpPeerStreams implements PeerStreams {
   /** Made by `bindPeerStreams`. */
   constructor(options: PeerStreamsOptions) {
     this.#options = options;
+    this.#resolver = new HostResolver({
+      clock: options.clock,
+      onStale: (name, error) => this.#stopped || options.onStaleName?.(name, error),
+    });
     this.#configs = [options.servers];
     this.#addresses = new Map(options.servers);
     this.#ports = new PeerPorts(options, (socket, purpose) => this.#acceptSocket(socket, purpose));
@@ -86,7 +97,7 @@ export class TcpPeerStreams implements PeerStreams {
   }
 
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
-    const { tls, clock, random } = this.#options;
+    const { tls, clock, random, onDialFailure } = this.#options;
     const address = this.#announcedEndpoint(to, announced) ?? this.#endpointOf(to, purpose);
     const stream = this.#newSocket();
     stream.handle(handler);
@@ -94,7 +105,11 @@ export class TcpPeerStreams implements PeerStreams {
       stream.destroy();
     } else {
       if (purpose === 'ELECTION') this.#sockets.set(stream, { sid: to, matches: ({ host }) => host === address.host });
-      dial(stream, { address, tls, clock, random, tries: purpose === 'LEARNER' ? LEARNER_TRIES : 1 });
+      const onFailure = (error: Error): void => {
+        if (!this.#stopped) onDialFailure?.(to, hostPort(address.host, address.port), error);
+      };
+      const tries = purpose === 'LEARNER' ? LEARNER_TRIES : 1;
+      dial(stream, { address, tls, clock, random, tries, lookup: this.#resolver.lookup, onFailure });
     }
     return stream;
   }
@@ -108,7 +123,11 @@ export class TcpPeerStreams implements PeerStreams {
   setConfigs(configs: readonly Config[]): void {
     this.#configs = configs.map(({ addresses }) => addresses ?? this.#options.servers);
     const members = new Map(this.#configs.toReversed().flatMap((addresses) => [...addresses]));
-    for (const [sid, address] of members) this.#addresses.set(sid, address);
+    for (const [sid, address] of members) {
+      const isNew = this.#addresses.get(sid)?.host !== address.host;
+      this.#addresses.set(sid, address);
+      if (isNew) this.#lookUp(sid);
+    }
     // A server that connected under a free sid must not get the vote of the member that takes it.
     for (const [stream, identity] of this.#sockets) if (identity !== undefined && !this.#allows(identity)) stream.destroy();
     this.#ports.limit(CONNECTIONS_PER_PEER_MAX * (members.size + NON_MEMBERS_MAX));
@@ -124,6 +143,16 @@ export class TcpPeerStreams implements PeerStreams {
       stream.destroy();
     }
     this.#ports.stop();
+  }
+
+  /**
+   * Learns the address of a peer that is new or has just called. Otherwise the first lookup might
+   * be for an election, while DNS is down.
+   */
+  #lookUp(sid: Sid): void {
+    const host = this.#addresses.get(sid)?.host;
+    // A failure matters only once the peer is dialled, and is reported then.
+    if (host !== undefined && sid !== this.#options.sid) this.#resolver.addresses(host).catch(() => {});
   }
 
   #endpointOf(sid: Sid, purpose: ChannelPurpose): Endpoint | undefined {
@@ -152,6 +181,7 @@ export class TcpPeerStreams implements PeerStreams {
     if (this.#accept === undefined) return this.#holdUntilStart(socket, purpose);
     const stream = this.#newSocket();
     const mayBe = (sid: Sid, announced?: string): boolean => {
+      this.#lookUp(sid);
       if (this.#options.tls === undefined) return true;
       if (!(socket instanceof TLSSocket && socket.authorized)) return false;
       const identity: Identity = { sid, matches: (address) => !socket.destroyed && isFrom(socket, address) };

@@ -3,8 +3,8 @@
  * the sender's side, a segment type, a sequence number and a payload.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
-import { lookup } from 'node:dns';
 import { isIPv6 } from 'node:net';
+import { HostResolver } from '@quorate/connect';
 import type { Clock, Random } from '@quorate/ports';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX } from '../clients/limits.js';
@@ -56,6 +56,7 @@ class UdpPeers implements ByteTransport {
   readonly #options: UdpPeersOptions;
   /** The streams, keyed by the remote side and the stream id. */
   readonly #streams = new Map<string, UdpStream>();
+  readonly #resolver = new HostResolver();
   readonly #peers = new Set<PeerSocket>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #stopped = false;
@@ -87,10 +88,10 @@ class UdpPeers implements ByteTransport {
    */
   #dial(peer: PeerSocket, host: string, port: number): void {
     const { family } = this.#socket.address();
-    lookup(host, { family: family === 'IPv6' ? 6 : 4 }, (error, address) => {
+    this.#resolver.lookup(host, { family: family === 'IPv6' ? 6 : 4 }, (error, address) => {
       if (error !== null || this.#stopped) return peer.giveUp();
       const id = Uint8Array.from({ length: 8 }, () => this.#options.random.uint32() >>> 24);
-      peer.carry(this.#newStream(id, FROM_OPENER, address, port));
+      peer.carry(this.#newStream(id, FROM_OPENER, address as string, port));
     });
   }
 

@@ -5,7 +5,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { withCurrentTls } from '@quorate/connect';
+import { HostResolver, withCurrentTls } from '@quorate/connect';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { listenAt } from '../sockets/listen-port.js';
@@ -77,6 +77,7 @@ class WebsocketPeers implements ByteTransport {
   readonly #server: Server;
   readonly #ws: typeof WebSockets;
   readonly #upgrades: WebSockets.WebSocketServer;
+  readonly #resolver = new HostResolver();
   readonly #streams = new Set<PeerSocket>();
   /** All accepted sockets, including those not upgraded to WebSocket. */
   readonly #raw = new Set<Socket>();
@@ -143,6 +144,7 @@ class WebsocketPeers implements ByteTransport {
     const context = this.#tls === undefined ? {} : secureContext(this.#tls);
     const options = {
       ...context,
+      lookup: this.#resolver.lookup,
       handshakeTimeout: PEER_CONNECT_TIMEOUT_MS,
       autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE,
       maxPayload: MESSAGE_BYTES_MAX,

@@ -1,11 +1,33 @@
 /** The limits of a store. */
 
-/** The default space for the records of a segment, in bytes. */
+/** The most space for the records of a segment, by default, in bytes. */
 export const SEGMENT_BYTES = 64 * 1024 * 1024;
+
+/** The length of a segment on a volume that is nearly full, in bytes. */
+export const SEGMENT_BYTES_MIN = 64 * 1024;
+
+/**
+ * The length of the log between two snapshots (the *interval*), as a multiple of the last snapshot
+ * and at least. So snapshots add little to the bytes that are written.
+ */
+export const LOG_BYTES_PER_SNAPSHOT_BYTE = 64;
+export const INTERVAL_BYTES_MIN = 4 * 1024 * 1024;
+
+/**
+ * The number of intervals that fit into the room for the log. A store keeps two. A follower that
+ * catches up holds its own last one and the leader's two, and each may be a segment too long.
+ */
+export const INTERVALS_PER_ROOM = 5;
+
+/** The number of segments in an interval. The log is freed segment by segment. */
+export const SEGMENTS_PER_INTERVAL = 4;
+
+/** The room for the log below which the operator is warned, in bytes. */
+export const ROOM_BYTES_LOW = 8 * 1024 * 1024;
 
 /**
  * The length of the first segment after a start, in bytes. The first append waits until zeros fill
- * it. Each segment after it is twice as long, up to `SEGMENT_BYTES`.
+ * it. Each segment after it is twice as long, until it has its planned length.
  */
 export const FIRST_SEGMENT_BYTES = 1024 * 1024;
 

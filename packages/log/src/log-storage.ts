@@ -11,31 +11,36 @@ import { type Clock, type Disk, DiskError } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, follows, lastZxidOf, type Mark, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
 import { fileName } from './file-names.js';
-import { BATCH_BYTES_MAX, FIRST_SEGMENT_BYTES, SEGMENT_BYTES, SNAPSHOTS_KEPT } from './limits.js';
+import { BATCH_BYTES_MAX, SNAPSHOTS_KEPT } from './limits.js';
 import { cutSegment, readLog } from './log-reader.js';
 import type { Manifest, SnapshotEntry } from './manifest.js';
 import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
 import { recordBytes } from './record.js';
 import { type Recovered, recover } from './recovery.js';
-import { closed, type Segment } from './segment.js';
-import { SEGMENT_HEAD_BYTES } from './segment-header.js';
+import { closed, type Segment, segmentAfter } from './segment.js';
 import { type Batch, batchOf, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
 import { writeSnapshot } from './snapshot-file.js';
 import { SnapshotPace } from './snapshot-pace.js';
-import { makeSegmentFile, removeFile, SpareSegment } from './spare-segment.js';
-import { type Steps, wait } from './steps.js';
+import { Space } from './space.js';
+import { type SegmentFile, SpareSegment } from './spare-segment.js';
+import { isNoSpace, type Steps, wait } from './steps.js';
 import { Tasks } from './tasks.js';
 
 export interface LogStorageOptions {
   readonly disk: Disk;
-  /** The clock. Only `defer` is used, to batch the writes of one turn. */
-  readonly clock: Pick<Clock, 'defer'>;
+  /** The clock. `defer` batches the writes of one turn; only `roomWaitMs` needs `setTimer`. */
+  readonly clock: Pick<Clock, 'defer'> & Partial<Pick<Clock, 'setTimer'>>;
   /**
-   * The room that is reserved for the records of a segment, in bytes; 64 MiB when absent. The first
-   * segments after a start are shorter.
+   * The room that is reserved for the records of a segment, in bytes. By default it grows with the
+   * data, from 1 MiB to 64 MiB. Segments are shorter after a start, and on a small volume.
    */
   readonly segmentBytes?: number;
+  /**
+   * The time for which an append on a full disk waits for a snapshot to begin, in milliseconds; 0
+   * by default. A snapshot can free the log only after its txns are committed.
+   */
+  readonly roomWaitMs?: number;
   /** Receives notices for the operator. */
   readonly onNotice?: (notice: Notice) => void;
 }
@@ -54,24 +59,19 @@ interface PendingSnapshot {
   readonly zxid: Zxid;
   /** True if a snapshot from the leader was installed after this one was requested. */
   superseded: boolean;
-  /** The number of orders that preceded the snapshot. */
+  /** The number of orders that must complete before the snapshot counts. */
   readonly after: number;
 }
 
 export class LogStorage implements Storage {
   readonly #disk: Disk;
-  readonly #clock: Pick<Clock, 'defer'>;
-  /** The length of a segment's file, if no batch needs more. */
-  readonly #segmentBytes: number;
-  /**
-   * The length of the next segment's file. It is short after a start, so that the first append need
-   * not wait long for it.
-   */
-  #nextBytes: number;
+  readonly #clock: LogStorageOptions['clock'];
+  readonly #roomWaitMs: number;
+  readonly #space: Space;
   readonly #onNotice: (notice: Notice) => void;
   readonly #manifest: ManifestStore;
   readonly #tasks: Tasks;
-  readonly #spare: SpareSegment;
+  readonly #spare = new SpareSegment();
   #recovered: Recovered | undefined;
   /** True if the history is damaged. Nothing may be added to it until it is cut or replaced. */
   #damaged = false;
@@ -91,15 +91,18 @@ export class LogStorage implements Storage {
   /** The reads that wait until a number of orders have completed, in the order of these numbers. */
   readonly #waiting: Waiting[] = [];
   readonly #saving = new Set<PendingSnapshot>();
+  /** The last snapshot that did not fit. */
+  #skipped = 0 as Zxid;
+  /** Resumes the lane, if it waits for a snapshot to begin or to end. */
+  #resume: (() => void) | undefined;
 
-  constructor({ disk, clock, segmentBytes = SEGMENT_BYTES, onNotice = () => {} }: LogStorageOptions) {
+  constructor({ disk, clock, segmentBytes, roomWaitMs = 0, onNotice = () => {} }: LogStorageOptions) {
     this.#disk = disk;
     this.#clock = clock;
-    this.#segmentBytes = SEGMENT_HEAD_BYTES + segmentBytes;
-    this.#nextBytes = Math.min(this.#segmentBytes, FIRST_SEGMENT_BYTES);
+    this.#roomWaitMs = roomWaitMs;
+    this.#space = new Space(disk, segmentBytes);
     this.#onNotice = onNotice;
     this.#manifest = new ManifestStore(disk);
-    this.#spare = new SpareSegment(disk);
     this.#tasks = new Tasks({
       clock,
       onFailure: (error) => {
@@ -163,11 +166,13 @@ export class LogStorage implements Storage {
    * Closes the last segment: writes its end to the manifest. Torn records after that end no longer
    * count.
    */
-  *#settle({ doubtful, garbage }: Recovered): Steps<void> {
+  *#settle({ image, doubtful, garbage }: Recovered): Steps<void> {
     if (doubtful.length > 0) yield* rewrite(this.#disk, (this.#segments[this.#segments.length - 1] as Segment).id, doubtful);
     yield* this.#manifest.settle((was) => this.#withHistory(was));
-    for (const name of garbage) yield* removeFile(this.#disk, name);
-    this.#makeSpare();
+    const ids = this.#segments.map(({ id }) => id);
+    yield* this.#space.survey(ids, image.snapshot?.pieces.reduce((bytes, { length }) => bytes + length, 0) ?? 0);
+    this.#space.discard(garbage);
+    yield* this.#purge();
   }
 
   // The log lane
@@ -294,7 +299,7 @@ export class LogStorage implements Storage {
 
   *#install({ zxid, pieces }: Snapshot, runs: readonly Run[]): Steps<void> {
     const entry: SnapshotEntry = { id: this.#nextId++, zxid };
-    yield* writeSnapshot(this.#disk, entry, pieces);
+    yield* this.#writeSnapshot(entry, pieces);
     const writer = yield* this.#writeSegment(zxid, runs);
     yield* this.#restructure(() => {
       this.#useWriter(writer);
@@ -330,12 +335,19 @@ export class LogStorage implements Storage {
   /**
    * Begins a new segment that follows `base` and has at least room for the batch.
    *
-   * @throws DiskError NO_SPACE if the disk is full, and the spare segment is missing or too small.
+   * @throws DiskError NO_SPACE if the disk is full, and nothing more can be freed.
    */
   *#newWriter(base: Zxid, batch: Batch): Steps<SegmentWriter> {
     const room = SegmentWriter.roomFor(batch);
-    const file =
-      (yield* this.#spare.take(room)) ?? (yield* makeSegmentFile(this.#disk, this.#nextId++, Math.max(this.#nextBytes, room))) ?? noSpace();
+    // The spare segment may be the only room that is left for a snapshot.
+    if (!this.#hasFallback && (yield* this.#space.needsRoomOf(this.#spare.reserved))) yield* this.#makeRoom();
+    let file: SegmentFile | undefined;
+    for (;;) {
+      file = (yield* this.#spare.take(room)) ?? (yield* this.#space.makeSegment(this.#nextId++, room));
+      if (file !== undefined) break;
+      if (!((yield* this.#makeRoom()) || (yield* this.#awaitSnapshot()) || this.#space.giveUpSnapshot()))
+        throw new DiskError('NO_SPACE', 'no space is left for the next segment of the log');
+    }
     const writer = yield* SegmentWriter.begin(file, base);
     this.#makeSpare();
     return writer;
@@ -365,7 +377,8 @@ export class LogStorage implements Storage {
     });
     const after = new Set(this.#files());
     const garbage = before.filter((name) => !after.has(name));
-    if (garbage.length > 0) this.#tasks.runInBackground(() => this.#purge(garbage));
+    this.#space.discard(garbage);
+    if (garbage.length > 0) this.#tasks.runInBackground(() => this.#purge());
   }
 
   #files(): string[] {
@@ -382,14 +395,27 @@ export class LogStorage implements Storage {
 
   // Background work
 
+  wantsSnapshot(zxid: Zxid): boolean {
+    const covered = Math.max(this.#snapshots.at(-1)?.zxid ?? 0, this.#skipped);
+    let bytes = 0;
+    for (const segment of this.#segments)
+      if (segment.end.zxid > covered && segment.end.zxid <= zxid && segment !== this.#writer?.segment)
+        bytes += this.#space.lengthOf(segment.id);
+    return bytes >= this.#space.dueBytes;
+  }
+
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     if (this.#tasks.refuses(done)) return;
-    const pending: PendingSnapshot = { zxid, after: this.#ordered, superseded: false };
+    // Appends above the snapshot do not count, because they may wait for the room that it frees.
+    const after = this.#completed + 1 + this.#lane.findLastIndex(({ run }) => run === undefined || run.zxid <= zxid);
+    const pending: PendingSnapshot = { zxid, after, superseded: false };
     this.#saving.add(pending);
+    this.#resumeLane();
     this.#tasks.runInBackground(
       () => this.#saveSnapshot(pending, pieces),
       this.#tasks.answering<void>((error) => {
         this.#saving.delete(pending);
+        this.#resumeLane();
         done(error ?? undefined);
       }),
     );
@@ -398,24 +424,38 @@ export class LogStorage implements Storage {
   *#saveSnapshot(pending: PendingSnapshot, pieces: Iterable<Uint8Array>): Steps<void> {
     const { zxid } = pending;
     assert(!this.#damaged, 'a damaged store has nothing to take a snapshot of');
-    const free = yield* wait<number>((done) => this.#disk.freeBytes(done));
-    if (pending.superseded || free < this.#segmentBytes) {
-      pieces[Symbol.iterator]().return?.();
-      if (!pending.superseded) this.#notice({ type: 'snapshotSkipped', zxid });
-      return;
-    }
+    if (pending.superseded) return void pieces[Symbol.iterator]().return?.();
     const entry: SnapshotEntry = { id: this.#nextId++, zxid };
     try {
-      yield* writeSnapshot(this.#disk, entry, pieces, this.#pace);
+      yield* this.#writeSnapshot(entry, pieces, this.#pace);
     } catch (error) {
       if (!isNoSpace(error)) throw error;
+      pieces[Symbol.iterator]().return?.();
       pending.superseded = true;
+      this.#skipped = zxid;
       this.#notice({ type: 'snapshotSkipped', zxid });
     }
     // The snapshot fits only the history that the earlier orders produce.
     yield* this.#untilCompleted(pending.after);
     if (!pending.superseded) yield* this.#restructure(() => this.#keepSnapshot(entry, pending));
-    if (!this.#snapshots.includes(entry)) yield* removeFile(this.#disk, fileName('snapshot', entry.id));
+    if (this.#snapshots.includes(entry)) return;
+    this.#space.discard([fileName('snapshot', entry.id)]);
+    yield* this.#purge();
+  }
+
+  *#writeSnapshot(entry: SnapshotEntry, pieces: Iterable<Uint8Array>, pace = new SnapshotPace()): Steps<void> {
+    let writtenBytes = 0;
+    const onWritten = (bytes: number): void => {
+      writtenBytes += bytes;
+      this.#space.onSnapshotGrown(writtenBytes);
+    };
+    try {
+      yield* writeSnapshot(this.#disk, entry, pieces, { pace, onWritten, makeRoom: () => this.#makeRoom() });
+    } catch (error) {
+      this.#space.giveUpSnapshot();
+      throw error;
+    }
+    this.#space.onSnapshotWritten(writtenBytes);
   }
 
   /**
@@ -425,9 +465,11 @@ export class LogStorage implements Storage {
   #keepSnapshot(entry: SnapshotEntry, { superseded }: PendingSnapshot): void {
     if (superseded) return;
     this.#snapshots = [...this.#snapshots, entry].slice(-SNAPSHOTS_KEPT);
-    const { zxid } = this.#snapshots[0] as SnapshotEntry;
-    if (this.#snapshots.length < SNAPSHOTS_KEPT) return;
-    while (this.#segments.length > 1 && (this.#segments[1] as Segment).base <= zxid) this.#segments.shift();
+    if (this.#snapshots.length === SNAPSHOTS_KEPT) this.#dropSegmentsBefore(this.#snapshots[0] as SnapshotEntry);
+  }
+
+  #dropSegmentsBefore({ zxid }: SnapshotEntry): void {
+    this.#segments.splice(0, segmentAfter(this.#segments, zxid));
   }
 
   readLog(after: Zxid, bytesMax: number, done: (result: readonly Run[] | undefined | Error) => void): void {
@@ -450,29 +492,71 @@ export class LogStorage implements Storage {
     if (this.#completed < count) yield* wait<void>((done) => this.#waiting.push({ count, done }));
   }
 
-  *#purge(names: readonly string[]): Steps<void> {
-    for (const name of names) yield* removeFile(this.#disk, name);
+  // Room on the disk
+
+  *#purge(): Steps<void> {
+    yield* this.#space.purge();
     this.#makeSpare();
   }
 
   /** Starts to preallocate the next segment. As a background task it would wait for a snapshot. */
   #makeSpare(): void {
     if (this.#spare.isThere || this.#damaged) return;
-    const bytes = this.#nextBytes;
-    this.#nextBytes = Math.min(this.#segmentBytes, 2 * bytes);
-    this.#tasks.run(this.#spare.make(this.#nextId++, bytes), (isMade) => {
-      if (!isMade) this.#notice({ type: 'nearlyFull' });
-      else if (bytes < this.#segmentBytes) this.#tasks.run(this.#warnIfNearlyFull(), () => {});
+    this.#tasks.run(this.#spare.make(this.#space.makeSegment(this.#nextId++)), (isMade) => {
+      if (!isMade || this.#space.isLow) this.#notice({ type: 'nearlyFull' });
     });
   }
 
   /**
-   * Warns if the disk will have no room for a long segment. It is called after a short one was
-   * made.
+   * Frees one thing that the history does not need: obsolete files, else the fallback for the
+   * newest snapshot, else the spare segment. Returns false if there is none.
    */
-  *#warnIfNearlyFull(): Steps<void> {
-    const free = yield* wait<number>((done) => this.#disk.freeBytes(done));
-    if (free < this.#segmentBytes) this.#notice({ type: 'nearlyFull' });
+  *#makeRoom(): Steps<boolean> {
+    if (yield* this.#space.purge()) return true;
+    if (this.#hasFallback) {
+      this.#notice({ type: 'nearlyFull' });
+      yield* this.#restructure(() => this.#dropFallback());
+    } else {
+      const spare = yield* this.#spare.take(0);
+      if (spare === undefined) return false;
+      spare.file.close();
+      this.#space.discard([fileName('segment', spare.id)]);
+    }
+    yield* this.#space.purge();
+    return true;
+  }
+
+  /** True if an intact store keeps an older snapshot, or segments before the newest one. */
+  get #hasFallback(): boolean {
+    const newest = this.#snapshots.at(-1);
+    return !this.#damaged && newest !== undefined && (this.#snapshots.length > 1 || segmentAfter(this.#segments, newest.zxid) > 0);
+  }
+
+  #dropFallback(): void {
+    this.#snapshots = this.#snapshots.slice(-1);
+    for (const newest of this.#snapshots) this.#dropSegmentsBefore(newest);
+  }
+
+  /** Lets the lane wait until a snapshot ends or begins. Returns false if none comes in time. */
+  *#awaitSnapshot(): Steps<boolean> {
+    const isSaving = (): boolean => [...this.#saving].some(({ after }) => after <= this.#completed);
+    const wasSaving = isSaving();
+    const mayCome = !wasSaving && this.#roomWaitMs > 0 && this.#space.expectsSnapshot;
+    const timer = mayCome ? this.#clock.setTimer?.(this.#roomWaitMs, () => this.#resumeLane()) : undefined;
+    if (!wasSaving && timer === undefined) return false;
+    try {
+      yield* wait<void>((done) => {
+        this.#resume = done;
+      });
+    } finally {
+      timer?.cancel();
+    }
+    return wasSaving || isSaving();
+  }
+
+  #resumeLane(): void {
+    if (this.#resume !== undefined) this.#tasks.later(this.#resume);
+    this.#resume = undefined;
   }
 
   close(): void {
@@ -482,12 +566,4 @@ export class LogStorage implements Storage {
   #notice(notice: Notice): void {
     this.#tasks.later(() => this.#onNotice(notice));
   }
-}
-
-function noSpace(): never {
-  throw new DiskError('NO_SPACE', 'no space is left for the next segment of the log');
-}
-
-function isNoSpace(error: unknown): boolean {
-  return error instanceof DiskError && error.code === 'NO_SPACE';
 }

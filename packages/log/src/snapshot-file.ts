@@ -8,7 +8,7 @@ import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
 import { SnapshotPace } from './snapshot-pace.js';
-import { type Steps, wait } from './steps.js';
+import { isNoSpace, type Steps, wait } from './steps.js';
 
 const MAGIC = 0x5153_4e50;
 const VERSION = 1;
@@ -20,6 +20,13 @@ const CHUNK_HEADER_BYTES = 8;
 /** The size of the largest chunk, in bytes. Larger pieces of the application are cut. */
 const CHUNK_BYTES_MAX = 64 * 1024;
 
+interface Writing {
+  readonly pace?: SnapshotPace;
+  /** Frees some room on a full disk. Returns false if nothing is left to free. */
+  readonly makeRoom?: () => Steps<boolean>;
+  readonly onWritten?: (bytes: number) => void;
+}
+
 /**
  * Writes a snapshot, flushes it, and reads it back. The pieces are taken only as they are written.
  * The snapshot counts once a manifest names it.
@@ -30,25 +37,40 @@ export function* writeSnapshot(
   disk: Disk,
   { id, zxid }: SnapshotEntry,
   pieces: Iterable<Uint8Array>,
-  pace = new SnapshotPace(),
+  { pace = new SnapshotPace(), makeRoom, onWritten }: Writing = {},
 ): Steps<void> {
   const name = fileName('snapshot', id);
-  const file = yield* wait<DiskFile>((done) => disk.create(name, done));
-  yield* wait<void>((done) => file.write(0, header(id, zxid), done));
-  let at = HEADER_BYTES;
-  let flushed = 0;
-  for (const bytes of pace.gather(encodeChunks(id, pieces))) {
-    yield* wait<void>((done) => file.write(at, bytes, done));
-    at += bytes.length;
-    if (at - flushed < BACKGROUND_FLUSH_BYTES) continue;
+  const file = yield* withRoom<DiskFile>((done) => disk.create(name, done), makeRoom);
+  try {
+    yield* withRoom<void>((done) => file.write(0, header(id, zxid), done), makeRoom);
+    let at = HEADER_BYTES;
+    let flushed = 0;
+    for (const bytes of pace.gather(encodeChunks(id, pieces))) {
+      yield* withRoom<void>((done) => file.write(at, bytes, done), makeRoom);
+      onWritten?.(bytes.length);
+      at += bytes.length;
+      if (at - flushed < BACKGROUND_FLUSH_BYTES) continue;
+      yield* wait<void>((done) => file.flush(done));
+      flushed = at;
+    }
     yield* wait<void>((done) => file.flush(done));
-    flushed = at;
+    yield* wait<void>((done) => disk.flushDirectory(done));
+  } finally {
+    file.close();
   }
-  yield* wait<void>((done) => file.flush(done));
-  yield* wait<void>((done) => disk.flushDirectory(done));
-  file.close();
   if (!(yield* readChunks(disk, { id, zxid }, { pace })))
     throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
+}
+
+/** Repeats a call for as long as the disk is full and room can be made. Never pass a flush. */
+function* withRoom<T>(call: (done: (result: T | DiskError) => void) => void, makeRoom: Writing['makeRoom']): Steps<T> {
+  for (;;) {
+    try {
+      return yield* wait(call);
+    } catch (error) {
+      if (!isNoSpace(error) || makeRoom === undefined || !(yield* makeRoom())) throw error;
+    }
+  }
 }
 
 /** Returns the chunks as they are stored, each with its length and checksum. */

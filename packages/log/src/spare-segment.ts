@@ -5,7 +5,7 @@
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES } from './limits.js';
-import { type Steps, wait } from './steps.js';
+import { isNoSpace, type Steps, wait } from './steps.js';
 
 /** A file with reserved room that no manifest names yet. */
 export interface SegmentFile {
@@ -16,23 +16,23 @@ export interface SegmentFile {
 }
 
 export class SpareSegment {
-  readonly #disk: Disk;
   #spare: SegmentFile | undefined;
   #making = false;
   #waiting: (() => void)[] = [];
-
-  constructor(disk: Disk) {
-    this.#disk = disk;
-  }
 
   get isThere(): boolean {
     return this.#spare !== undefined || this.#making;
   }
 
+  /** The length of the file; 0 if there is none yet. */
+  get reserved(): number {
+    return this.#spare?.reserved ?? 0;
+  }
+
   /** Makes the file; returns false if the disk has no room for it. */
-  *make(id: number, reserved: number): Steps<boolean> {
+  *make(making: Steps<SegmentFile | undefined>): Steps<boolean> {
     this.#making = true;
-    const made = yield* makeSegmentFile(this.#disk, id, reserved);
+    const made = yield* making;
     this.#spare = made;
     this.#making = false;
     const waiting = this.#waiting;
@@ -61,8 +61,10 @@ export class SpareSegment {
  */
 export function* makeSegmentFile(disk: Disk, id: number, reserved: number): Steps<SegmentFile | undefined> {
   const name = fileName('segment', id);
+  let opened: DiskFile | undefined;
   try {
     const file = yield* wait<DiskFile>((done) => disk.create(name, done));
+    opened = file;
     for (let length = 0; length < reserved; ) {
       length = Math.min(reserved, length + BACKGROUND_FLUSH_BYTES);
       yield* wait<void>((done) => file.reserve(length, done));
@@ -71,7 +73,9 @@ export function* makeSegmentFile(disk: Disk, id: number, reserved: number): Step
     yield* wait<void>((done) => disk.flushDirectory(done));
     return { id, file, reserved };
   } catch (error) {
-    if (!(error instanceof DiskError && error.code === 'NO_SPACE')) throw error;
+    if (!isNoSpace(error)) throw error;
+    // A removed file keeps its room for as long as it is open.
+    opened?.close();
     yield* removeFile(disk, name);
     return undefined;
   }

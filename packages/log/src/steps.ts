@@ -22,6 +22,10 @@ export function* wait<T>(call: (done: (result: T | DiskError) => void) => void):
   return result as T;
 }
 
+export function isNoSpace(error: unknown): boolean {
+  return error instanceof DiskError && error.code === 'NO_SPACE';
+}
+
 /**
  * Performs steps up to their end or to the first error. If no step waits, it calls back before it
  * returns.

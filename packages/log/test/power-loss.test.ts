@@ -118,7 +118,7 @@ describe('a store that is damaged', () => {
 });
 
 describe('a disk that is nearly full', () => {
-  test('first skips snapshots, then warns, and finally fails an append without losing a completed one', () => {
+  test('warns, skips a snapshot that does not fit, and finally fails an append without losing a completed one', () => {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock, capacityBytes: 2 * 4096 + 3 * (12_288 + 512) + 400 });
     const told: string[] = [];
@@ -131,10 +131,10 @@ describe('a disk that is nearly full', () => {
         else error = failure;
       });
       clock.advance(1);
-      if (i === 4) storage.saveSnapshot(makeZxid(1, 4), [new Uint8Array(10)], () => told.push('snapshot done'));
+      if (i === 4) storage.saveSnapshot(makeZxid(1, 4), [new Uint8Array(50_000)], () => told.push('snapshot done'));
     }
     expect(error).toMatchObject({ code: 'NO_SPACE' });
-    expect(told).toEqual(['snapshotSkipped', 'snapshot done', 'nearlyFull']);
+    expect([...new Set(told)]).toEqual(['nearlyFull', 'snapshotSkipped', 'snapshot done']);
     expect(payloadsOf(open(disk.reopen(), clock).image)).toHaveLength(completed);
   });
 });

@@ -4,6 +4,12 @@ import { empty } from './empty.js';
 import type { Input } from './io.js';
 import { RUN_TXNS_MAX } from './log.js';
 
+/**
+ * The size at which a run takes no further proposal. A run must be stored whole before any of it
+ * is delivered, and only then can a snapshot free its room on the disk.
+ */
+const RUN_BYTES_FULL = 512 * 1024;
+
 export class Inbox {
   #arrived: Input[] = [];
   /** The batch being consumed. It is swapped with `#arrived` to avoid allocations. */
@@ -81,7 +87,10 @@ export class Inbox {
 
   #takeProposals(): Uint8Array[] {
     const proposals = this.#proposals;
-    this.#proposals = proposals.length > RUN_TXNS_MAX ? proposals.splice(RUN_TXNS_MAX) : [];
+    const countMax = Math.min(proposals.length, RUN_TXNS_MAX);
+    let count = 0;
+    for (let bytes = 0; count < countMax && bytes < RUN_BYTES_FULL; count++) bytes += (proposals[count] as Uint8Array).length;
+    this.#proposals = count < proposals.length ? proposals.splice(count) : [];
     return proposals;
   }
 }

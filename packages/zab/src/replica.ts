@@ -45,7 +45,7 @@ export interface ReplicaOptions {
   readonly syncLimit?: number;
   /**
    * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
-   * 100 MB. Large txns trigger a snapshot sooner.
+   * 100 MB. Large txns, or a store that wants to free its log, trigger a snapshot sooner.
    */
   readonly snapshotEvery?: number;
   /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
@@ -94,6 +94,8 @@ export class Replica {
   /** The last txn that the application was given. */
   #applied = 0 as Zxid;
   #savingSnapshot = false;
+  /** True from the order to install a leader's snapshot until the application has its state. */
+  #awaitsRestore = false;
   readonly #timers = new Map<TimerName, Timer>();
   /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
   readonly #firedTimers = new Map<TimerName, Input>();
@@ -384,6 +386,7 @@ export class Replica {
         this.#storage.saveCurrentEpoch(effect.epoch, this.#onCompleted);
         return;
       case 'installSnapshot':
+        this.#awaitsRestore = true;
         this.#storage.installSnapshot(effect.snapshot, effect.runs, this.#onCompleted);
         return;
       case 'mend':
@@ -399,6 +402,7 @@ export class Replica {
         this.#cancelTimer(effect.name);
         return;
       case 'restore':
+        this.#awaitsRestore = false;
         this.#applied = effect.snapshot.zxid;
         this.#snapshots.onRestored(effect.snapshot.pieces);
         this.#application.restore(effect.snapshot.pieces, effect.snapshot.zxid);
@@ -479,13 +483,23 @@ export class Replica {
 
   #countDelivered(run: Run): void {
     this.#snapshots.onDelivered(run.payloads);
-    if (!this.#snapshots.isDue || this.#savingSnapshot) return;
+    if (!this.#savingSnapshot && (this.#snapshots.isDue || this.#isSnapshotWanted)) this.#saveSnapshot();
+  }
+
+  /** True if the store asks for a snapshot, and the state is not about to be replaced. */
+  get #isSnapshotWanted(): boolean {
+    return !this.#awaitsRestore && this.#options.storage.wantsSnapshot?.(this.#applied) === true;
+  }
+
+  #saveSnapshot(): void {
     this.#savingSnapshot = true;
     const zxid = this.#applied;
     this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#application.snapshot()), (error) => {
       this.#savingSnapshot = false;
-      if (error !== undefined) this.#fail(error);
-      else this.#enqueue({ type: 'snapshotSaved', zxid });
+      if (error !== undefined) return this.#fail(error);
+      this.#enqueue({ type: 'snapshotSaved', zxid });
+      // On a full disk no further txn is delivered until a snapshot has freed the log.
+      if (this.#applied > zxid && this.#isSnapshotWanted) this.#saveSnapshot();
     });
   }
 

@@ -50,6 +50,11 @@ export interface Storage {
    */
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
   /**
+   * Returns true if the store needs a snapshot at `zxid` to free its log. The server asks after
+   * each delivery, so the answer must be cheap. Without it, only the server's own schedule counts.
+   */
+  wantsSnapshot?(zxid: Zxid): boolean;
+  /**
    * Reads about `bytesMax` bytes of entries above `after`, oldest first, and at least one entry if
    * any exists. The result reflects all earlier calls. It is undefined if `after` is neither an
    * entry nor the base of the log, or if sending a snapshot would be cheaper.

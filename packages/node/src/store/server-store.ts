@@ -9,10 +9,14 @@ import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import type { ServerConfig } from '../config/server-config.js';
 import { meteredStorage } from '../monitoring/metered-storage.js';
 import type { Logger } from '../monitoring/server-log.js';
+import { withoutRepeats } from '../monitoring/without-repeats.js';
 import { recovered } from '../server-parts.js';
 import { FileDisk } from './file-disk.js';
 import { imageAtStart } from './recorded-config.js';
 import { snapshotTimeOf } from './store-files.js';
+
+/** The time for which a server with a full disk waits for commits that let it free its log. */
+const ROOM_WAIT_MS = 5_000;
 
 /** Receives the timings of a store. */
 export interface StoreMeter {
@@ -110,11 +114,12 @@ export class ServerStore {
     if (storage !== undefined) return [storage(), Promise.resolve()];
     if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
     const disk = FileDisk.open(dataDir, { blockingFlush });
+    const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
     const onNotice = (notice: Notice): void => {
       if (notice.type === 'snapshotSkipped') this.#skipped = notice.zxid;
-      log.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
+      limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
     };
-    return [new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, onNotice }), disk.released];
+    return [new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, roomWaitMs: ROOM_WAIT_MS, onNotice }), disk.released];
   }
 }
 

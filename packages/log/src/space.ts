@@ -1,0 +1,174 @@
+/**
+ * Sizes the log by the volume and by the data (docs/decisions/0090-snapshots-by-size.md).
+ *
+ * Only a snapshot frees the log. So the log leaves room for the next snapshot, and asks for it long
+ * before the volume is full.
+ */
+import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { fileName } from './file-names.js';
+import {
+  FIRST_SEGMENT_BYTES,
+  INTERVAL_BYTES_MIN,
+  INTERVALS_PER_ROOM,
+  LOG_BYTES_PER_SNAPSHOT_BYTE,
+  ROOM_BYTES_LOW,
+  SEGMENT_BYTES,
+  SEGMENT_BYTES_MIN,
+  SEGMENTS_PER_INTERVAL,
+} from './limits.js';
+import { SEGMENT_HEAD_BYTES } from './segment-header.js';
+import { makeSegmentFile, removeFile, type SegmentFile } from './spare-segment.js';
+import { type Steps, wait } from './steps.js';
+
+export class Space {
+  readonly #disk: Disk;
+  /** The room for the records of a segment, if the owner of the store has chosen it. */
+  readonly #segmentBytes: number | undefined;
+  /** The lengths of the files of the log, by name. */
+  readonly #lengths = new Map<string, number>();
+  /** The files that no manifest names any more. */
+  readonly #garbage = new Set<string>();
+  /** The limit on the next segment. It starts low, so that the first append need not wait long. */
+  #nextBytes = FIRST_SEGMENT_BYTES;
+  /** The bytes that were free at the last look. */
+  #freeBytes = Number.POSITIVE_INFINITY;
+  /** The free bytes and those of the log, at the last look. */
+  #roomBytes = Number.POSITIVE_INFINITY;
+  /** The size of the last snapshot. */
+  #snapshotBytes = 0;
+  /** The bytes of the snapshot that is being written. */
+  #writtenBytes = 0;
+  /** False while no snapshot fits or comes. The log may then use all the room. */
+  #expectsSnapshot = true;
+
+  constructor(disk: Disk, segmentBytes: number | undefined) {
+    this.#disk = disk;
+    this.#segmentBytes = segmentBytes;
+  }
+
+  /** Measures the segments that a start has found, and the volume. */
+  *survey(segments: readonly number[], snapshotBytes: number): Steps<void> {
+    this.#snapshotBytes = snapshotBytes;
+    for (const name of segments.map((id) => fileName('segment', id))) this.#lengths.set(name, yield* lengthOf(this.#disk, name));
+    yield* this.#look();
+  }
+
+  lengthOf(segment: number): number {
+    return this.#lengths.get(fileName('segment', segment)) ?? 0;
+  }
+
+  /** The length of the segments that make a snapshot due, in bytes. */
+  get dueBytes(): number {
+    return Math.max(1, Math.min(this.#intervalBytes, this.#usableBytes));
+  }
+
+  get isLow(): boolean {
+    return this.#roomBytes < Math.min(ROOM_BYTES_LOW, 2 * (this.#segmentBytes ?? SEGMENT_BYTES));
+  }
+
+  /**
+   * Makes the file of a segment. Returns undefined if there is no room for it.
+   *
+   * @param neededBytes the least length of the file.
+   */
+  *makeSegment(id: number, neededBytes = 0): Steps<SegmentFile | undefined> {
+    yield* this.#look();
+    const longest = SEGMENT_HEAD_BYTES + (this.#segmentBytes ?? SEGMENT_BYTES);
+    const share = (this.#segmentBytes === undefined ? this.#intervalBytes : this.#volumeShareBytes) / SEGMENTS_PER_INTERVAL;
+    const planned = Math.floor(Math.min(longest, this.#nextBytes, share, this.#usableBytes / 2));
+    const shortest = Math.max(neededBytes, Math.min(longest, SEGMENT_BYTES_MIN));
+    if (this.#expectsSnapshot && shortest > this.#usableBytes) return undefined;
+    this.#nextBytes = Math.max(FIRST_SEGMENT_BYTES, 2 * planned);
+    let made = yield* makeSegmentFile(this.#disk, id, Math.max(planned, shortest));
+    // The free bytes say nothing about a quota.
+    const isRefused = made === undefined;
+    if (isRefused && planned > shortest) made = yield* makeSegmentFile(this.#disk, id, shortest);
+    this.#freeBytes = isRefused ? 0 : this.#freeBytes - (made?.reserved ?? 0);
+    if (made !== undefined) this.#lengths.set(fileName('segment', id), made.reserved);
+    return made;
+  }
+
+  /** Returns true if a snapshot does not fit now, but would fit into half of these bytes. */
+  *needsRoomOf(bytes: number): Steps<boolean> {
+    const neededBytes = this.#snapshotBytes + SEGMENT_BYTES_MIN;
+    if (neededBytes > bytes / 2) return false;
+    yield* this.#look();
+    return this.#freeBytes < neededBytes;
+  }
+
+  get expectsSnapshot(): boolean {
+    return this.#expectsSnapshot;
+  }
+
+  /** @param bytes the length that the snapshot has so far. */
+  onSnapshotGrown(bytes: number): void {
+    this.#freeBytes -= bytes - this.#writtenBytes;
+    this.#writtenBytes = bytes;
+  }
+
+  onSnapshotWritten(bytes: number): void {
+    this.#snapshotBytes = bytes;
+    this.#writtenBytes = 0;
+    this.#expectsSnapshot = true;
+  }
+
+  /** Lets the log use the room that was kept for a snapshot. Returns false if it already may. */
+  giveUpSnapshot(): boolean {
+    const wasExpected = this.#expectsSnapshot;
+    this.#expectsSnapshot = false;
+    this.#writtenBytes = 0;
+    return wasExpected;
+  }
+
+  /** Notes files for the next `purge`. */
+  discard(names: readonly string[]): void {
+    for (const name of names) this.#garbage.add(name);
+  }
+
+  /** Removes the discarded files. Returns false if there were none. Calls may overlap. */
+  *purge(): Steps<boolean> {
+    if (this.#garbage.size === 0) return false;
+    for (const name of this.#garbage) {
+      yield* removeFile(this.#disk, name);
+      this.#garbage.delete(name);
+      this.#lengths.delete(name);
+    }
+    yield* this.#look();
+    return true;
+  }
+
+  *#look(): Steps<void> {
+    this.#freeBytes = yield* wait<number>((done) => this.#disk.freeBytes(done));
+    this.#roomBytes = this.#freeBytes;
+    for (const length of this.#lengths.values()) this.#roomBytes += length;
+  }
+
+  /** The length of the log between two snapshots, if the volume does not run short. */
+  get #intervalBytes(): number {
+    return Math.min(this.#volumeShareBytes, Math.max(INTERVAL_BYTES_MIN, LOG_BYTES_PER_SNAPSHOT_BYTE * this.#snapshotBytes));
+  }
+
+  get #volumeShareBytes(): number {
+    return this.#roomBytes / INTERVALS_PER_ROOM;
+  }
+
+  /** The free bytes that the log may take. The data may have grown by an interval of the log. */
+  get #usableBytes(): number {
+    if (!this.#expectsSnapshot) return this.#freeBytes;
+    return this.#freeBytes - Math.max(0, this.#snapshotBytes + this.#intervalBytes - this.#writtenBytes);
+  }
+}
+
+/** Returns the length of a file, or 0 if it cannot be read. Recovery reports any damage. */
+function* lengthOf(disk: Disk, name: string): Steps<number> {
+  let file: DiskFile | undefined;
+  try {
+    file = yield* wait<DiskFile>((done) => disk.open(name, done));
+    return yield* wait<number>((done) => (file as DiskFile).size(done));
+  } catch (error) {
+    if (error instanceof DiskError) return 0;
+    throw error;
+  } finally {
+    file?.close();
+  }
+}

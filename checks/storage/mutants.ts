@@ -27,7 +27,7 @@ export const MUTANTS: readonly Mutant[] = [
     'a snapshot counts before it is flushed',
     edit(
       'snapshot-file',
-      `  yield* wait<void>((done) => file.flush(done));\n  yield* wait<void>((done) => disk.flushDirectory(done));`,
+      `    yield* wait<void>((done) => file.flush(done));\n    yield* wait<void>((done) => disk.flushDirectory(done));`,
       '',
     ),
   ),

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { conditionsOf, picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
 import { command, whole } from '../harness/command-line.ts';
 import { explain, shrinkAndReport, Tally } from './report.ts';
-import { runSeeds, type SeedOptions, simulationOf } from './seeds.ts';
+import { runSeeds, type SeedOptions, type Share, simulationOf } from './seeds.ts';
 
 const USAGE = `Simulates ensembles under random faults, and checks the servers and everything that their clients see.
 
@@ -21,6 +21,7 @@ Simulation:
   --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
   --log-disks       run the real store on every simulated disk
   --reconfig all    change the members in all seeds, or in none (default: some, every third seed)
+  --founding all    begin with new stores in all seeds, or in none (default: some, every fourth seed)
   --faults 3,7      inject only the faults with these numbers
   --jobs N          the number of processes
 
@@ -77,14 +78,13 @@ function readOptions(): Options | undefined {
       clients: { type: 'string' },
       'log-disks': { type: 'boolean', default: false },
       reconfig: { type: 'string', default: 'some' },
+      founding: { type: 'string', default: 'some' },
       faults: { type: 'string' },
       hashes: { type: 'boolean', default: false },
     },
   });
   if (values.help) return undefined;
-  const { level, minutes, reconfig } = values;
-  if (reconfig !== 'all' && reconfig !== 'some' && reconfig !== 'none')
-    throw new RangeError(`--reconfig is "all", "some" or "none", not "${reconfig}"`);
+  const { level, minutes } = values;
   if (level !== 'server' && level !== 'zab') throw new RangeError(`--level is "server" or "zab", not "${level}"`);
   if (minutes !== undefined && values.seeds !== undefined) throw new RangeError('give either --seeds or --minutes, not both');
   if ((values.story || values.html !== undefined) && values.seed === undefined)
@@ -106,10 +106,16 @@ function readOptions(): Options | undefined {
     runMs: optionalWhole('run-ms', values['run-ms'], 1),
     clients: optionalWhole('clients', values.clients, 1),
     logDisks: values['log-disks'],
-    reconfig,
+    reconfig: share('reconfig', values.reconfig),
+    founding: share('founding', values.founding),
     onlyFaults: values.faults?.split(',').map((number) => whole('faults', number, 0)),
     hashes: values.hashes,
   };
+}
+
+function share(name: string, text: string): Share {
+  if (text !== 'all' && text !== 'some' && text !== 'none') throw new RangeError(`--${name} is "all", "some" or "none", not "${text}"`);
+  return text;
 }
 
 function optionalWhole(name: string, text: string | undefined, low: number): number | undefined {
@@ -188,8 +194,8 @@ async function runMany(options: Options): Promise<boolean> {
   return report(tally, options, total);
 }
 
-function report(tally: Tally, { jobs, level, reconfig }: Options, total: string): boolean {
-  const conditions = conditionsOf(level, { reconfigures: reconfig !== 'none' });
+function report(tally: Tally, { jobs, level, reconfig, founding }: Options, total: string): boolean {
+  const conditions = conditionsOf(level, { reconfigures: reconfig !== 'none', founds: founding !== 'none' });
   console.log(`${tally.progress(total)} | ${jobs} processes | ${tally.perCore(jobs)}`);
   console.log(
     `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,

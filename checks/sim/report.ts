@@ -1,7 +1,7 @@
 /** The simulator's reports: speed, coverage and failures. */
 import { readFileSync } from 'node:fs';
-import { type Condition, OUTAGE_TICKS_MAX, type SimulationOptions, type SimulationResult, shrink, simulate } from '@quorate/testkit';
-import { reconfiguresByDefault, type SeedOutcome } from './seeds.ts';
+import { type Condition, type SimulationOptions, type SimulationResult, shrink, simulate } from '@quorate/testkit';
+import { foundsByDefault, reconfiguresByDefault, type SeedOutcome } from './seeds.ts';
 
 const EVENTS_SHOWN = 80;
 /** The events kept for a report. A liveness failure is detected long after its cause. */
@@ -88,7 +88,7 @@ export class Tally {
     const shares = [0.5, 0.9, 0.99, 0.999].map((share) => `${share * 100} % within ${ticksAt(share)}`);
     return [
       `${sorted.length} times nobody served although a quorum was healthy and connected. In ticks: ${shares.join(', ')};`,
-      `the longest took ${longest.ticks.toFixed(1)}, at seed ${longest.seed}; ${OUTAGE_TICKS_MAX} are allowed`,
+      `the longest took ${longest.ticks.toFixed(1)}, at seed ${longest.seed}`,
     ];
   }
 
@@ -108,6 +108,8 @@ export function replayCommand({ seed, servers, level = 'server', onlyFaults, kno
   if (knobs?.logDisks === true) words.push('--log-disks');
   const reconfigures = knobs?.reconfigures === true;
   if (reconfigures !== reconfiguresByDefault(seed)) words.push(`--reconfig ${reconfigures ? 'all' : 'none'}`);
+  const founds = knobs?.founds === true;
+  if (founds !== foundsByDefault(seed)) words.push(`--founding ${founds ? 'all' : 'none'}`);
   return words.join(' ');
 }
 

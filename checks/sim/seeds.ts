@@ -3,6 +3,9 @@ import type { Level, SimulationOptions, SimulationResult } from '@quorate/testki
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { serveChildren } from '../harness/serve-children.ts';
 
+/** The seeds to which an option applies. */
+export type Share = 'all' | 'some' | 'none';
+
 /** The options that all seeds share. They are sent to the children as JSON. */
 export interface SeedOptions {
   readonly level: Level;
@@ -12,7 +15,9 @@ export interface SeedOptions {
   /** True if every simulated disk runs the real store of @quorate/log. */
   readonly logDisks: boolean;
   /** The seeds in which the members change. */
-  readonly reconfig: 'all' | 'some' | 'none';
+  readonly reconfig: Share;
+  /** The seeds in which the servers begin with new stores. */
+  readonly founding: Share;
   /** The numbers of the faults to inject; all if undefined. */
   readonly onlyFaults: readonly number[] | undefined;
 }
@@ -52,11 +57,17 @@ export function reconfiguresByDefault(seed: number): boolean {
   return seed % 3 === 2;
 }
 
+/** Returns true if a seed begins with a founding without being told to: every fourth one does. */
+export function foundsByDefault(seed: number): boolean {
+  return seed % 4 === 0;
+}
+
 export function simulationOf(
   seed: number,
-  { level, servers, runMs, clients, logDisks, reconfig, onlyFaults }: SeedOptions,
+  { level, servers, runMs, clients, logDisks, reconfig, founding, onlyFaults }: SeedOptions,
 ): SimulationOptions {
   const reconfigures = reconfig === 'some' ? reconfiguresByDefault(seed) : reconfig === 'all';
+  const founds = founding === 'some' ? foundsByDefault(seed) : founding === 'all';
   return {
     ...{ seed, level, servers },
     ...(onlyFaults !== undefined && { onlyFaults: new Set(onlyFaults) }),
@@ -65,6 +76,7 @@ export function simulationOf(
       ...(clients !== undefined && { clients }),
       ...(logDisks && { logDisks }),
       ...(reconfigures && { reconfigures }),
+      ...(founds && { founds }),
     },
   };
 }

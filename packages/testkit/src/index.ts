@@ -55,8 +55,8 @@ export {
 export type { Actor, CastOptions, Part, Scenario, Stage } from './scenario/scenario.js';
 export type { Interruption } from './scenario/scenario-run.js';
 export { type VirtualEnsemble, virtualEnsemble } from './scenario/virtual-ensemble.js';
-export { OUTAGE_TICKS_MAX } from './simulation/availability.js';
 export type { Knobs } from './simulation/knobs.js';
+export { OUTAGE_TICKS_MAX } from './simulation/outage-limit.js';
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';
 export { type Condition, conditionsOf } from './simulation/sometimes.js';

@@ -14,6 +14,11 @@ function foundingOf(ensembleId: string): string {
   return FOUNDING.exec(ensembleId)?.[0] ?? '';
 }
 
+/** Returns true if the id has a founding id. */
+export function isFounded(ensembleId: string): boolean {
+  return FOUNDING.test(ensembleId);
+}
+
 export function foundedName(name: string, id: string): string {
   return `${name}#${id}`;
 }

@@ -85,6 +85,8 @@ export class Establishment {
     const { state, peer } = this.#term;
     if (learner.stage !== 'INFORMED' || this.mustWait(learner)) return;
     if (this.#isBystander(learner)) return;
+    // A founding id and an initial history may still be abandoned. Only founders may receive them.
+    if (!state.established && !learner.counts && peer.isNew) return;
     // A learner that connects during an epoch change is invited once the change is complete.
     if (state.established && state.stage !== 'BROADCAST' && !learner.serves) return;
     learner.stage = 'INVITED';

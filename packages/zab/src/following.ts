@@ -164,6 +164,7 @@ export class Following implements Role {
   #onPlan(message: Message & { readonly type: 'DIFF' | 'TRUNC' | 'SNAP' }): void {
     const { log, lastDelivered } = this.#peer.state;
     if (this.state.stage !== 'SYNCHRONIZATION' || this.state.planned) return this.#rejectOutOfOrder(message.type);
+    if (this.#hasAbandonedId) return this.#adoptId();
     this.state.planned = true;
     if (message.type === 'SNAP') {
       this.state.replacement = beginReplacement(message.zxid);
@@ -174,6 +175,22 @@ export class Following implements Role {
       if (message.zxid < lastDelivered) return this.#reject(`TRUNC would drop the delivered txn ${formatZxid(lastDelivered)}`);
       this.#peer.truncate(message.zxid);
     }
+  }
+
+  /** True if the mark has the founding id of an earlier leader that never served. */
+  get #hasAbandonedId(): boolean {
+    const { mark, ensembleId } = this.#peer.state;
+    return countsBy(mark) && isForeign(mark?.ensembleId ?? '', ensembleId);
+  }
+
+  /**
+   * Saves the leader's founding id, and reconnects. A crash must not leave this leader's txns under
+   * the abandoned id. The id cannot be saved sooner: only a leader that sends its history has the
+   * promises of a quorum.
+   */
+  #adoptId(): void {
+    this.#peer.saveMark(this.#peer.ownMark);
+    this.#peer.becomeFollowing(this.vote);
   }
 
   #onPiece(bytes: Uint8Array, last: boolean): void {
@@ -296,7 +313,7 @@ export class Following implements Role {
 
   /** Moves to the next stage if the write that it depends on is durable. */
   #advance(): void {
-    const { durable, damaged, acceptedEpoch } = this.#peer.state;
+    const { durable, damaged, acceptedEpoch, lane } = this.#peer.state;
     const current = this.state;
     switch (current.stage) {
       case 'PROMISING':
@@ -304,6 +321,8 @@ export class Following implements Role {
         if (damaged && durable.marked) return;
         if (current.counted && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);
         if (durable.acceptedEpoch < current.epoch) return;
+        // An adopted founding id is durable before this leader's history arrives.
+        if (lane.some(({ type }) => type === 'saveMark')) return;
         current.stage = 'SYNCHRONIZATION';
         this.#send({
           type: 'ACKEPOCH',

@@ -76,9 +76,20 @@ export function markAtStart(image: StoredImage, { voters }: Config, options: Fou
   }
   if (isAlone) return mark.isPending === true ? { ...newMark(nameOf(mark.ensembleId), options, true), voters, begins } : mark;
   // This server used to be a quorum by itself and no longer is. The new voters found an ensemble
-  // from its history.
-  if (mark.voters?.length === 1) return { ensembleId: mark.ensembleId, isPending: true, voters, begins };
-  return mark;
+  // from its history. The old founding id only says where that history comes from.
+  if (mark.voters?.length !== 1) return mark;
+  return { ensembleId: begins > 0 ? mark.ensembleId : nameOf(mark.ensembleId), isPending: true, voters, begins };
+}
+
+/**
+ * Returns a founder's pending mark after all have agreed, or `mark` itself if nothing changes. The
+ * store stays new when it receives the greatest history, and forgets its former ensemble. So the
+ * founding can begin again if the servers crash before their marks give them a vote.
+ */
+export function markOfAgreement(mark: Mark, { voters }: Config, { own, greatest }: Record<'own' | 'greatest', Standing>): Mark {
+  const ensembleId = nameOf(mark.ensembleId);
+  const begins = Math.max(own.lastZxid, greatest.lastZxid) as Zxid;
+  return ensembleId === mark.ensembleId && begins === mark.begins ? mark : { ensembleId, isPending: true, voters, begins };
 }
 
 function newMark(name: string, { id }: FoundingOptions, isAlone: boolean): Mark {

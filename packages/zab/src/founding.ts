@@ -7,10 +7,11 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import type { Sid } from './config.js';
-import { compareHistories, type Standing, unanimity } from './founding-plan.js';
+import { compareHistories, markOfAgreement, type Standing, unanimity } from './founding-plan.js';
 import type { ChannelId, TimerName } from './io.js';
 import type { Message } from './messages.js';
 import type { Peer } from './peer.js';
+import type { Mark } from './storage.js';
 import { backOffMs } from './timing.js';
 
 export interface FoundingState {
@@ -123,6 +124,9 @@ export class Founding {
       return;
     }
     state.greatest = greatest;
+    // The first promise follows this write on the log lane, so the write is durable by then.
+    const mark = markOfAgreement(peer.state.mark as Mark, peer.config, { own: peer.standing, greatest });
+    if (mark !== peer.state.mark) peer.saveMark(mark);
     // Reset the back-off: this server had no vote in its earlier elections.
     peer.state.failedTries = 0;
     peer.becomeLooking();

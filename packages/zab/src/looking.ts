@@ -18,7 +18,7 @@ import type { Message, Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
 import { clonePlain } from './plain.js';
 import type { Role } from './role.js';
-import { backOffMs, finalizeWaitMs } from './timing.js';
+import { backOffMs, finalizeWaitMs, foundersWaitMs } from './timing.js';
 import { compareVotes, sameLeadership, sameVote } from './vote.js';
 
 /** The number of resends, a little over a tick in all, before a server offers its history. */
@@ -163,11 +163,12 @@ export class Looking implements Role {
 
   /**
    * True if this server keeps its own election round. An observer adopts the round of the last
-   * server that it heard. So does a founder that cannot be the first leader.
+   * server that it heard. So does a founder that cannot be the first leader, until it has a
+   * candidate.
    */
   get #hasRound(): boolean {
     const { founding, currentEpoch, log } = this.#peer.state;
-    return this.#votes && !isBelowFounders(founding, { currentEpoch, lastZxid: log.lastZxid });
+    return this.#votes && (this.state.vote.peerEpoch >= 0 || !isBelowFounders(founding, { currentEpoch, lastZxid: log.lastZxid }));
   }
 
   /**
@@ -232,9 +233,12 @@ export class Looking implements Role {
     this.#announceIfVoting();
   }
 
-  /** Announces a changed vote, unless this server's vote does not count. */
+  /**
+   * Announces a changed vote, unless this server has no round of its own. The answers would move it
+   * from one round to another for ever.
+   */
   #announceIfVoting(): void {
-    if (this.#votes) this.#announce();
+    if (this.#hasRound) this.#announce();
   }
 
   /** Handles the vote of a FOLLOWING or LEADING server. Joins its leader if that has a quorum. */
@@ -281,7 +285,13 @@ export class Looking implements Role {
     }
     if (this.state.finalizing) return;
     this.state.finalizing = true;
-    this.#peer.setTimer('finalize', finalizeWaitMs(timing));
+    this.#peer.setTimer('finalize', this.#awaitsFounders ? foundersWaitMs(timing) : finalizeWaitMs(timing));
+  }
+
+  /** True early in the first election after the founders have agreed. */
+  get #awaitsFounders(): boolean {
+    const { state, timing } = this.#peer;
+    return state.founding?.greatest !== undefined && state.failedTries === 1 && this.state.resends <= timing.syncLimit;
   }
 
   #supportersOf(vote: Vote): Set<Sid> {
@@ -369,8 +379,8 @@ export class Looking implements Role {
   }
 
   /**
-   * Starts a new round if this server votes for a candidate that it has never heard, and returns
-   * true if it does. The candidate may be mute, while others pass on its vote.
+   * Starts a new round if this server votes for a candidate that it has never heard. The
+   * candidate may be mute, while others pass on its vote. Returns true if it has sent a new vote.
    */
   #withdrawHearsay(): boolean {
     const { sid, state } = this.#peer;
@@ -379,7 +389,7 @@ export class Looking implements Role {
     if (vote.leader === sid || attendance.heard.has(vote.leader)) return false;
     this.#peer.suspect(vote.leader);
     this.#beginRound(state.electionEpoch + 1);
-    return true;
+    return this.#hasRound;
   }
 
   /** Stands for election among Apache servers, once a better candidate has had time to appear. */

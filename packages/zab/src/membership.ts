@@ -9,7 +9,7 @@ import { formatConfig } from '@quorate/protocol';
 import { type Config, mayLead, readConfig, type Sid } from './config.js';
 import { afterCommit, type ConfigHistory } from './config-history.js';
 import type { Effect } from './io.js';
-import type { ConfigNews } from './messages.js';
+import type { ConfigNews, Vote } from './messages.js';
 import type { PeerState } from './peer-state.js';
 
 export interface MembershipState {
@@ -101,9 +101,15 @@ export class Membership {
     if (this.isDynamic || configs.length > 1) this.#effects.push({ type: 'setConfigs', configs });
   }
 
-  /** The configurations to send with a notification; undefined if only the initial one is known. */
-  get news(): ConfigNews | undefined {
-    const [, pending] = this.own;
+  /**
+   * Returns the configurations to send with a vote; undefined if only the initial one is known. If
+   * the candidate may lead only under a change that another voter has reported, they include that
+   * change. Otherwise a receiver that cannot hear that voter would ignore the vote for ever.
+   */
+  newsWith({ leader, peerEpoch }: Vote): ConfigNews | undefined {
+    const needsReport = peerEpoch >= 0 && !this.mayLead(leader);
+    const reported = needsReport ? [...this.#state.proposed.values()].find((config) => mayLead(config, leader)) : undefined;
+    const pending = reported ?? this.own[1];
     if (!this.isDynamic && pending === undefined) return undefined;
     return {
       ensembleId: this.#peerState.ensembleId,

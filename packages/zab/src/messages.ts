@@ -31,7 +31,7 @@ export interface ConfigNews {
   readonly ensembleId: string;
   /** The newest configuration that the sender knows to be committed. */
   readonly committed: string;
-  /** A later configuration in the sender's log. */
+  /** A later configuration: the one that the candidate needs, or that in the sender's log. */
   readonly pending: string;
 }
 

@@ -15,7 +15,7 @@ import { ownVote } from './candidates.js';
 import { type Config, checkConfig, type Sid } from './config.js';
 import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './config-history.js';
 import { empty } from './empty.js';
-import { foundedName, isForeign, nameOf } from './ensemble-id.js';
+import { foundedName, isForeign, isFounded, nameOf } from './ensemble-id.js';
 import { Following } from './following.js';
 import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
@@ -138,16 +138,19 @@ export class Peer {
   }
 
   /** True if the store holds no txn beyond its ensemble's initial history. */
-  get #isNew(): boolean {
+  get isNew(): boolean {
     const { mark, log, damaged } = this.state;
     return !damaged && mark?.begins !== undefined && log.lastZxid <= mark.begins;
   }
 
-  /** This server's answer to a founder. The store is reported as new only while LOOKING. */
+  /**
+   * This server's answer to a founder. The store is reported as new only while LOOKING. Only the
+   * durable history is reported, because the founders wait for a leader that has it.
+   */
   get standing(): Standing {
-    const { mark, currentEpoch, log } = this.state;
-    const isNew = this.#isNew && this.role.name === 'LOOKING';
-    return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch, lastZxid: log.lastZxid };
+    const { mark, durable } = this.state;
+    const isNew = this.isNew && this.role.name === 'LOOKING';
+    return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch: durable.currentEpoch, lastZxid: durable.lastZxid };
   }
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
@@ -265,21 +268,24 @@ export class Peer {
     this.role.onNotification(from, notification);
   }
 
-  /** Appends the founding id to a new ensemble's name, to tell apart ensembles of the same name. */
+  /**
+   * Appends a founding id to a new ensemble's name, to tell apart ensembles of the same name. A
+   * leader keeps the id in its mark, because an earlier leader may have proposed txns under it.
+   */
   nameEnsemble(): void {
     const { state, founding } = this;
-    if (founding === undefined || !this.#isNew || nameOf(state.ensembleId) !== state.ensembleId) return;
+    if (founding === undefined || !this.isNew || nameOf(state.ensembleId) !== state.ensembleId) return;
+    const stored = state.mark?.ensembleId ?? '';
     const names = [state.mark, ...(state.founding?.standings.values() ?? [])].map((one) => nameOf(one?.ensembleId ?? ''));
-    state.ensembleId = foundedName(names.find((name) => name !== '') ?? '', founding.id);
+    state.ensembleId = isFounded(stored) ? stored : foundedName(names.find((name) => name !== '') ?? '', founding.id);
   }
 
   // Roles
 
   /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
-    // The first leader chooses the founding id. Discard the id of a leader that failed before
-    // anything was written.
-    if (this.#isNew && (this.votes || this.state.log.lastZxid === 0)) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
+    // A founding id is final only once a txn is written. Until then, follow a leader with any id.
+    if (this.isNew && (this.votes || this.state.log.lastZxid === 0)) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
     this.#become(Looking.begin(this, lostLeader));
   }
 
@@ -438,14 +444,14 @@ export class Peer {
   suspect(sid: Sid): void {
     const { suspects, failedTries } = this.state;
     // Renew the other suspicions too, or two faulty servers would be elected in turn.
-    for (const suspect of [...suspects.keys(), sid]) suspects.set(suspect, suspicionLength(failedTries));
+    for (const suspect of [...suspects.keys(), sid]) suspects.set(suspect, suspicionLength(this.timing, failedTries));
   }
 
   // Other effects
 
   notify(to: Sid, state: Notification['state'], vote: Vote): void {
     const notification = { state, electionEpoch: this.state.electionEpoch, vote };
-    const configs = this.membership.news;
+    const configs = this.membership.newsWith(vote);
     this.effects.push({ type: 'notify', to, notification: configs === undefined ? notification : { ...notification, configs } });
   }
 

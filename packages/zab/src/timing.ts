@@ -38,6 +38,14 @@ export function finalizeWaitMs(timing: Timing): number {
 }
 
 /**
+ * Returns the finalizeWait of an ensemble's first election. A founder that misses this election
+ * has no vote at first, so the others wait for it until it counts as gone.
+ */
+export function foundersWaitMs({ tickTimeMs, syncLimit }: Timing): number {
+  return syncLimit * tickTimeMs;
+}
+
+/**
  * Returns the half ticks of silence after which a follower tells the other voters that the leader
  * is silent: half of syncLimit, but at least three missed heartbeats.
  */
@@ -53,8 +61,8 @@ export function backOffMs(timing: Timing, tries: number): number {
 /**
  * Returns how many times a server resends its vote before it votes for a suspect again. This is
  * just long enough to elect another server, because the suspect may be the only possible leader. It
- * grows with each failed election.
+ * grows with each failed election, by at most syncLimit: a slower voter counts as gone anyway.
  */
-export function suspicionLength(failedTries: number): number {
-  return 4 + failedTries;
+export function suspicionLength({ syncLimit }: Timing, failedTries: number): number {
+  return 4 + Math.min(failedTries, syncLimit);
 }

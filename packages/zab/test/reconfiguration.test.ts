@@ -262,6 +262,20 @@ test('Rule 41: a server that has missed a change helps to elect a server that it
   expect(ensemble.leader()).toBe(5);
 });
 
+test('Rule 41: a vote for a joining server brings its change along, so the old voters can agree', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  const changed = image(2, ...RECORDED, run(2, 2, 'voters 1 2 3 4'));
+  ensemble.start(1, image(2, ...RECORDED));
+  for (const sid of [3, 4]) ensemble.start(sid, changed);
+  // Server 3 is the only voter with the change. It tells server 1, and then fails.
+  ensemble.run(() => ensemble.peer(1).role.vote.leader === 4);
+  ensemble.crash(3);
+  ensemble.drop(() => true);
+  ensemble.start(2, image(2, ...RECORDED));
+  ensemble.settle();
+  expect(ensemble.leader()).toBe(4);
+});
+
 test('Rule 41: a leader calls a member that knows none of the other members', () => {
   const ensemble = replacedBehindOne();
   ensemble.restart(1);

@@ -4,7 +4,7 @@
  * behind them. The simulator checks the same properties under faults.
  */
 import { VirtualClock } from '@quorate/ports';
-import { epochOf, makeZxid, type Zxid } from '@quorate/protocol';
+import { concatBytes, decodeUtf8, encodeUtf8, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -123,15 +123,18 @@ class World {
     replica.start();
   }
 
-  /** Returns an application that records its deliveries and has no snapshots. */
+  /** Returns an application that records its deliveries, including those in a snapshot. */
   #recorder(sid: Sid): Application {
     return {
       deliver: (run: Run) =>
         run.payloads.forEach((payload, i) => {
           this.events.push({ type: 'deliver', sid, zxid: (run.zxid + i) as Zxid, value: payload[0] as number });
         }),
-      snapshot: () => [],
-      restore: () => {},
+      snapshot: () => [encodeUtf8(JSON.stringify(this.delivered(sid)))],
+      restore: (pieces) => {
+        const events = JSON.parse(decodeUtf8(concatBytes(pieces))) as Event[];
+        for (const event of events.slice(this.delivered(sid).length)) this.events.push({ ...event, sid });
+      },
       onStatus: () => {},
     };
   }

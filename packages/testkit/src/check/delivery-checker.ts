@@ -38,6 +38,7 @@ export class DeliveryChecker {
       } else if (!this.#mayCommit(sid, entry)) {
         return;
       } else {
+        entry.committedIn = view.flushedCurrentEpoch;
         this.#witness.commit(entry);
       }
       view.delivered = entry;

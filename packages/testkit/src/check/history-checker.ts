@@ -7,7 +7,7 @@
  */
 import { formatZxid, type Zxid } from '@quorate/protocol';
 import type { Run, Sid, Snapshot, StoredImage } from '@quorate/zab';
-import type { DiskOrder } from '../world/disk-content.js';
+import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, sameBytes, type Witness } from './witness.js';
 
 export class HistoryChecker {
@@ -49,15 +49,15 @@ export class HistoryChecker {
   }
 
   /**
-   * Checks MendedWhole: a mended store has only txns that it had before, including all committed
-   * ones. It may lack a tail that no other server has.
+   * Checks MendedWhole: a mended store has only txns that it had before, including all that it may
+   * have helped to commit. It may lack a tail that a later epoch has committed without it.
    */
   #onMended(sid: Sid, runs: readonly Run[]): void {
     const view = this.#witness.server(sid);
     for (const run of runs) view.flushed = this.#extendHistory(sid, view.flushed, run) ?? view.flushed;
     const before = view.beforeDamage ?? view.flushed;
     view.beforeDamage = undefined;
-    if (holds(before, view.flushed) && holds(view.flushed, lastCommittedOf(before))) return;
+    if (holds(before, view.flushed) && holds(view.flushed, lastCommittedOf(before, view.flushedAcceptedEpoch))) return;
     const ends = `ends at ${nameTxn(view.flushed.zxid)}, but ended at ${formatZxid(before.zxid)} before the damage`;
     this.#witness.verdict.fail('MendedWhole', `server ${sid} repaired its damaged log wrongly: the log ${ends}`, 31);
   }
@@ -70,7 +70,7 @@ export class HistoryChecker {
     view.flushed = this.#endOf(sid, image.snapshot, image.runs) ?? view.flushed;
     view.flushedAcceptedEpoch = image.acceptedEpoch;
     view.flushedCurrentEpoch = image.currentEpoch;
-    view.marked = image.mark !== undefined && image.damage === undefined;
+    view.marked = givesVote(image.mark) && image.damage === undefined;
   }
 
   /** Checks that a restarted server reads exactly the history that was flushed. */

@@ -5,7 +5,7 @@
  */
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { lastZxidOf, type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab';
-import type { DiskOrder } from '../world/disk-content.js';
+import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, type Witness } from './witness.js';
 
 export class PersistenceChecker {
@@ -21,7 +21,7 @@ export class PersistenceChecker {
   readonly #observing = new Set<string>();
   /** The history that was sent before NEWLEADER, by leader, learner and epoch. */
   readonly #sent = new Map<string, Entry>();
-  readonly #sentFirst = new Map<string, Entry>();
+  readonly #sentShortest = new Map<string, Entry>();
   /** The history that must be durable before currentEpoch, by server and epoch. */
   readonly #historyOf = new Map<string, Entry>();
   /** The epoch and sender of the last LEADERINFO that each server received. */
@@ -56,9 +56,9 @@ export class PersistenceChecker {
     const key = `${leader} ${learner} ${epoch}`;
     const end = leads && this.#observing.has(`${leader} ${learner}`) ? delivered : ordered;
     this.#sent.set(key, end);
-    // A learner that reconnects may still be writing the first history that it was sent, which is a
-    // prefix of this one.
-    if (!this.#sentFirst.has(key)) this.#sentFirst.set(key, end);
+    // A learner that reconnects may still be writing an earlier history. One that returns as an
+    // observer may be sent less than before.
+    if (end.depth < (this.#sentShortest.get(key)?.depth ?? Number.POSITIVE_INFINITY)) this.#sentShortest.set(key, end);
   }
 
   /** Checks a learner's promise to follow no leader of an earlier epoch. */
@@ -182,7 +182,7 @@ export class PersistenceChecker {
         this.#checkHistory(sid, order.epoch);
         return;
       case 'saveMark':
-        view.marked = order.mark !== undefined;
+        view.marked = givesVote(order.mark);
         return;
       case 'mend':
         view.marked = true;
@@ -211,7 +211,7 @@ export class PersistenceChecker {
   onEpochOrdered(sid: Sid, epoch: number): void {
     const view = this.#witness.server(sid);
     const leader = this.#invited.get(sid)?.leader ?? 0;
-    const sent = view.state === 'LEADING' ? view.ordered : this.#sentFirst.get(`${leader} ${sid} ${epoch}`);
+    const sent = view.state === 'LEADING' ? view.ordered : this.#sentShortest.get(`${leader} ${sid} ${epoch}`);
     if (sent === undefined)
       this.#fail(
         'HistoryBeforeEpoch',

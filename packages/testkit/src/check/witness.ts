@@ -22,6 +22,8 @@ export interface Entry {
   readonly proposedAtMs: number;
   /** The index in the committed log, or −1 until a server delivers the txn. */
   committedIndex: number;
+  /** The epoch in which the first server delivered the txn. */
+  committedIn?: number;
   /** The last change of the configuration in the history that ends here. */
   change?: Change | undefined;
 }
@@ -70,6 +72,8 @@ export class ServerView {
   beforeDamage: Entry | undefined;
   /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
+  /** True if the server has a vote without a mark, because all founders have agreed. */
+  founds = false;
   /** The leaders that may believe that the store is marked, even if it has since been lost. */
   readonly markedFor = new Set<Sid>();
   /** The configurations that the server reported last, which `ConfigChecker` verifies. */
@@ -152,14 +156,14 @@ export class Witness {
 
   /** Returns true if the server knows itself as a voter, and its disk entitles it to vote. */
   votes(sid: Sid): boolean {
-    const { marked, configs } = this.server(sid);
-    return marked && configs.some(({ voters }) => voters.includes(sid));
+    const { marked, founds, configs } = this.server(sid);
+    return (marked || founds) && configs.some(({ voters }) => voters.includes(sid));
   }
 
   /** Returns true if the server's promises are binding: it votes, or may be made a voter. */
   participates(sid: Sid): boolean {
-    const { marked, config } = this.server(sid);
-    return marked && (config.version > 0 || this.votes(sid));
+    const { marked, founds, config } = this.server(sid);
+    return (marked || founds) && (config.version > 0 || this.votes(sid));
   }
 
   /** Returns the entry that was proposed with this zxid, or the root for 0. */
@@ -212,10 +216,10 @@ export function cutAt(tip: Entry, zxid: Zxid): Entry {
   return at;
 }
 
-/** Returns the last committed entry of a history. */
-export function lastCommittedOf(tip: Entry): Entry {
+/** Returns the last entry of a history that was committed, in `epochMax` at the latest. */
+export function lastCommittedOf(tip: Entry, epochMax = Number.POSITIVE_INFINITY): Entry {
   let at = tip;
-  while (at.committedIndex < 0 && at.prev !== undefined) at = at.prev;
+  while ((at.committedIndex < 0 || (at.committedIn ?? 0) > epochMax) && at.prev !== undefined) at = at.prev;
   return at;
 }
 

@@ -7,6 +7,7 @@ import type { DiskOrder } from '../world/disk-content.js';
 import { ConfigChecker } from './config-checker.js';
 import { DeliveryChecker } from './delivery-checker.js';
 import { ElectionChecker } from './election-checker.js';
+import { FoundingChecker } from './founding-checker.js';
 import { HistoryChecker } from './history-checker.js';
 import { PersistenceChecker } from './persistence-checker.js';
 import { PrimaryChecker } from './primary-checker.js';
@@ -16,6 +17,8 @@ import { type Entry, type Reconfigurable, type ServerView, Witness } from './wit
 
 export interface ZabCheckerOptions {
   readonly config: Config;
+  /** True if no store is marked at first, and the voters must found the ensemble. */
+  readonly founds?: boolean | undefined;
   readonly reconfigurable?: Reconfigurable | undefined;
   readonly verdict: Verdict;
   /** Returns the time on a server's own clock, which is the one that its deadlines use. */
@@ -32,6 +35,7 @@ export class ZabChecker {
   readonly #configs: ConfigChecker;
   readonly #delivery: DeliveryChecker;
   readonly #election: ElectionChecker;
+  readonly #founding: FoundingChecker | undefined;
   readonly #history: HistoryChecker;
   readonly #persistence: PersistenceChecker;
   readonly #primary: PrimaryChecker;
@@ -49,6 +53,7 @@ export class ZabChecker {
     this.#clockOf = options.clockOf;
     this.#delivery = new DeliveryChecker(this.witness, options.onCommitted);
     this.#election = new ElectionChecker(this.witness);
+    this.#founding = options.founds === true ? new FoundingChecker(this.witness) : undefined;
     this.#history = new HistoryChecker(this.witness);
     this.#persistence = new PersistenceChecker(this.witness);
     this.#primary = new PrimaryChecker(this.witness, options.epochTxnsMax);
@@ -158,6 +163,7 @@ export class ZabChecker {
         if (effect.name === 'finalize') this.#election.onWaits(sid);
         return;
       case 'status': {
+        this.#founding?.onStatus(sid, effect.status);
         this.#election.onStatus(sid, effect.status);
         this.#recount(sid);
         const view = this.witness.server(sid);
@@ -246,6 +252,7 @@ export class ZabChecker {
   /** Notes the configuration with which a server is started. */
   onStart(sid: Sid, config: Config): void {
     this.witness.server(sid).configs = [config];
+    this.#founding?.onStart(sid);
   }
 
   /** Forgets the volatile state of a server that has stopped. */
@@ -254,6 +261,7 @@ export class ZabChecker {
     view.serving = false;
     view.state = 'LOOKING';
     view.leads = false;
+    view.founds = false;
     this.#election.onDown(sid);
     for (const key of this.#pieces.keys()) if (key.startsWith(`${sid} `)) this.#pieces.delete(key);
     view.ordered = view.flushed;

@@ -57,6 +57,7 @@ export class LedgerMachine implements Machine, Application {
       syncLimit: knobs.syncLimit,
       ...(knobs.snapshotEvery !== undefined && { snapshotEvery: knobs.snapshotEvery }),
       limits: knobs.limits,
+      founding: context.founding,
       onInput,
       onEffect,
       onFailure,

@@ -67,6 +67,7 @@ export class ServerMachine implements Machine {
       syncLimit: knobs.syncLimit,
       ...(knobs.snapshotEvery !== undefined && { snapshotEvery: knobs.snapshotEvery }),
       limits: knobs.limits,
+      ...(context.founding !== undefined && { founding: context.founding }),
       maxSessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs,
       localSessions: knobs.sessions !== 'ensemble',
       localSessionsUpgrading: knobs.sessions === 'upgrading',

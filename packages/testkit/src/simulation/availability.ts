@@ -6,17 +6,17 @@
  * configurations must be healthy.
  */
 import type { VirtualClock } from '@quorate/ports';
-import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
+import { type Config, type Effect, hasQuorum, type Sid, type Timing } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
 import type { SimNetwork } from '../world/sim-network.js';
 import { hostOf } from '../world/sim-transport.js';
+import { outageTicksMax } from './outage-limit.js';
 import type { Machine, SimEnsemble } from './sim-ensemble.js';
 
-/** The longest outage that is allowed. */
-export const OUTAGE_TICKS_MAX = 10;
 const SAMPLES_PER_TICK = 4;
 
 export class Availability {
+  readonly #timing: Timing;
   readonly #tickTimeMs: number;
   readonly #clock: VirtualClock;
   readonly #network: SimNetwork;
@@ -32,19 +32,22 @@ export class Availability {
   /** The process of each server that considers itself the leader. */
   readonly #elected = new Map<Sid, unknown>();
   #leaderCrashedAt = 0;
+  /** True if a leader has sent a snapshot during this outage. */
+  #sawSnapshot = false;
   #inOutage = false;
   /** The time since which the ensemble could have served, as of the last sample. */
   #couldServeSince: number | undefined;
   readonly #outages: number[] = [];
 
   constructor(options: {
-    readonly tickTimeMs: number;
+    readonly timing: Timing;
     readonly clock: VirtualClock;
     readonly network: SimNetwork;
     readonly ensemble: SimEnsemble<Machine>;
     readonly verdict: Verdict;
   }) {
-    this.#tickTimeMs = options.tickTimeMs;
+    this.#timing = options.timing;
+    this.#tickTimeMs = options.timing.tickTimeMs;
     this.#clock = options.clock;
     this.#network = options.network;
     this.#ensemble = options.ensemble;
@@ -64,6 +67,7 @@ export class Availability {
 
   /** Notices a leader that begins to serve, because it may crash before the next sample. */
   onEffect(sid: Sid, effect: Effect): void {
+    if (effect.type === 'sendToLearner' && effect.message.type === 'SNAP') this.#sawSnapshot = true;
     if (effect.type !== 'status') return;
     this.#noteCrashedLeaders();
     if (effect.status.state !== 'LEADING') return void this.#elected.delete(sid);
@@ -83,6 +87,7 @@ export class Availability {
     const now = this.#clock.now();
     if (this.#inOutage && this.#couldServeSince !== undefined) this.#outages.push((now - this.#couldServeSince) / this.#tickTimeMs);
     this.#inOutage = false;
+    this.#sawSnapshot = false;
     this.#lastServedAt = now;
   }
 
@@ -101,11 +106,19 @@ export class Availability {
       healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt, this.#leaderCrashedAt);
     if (this.#couldServeSince === undefined) return;
     const ticks = (now - this.#couldServeSince) / this.#tickTimeMs;
-    if (ticks > OUTAGE_TICKS_MAX)
+    const limit = this.#ticksMax;
+    if (ticks > limit)
       this.#verdict.fail(
         'Availability',
-        `no leader has served for ${ticks.toFixed(1)} ticks although a quorum of servers is healthy and connected; the limit is ${OUTAGE_TICKS_MAX}`,
+        `no leader has served for ${ticks.toFixed(1)} ticks although a quorum of servers is healthy and connected; the timers explain ${limit.toFixed(1)}`,
       );
+  }
+
+  get #ticksMax(): number {
+    const { initLimit, syncLimit } = this.#timing;
+    const voters = new Set(this.#ensemble.required.flatMap((config) => config.voters));
+    const outsiders = voters.size - Math.min(...this.#quorums.map(({ length }) => length));
+    return outageTicksMax({ initLimit, syncLimit, outsiders, sendsSnapshot: this.#sawSnapshot });
   }
 
   #updateQuorums(): void {

@@ -4,7 +4,7 @@ import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation }
 import type { Verdict } from '../check/verdict.js';
 import type { ZabChecker } from '../check/zab-checker.js';
 import type { Trace } from '../trace/trace.js';
-import type { DiskOrder } from '../world/disk-content.js';
+import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import { DiskError } from '../world/sim-disk.js';
 import type { SpoilFault } from '../world/spoil.js';
 import { ChangeCoverage } from './change-coverage.js';
@@ -118,7 +118,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   // Disks
 
   onFlushed(sid: Sid, order: DiskOrder): void {
-    if (order.type === 'saveMark' && order.mark !== undefined) this.#sometimes.note('vote given back');
+    if (order.type === 'saveMark' && givesVote(order.mark)) this.#sometimes.note('vote given back');
     if (order.type === 'mend') this.#sometimes.note('store mended');
     if (order.type === 'truncate') this.#sometimes.note('history cut on disk');
     else if (order.type === 'installSnapshot') this.#sometimes.note('snapshot of the leader installed on disk');

@@ -13,6 +13,8 @@ export interface Knobs {
   readonly weights: readonly number[] | undefined;
   /** True if the members change during the run, with spare servers; false if absent. */
   readonly reconfigures?: boolean;
+  /** True if the voters begin with new stores and must found the ensemble; false if absent. */
+  readonly founds?: boolean;
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;

@@ -123,6 +123,8 @@ export class Liveness {
    */
   stayDown(): void {
     this.#load.settle();
+    // In these seeds no disk is lost before the founding is complete, so it must complete now.
+    if (this.#knobs.founds === true) return this.run();
     this.#pace.runUntil(this.#clock.now() + livenessBoundMs(this.#knobs) / 4);
     const { config } = this.#ensemble;
     const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;
@@ -146,7 +148,7 @@ export class Liveness {
   run(): void {
     const boundMs = livenessBoundMs(this.#knobs);
     this.#load.settle();
-    if (!this.#runUntil(() => this.#allServe(), boundMs))
+    if (!this.#runUntil(() => this.#allServe(), boundMs) && !this.#isLeaderFull())
       return this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault: ${this.#describeServers()}`);
     this.#load.probe(() => {
       this.#probed = true;
@@ -222,6 +224,15 @@ export class Liveness {
     const restless = core.filter((sid, i) => this.#timesLooked(sid) !== before[i]);
     if (restless.length > 0)
       this.#fail(`servers ${restless} started an election although they and leader ${leader} were healthy: ${this.#describeServers()}`);
+  }
+
+  /**
+   * Returns true if the leader has a full disk, which stops it only at the next write. Until then a
+   * server that cannot hear enough of its followers does not join it (docs/zab.md, rule 3).
+   */
+  #isLeaderFull(): boolean {
+    const { leader } = this.#ensemble;
+    return leader !== undefined && this.#ensemble.disk(leader).isFull;
   }
 
   /** Returns true if the leader is in the core. A broken server can lead only while it is idle. */

@@ -4,6 +4,7 @@ import type { Zxid } from '@quorate/protocol';
 import {
   type Config,
   type Effect,
+  type FoundingOptions,
   hasQuorum,
   type Input,
   type Mark,
@@ -48,6 +49,8 @@ export interface MachineContext {
   readonly storage: Storage;
   readonly random: Random;
   readonly knobs: Knobs;
+  /** The options for founding the ensemble; absent if it is already founded. */
+  readonly founding?: FoundingOptions | undefined;
   readonly onInput: (input: Input) => void;
   readonly onEffect: (effect: Effect) => void;
   /** Called from within the delivery of a configuration. */
@@ -69,8 +72,13 @@ export interface EnsembleObserver extends DiskObserver {
   onViolation(sid: Sid, violation: WireViolation): void;
 }
 
-/** The initial mark of every voter's store: a simulated ensemble is already founded. */
-const MARK: Mark = { ensembleId: 'simulated' };
+const ENSEMBLE_NAME = 'simulated';
+
+/** Returns the initial mark of a voter's store: founded, prepared for a founding, or empty. */
+function initialMark({ founds, reconfigures }: Knobs): Mark | undefined {
+  if (founds !== true) return { ensembleId: ENSEMBLE_NAME };
+  return reconfigures === true ? { ensembleId: ENSEMBLE_NAME, begins: 0 as Zxid, isPending: true } : undefined;
+}
 
 export interface SimEnsembleOptions<M extends Machine> {
   readonly knobs: Knobs;
@@ -108,6 +116,7 @@ export class SimEnsemble<M extends Machine> {
   readonly #spoil: Spoil;
   readonly #transportRandom: Random;
   readonly #machineRandom: Random;
+  #starts = 0;
 
   constructor(options: SimEnsembleOptions<M>) {
     this.#options = options;
@@ -128,7 +137,7 @@ export class SimEnsemble<M extends Machine> {
         flushMinMs: knobs.flushMinMs,
         flushMaxMs: knobs.flushMaxMs,
         spikePermille: knobs.flushSpikePermille,
-        mark: config.voters.includes(sid) ? MARK : undefined,
+        mark: config.voters.includes(sid) ? initialMark(knobs) : undefined,
       };
       const disk = knobs.logDisks ? new LogDisk(diskOptions) : new SimDisk(diskOptions);
       this.#seats.set(sid, {
@@ -235,6 +244,7 @@ export class SimEnsemble<M extends Machine> {
       storage: wrapStorage?.(storage, sid, process) ?? storage,
       random: this.#machineRandom,
       knobs,
+      founding: this.#nextFounding(),
       onInput: (input) => observer.onInput(sid, input),
       onEffect: (effect) => observer.onEffect(sid, effect),
       onConfig: () => seat.onConfig?.(),
@@ -299,6 +309,13 @@ export class SimEnsemble<M extends Machine> {
     this.#spoil.permille = 0;
   }
 
+  #nextFounding(): FoundingOptions | undefined {
+    const { founds, reconfigures } = this.#options.knobs;
+    if (founds !== true) return undefined;
+    // Former voters may all lose their disks, and must not found another ensemble then.
+    return { id: String(++this.#starts).padStart(12, '0'), fromNothing: reconfigures !== true };
+  }
+
   #transport(sid: Sid, process: SimProcess): Transport {
     const { network, knobs, observer } = this.#options;
     const common = { sid, network, process, random: this.#transportRandom };
@@ -306,7 +323,7 @@ export class SimEnsemble<M extends Machine> {
     return simFramedTransport({
       spoil: this.#spoil,
       ...common,
-      ensembleId: MARK.ensembleId,
+      ensembleId: ENSEMBLE_NAME,
       answerTimeoutMs: knobs.tickTimeMs * 2,
       onSpoilt: (fault) => observer.onSpoilt(sid, fault),
       onViolation: (violation) => observer.onViolation(sid, violation),

@@ -114,6 +114,7 @@ class Simulation {
     const configIn = options.level === 'zab' ? configInLedgerTxn : configInServerTxn;
     this.#checker = new ZabChecker({
       config,
+      founds: knobs.founds,
       reconfigurable: knobs.reconfigures === true ? { sids: sidsOf(knobs), configIn } : undefined,
       verdict: this.#verdict,
       clockOf,
@@ -131,7 +132,7 @@ class Simulation {
     if (options.record)
       this.#trace.recorder = new RunRecorder({ clock: this.#clock, ensemble, network: this.#network, verdict: this.#verdict });
     this.#availability = new Availability({
-      tickTimeMs: knobs.tickTimeMs,
+      timing: knobs,
       clock: this.#clock,
       network: this.#network,
       ensemble,
@@ -146,10 +147,12 @@ class Simulation {
       trace: this.#trace,
       sometimes: this.#sometimes,
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
-      spreads: knobs.spreads,
+      // Once too many disks are lost, their servers would rightly found another ensemble.
+      spreads: knobs.spreads || knobs.founds === true,
       isReplaceable: (sid) => isReplaceable(witness, ensemble.config, sid),
       settledVersion: (sid) => settledVersion(witness, sid),
       reconfigures: knobs.reconfigures,
+      founds: knobs.founds,
       faultEveryMs: knobs.faultEveryMs,
       only: options.onlyFaults,
     });

@@ -54,6 +54,8 @@ const ENSEMBLE_CONDITIONS = [
   'stays down, for too many disks are lost',
 ] as const;
 
+const FOUNDING_CONDITIONS = ['fault at a step of the founding'] as const;
+
 const CHANGE_CONDITIONS = [
   'voter added',
   'voter removed',
@@ -167,15 +169,17 @@ const CLIENT_CONDITIONS = [
 /** A situation that should occur in at least one of many seeds. */
 export type Condition =
   | (typeof ENSEMBLE_CONDITIONS)[number]
+  | (typeof FOUNDING_CONDITIONS)[number]
   | (typeof CHANGE_CONDITIONS)[number]
   | (typeof WIRE_CONDITIONS)[number]
   | (typeof LEDGER_CONDITIONS)[number]
   | (typeof CLIENT_CONDITIONS)[number];
 
 /** Returns all conditions that can occur at a level of the simulator. */
-export function conditionsOf(level: 'zab' | 'server', { reconfigures = false } = {}): readonly Condition[] {
+export function conditionsOf(level: 'zab' | 'server', { reconfigures = false, founds = false } = {}): readonly Condition[] {
   return [
     ...ENSEMBLE_CONDITIONS,
+    ...(founds ? FOUNDING_CONDITIONS : []),
     ...(reconfigures ? CHANGE_CONDITIONS : []),
     ...WIRE_CONDITIONS,
     ...(level === 'zab' ? LEDGER_CONDITIONS : CLIENT_CONDITIONS),

@@ -7,8 +7,11 @@ import type { Random, VirtualClock } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 
+/** A test for the effect with which a server takes a step of the protocol. */
+export type Step = (effect: Effect) => boolean;
+
 /** The critical steps, at which a crash must do no harm. */
-const STEPS: readonly ((effect: Effect) => boolean)[] = [
+const STEPS: readonly Step[] = [
   (effect) => effect.type === 'append',
   (effect) => effect.type === 'truncate' || effect.type === 'installSnapshot',
   (effect) => effect.type === 'installSnapshot' || effect.type === 'restore',
@@ -33,7 +36,7 @@ export type OnCaught = (sid: Sid, between: 'effects' | 'turns') => void;
 interface Trap {
   readonly random: Random;
   readonly onCaught: OnCaught;
-  readonly step: (effect: Effect) => boolean;
+  readonly step: Step;
   left: number;
 }
 
@@ -47,8 +50,8 @@ export class Ambush {
   }
 
   /** Picks a step and waits for any server to take it. Replaces the previous ambush. */
-  lay(random: Random, onCaught: OnCaught): void {
-    this.#trap = { random, onCaught, step: pick(random, STEPS), left: between(random, 1, 4) };
+  lay(random: Random, onCaught: OnCaught, steps = STEPS): void {
+    this.#trap = { random, onCaught, step: pick(random, steps), left: between(random, 1, 4) };
   }
 
   /** Ends all ambushes permanently, including crashes that are already scheduled. */

@@ -10,6 +10,7 @@ import type { Effect, Sid } from '@quorate/zab';
 import { chance, millis, pick, type RandomStreams } from '../world/random-streams.js';
 import { Ambush } from './ambush.js';
 import { failFlush, fillUp, goBack, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
+import { disturbFounding } from './founding-faults.js';
 import {
   cutBetweenTwo,
   cutOneWay,
@@ -34,6 +35,8 @@ export interface WeatherOptions extends SceneOptions {
   readonly gentle?: boolean | undefined;
   /** True to change the members too; false if absent. */
   readonly reconfigures?: boolean | undefined;
+  /** True to disturb the founding of the ensemble too; false if absent. */
+  readonly founds?: boolean | undefined;
   /** The numbers of the faults to inject; all if absent. */
   readonly only?: ReadonlySet<number> | undefined;
 }
@@ -112,7 +115,8 @@ export class Weather {
   }
 
   start(): void {
-    const { streams, faultEveryMs, reconfigures } = this.#options;
+    const { streams, faultEveryMs, reconfigures, founds } = this.#options;
+    if (founds === true) this.#injectFault(disturbFounding, ++this.#drawn);
     const anyFault: Fault = (scene, ambush) => pick(scene.random, this.#kinds)(scene, ambush);
     const change: Fault = (scene, ambush) => reconfigure(scene, ambush, () => anyFault(scene, ambush));
     this.#repeat(anyFault, faultEveryMs, streams.stream('weather'));

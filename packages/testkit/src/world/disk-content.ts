@@ -21,6 +21,11 @@ export type DiskOrder =
 /** The parts of a store that can become unreadable. */
 export type Part = 'entry' | 'snapshot' | 'acceptedEpoch' | 'currentEpoch' | 'mark';
 
+/** Returns true if a mark gives its server a vote. A founder's pending mark does not. */
+export function givesVote(mark: Mark | undefined): boolean {
+  return mark !== undefined && mark.isPending !== true;
+}
+
 export class DiskContent {
   #acceptedEpoch = 0;
   #currentEpoch = 0;
@@ -59,9 +64,9 @@ export class DiskContent {
     return this.#rottenEntries.size > 0 || this.#rotten.size > 0;
   }
 
-  /** True if the store has a readable mark: its server is a founder or has been given its vote. */
+  /** True if the store has a readable mark that gives its server a vote. */
   get isMarked(): boolean {
-    return this.#mark !== undefined && !this.#rotten.has('mark');
+    return givesVote(this.#mark) && !this.#rotten.has('mark');
   }
 
   /** The number of log entries. */

@@ -9,7 +9,7 @@ import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab';
-import type { DiskOrder, Part } from './disk-content.js';
+import { type DiskOrder, givesVote, type Part } from './disk-content.js';
 import { Flushes } from './flushes.js';
 import { between, chance, pick } from './random-streams.js';
 import type { EarlierContent, ServerDisk } from './server-disk.js';
@@ -184,7 +184,7 @@ export class LogDisk implements ServerDisk {
   remember(): EarlierContent {
     const disk = this.#disk.afterPowerLoss(this.#disk.unflushed().map(() => 0));
     const { damage, mark } = imageOf(disk);
-    return { isRotten: damage !== undefined, isMarked: mark !== undefined, restore: () => this.#replace(disk.copy()) };
+    return { isRotten: damage !== undefined, isMarked: givesVote(mark), restore: () => this.#replace(disk.copy()) };
   }
 
   wipe(): void {
@@ -277,7 +277,7 @@ function survivorsOf(lane: readonly DiskOrder[], last: Zxid, image: StoredImage)
       const epoch = order.type === 'saveAcceptedEpoch' ? image.acceptedEpoch : image.currentEpoch;
       if (epoch < order.epoch) continue;
     } else if (order.type === 'saveMark') {
-      if ((image.mark === undefined) !== (order.mark === undefined)) continue;
+      if (givesVote(image.mark) !== givesVote(order.mark)) continue;
     } else if (order.type === 'mend') {
       if (image.damage !== undefined) continue;
     } else if (order.type === 'append' && order.run.zxid <= end && end < lastZxidOf(order.run)) {
@@ -307,14 +307,14 @@ function resultOf(order: DiskOrder, { last }: Pick<Known, 'last'>): Partial<Know
       return { last: run === undefined ? order.snapshot.zxid : lastZxidOf(run), damaged: false };
     }
     case 'saveMark':
-      return { marked: order.mark !== undefined };
+      return { marked: givesVote(order.mark) };
     default:
       return { last };
   }
 }
 
 function knownOf(image: StoredImage): Known {
-  return { marked: image.mark !== undefined, damaged: image.damage !== undefined, last: lastOf(image) };
+  return { marked: givesVote(image.mark), damaged: image.damage !== undefined, last: lastOf(image) };
 }
 
 function lastOf({ snapshot, runs }: StoredImage): Zxid {

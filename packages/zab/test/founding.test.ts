@@ -1,0 +1,138 @@
+/** Foundings that are interrupted, in virtual time. */
+import { VirtualClock } from '@quorate/ports';
+import { makeZxid } from '@quorate/protocol';
+import { type Effect, MemoryNetwork, MemoryStorage, Replica, type Sid } from '@quorate/zab';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { runs } from '../../../checks/harness/runs.ts';
+import { flushingSlowly } from './support/flushing-slowly.js';
+
+const TICK_MS = 100;
+
+/** Servers with new stores. Each leader proposes a txn as soon as it serves. */
+class Founders {
+  readonly clock = new VirtualClock();
+  readonly network = new MemoryNetwork({ clock: this.clock });
+  readonly voters: readonly Sid[];
+  readonly replicas = new Map<Sid, Replica>();
+  readonly stores = new Map<Sid, MemoryStorage>();
+  onEffect: (sid: Sid, effect: Effect) => void = () => {};
+  /** Decides whether a pending write survives a crash. */
+  survives = (): boolean => false;
+  #starts = 0;
+
+  constructor(size: number) {
+    this.voters = Array.from({ length: size }, (_, i) => i + 1);
+    for (const sid of this.voters) this.stores.set(sid, new MemoryStorage({ clock: this.clock }));
+  }
+
+  /** Gives a server the store of an ensemble of one, which has had a write or none. */
+  growFrom(sid: Sid, hasWrite: boolean): void {
+    const store = this.stores.get(sid) as MemoryStorage;
+    store.format({ ensembleId: 'shop#aaaaaaaaaaaa', voters: [sid], begins: makeZxid(0, 0) });
+    store.saveAcceptedEpoch(1, () => {});
+    store.saveCurrentEpoch(1, () => {});
+    if (hasWrite) store.append({ zxid: makeZxid(1, 1), payloads: [Uint8Array.of(0)] }, () => {});
+  }
+
+  start(sid: Sid): void {
+    const { clock } = this;
+    const onStatus = (): void => void (replica.isServingLeader && replica.propose(Uint8Array.of(1)));
+    const replica: Replica = new Replica({
+      ...{ sid, clock, tickTimeMs: TICK_MS, config: { version: 0, voters: this.voters } },
+      transport: this.network.transport(sid),
+      storage: flushingSlowly(this.stores.get(sid) as MemoryStorage, clock, () => this.survives()),
+      founding: { id: String(++this.#starts).padStart(12, '0') },
+      application: { deliver: () => {}, snapshot: () => [], restore: () => {}, onStatus },
+      onEffect: (effect) => this.onEffect(sid, effect),
+    });
+    this.replicas.set(sid, replica);
+    replica.start();
+  }
+
+  replica(sid: Sid): Replica {
+    return this.replicas.get(sid) as Replica;
+  }
+
+  /** The servers that serve with a vote. */
+  get serving(): Sid[] {
+    return this.voters.filter((sid) => this.replica(sid).status.serving && this.replica(sid).status.votes);
+  }
+}
+
+test('a first leader that is cut off with the first txn follows the next leader', () => {
+  const founders = new Founders(3);
+  founders.onEffect = (sid, { type }) => {
+    if (type !== 'append') return;
+    founders.onEffect = () => {};
+    founders.network.partition([[sid], founders.voters.filter((other) => other !== sid)]);
+  };
+  for (const sid of founders.voters) founders.start(sid);
+  founders.clock.advance(30 * TICK_MS);
+  expect(founders.serving).toHaveLength(2);
+  founders.network.heal();
+  founders.clock.advance(30 * TICK_MS);
+  expect(founders.serving).toEqual([1, 2, 3]);
+});
+
+test('a founder that agrees late has its vote before anybody serves', () => {
+  const founders = new Founders(3);
+  const { clock, network } = founders;
+  // Server 1 answers the others, but its own questions go nowhere for two ticks.
+  const transportOf = network.transport.bind(network);
+  network.transport = (sid) => {
+    const transport = transportOf(sid);
+    const open = transport.open.bind(transport);
+    if (sid === 1) transport.open = (to, handler) => open(clock.now() < 2 * TICK_MS ? 9 : to, handler);
+    return transport;
+  };
+  founders.onEffect = (sid, effect) => {
+    if (sid !== 1 || effect.type !== 'status' || !effect.status.serving) return;
+    founders.replica(3).stop();
+  };
+  for (const sid of founders.voters) founders.start(sid);
+  clock.advance(30 * TICK_MS);
+  expect(founders.serving).toEqual([1, 2]);
+});
+
+/** A crash at the n-th write of any server since the last crash. */
+const crash = fc.record({
+  write: fc.integer({ min: 1, max: 8 }),
+  /** The servers that crash, one bit each. The writer always does. */
+  others: fc.oneof(fc.constant(0), fc.nat(31)),
+  /** The pending writes that survive, one bit each. */
+  survivors: fc.nat(255),
+  downTicks: fc.constantFrom(0, 1, 10),
+});
+
+test('a founding completes wherever its servers crash, as long as no store is lost', () => {
+  const history = fc.constantFrom('none', 'unwritten', 'written');
+  fc.assert(
+    fc.property(fc.constantFrom(3, 3, 5), history, fc.array(crash, { minLength: 1, maxLength: 4 }), (size, begin, crashes) => {
+      const founders = new Founders(size);
+      const { clock, voters } = founders;
+      const left = [...crashes];
+      let writes = 0;
+      founders.onEffect = (writer, { type }) => {
+        const [next] = left;
+        if (next === undefined || !/^(save|append)/.test(type) || ++writes !== next.write) return;
+        clock.defer(() => {
+          let bit = 0;
+          founders.survives = () => ((next.survivors >> bit++) & 1) === 1;
+          for (const sid of voters.filter((one) => one === writer || (next.others >> (one - 1)) & 1)) {
+            const replica = founders.replica(sid);
+            replica.stop();
+            clock.setTimer(next.downTicks * TICK_MS, () => founders.replica(sid) === replica && founders.start(sid));
+          }
+          left.shift();
+          writes = 0;
+        });
+      };
+      if (begin !== 'none') founders.growFrom(2, begin === 'written');
+      for (const sid of voters) founders.start(sid);
+      clock.advance(120 * TICK_MS);
+      expect(founders.serving).toEqual(voters);
+    }),
+    { numRuns: runs(300) },
+  );
+});

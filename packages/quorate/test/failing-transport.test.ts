@@ -6,7 +6,7 @@ import { settle } from './virtual-time.js';
 type Fault = (transport: Transport) => unknown;
 
 const throwsIn =
-  (...methods: (keyof Transport)[]): Fault =>
+  (...methods: Exclude<keyof Transport, 'payloadBytesMax'>[]): Fault =>
   (transport) => {
     for (const method of methods)
       transport[method] = () => {

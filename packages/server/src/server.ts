@@ -191,8 +191,9 @@ export class Server {
     });
   }
 
+  /** This server's role. Once stopped: LOOKING, without a vote. */
   get status(): Status {
-    return this.#member.status;
+    return this.#stopped ? this.#replica.status : this.#member.status;
   }
 
   /** The voters that have this epoch's history; empty without a leader. Up to half a tick old. */
@@ -261,7 +262,7 @@ export class Server {
 
   /** True while this server answers reads without an ensemble. */
   get isReadOnly(): boolean {
-    return this.#member.front.isReadOnly;
+    return !this.#stopped && this.#member.front.isReadOnly;
   }
 
   /** The number of connections, including those without a session. */

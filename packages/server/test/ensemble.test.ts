@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { EventType, OpCode } from '@quorate/protocol';
+import { ErrorCode, EventType, OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
 import { LEADER_WAIT_MS_MIN } from '../src/leader-wait.ts';
@@ -11,6 +11,13 @@ function renewal(session: bigint, timeOut = 10_000) {
 }
 
 describe('three servers', () => {
+  it('report no role once they are stopped', () => {
+    const { leader } = new TestEnsemble().ready();
+    leader.stop();
+    expect(leader.status).toMatchObject({ state: 'LOOKING', leader: undefined, serving: false, votes: false });
+    expect(leader.reconfigure(leader.config)).toBe(ErrorCode.CONNECTION_LOSS);
+  });
+
   it('forward a write of a follower to the leader, apply it everywhere and answer it there', () => {
     const ensemble = new TestEnsemble().ready();
     const [follower, other] = ensemble.followers;

@@ -4,15 +4,17 @@
  * and the completions of one turn become one input.
  *
  * A storage error, or an exception in the core or the application, stops the whole server. A
- * half-working server would still look healthy to its peers.
+ * half-working server would still look healthy to its peers. A wrong argument only throws to its
+ * caller.
  */
 
 import type { Clock, Timer } from '@quorate/ports';
 import { assert, unreachable, type Zxid } from '@quorate/protocol';
 import type { Application, Reconfiguration, Status } from './application.js';
+import { checkPayload, checkTag, checkTiming } from './arguments.js';
 import type { Hindrance } from './attendance.js';
 import { Channels, type Rejection } from './channels.js';
-import { type Config, hasQuorum, type Sid } from './config.js';
+import { type Config, checkConfig, hasQuorum, type Sid } from './config.js';
 import { empty } from './empty.js';
 import type { FoundingOptions } from './founding-plan.js';
 import { Inbox } from './inbox.js';
@@ -25,6 +27,7 @@ import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { startTransport } from './start-transport.js';
 import type { Storage, StoredImage } from './storage.js';
+import type { Timing } from './timing.js';
 import type { Transport } from './transport.js';
 
 export interface ReplicaOptions {
@@ -72,6 +75,7 @@ const TURN_TXNS_MAX = RUN_TXNS_MAX;
 
 export class Replica {
   readonly #options: ReplicaOptions;
+  readonly #timing: Timing;
   readonly #clock: Clock;
   readonly #storage: Storage;
   readonly #application: Application;
@@ -83,6 +87,8 @@ export class Replica {
   /** The leader role, for as long as the application has been told that it leads and serves. */
   #leading: Leading | undefined;
   #started = false;
+  /** True once the storage has been read and the core has its first input. */
+  #joined = false;
   #stopped = false;
   #scheduled = false;
   #inTurn = false;
@@ -101,7 +107,11 @@ export class Replica {
   readonly #firedTimers = new Map<TimerName, Input>();
   readonly #channels: Channels;
 
+  /** @throws RangeError if a time is not above 0. */
   constructor(options: ReplicaOptions) {
+    const { tickTimeMs = 2_000, initLimit = 10, syncLimit = 5 } = options;
+    this.#timing = { tickTimeMs, initLimit, syncLimit };
+    checkTiming(this.#timing);
     this.#options = options;
     this.#clock = options.clock;
     this.#storage = options.storage;
@@ -116,7 +126,7 @@ export class Replica {
     return this.#options.sid;
   }
 
-  /** The status last reported to the application. */
+  /** The status last reported to the application. Once stopped: LOOKING, without a vote. */
   get status(): Status {
     return this.#status;
   }
@@ -127,12 +137,12 @@ export class Replica {
 
   /** The synchronized voters; empty without a leader. The list may be half a tick old. */
   get members(): readonly Sid[] {
-    return this.#peer?.members ?? [];
+    return this.#stopped ? [] : (this.#peer?.members ?? []);
   }
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
   get hindrance(): Hindrance | undefined {
-    return this.#peer?.hindrance;
+    return this.#stopped ? undefined : this.#peer?.hindrance;
   }
 
   /** The number of synchronized learners; undefined unless this server is the serving leader. */
@@ -153,7 +163,10 @@ export class Replica {
   /** Serving leader: true from the proposal of a configuration until its delivery. */
   get isChanging(): boolean {
     const { committed, pending } = this.#peer?.membership.history ?? {};
-    if (((pending ?? committed)?.version ?? 0) > this.#applied) return true;
+    return ((pending ?? committed)?.version ?? 0) > this.#applied || this.#hasQueuedChange;
+  }
+
+  get #hasQueuedChange(): boolean {
     return this.#inbox.proposals.some((payload) => this.#options.reconfiguration?.inTxn(payload) !== undefined);
   }
 
@@ -181,7 +194,8 @@ export class Replica {
 
   /** Serving leader: the zxid that the next `propose` takes. */
   get nextZxid(): Zxid {
-    assert(this.#leading !== undefined, 'only a serving leader proposes');
+    if (this.#leading === undefined)
+      throw new TypeError(`only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first`);
     return (this.#leading.nextZxid + this.#inbox.proposals.length) as Zxid;
   }
 
@@ -200,6 +214,8 @@ export class Replica {
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;
+    this.#leading = undefined;
+    this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
     this.#inbox.clear();
     for (const timer of this.#timers.values()) timer.cancel();
     this.#timers.clear();
@@ -214,37 +230,62 @@ export class Replica {
    * Serving leader: assigns the next zxid to the payload and proposes it at the end of this turn.
    * Every server delivers it once it is committed. It may be lost if this server loses the
    * leadership, which `onStatus` reports.
+   *
+   * @throws TypeError if this server is not the serving leader, or if the payload is not bytes.
+   * @throws RangeError if the payload exceeds `Transport.payloadBytesMax`, or is a configuration
+   * that is inconsistent or follows an uncommitted one.
    */
   propose(payload: Uint8Array): Zxid {
     const zxid = this.nextZxid;
+    checkPayload(payload, this.#options.transport);
+    const config = this.#options.reconfiguration?.inTxn(payload);
+    if (config !== undefined) this.#checkChange(config);
     this.#inbox.propose(payload);
     this.#schedule();
     return zxid;
   }
 
-  /** Serving learner: sends a request to the leader's `onRequest`. Lost if the leader fails. */
+  #checkChange(config: Config): void {
+    checkConfig(config);
+    if (this.pendingConfig !== undefined || this.#hasQueuedChange)
+      throw new RangeError('the last configuration is not committed yet: propose the next one when isChanging is false');
+  }
+
+  /**
+   * Serving learner: sends a request to the leader's `onRequest`. Lost if the leader fails.
+   *
+   * @throws the errors of `propose` for a wrong payload, as do the next two methods.
+   */
   request(payload: Uint8Array): void {
-    this.#enqueue({ type: 'request', payload });
+    checkPayload(payload, this.#options.transport);
+    this.#submit({ type: 'request', payload });
   }
 
   /** Serving learner: sends a question to the leader's `onRevalidate`. Lost if the leader fails. */
   revalidate(payload: Uint8Array): void {
-    this.#enqueue({ type: 'revalidate', payload });
+    checkPayload(payload, this.#options.transport);
+    this.#submit({ type: 'revalidate', payload });
   }
 
   /** Leader: answers a learner's `revalidate`. */
   answerRevalidate(to: Sid, payload: Uint8Array): void {
-    this.#enqueue({ type: 'answerRevalidate', to, payload });
+    checkPayload(payload, this.#options.transport);
+    this.#submit({ type: 'answerRevalidate', to, payload });
   }
 
-  /** Serving server: calls `onSynced(tag)` once it has delivered every txn committed so far. */
+  /**
+   * Serving server: calls `onSynced(tag)` once it has delivered every txn committed so far.
+   *
+   * @throws RangeError if the tag is not a safe integer.
+   */
   sync(tag: number): void {
-    this.#enqueue({ type: 'sync', tag });
+    checkTag(tag);
+    this.#submit({ type: 'sync', tag });
   }
 
   /** Serving learner: fetches the leader's whole state. Call it if a txn could not be applied. */
   renew(): void {
-    this.#enqueue({ type: 'renew' });
+    this.#submit({ type: 'renew' });
   }
 
   /**
@@ -261,9 +302,9 @@ export class Replica {
   }
 
   #joinEnsemble(image: StoredImage): void {
-    const { sid, config, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, limits, transport, application, founding } = this.#options;
+    const { sid, config, limits, transport, application, founding } = this.#options;
     try {
-      const timing = { tickTimeMs, initLimit, syncLimit };
+      const timing = this.#timing;
       const configReader = this.#options.reconfiguration;
       this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
       if (image.snapshot !== undefined) {
@@ -280,6 +321,12 @@ export class Replica {
       return;
     }
     this.#enqueue({ type: 'start' });
+    this.#joined = true;
+  }
+
+  /** Queues a call of the application. Before the start it is dropped, as it is while LOOKING. */
+  #submit(input: Input): void {
+    if (this.#joined) this.#enqueue(input);
   }
 
   #enqueue(input: Input): void {

@@ -2,6 +2,9 @@ import type { Zxid } from '@quorate/protocol';
 
 const NOTHING = new Uint8Array(0);
 
+/** The size to which a larger piece is cut, so that it fits in a message and delays no PING. */
+const PIECE_BYTES_MAX = 64 * 1024;
+
 /** Reads a snapshot piece by piece. It reads one piece ahead to recognize the last. */
 export class SnapshotReader {
   readonly zxid: Zxid;
@@ -17,9 +20,10 @@ export class SnapshotReader {
 
   /** Returns the next piece; an empty snapshot has one empty piece. Do not read past the last. */
   read(): { readonly bytes: Uint8Array; readonly last: boolean } {
-    const bytes = this.#ahead ?? NOTHING;
-    this.#ahead = this.#next();
-    return { bytes, last: this.#ahead === undefined };
+    const piece = this.#ahead ?? NOTHING;
+    const fits = piece.length <= PIECE_BYTES_MAX;
+    this.#ahead = fits ? this.#next() : piece.subarray(PIECE_BYTES_MAX);
+    return { bytes: fits ? piece : piece.subarray(0, PIECE_BYTES_MAX), last: this.#ahead === undefined };
   }
 
   /** Abandons the remaining pieces. */

@@ -18,6 +18,11 @@ import type { Message, Notification } from './messages.js';
  * by reference, through `structuredClone`, or through any codec that preserves these types.
  */
 export interface Transport {
+  /**
+   * The size of the largest payload that a channel can carry; no limit if absent. `Replica` refuses
+   * larger ones. A transport that wraps another must pass this on.
+   */
+  readonly payloadBytesMax?: number | undefined;
   /** Starts reporting to `handler`. Called once, before any other method. */
   start(handler: TransportHandler): void;
   /** Sends an election notification. It may be dropped; only the newest to each peer matters. */

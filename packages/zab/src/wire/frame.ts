@@ -31,6 +31,9 @@ import type { WireFault } from './violation.js';
  */
 export const FRAME_BODY_BYTES_MAX = 16 * 1024 * 1024;
 
+/** The largest payload of an application. It leaves 1 KiB for the rest of its message. */
+export const PAYLOAD_BYTES_MAX = FRAME_BODY_BYTES_MAX - 1024;
+
 const HEADER_BYTES = 28;
 const NONCE_AT = 4;
 const SEQUENCE_AT = 12;

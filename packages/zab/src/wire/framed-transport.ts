@@ -5,6 +5,7 @@ import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 import type { ByteTransport } from './byte-transport.js';
 import { ElectionSender } from './election-sender.js';
+import { PAYLOAD_BYTES_MAX } from './frame.js';
 import { FramedChannel } from './framed-channel.js';
 import { FramedLink, type LinkContext } from './framed-link.js';
 import { checkEnsembleId, decodeNotification } from './message-codec.js';
@@ -52,6 +53,7 @@ export function framed(bytes: ByteTransport, options: FramedOptions): Transport 
 }
 
 class FramedTransport implements Transport {
+  readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly #bytes: ByteTransport;
   readonly #context: LinkContext;
   readonly #writer = new JuteWriter();

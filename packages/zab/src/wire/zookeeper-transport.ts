@@ -6,6 +6,7 @@ import type { Channel, ChannelHandler, Transport, TransportHandler } from '../tr
 import { ByteQueue } from './byte-queue.js';
 import type { ByteChannelHandler } from './byte-transport.js';
 import { ElectionPeer } from './election-peer.js';
+import { PAYLOAD_BYTES_MAX } from './frame.js';
 import type { PacketContext, PacketLink } from './packet-link.js';
 import type { AcceptedStream, PeerStreams } from './peer-streams.js';
 import type { WireViolation } from './violation.js';
@@ -65,6 +66,7 @@ export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOption
 }
 
 class ZookeeperTransport implements Transport {
+  readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly #streams: PeerStreams;
   readonly #options: ZookeeperWireOptions;
   readonly #context: ZookeeperContext;

@@ -1,8 +1,11 @@
 /** A mutant is a known bug, described as edits. The shipped source has no switch for it. */
 import type { Level } from '@quorate/testkit';
 
-/** The simulation level or recipe scenario that runs a mutant. `reconfig` changes the members. */
-export type MutantLevel = Level | `${Level} reconfig` | `recipe ${string}`;
+/**
+ * The simulation level or recipe scenario that runs a mutant. `reconfig` changes the members, and
+ * `founding` begins with new stores.
+ */
+export type MutantLevel = Level | `${Level} ${'reconfig' | 'founding'}` | `recipe ${string}`;
 
 /** One change of one file. */
 export interface Edit {

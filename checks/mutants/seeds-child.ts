@@ -20,7 +20,7 @@ const [level, from, to] = process.argv.slice(2) as [MutantLevel, string, string]
 async function violationOf(seed: number): Promise<Violation | undefined> {
   const scenario = allScenarios.find(({ name }) => level === `recipe ${name}`);
   const [system, option] = level.split(' ');
-  const knobs = { reconfigures: option === 'reconfig' };
+  const knobs = { reconfigures: option === 'reconfig', founds: option === 'founding' };
   if (scenario === undefined) return simulate({ seed, level: system as Level, knobs, eventsKept: 1 }).violation;
   return (await runSimulated(scenario, { seed, turn, eventsKept: 1 })).violation;
 }

@@ -387,10 +387,18 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   },
   // Founding
   {
+    id: 'founding-renamed',
+    title: 'every leader of a store without txns chooses another founding id',
+    origin: 'this code',
+    level: 'zab founding',
+    edits: [{ file: PEER, find: 'isFounded(stored) ? stored :', replace: 'isFounded(stored) && false ? stored :' }],
+    expects: 'Liveness',
+  },
+  {
     id: 'founding-majority',
     title: 'a new store founds an ensemble though a voter was not reached',
     origin: 'decision 30',
-    level: 'zab',
+    level: 'zab founding',
     test: OPERATORS,
     edits: [
       {
@@ -399,16 +407,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: 'if (standing === undefined) continue;\n    if (!standing.isNew) return undefined;',
       },
     ],
-    survives: 'the stores of a simulation are marked before it begins',
   },
   {
     id: 'founding-prepared',
     title: 'a store that was prepared counts at once',
     origin: 'decision 30',
-    level: 'zab',
+    level: 'zab founding',
     test: OPERATORS,
     edits: [{ file: FOUNDING_PLAN, find: 'mark !== undefined && mark.isPending !== true', replace: 'mark !== undefined' }],
-    survives: 'the stores of a simulation are marked before it begins',
   },
   {
     id: 'founding-alone',
@@ -417,7 +423,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     level: 'zab',
     test: OPERATORS,
     edits: [{ file: FOUNDING_PLAN, find: 'majority(voters.length) <= known.length', replace: 'majority(voters.length) < 0' }],
-    survives: 'the stores of a simulation are marked before it begins',
+    survives: 'a simulation never starts a member with other voters',
   },
   // Frames
   {

@@ -73,10 +73,12 @@ export class Answering {
 
   /**
    * The last zxid that this store has or once had, readable or not. It is −1 if that is unknown, or
-   * if the store may have lost txns.
+   * if the store may have lost txns. A follower does not know it either: a txn that the asking
+   * server has acknowledged may still be on its way here.
    */
   get #lastZxidKnown(): Zxid {
     const { log, mending, damaged, durable } = this.#peer.state;
+    if (this.#peer.role.name === 'FOLLOWING') return -1 as Zxid;
     if (!durable.marked || (damaged && mending === undefined)) return -1 as Zxid;
     return mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);
   }

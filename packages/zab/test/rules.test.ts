@@ -1774,13 +1774,29 @@ describe('Rule 31', () => {
     }
   });
 
+  test('Rule 31: followers do not confirm the end of a log, because a proposal may be on its way', () => {
+    const ensemble = serving([1, 2, 3, 4, 5]);
+    ensemble.propose(5, 'a');
+    ensemble.run();
+    ensemble.propose(5, 'b');
+    ensemble.drop((line) => /→ [234] PROPOSAL/.test(line));
+    ensemble.run();
+    // The leader does not notice the crash, and needs only one more ACK to commit.
+    ensemble.crash(1);
+    ensemble.drop(() => true);
+    ensemble.restart(1, damaged({ ...run(1, 1, 'a'), epoch: 1, endIsKnown: false }, 'a'));
+    ensemble.drop((line) => line.includes('round'));
+    ensemble.run();
+    expect(ensemble.peer(1).state).toMatchObject({ damaged: true, mending: { closed: [true] } });
+  });
+
   test('Rule 31: a server answers MEND in every role, including txns after its own damage', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.propose(3, 'a', 'b', 'c');
     ensemble.run();
     for (const sid of [1, 3])
       expect(answerOf(ensemble, sid, { after: 1, before: 3 })).toEqual([
-        { type: 'FOUND', runs: [run(1, 2, 'b')], more: false, end: makeZxid(1, 3) },
+        { type: 'FOUND', runs: [run(1, 2, 'b')], more: false, end: sid === 3 ? makeZxid(1, 3) : -1 },
       ]);
     const alone = new TestEnsemble([1, 2, 3]);
     alone.start(1, damaged(whole, 'b'));

@@ -137,6 +137,7 @@ export class ClientFront {
       clock,
       tickTimeMs,
       enabled: readOnlyMode,
+      onBegun: () => this.#beginReadOnly(),
     });
   }
 
@@ -194,13 +195,14 @@ export class ClientFront {
       this.#closeConnection(session);
     }
     counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
-    if (this.#readOnly.tick()) this.#beginReadOnly();
+    this.#readOnly.tick();
   }
 
   /** Closes every connection and refuses new ones. */
   stop(): void {
     this.#stopped = true;
     this.#leaderWait.end();
+    this.#readOnly.stop();
     this.#clients.closeAll();
   }
 

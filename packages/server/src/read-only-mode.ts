@@ -10,7 +10,7 @@
  * New sessions are local. All connections close when the mode begins or ends. Thus the handshake
  * always tells a client the current mode, and no client keeps an invalid session.
  */
-import type { Clock } from '@quorate/ports';
+import type { Clock, Timer } from '@quorate/ports';
 import type { ConnectRequest } from '@quorate/protocol';
 import { passwordMatches } from '@quorate/session';
 import type { ServerState } from '@quorate/zab';
@@ -18,8 +18,16 @@ import type { ClientPort } from './client-port.js';
 import type { Database } from './database.js';
 import { LocalSessions } from './local-sessions.js';
 
-/** The ticks without a leader before read-only mode begins. Most elections take less than one. */
-export const READ_ONLY_AFTER_TICKS = 2;
+/** ZooKeeper's shortest wait for a leader before read-only mode begins (`QuorumPeer.run`). */
+const GRACE_MS = 2_000;
+
+/**
+ * Returns the time without a leader before read-only mode begins: as in ZooKeeper, but at most two
+ * ticks, so that an ensemble with a short tick stays quick. Most elections take less than one.
+ */
+function readOnlyAfterMs(tickTimeMs: number): number {
+  return Math.min(2 * tickTimeMs, Math.max(GRACE_MS, tickTimeMs));
+}
 
 /** The services that read-only mode needs from its server. */
 export interface ReadOnlyHost {
@@ -37,12 +45,14 @@ export interface ReadOnlyModeOptions {
   readonly clock: Clock;
   readonly tickTimeMs: number;
   readonly enabled: boolean;
+  /** Called when the mode has begun. */
+  readonly onBegun: () => void;
 }
 
 export class ReadOnlyMode {
   readonly #options: ReadOnlyModeOptions;
-  /** The time at which LOOKING began; undefined in other states and before storage is read. */
-  #lookingSinceMs: number | undefined;
+  /** The timer that begins the mode; undefined unless the server is LOOKING. */
+  #timer: Timer | undefined;
   /** The sessions that are connected, defined while the mode is on. */
   #sessions: LocalSessions | undefined;
   /** The sessions that were created in read-only mode. */
@@ -59,27 +69,33 @@ export class ReadOnlyMode {
   /** Notes the server's state. Returns true if that ends read-only mode. */
   onStatus(state: ServerState): boolean {
     if (state === 'LOOKING') {
-      this.#lookingSinceMs ??= this.#options.clock.now();
+      const { enabled, clock, tickTimeMs } = this.#options;
+      if (enabled) this.#timer ??= clock.setTimer(readOnlyAfterMs(tickTimeMs), () => this.#begin());
       return false;
     }
-    this.#lookingSinceMs = undefined;
+    this.stop();
     const ends = this.isOn;
     this.#sessions = undefined;
     this.#own.clear();
     return ends;
   }
 
-  /** Checks timeouts. Returns true if read-only mode begins with this tick. */
-  tick(): boolean {
-    const { enabled, clock, tickTimeMs } = this.#options;
-    const nowMs = clock.now();
-    if (this.#sessions !== undefined) {
-      for (const id of this.#sessions.expired(nowMs)) this.#options.host.closeHere(id);
-      return false;
-    }
-    if (!enabled || this.#lookingSinceMs === undefined || nowMs - this.#lookingSinceMs < READ_ONLY_AFTER_TICKS * tickTimeMs) return false;
-    this.#sessions = new LocalSessions({ tickTimeMs, nowMs });
-    return true;
+  /** Cancels the wait for the mode. */
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  /** Closes the connections of expired sessions. */
+  tick(): void {
+    const { clock, host } = this.#options;
+    for (const id of this.#sessions?.expired(clock.now()) ?? []) host.closeHere(id);
+  }
+
+  #begin(): void {
+    const { clock, tickTimeMs, onBegun } = this.#options;
+    this.#sessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
+    onBegun();
   }
 
   /** Handles a handshake in read-only mode. */

@@ -35,13 +35,18 @@ function readOnly() {
 }
 
 describe('a server without a leader', () => {
-  it('enters read-only mode after two to three ticks', () => {
-    const { ensemble, alone } = cutOff();
-    runUntil(ensemble, () => alone.status.state === 'LOOKING');
-    const since = ensemble.clock.now();
-    runUntil(ensemble, () => alone.isReadOnly);
-    expect(ensemble.clock.now() - since).toBeGreaterThanOrEqual(2 * TICK_MS - TICK_MS / 2);
-    expect(ensemble.clock.now() - since).toBeLessThanOrEqual(3 * TICK_MS + TICK_MS / 2);
+  it.each([
+    [100, 200],
+    [2_000, 2_000],
+    [3_000, 3_000],
+  ])('with a tick of %d ms enters read-only mode after %d ms', (tickTimeMs, afterMs) => {
+    const { ensemble, alone } = cutOff({ tickTimeMs });
+    const timeOf = (condition: () => boolean): number => {
+      for (let step = 0; step < 10_000 && !condition(); step++) ensemble.run(10);
+      return ensemble.clock.now();
+    };
+    const since = timeOf(() => alone.status.state === 'LOOKING');
+    expect(timeOf(() => alone.isReadOnly) - since).toBe(afterMs);
   });
 
   it('does not enter read-only mode unless it is enabled', () => {

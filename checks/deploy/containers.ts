@@ -19,7 +19,9 @@ export async function tryContainers(image: Image, files: Files): Promise<void> {
   const { services } = parse(readFileSync(files.compose, 'utf8'), { merge: true });
   const containers = buildMachines(
     Object.entries<{ readonly environment: Record<string, string> }>(services).map(([name, { environment }]) => {
-      const env = Object.fromEntries(Object.entries({ ...image.env, ...environment }).map(([key, value]) => [key, `${value}`]));
+      // One container must become healthy without an admin port.
+      const admin = { ZOO_ADMINSERVER_ENABLED: name !== 'zoo3' };
+      const env = Object.fromEntries(Object.entries({ ...image.env, ...environment, ...admin }).map(([key, value]) => [key, `${value}`]));
       return { name, content: image.root, env, uid: NODE_UID };
     }),
   );

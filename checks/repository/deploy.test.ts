@@ -1,6 +1,6 @@
 // The files in examples/deploy are valid for Docker, Compose, Kubernetes and our zoo.cfg parser.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -102,4 +102,16 @@ test('the entrypoint builds a configuration from the environment', () => {
   expect(one.config).toMatchObject({ sid: 2, tickTimeMs: 500, client: { port: 2182 }, insecurePeers: true, words: ['srvr', 'mntr'] });
   // The syntax that users of the image wrote before ZooKeeper 3.5.
   expect(configured({ ZOO_SERVERS: 'server.1=0.0.0.0:2888:3888 server.2=b:2888:3888' }).config.client).toMatchObject({ port: 2181 });
+});
+
+test("the entrypoint names the official image's log directory if it holds a log", () => {
+  const logDir = join(folder, 'datalog');
+  mkdirSync(join(logDir, 'version-2'), { recursive: true });
+  expect(configured({ ZOO_DATA_LOG_DIR: logDir }).apacheLogDir).toBe(logDir);
+});
+
+test('every rule of the network policy names the pods that it admits', () => {
+  const objects = parseAllDocuments(textOf('kubernetes.yaml')).map((document) => document.toJS());
+  const { ingress } = objects.find(({ kind }) => kind === 'NetworkPolicy').spec;
+  expect(ingress).toMatchObject([{ from: [{ podSelector: {} }] }, { from: [{ podSelector: { matchLabels: { app: 'quorate' } } }] }]);
 });

@@ -12,6 +12,7 @@ ENV PATH=/opt/quorate/bin:$PATH \
     NODE_ENV=production \
     ZOO_CONF_DIR=/conf \
     ZOO_DATA_DIR=/data \
+    ZOO_DATA_LOG_DIR=/datalog \
     ZOO_TICK_TIME=2000 \
     ZOO_INIT_LIMIT=5 \
     ZOO_SYNC_LIMIT=2 \
@@ -19,6 +20,7 @@ ENV PATH=/opt/quorate/bin:$PATH \
     ZOO_ADMINSERVER_ENABLED=true
 COPY --from=build /opt/quorate /opt/quorate
 COPY examples/deploy/docker-entrypoint.sh /
+COPY examples/deploy/docker-healthcheck.mjs /opt/quorate/lib/
 # The user `node` has uid 1000, like the user of the official image.
 RUN mkdir /conf /data && chown node:node /conf /data
 USER node
@@ -27,5 +29,5 @@ VOLUME /data
 EXPOSE 2181 2888 3888 8080
 # The container is healthy while the server serves clients.
 HEALTHCHECK --start-period=30s --interval=10s --timeout=5s \
-    CMD ["node", "-e", "fetch('http://127.0.0.1:8080/ready').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
+    CMD ["node", "/opt/quorate/lib/docker-healthcheck.mjs"]
 ENTRYPOINT ["/docker-entrypoint.sh"]

@@ -2,7 +2,7 @@
 #   docker compose --file examples/deploy/compose.yaml up
 # Clients connect to 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183.
 x-server: &server
-  image: quorate
+  # Each service gets a tag of its own. Builds that write one tag at the same time fail.
   build:
     context: ../..
     dockerfile: examples/deploy/Dockerfile

@@ -7,6 +7,8 @@ config=$ZOO_CONF_DIR/zoo.cfg
 if [ ! -e "$config" ]; then
   {
     echo "dataDir=$ZOO_DATA_DIR"
+    # The official image keeps its log there, and `quorate serve --import` must read it.
+    [ ! -d "$ZOO_DATA_LOG_DIR/version-2" ] || echo "dataLogDir=$ZOO_DATA_LOG_DIR"
     echo "tickTime=$ZOO_TICK_TIME"
     echo "initLimit=$ZOO_INIT_LIMIT"
     echo "syncLimit=$ZOO_SYNC_LIMIT"

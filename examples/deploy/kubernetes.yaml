@@ -38,7 +38,11 @@ spec:
     matchLabels: { app: quorate }
   policyTypes: [Ingress]
   ingress:
+    # The pods of this namespace. Add a namespaceSelector for clients elsewhere. The kubelet's
+    # probes need no rule.
     - ports: [{ port: 2181 }, { port: 8080 }]
+      from:
+        - podSelector: {}
     - ports: [{ port: 2888 }, { port: 3888 }]
       from:
         - podSelector:
@@ -113,7 +117,8 @@ spec:
             httpGet: { path: /health, port: admin }
             initialDelaySeconds: 10
           lifecycle:
-            # Waits until the other servers are a quorum without this one.
+            # Delays a stop until the other servers are a quorum without this one, by at most a
+            # minute. The pod then stops anyway.
             preStop:
               exec:
                 command: [quorate, may-stop, "8080", --wait, "60"]

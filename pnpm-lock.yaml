@@ -18,7 +18,7 @@ importers:
         specifier: ^15.1.3
         version: 15.1.3
       ws:
-        specifier: ^8.18.0
+        specifier: ^8.21.1
         version: 8.23.0
     devDependencies:
       '@biomejs/biome':
@@ -250,7 +250,7 @@ importers:
         specifier: ^15.1.3
         version: 15.1.3
       ws:
-        specifier: ^8.18.0
+        specifier: ^8.21.1
         version: 8.23.0
     devDependencies:
       quorate:
@@ -329,7 +329,7 @@ importers:
         specifier: workspace:*
         version: link:../quorate
       ws:
-        specifier: ^8.18.0
+        specifier: ^8.21.1
         version: 8.23.0
     devDependencies:
       '@quorate/testkit':

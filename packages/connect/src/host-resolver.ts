@@ -7,6 +7,7 @@
 import dns, { type LookupAddress, type LookupOptions, type SrvRecord } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
 import { type Clock, realClock } from '@quorate/ports';
+import { findService } from './service-records.js';
 
 /** The time that a lookup gets before the last answer is used instead, in milliseconds. */
 const FRESH_WAIT_MS = 250;
@@ -80,7 +81,7 @@ export class HostResolver {
    * @throws the error of the lookup, if no earlier answer is known.
    */
   services(name: string): Promise<readonly SrvRecord[]> {
-    return this.#resolve(name, 'SRV', (done) => dns.resolveSrv(name, done));
+    return this.#resolve(name, 'SRV', (done) => findService(name, done));
   }
 
   #resolve<T>(name: string, type: string, query: Query<T>): Promise<readonly T[]> {

@@ -10,8 +10,9 @@ export {
   type RenewableTls,
   renewed,
   type TlsFiles,
-  type TlsIdentity,
   type TlsPart,
   tlsFiles,
   withCurrentTls,
 } from './tls-files.js';
+export { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
+export type { TlsIdentity } from './usable-identity.js';

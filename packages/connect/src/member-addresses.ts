@@ -14,9 +14,10 @@ const LOOPBACK = /^(?:localhost|127\.[\d.]+|[0:]+:0*1)$/i;
 export class MemberAddresses {
   readonly #seeds: readonly ServerAddress[];
   readonly #learned: ServerAddress[] = [];
+  readonly #isTls: boolean;
   #next = 0;
   /**
-   * The port that a TLS client uses on every member, because a configuration does not list
+   * The port that a TLS client uses on every member, if a configuration does not list its
    * `secureClientPort`. Undefined if the listed ports are used.
    */
   #securePort: number | undefined;
@@ -24,6 +25,7 @@ export class MemberAddresses {
   /** @param seeds the servers of the connect string. */
   constructor(seeds: readonly ServerAddress[], isTls: boolean) {
     this.#seeds = seeds;
+    this.#isTls = isTls;
     if (isTls && new Set(seeds.map(({ port }) => port)).size === 1) this.#securePort = seeds[0]?.port;
   }
 
@@ -46,8 +48,9 @@ export class MemberAddresses {
     // If the port of the connect string is listed, the listed ports accept TLS.
     for (const { client } of addresses?.values() ?? []) if (client?.port === this.#securePort) this.#securePort = undefined;
     const member = addresses?.get(sid);
-    const port = this.#securePort ?? member?.client?.port;
-    const host = [member?.client?.host, member?.host].find((name) => name !== undefined && !WILDCARD.test(name));
+    const secure = this.#isTls ? member?.secureClient : undefined;
+    const port = secure?.port ?? this.#securePort ?? member?.client?.port;
+    const host = [(secure ?? member?.client)?.host, member?.host].find((name) => name !== undefined && !WILDCARD.test(name));
     if (host === undefined || port === undefined) return undefined;
     // The loopback address of a remote server would lead to the client's own machine.
     return LOOPBACK.test(host) && !this.#seeds.some((seed) => LOOPBACK.test(seed.host)) ? undefined : { host, port };

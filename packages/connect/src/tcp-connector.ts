@@ -6,7 +6,7 @@
  * in turn.
  */
 import { connect as connectSocket, isIP, type Socket } from 'node:net';
-import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls';
+import { type ConnectionOptions, connect as connectTls, createSecureContext } from 'node:tls';
 import {
   type CallOptions,
   Client,
@@ -28,6 +28,7 @@ import { HostAddresses } from './host-addresses.js';
 import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import type { RenewableTls } from './tls-files.js';
+import { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
 
 export interface TcpConnectorOptions {
   /**
@@ -44,8 +45,11 @@ export interface TcpConnectorOptions {
  * server's certificate must name the host in the connect string, or in the configuration if the
  * client follows the ensemble to that server.
  */
-export interface ConnectorTls extends RenewableTls {
-  /** The authorities that sign server certificates. Defaults to those the platform trusts. */
+export interface ConnectorTls extends RenewableTls, TlsProtocols {
+  /**
+   * The authorities that sign server certificates. Defaults to those the platform trusts. An empty
+   * text is an error.
+   */
   readonly ca?: string | Uint8Array | undefined;
   /** The client's key and certificate. By default it presents none. */
   readonly key?: string | Uint8Array | undefined;
@@ -117,7 +121,7 @@ interface Places {
   readonly chroot: string | undefined;
   readonly responseBytesMax: number;
   /** Undefined without TLS. */
-  readonly contextOf: (() => SecureContext) | undefined;
+  readonly contextOf: (() => ConnectionOptions) | undefined;
 }
 
 function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls }: TcpConnectorOptions): Places {
@@ -147,7 +151,7 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
   const connections = new TcpConnections(places, onHopeless);
   const isTls = places.contextOf !== undefined;
   const members = new MemberAddresses(service === undefined ? hosts : [], isTls);
-  // A configuration does not list secure ports. For a service, only its DNS records have them.
+  // A configuration seldom lists secure ports. For a service, its DNS records have them.
   const knowsPorts = !isTls || service === undefined;
   return {
     places,
@@ -204,10 +208,10 @@ class TcpConnections {
     const { contextOf } = this.#places;
     const place = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
     if (contextOf === undefined) return connection.carry(connectSocket({ ...place, noDelay: true }), 'connect');
-    // SNI does not allow IP addresses. Node compares the certificate with the host as given,
+    // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
-    const socket = connectTls({ ...place, ...servername, secureContext: contextOf() }).setNoDelay();
+    const socket = connectTls({ ...place, ...servername, ...contextOf() }).setNoDelay();
     let failure: Error | undefined;
     let isAnswered = false;
     socket.once('error', (error) => {
@@ -233,28 +237,17 @@ class TcpConnections {
  *
  * @throws TypeError if a value is not PEM, or the key does not match the certificate.
  */
-function secureContexts(tls: ConnectorTls): () => SecureContext {
+function secureContexts(tls: ConnectorTls): () => ConnectionOptions {
   if (typeof tls !== 'object' || tls === null) throw new TypeError(`tls must be an object like { ca }, not ${String(tls)}`);
-  let used = tls.current?.();
-  let context = secureContext({ ...tls, ...used });
+  const current = tlsOptionsOf(tls);
+  let used = current();
+  let secureContext = createSecureContext(used);
   return () => {
-    const current = tls.current?.();
-    if (current !== used) {
-      used = current;
-      context = secureContext({ ...tls, ...current });
-    }
-    return context;
+    const options = current();
+    if (options !== used) secureContext = createSecureContext(options);
+    used = options;
+    return { secureContext, checkServerIdentity: options.checkServerIdentity };
   };
-}
-
-function secureContext({ ca, key, cert, passphrase }: ConnectorTls): SecureContext {
-  const pem = (value: string | Uint8Array | undefined): string | Buffer | undefined =>
-    typeof value === 'object' ? Buffer.from(value) : value;
-  try {
-    return createSecureContext({ ca: pem(ca), key: pem(key), cert: pem(cert), passphrase, minVersion: 'TLSv1.2' });
-  } catch (cause) {
-    throw new TypeError(`tls must be { ca, key, cert, passphrase } with PEM: ${(cause as Error).message}`, { cause });
-  }
 }
 
 class TcpConnection implements Connection {

@@ -7,13 +7,7 @@
 import { readFileSync } from 'node:fs';
 import type { SecureContextOptions, Server } from 'node:tls';
 import { fileText } from './file-text.js';
-
-/** The key, certificate and trusted authorities of one end of a connection, as PEM. */
-export interface TlsIdentity {
-  readonly key?: string | undefined;
-  readonly cert?: string | undefined;
-  readonly ca?: string | undefined;
-}
+import { lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';
 
 /** Keys and certificates that may be replaced. */
 export interface RenewableTls {
@@ -33,7 +27,8 @@ export interface TlsFiles {
 
 /**
  * Reads keys and certificates from PEM files, for the options `tls` and `peerTls`. Reloads them
- * when the files change.
+ * when the files change. If they cannot be used, as in the middle of a renewal, the previous ones
+ * stay in use and the process emits a warning.
  *
  * @throws any error of the file system.
  *
@@ -44,7 +39,7 @@ export interface TlsFiles {
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
   const parts = names.map((name) => renewed(files[name] as string, (bytes) => ({ [name]: fileText(bytes) }), readFileSync));
-  return identityOf(parts) as ReturnType<typeof tlsFiles<Files>>;
+  return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;
 }
 
 /** Returns the part of an identity that one file holds; the same object until the file changes. */
@@ -70,26 +65,23 @@ export function renewed(path: string, parse: (bytes: Uint8Array) => TlsIdentity,
       complaint = undefined;
     } catch (error) {
       const { message } = error as Error;
-      if (message !== complaint) warn(`${path}: ${message}`);
+      if (message !== complaint) warnOfRenewal(`${path}: ${message}`);
       complaint = message;
     }
     return part;
   };
 }
 
-/** Merges the parts into one renewable identity. */
-export function identityOf(parts: readonly TlsPart[]): TlsIdentity & RenewableTls {
-  let used = parts.map((part) => part());
-  let identity: TlsIdentity = Object.assign({}, ...used);
-  const current = (): TlsIdentity => {
-    const now = parts.map((part) => part());
-    if (now.some((part, at) => part !== used[at])) {
-      used = now;
-      identity = Object.assign({}, ...now);
-    }
-    return identity;
-  };
-  return { ...identity, current };
+/**
+ * Merges the parts into one renewable identity, which ignores changes that cannot be used.
+ *
+ * @param origin the files, for warnings.
+ */
+export function identityOf(parts: readonly TlsPart[], origin = 'tls'): TlsIdentity & RenewableTls {
+  const merged = (): TlsIdentity => Object.assign({}, ...parts.map((part) => part()));
+  const first = merged();
+  const choose = lastUsable(first, { origin });
+  return { ...first, current: () => choose(merged()) };
 }
 
 /**
@@ -107,12 +99,8 @@ export function withCurrentTls<S extends Server>(server: S, tls: RenewableTls, c
     try {
       server.setSecureContext(contextOf());
     } catch (error) {
-      warn((error as Error).message);
+      warnOfRenewal((error as Error).message);
     }
   });
   return server;
-}
-
-function warn(reason: string): void {
-  process.emitWarning(`a changed key or certificate cannot be used, so the previous one stays in use: ${reason}`);
 }

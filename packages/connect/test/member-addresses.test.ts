@@ -17,6 +17,8 @@ test.each([
   ['a', false, 'b:1:2;[::1]:2181', undefined],
   ['localhost', false, '127.0.0.1:1:2;2182', '127.0.0.1:2182'],
   ['a:2281', true, 'b:1:2;2181', 'b:2281'],
+  ['a:2281', true, 'b:1:2;2181;public:2282', 'public:2282'],
+  ['a', false, 'b:1:2;2182;2282', 'b:2182'],
   ['a:2281', true, 'b:1:2;2282\nserver.2=a:1:2;2281', 'b:2282'],
 ])('a client of %s (TLS: %s) finds the member %j at %s', (hosts, isTls, line, expected) => {
   const members = new MemberAddresses(parseConnectString(hosts).servers, isTls);

@@ -7,6 +7,7 @@ export {
   type TcpConnectorOptions,
   type TlsFiles,
   type TlsIdentity,
+  type TlsProtocols,
   tcpConnector,
   tlsFiles,
 } from '@quorate/connect';
@@ -33,7 +34,7 @@ export type { Mode } from './monitoring/server-view.js';
 export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './open-ensemble.js';
 export type { PeerAddress } from './peers/peer-address.js';
 export type { PeerStreamsOptions } from './peers/peer-streams.js';
-export type { PeerTls } from './peers/peer-tls.js';
+export type { PeerTls, QuorumTls } from './peers/peer-tls.js';
 export { type PeerTransportOptions, peerTransport } from './peers/peer-transport.js';
 export { type UdpPeersOptions, udpPeers } from './peers/udp-peers.js';
 export { type WebsocketPeersOptions, websocketPeers } from './peers/websocket-peers.js';

@@ -63,7 +63,7 @@ export class ServerJoin {
    */
   async add(known: Config, port: number, signal: AbortSignal): Promise<void> {
     if (known.version > 0 && this.#isMember(known)) return;
-    const { sid, observer = false, client = { port } } = this.#own;
+    const { sid, observer = false, secureClient, client = secureClient?.port === port ? undefined : { port } } = this.#own;
     const joining = [`server.${sid}=${formatServerLine({ ...this.#own, observer, client })}`];
     await this.#retry(signal, async (member, current) => {
       // `fromConfig` keeps two servers from taking the same sid.

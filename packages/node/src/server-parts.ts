@@ -185,6 +185,7 @@ export async function transportOf(config: ServerConfig, logger: Logger): Promise
     bindHost: peerHost,
     tls: peerTls,
     insecurePeers,
+    log,
     reconfigEnabled: config.reconfigEnabled,
     clock: realClock,
     random: realRandom,

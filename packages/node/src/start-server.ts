@@ -178,13 +178,13 @@ export class RunningServer {
   async open(join?: ServerJoin): Promise<void> {
     const { client = {}, secureClient, webSocket, log } = this.#config;
     const words = (word: string): string | undefined => answerWord(word, this.#view);
-    if (client !== false) this.#client = await MovingListener.open(this.#server, { ...client, words });
+    if (client !== false) this.#client = await MovingListener.open(this.#server, { log, ...client, words });
     if (secureClient !== undefined) this.#secureClient = await MovingListener.open(this.#server, { log, ...secureClient, words });
     if (webSocket !== undefined) this.#webSocket = await listenWebSocket(this.#server, { log, ...webSocket });
     const { admin, metrics } = this.#config;
     if (admin !== undefined) {
       const { answerAdmin } = await import('./monitoring/admin-port.js');
-      this.#admin = await openHttpPort(admin, (method, path) => answerAdmin(this.#view, method, path));
+      this.#admin = await openHttpPort(admin, (method, path, headers) => answerAdmin(this.#view, { method, path, headers }));
     }
     if (metrics !== undefined) {
       const { Metrics } = await import('./monitoring/metrics.js');
@@ -304,7 +304,7 @@ export class RunningServer {
     this.#waitingTimer?.cancel();
     this.#joining?.abort();
     if (this.#failure === undefined) await this.#handOver();
-    await this.#advertised?.settled;
+    await Promise.all([this.#client?.settled, this.#secureClient?.settled]);
     const listeners = this.#listeners;
     const gone = Promise.all(listeners.map((listener) => listener.stopListening()));
     // Each connection sends its pending replies and then closes.
@@ -413,8 +413,8 @@ export class RunningServer {
    * The listener on the client port that this server's entry in `servers` names. Undefined if the
    * entry names no port, or another one such as a proxy's.
    */
-  get #advertised(): MovingListener | undefined {
-    const port = this.#config.servers?.find(({ sid }) => sid === this.sid)?.client?.port;
+  #advertised(kind: 'client' | 'secureClient'): MovingListener | undefined {
+    const port = this.#config.servers?.find(({ sid }) => sid === this.sid)?.[kind]?.port;
     return [this.#client, this.#secureClient].find((listener) => listener !== undefined && listener.all[0]?.port === port);
   }
 
@@ -438,11 +438,13 @@ export class RunningServer {
     if (config.version === this.#configVersion) return;
     this.#configVersion = config.version;
     this.#wasMember ||= this.#isMember;
-    const port = config.addresses?.get(sid)?.client?.port;
-    if (port !== undefined && this.#closed === undefined)
-      this.#advertised?.moveTo(port, (err) =>
-        this.#log.warn({ sid, err }, 'this server cannot move its client port, and keeps the old one'),
-      );
+    for (const kind of ['client', 'secureClient'] as const) {
+      const port = config.addresses?.get(sid)?.[kind]?.port;
+      if (port !== undefined && this.#closed === undefined)
+        this.#advertised(kind)?.moveTo(port, (err) =>
+          this.#log.warn({ sid, err }, 'this server cannot move its client port, and keeps the old one'),
+        );
+    }
     this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
     if (this.#isRemoved)
       this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');

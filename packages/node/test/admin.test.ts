@@ -1,6 +1,8 @@
 /** The admin port, the metrics and the audit log. None of them may leak a secret. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
+import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CreateMode, Permission } from 'quorate';
@@ -383,4 +385,24 @@ test('no secret gets into a log, a metric, a word, the admin port or an error (C
   // Prove that the search had real output to look at.
   expect(seen.some((text) => text.includes('alice'))).toBe(true);
   expect(seen.length).toBeGreaterThan(30);
+});
+
+test.each<[string, Readonly<Record<string, string>>, number]>([
+  ['GET /commands/snapshot', { host: 'page.invalid:8080' }, 403],
+  ['GET /commands/cons', { host: 'page.invalid', origin: 'http://page.invalid' }, 403],
+  ['GET /commands/cons', { host: '127.0.0.1.page.invalid' }, 403],
+  ['GET /commands/snapshot', { 'sec-fetch-site': 'cross-site' }, 403],
+  ['POST /commands/stat_reset', { origin: 'https://page.invalid' }, 403],
+  ['POST /commands/stat_reset', { origin: 'null' }, 403],
+  ['POST /commands/stat_reset', { host: 'localhost:8080', origin: 'http://localhost:3000' }, 403],
+  ['POST /commands/stat_reset', { host: 'localhost:8080', origin: 'http://localhost:8080', 'sec-fetch-site': 'same-origin' }, 200],
+  ['GET /commands/cons', { host: '[::1]:8080', 'sec-fetch-site': 'none' }, 200],
+  ['GET /commands/cons', { host: 'Admin.Example:8080' }, 200],
+  ['GET /commands/monitor', { host: 'any.example' }, 200],
+  ['GET /ready', { host: 'any.example' }, 200],
+])('the unrestricted port answers %s with the headers %j by %d', async (line, headers, expected) => {
+  const server = await started({ admin: { port: 0, unrestricted: true, hosts: ['admin.example'] } });
+  const [method, path] = line.split(' ');
+  const [response] = await once(request(`http://${server.adminAddress}${path}`, { method, headers, agent: false }).end(), 'response');
+  expect(response.resume().statusCode).toBe(expected);
 });

@@ -8,7 +8,7 @@ import { connect as connectTls } from 'node:tls';
 import { CreateMode, Ensemble, Permission } from 'quorate';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
-import { subjectName } from '../src/clients/x500-name.js';
+import { subjectNames } from '../src/clients/x500-name.js';
 import { type ClientTls, connect, type Listener, listen, openEnsemble, startServer, type TlsFiles, tlsFiles } from '../src/index.js';
 import { CertificateAuthority, type Signed } from './support/client-certificates.ts';
 import { failedConnect } from './support/failed-connect.ts';
@@ -204,31 +204,52 @@ test('an ACL can name a certificate by its subject, or through the scheme auth',
   await expect(other.addAuth('x509', '')).rejects.toMatchObject({ code: 'AUTH_FAILED' });
 });
 
+test('an ACL matches either spelling of a subject, and a client sees only that of Java', async () => {
+  const listener = await served();
+  await using client = await connect(listener.address, { tls: { ca: ca.cert, ...ca.sign('/O=Team #1/CN=env=prod') } });
+  const aclOf = (scheme: string, id: string) => [{ perms: Permission.ALL, id: { scheme, id } }];
+  const java = String.raw`CN=env\=prod,O=Team \#1`;
+  const readWith = async (id: string): Promise<string> => {
+    const { path } = await client.create('/n', '', { acl: aclOf('x509', id), mode: CreateMode.PERSISTENT_SEQUENTIAL });
+    return client.getData(path).then(
+      () => 'read',
+      ({ code }) => code,
+    );
+  };
+  expect(await Promise.all([java, 'CN=env=prod,O=Team #1', 'CN=env=prod'].map(readWith))).toEqual(['read', 'read', 'NO_AUTH']);
+  expect((await client.whoAmI()).slice(1)).toEqual([{ scheme: 'x509', id: java }]);
+  await client.create('/auth', '', { acl: aclOf('auth', '') });
+  expect((await client.getACL('/auth')).acl).toEqual(aclOf('x509', java));
+});
+
 test.each([
   '/CN=client',
   '/C=DE/ST=Berlin/L=Berlin/O=Example, Inc./CN=x "y" <z>; a=b#',
   '/DC=com/DC=example/UID=jd/CN= leading and trailing ',
   '/CN=#hash/O=Müller & Söhne',
-])('the subject %j is written as OpenSSL writes it', (subject) => {
+])('the last spelling of the subject %j is that of OpenSSL', (subject) => {
   const { cert } = ca.sign(subject);
   const der = Buffer.from(cert.replace(/-----[A-Z ]+-----|\n/g, ''), 'base64');
-  expect(subjectName(der)).toBe(ca.subjectOf(cert));
+  expect(subjectNames(der).at(-1)).toBe(ca.subjectOf(cert));
 });
 
 // OpenSSL formats these differently. The expected values come from Java's X500Principal.getName.
 test.each([
   ['/CN=x/emailAddress=a@b.c', '1.2.840.113549.1.9.1=#16056140622e63,CN=x'],
   ['/CN=one+OU=two/O=three', 'O=three,CN=one+OU=two'],
+  ['/O=Team #1/CN=  env=prod  ', String.raw`CN=\ \ env\=prod\ \ ,O=Team \#1`],
 ])('the subject %j is written as Java writes it', (subject, expected) => {
   const { cert } = ca.sign(subject);
   const der = Buffer.from(cert.replace(/-----[A-Z ]+-----|\n/g, ''), 'base64');
-  expect(subjectName(der)).toBe(expected);
+  expect(subjectNames(der)[0]).toBe(expected);
 });
 
 test.each<[object, string]>([
   [{ key: 'x' }, 'tls.key must be a key as PEM'],
   [{ cert: 'x' }, 'tls.cert must be a certificate as PEM'],
   [{ ca: undefined }, "tls.ca must be the authorities that sign client certificates, as PEM; or set clientCertificates: 'NONE'"],
+  [{ minVersion: 'TLSv1' }, 'tls.minVersion and tls.maxVersion must be TLSv1.2 or TLSv1.3'],
+  [{ ca: '-----BEGIN CERTIFICATE-----\nMIIB' }, 'ca is incomplete'],
   [{ clientCertificates: 'MAYBE' }, 'tls.clientCertificates must be REQUIRED, OPTIONAL or NONE'],
 ])('%j is rejected', async (tls, message) => {
   await expect(served(tls as ClientTls)).rejects.toThrow(message);

@@ -42,7 +42,7 @@ async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {
 describe('under TLS', () => {
   test('a server signed by another authority reaches no state machine (CVE-2018-8012)', async () => {
     const stranger = await (await Authority.found('another')).issue('127.0.0.1');
-    const { world, heard, first, second, handler } = await meeting(new Map([...certificates, [1, stranger]]));
+    const { world, heard, first, second, handler } = await meeting(new Map(certificates).set(1, stranger));
     first.open(2, handler('channel')).send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
     await until(() => heard.length > 0);
     second.open(1, handler('other')).send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
@@ -58,7 +58,7 @@ describe('under TLS', () => {
     ['names no host at all (CVE-2023-44981)', undefined],
   ])('a server is rejected if its certificate %s', async (_, host) => {
     const elsewhere = await authority.issue(host);
-    const { world, heard, first, handler } = await meeting(new Map([...certificates, [1, elsewhere]]));
+    const { world, heard, first, handler } = await meeting(new Map(certificates).set(1, elsewhere));
     first.open(2, handler('channel')).send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
     await until(() => heard.length > 0);
     await world.settle();

@@ -47,7 +47,7 @@ test.each<[string, readonly string[]]>([
     [
       `bitnami-with-passwords.cfg:5: ${SASL}`,
       `bitnami-with-passwords.cfg:6: ${SASL}`,
-      'bitnami-with-passwords.cfg:7: there is no SASL: authenticate servers with sslQuorum=true',
+      ...[7, 8, 9].map((line) => `bitnami-with-passwords.cfg:${line}: there is no SASL: authenticate servers with sslQuorum=true`),
     ],
   ],
   ['confluent', ['accepted', LOG_DIR, 'jute.maxbuffer changes nothing: a request may have 1,048,575 bytes, and an answer any length']],

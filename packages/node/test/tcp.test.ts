@@ -2,9 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect as connectSocket, createServer, type Socket } from 'node:net';
-import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, NO_ZXID, OpCode } from '@quorate/protocol';
+import { decodeConnectResponse, encodeClientMessage, encodeConnectRequest, FrameSplitter, OpCode } from '@quorate/protocol';
 import { CreateMode, Ensemble, isZooKeeperError, Permission } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { CONNECT_REQUEST } from '../../../checks/harness/admission.ts';
 import { ask } from '../../../checks/harness/ask.ts';
 import { ReadingWatch } from '../src/clients/reading-watch.js';
 import { connect, ListenError, type Listener, type ListenOptions, listen, tcpConnector } from '../src/index.js';
@@ -41,17 +42,7 @@ async function rawSocket(to: Listener = listener) {
   return { socket, splitter, closed: new Promise<void>((resolve) => socket.once('close', () => resolve())) };
 }
 
-const NEW_SESSION = {
-  kind: 'connect',
-  protocolVersion: 0,
-  lastZxidSeen: NO_ZXID,
-  timeOut: 10_000,
-  sessionId: 0n,
-  passwd: new Uint8Array(16),
-  readOnly: false,
-} as const;
-
-const connectFrame = () => encodeConnectRequest(NEW_SESSION);
+const connectFrame = () => encodeConnectRequest(CONNECT_REQUEST);
 
 async function nextFrame(socket: Socket, splitter: FrameSplitter): Promise<Uint8Array> {
   for (;;) {
@@ -277,7 +268,7 @@ describe('limits', () => {
   /** Opens a session that requests a hundred megabytes and reads nothing. */
   async function deaf(timeOut: number) {
     const { socket, splitter, closed } = await rawSocket();
-    socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut }));
+    socket.write(encodeConnectRequest({ ...CONNECT_REQUEST, timeOut }));
     const { sessionId, passwd } = decodeConnectResponse(await nextFrame(socket, splitter));
     socket.pause();
     const request = encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.getData, path: '/large', watch: false } });
@@ -302,7 +293,7 @@ describe('limits', () => {
     await closed;
     expect(watch).toHaveBeenCalledWith(8_000);
     const { socket, splitter } = await rawSocket();
-    socket.write(encodeConnectRequest({ ...NEW_SESSION, sessionId, passwd: Uint8Array.from(passwd) }));
+    socket.write(encodeConnectRequest({ ...CONNECT_REQUEST, sessionId, passwd: Uint8Array.from(passwd) }));
     expect(decodeConnectResponse(await nextFrame(socket, splitter)).sessionId).toBe(sessionId);
   });
 
@@ -316,7 +307,7 @@ describe('limits', () => {
     const ops = Array.from({ length: 20 }, () => ({ type: OpCode.getData, path: '/large', watch: false }) as const);
     const clients = [await rawSocket(own), await rawSocket(own)];
     for (const { socket, splitter } of clients) {
-      socket.write(encodeConnectRequest({ ...NEW_SESSION, timeOut: 60_000 }));
+      socket.write(encodeConnectRequest({ ...CONNECT_REQUEST, timeOut: 60_000 }));
       await nextFrame(socket, splitter);
       splitter.bytesMax = 30_000_000;
       socket.write(encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.multiRead, ops } }));

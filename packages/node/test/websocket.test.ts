@@ -197,3 +197,22 @@ describe('a listener rejects', () => {
     await expect(served({ port: 70_000 })).rejects.toThrow('port');
   });
 });
+
+test('unfinished messages count toward linksBytesMax, and finished ones do not', async () => {
+  const listener = await served({ linksBytesMax: 250_000, handshakeTimeoutMs: 600_000 });
+  const busy = await client(listener);
+  for (let i = 0; i < 10; i++) await busy.create(`/n${i}`, new Uint8Array(100_000));
+  const stalled = Array.from({ length: 6 }, () => new WebSocket(`ws://${listener.address}/`));
+  for (const webSocket of stalled) void endOf(webSocket, () => webSocket.send(new Uint8Array(100_000), { fin: false }));
+  await until(() => stalled.filter(({ readyState }) => readyState === WebSocket.CLOSED).length >= 4);
+  expect(stalled.filter(({ readyState }) => readyState === WebSocket.OPEN).length).toBeGreaterThan(0);
+});
+
+test('the last of many pings is answered', async () => {
+  const webSocket = new WebSocket(`ws://${(await served()).address}/`);
+  const pongs: string[] = [];
+  webSocket.on('pong', (data) => pongs.push(String(data)));
+  void endOf(webSocket, () => Array.from({ length: 50 }, (_, i) => webSocket.ping(String(i))));
+  await until(() => pongs.includes('49'));
+  expect(pongs[0]).toBe('0');
+});

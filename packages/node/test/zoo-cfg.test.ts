@@ -149,14 +149,13 @@ describe('a standalone server', () => {
       cert: PEM,
       ca: authority.cert,
       clientCertificates: 'OPTIONAL',
-      alsoPlain: true,
       current,
     };
     expect(config).toEqual({
       dataDir: '/d',
       autocreate: false,
-      client: { host: '10.0.0.1', port: 2181, ...share },
-      secureClient: { host: '10.0.0.1', port: 2281, ...share, tls },
+      client: { host: '10.0.0.1', port: 2181, ...share, tls: { ...tls, alsoPlain: true } },
+      secureClient: { host: '*', port: 2281, ...share, tls },
       maxSessionTimeoutMs: 90_000,
       snapshotEvery: 5_000,
       words: ['mntr', 'stat', 'ruok'],
@@ -243,6 +242,78 @@ test('servers may use TLS between them', () => {
     '/t.pem': authority.cert,
   });
   expect(config).toMatchObject({ peerTls: { key: PEM, cert: PEM, ca: authority.cert } });
+});
+
+describe('keys that decide who gets in', () => {
+  const stores = (prefix: string): string => `${prefix}.keyStore.location=/k\n${prefix}.trustStore.location=/t\n`;
+  const withFiles = (lines: string, files = {}): ZooCfg =>
+    read({ 'zoo.cfg': `dataDir=/d\nadmin.enableServer=false\n${lines}`, '/k': PEM, '/t': authority.cert, '/d/myid': '1', ...files });
+  const SECURE = `secureClientPort=2281\n${stores('ssl')}`;
+
+  test.each<[string, object, readonly string[]]>([
+    ['ssl.enabledProtocols=TLSv1.3', { minVersion: 'TLSv1.3' }, []],
+    ['ssl.enabledProtocols=TLSv1.1, TLSv1.2', { maxVersion: 'TLSv1.2' }, ['TLSv1.1 in ssl.enabledProtocols changes nothing']],
+    ['ssl.protocol=TLSv1.2', { maxVersion: 'TLSv1.2' }, []],
+    ['ssl.protocol=TLSv1.3', {}, ['ssl.enabledProtocols=TLSv1.3 excludes it']],
+    [
+      'ssl.ciphersuites=TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256,TLS_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256,ALL',
+      { ciphers: 'ECDHE-RSA-AES128-SHA256:AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305', maxVersion: 'TLSv1.2' },
+      ['ALL in ssl.ciphersuites changes nothing'],
+    ],
+    ['ssl.clientHostnameVerification=true', { verifyClientAddress: true }, []],
+    ['ssl.clientHostnameVerification=true\nssl.hostnameVerification=false', {}, ['ssl.hostnameVerification is false']],
+    ['client.portUnification=true', {}, ['it applies to clientPort only']],
+  ])('%j is applied or noted', (lines, tls, notes) => {
+    expect(withFiles(SECURE + lines)).toMatchObject({
+      config: { secureClient: { tls } },
+      notes: notes.map((note) => expect.stringContaining(note)),
+    });
+  });
+
+  test.each([
+    ['ssl.enabledProtocols=TLSv1.1', 'must list TLSv1.2 or TLSv1.3'],
+    ['ssl.protocol=SSLv3', 'must be TLSv1.2 or TLSv1.3'],
+    ['ssl.ciphersuites=TLS_AES_128_GCM_SHA256\nssl.enabledProtocols=TLSv1.2', 'has no suite for TLSv1.2'],
+    ['ssl.clientHostnameVerification=true\nssl.allowReverseDnsLookup=true', 'addresses are never looked up'],
+    ['DigestAuthenticationProvider.enabled=false', 'digests cannot be switched off'],
+    ['quorum.auth.serverRequireSasl=true', 'there is no SASL'],
+    ['admin.enableServer=true\nadmin.needClientAuth=true', 'the admin port cannot ask for certificates'],
+    ['admin.enableServer=true\nquorate.adminUnrestricted=true\nadmin.snapshot.enabled=false', 'opens the command snapshot too'],
+  ])('%j is refused', (lines, message) => {
+    expect(() => withFiles(SECURE + lines)).toThrow(message);
+  });
+
+  test.each([
+    [{ '/t': '' }, 'zoo.cfg:5: /t cannot be used: it is empty'],
+    [{ '/t': own.key }, 'zoo.cfg:5: /t cannot be used: ca holds no certificate'],
+    [{ '/k': own.key + authority.cert }, 'zoo.cfg:4: /k cannot be used: key does not belong to the first certificate'],
+  ])('a store that cannot be used is refused with its line: %#', (files, message) => {
+    expect(() => withFiles(SECURE, files)).toThrow(message);
+  });
+
+  test.each(['jks', 'p12'])('the key entry of a %s store is not trusted', (type) => {
+    const store = readFileSync(join(import.meta.dirname, 'java-key-stores', `key.${type}`));
+    expect(() => withFiles(`${SECURE}ssl.trustStore.password=password`, { '/t': store })).toThrow(
+      'no certificate in it is marked as trusted',
+    );
+  });
+
+  test.each([
+    [';2181;10.0.0.1:2281', { port: 2181 }],
+    [';;10.0.0.1:2281', false],
+  ])('a server line may end in %s', (ports, client) => {
+    const { config } = withFiles(`server.1=a:1:2${ports}\nserver.2=b:1:2${ports}\n${stores('ssl')}`);
+    const secureClient = { host: '10.0.0.1', port: 2281 };
+    expect(config).toMatchObject({ client, secureClient, servers: [{ secureClient }, { secureClient }] });
+  });
+
+  test.each<[string, object]>([
+    ['portUnification=true', { alsoPlain: true, dialPlain: true }],
+    ['sslQuorum=true\nssl.quorum.hostnameVerification=false', { verifyHosts: 'NONE' }],
+    ['sslQuorum=true\nssl.quorum.clientHostnameVerification=false', { verifyHosts: 'DIALLED' }],
+  ])('%j applies to peers', (lines, peerTls) => {
+    expect(withFiles(`clientPort=1\n${stores('ssl.quorum')}${lines}`).config).toMatchObject({ peerTls });
+  });
 });
 
 describe('errors name the line and what to do', () => {

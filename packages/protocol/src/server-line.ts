@@ -1,6 +1,7 @@
 /**
  * The value of `server.N` in a configuration (`QuorumPeer.QuorumServer`):
- * `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`, with IPv6 addresses in brackets.
+ * `host:quorumPort:electionPort[:role][;[[host:]clientPort][;[host:]secureClientPort]]`, with IPv6
+ * addresses in brackets. The secure port is there since ZooKeeper 3.10.
  */
 
 /** The addresses of a member of an ensemble. */
@@ -12,6 +13,8 @@ export interface MemberAddress {
   readonly electionPort: number;
   /** The address for clients, if known. Without a host, the server listens on all addresses. */
   readonly client?: { readonly host?: string | undefined; readonly port: number } | undefined;
+  /** The address for TLS clients, if known. */
+  readonly secureClient?: MemberAddress['client'];
 }
 
 export interface ServerLine extends MemberAddress {
@@ -27,30 +30,33 @@ const CLIENT = new RegExp(String.raw`^(?:${HOST}:)?(?<port>\d{1,5})$`);
  * is used.
  */
 export function parseServerLine(text: string): ServerLine | string {
-  const [peerText = '', clientText, ...more] = text.split(';').map((part) => part.trim());
+  const [peerText = '', clientText, secureText, ...more] = text.split(';').map((part) => part.trim());
   const addresses = peerText.split('|').map((address) => PEER.exec(address.trim())?.groups);
   const peer = addresses.includes(undefined) ? undefined : addresses[0];
-  const client = clientText === undefined ? undefined : CLIENT.exec(clientText)?.groups;
-  if (peer === undefined || more.length > 0 || (clientText !== undefined && client === undefined))
-    return `must be host:quorumPort:electionPort, optionally followed by :observer and ;clientPort, not ${JSON.stringify(text)}`;
+  const [client, secure] = [clientText, secureText].map((part) => CLIENT.exec(part ?? '')?.groups);
+  const isClientValid = clientText === undefined || client !== undefined || (clientText === '' && secure !== undefined);
+  if (peer === undefined || more.length > 0 || !isClientValid || (secureText !== undefined && secure === undefined))
+    return `must be host:quorumPort:electionPort, optionally followed by :observer, ;clientPort and ;secureClientPort, not ${JSON.stringify(text)}`;
   const role = addresses.find((address) => address?.role !== undefined)?.role ?? 'participant';
   if (!/^(?:participant|observer)$/i.test(role)) return `the role of a server is participant or observer, not ${role}`;
-  const ports = [peer.quorum, peer.election, client?.port].map(Number);
+  const ports = [peer.quorum, peer.election, client?.port, secure?.port].map(Number);
   if (ports.some((port) => port < 1 || port > 65_535)) return 'a port is a number from 1 to 65535';
-  const [quorumPort, electionPort, clientPort] = ports as [number, number, number];
+  const [quorumPort, electionPort, clientPort, securePort] = ports as [number, number, number, number];
   return {
     host: (peer.v6 ?? peer.name) as string,
     quorumPort,
     electionPort,
     observer: role.toLowerCase() === 'observer',
     client: client === undefined ? undefined : { host: client.v6 ?? client.name, port: clientPort },
+    ...(secure !== undefined && { secureClient: { host: secure.v6 ?? secure.name, port: securePort } }),
   };
 }
 
 /** Formats the value as ZooKeeper does. */
-export function formatServerLine({ host, quorumPort, electionPort, observer, client }: ServerLine): string {
+export function formatServerLine({ host, quorumPort, electionPort, observer, client, secureClient }: ServerLine): string {
   const peer = `${hostPort(host, quorumPort)}:${electionPort}:${observer ? 'observer' : 'participant'}`;
-  return client === undefined ? peer : `${peer};${hostPort(client.host ?? '0.0.0.0', client.port)}`;
+  const ports = [client, secureClient].map((at) => (at === undefined ? '' : hostPort(at.host ?? '0.0.0.0', at.port)));
+  return [peer, ...ports].join(';').replace(/;{1,2}$/, '');
 }
 
 /** Formats a host and a port as in a URL, with an IPv6 address in brackets. */

@@ -18,6 +18,13 @@ test('groups are renumbered, and a weight defaults to 1', () => {
   expect(text).toBe('group.1=1:2\ngroup.2=3\nweight.1=1\nweight.2=0\nweight.3=1\nversion=0');
 });
 
+test('a server may have a secure client port, with or without a plain one', () => {
+  expect(formatConfig(parseConfig('server.1=a:1:2;3;[::1]:4\nserver.2=b:1:2;;4')).split('\n', 2)).toEqual([
+    'server.1=a:1:2:participant;0.0.0.0:3;[::1]:4',
+    'server.2=b:1:2:participant;;0.0.0.0:4',
+  ]);
+});
+
 test('a later line replaces an earlier one', () => {
   expect(parseConfig('server.1=participant\nserver.01=observer')).toEqual({ version: 0, voters: [], observers: [1] });
 });
@@ -26,7 +33,8 @@ test.each([
   ['tickTime=1', '"tickTime=1": a line begins with server.N='],
   ['server.-1=a:1:2', 'a line begins with'],
   ['server.1=a:1', 'must be host:quorumPort:electionPort'],
-  ['server.1=a:1:2;3;4', 'must be host'],
+  ['server.1=a:1:2;3;4;5', 'must be host'],
+  ['server.1=a:1:2;;', 'must be host'],
   ['server.1=[a[b]:1:2', 'must be host'],
   ['server.1=a:1:2;[a|b]:3', 'must be host'],
   ['server.1=a:1:2:king', 'participant or observer, not king'],

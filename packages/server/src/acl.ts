@@ -6,7 +6,7 @@
  * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address.
  */
 import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
-import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { type AuthIds, SUPER_SCHEME, withoutAliases } from './auth-ids.js';
 import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from './sizes.js';
@@ -47,7 +47,7 @@ export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | 
     if (bytes > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
     if (scheme === 'auth') {
       let proved = false;
-      for (const own of ids) {
+      for (const own of withoutAliases(ids)) {
         // An address is not authentication (isAuthenticated is false for `ip`), and an ACL cannot
         // name the scheme `super`.
         if (own.scheme !== 'digest' && own.scheme !== 'x509') continue;

@@ -44,7 +44,7 @@ import {
   type TreeWrite,
 } from './prepare.js';
 import type { QuotaPolicy } from './quota.js';
-import { checkReconfig, type ReconfigPolicy } from './reconfig.js';
+import { addsForeignSid, checkReconfig, type ReconfigPolicy } from './reconfig.js';
 import type { ServerCounts } from './server-counts.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from './session-messages.js';
 
@@ -359,9 +359,11 @@ export class Leadership {
 
   #processReconfig({ session, cxid, authIds }: ForwardedRequest, request: ReconfigRequest, policy: ReconfigPolicy): void {
     const next = checkReconfig(request, this.#options.database.config, policy);
-    if (typeof next === 'number') this.#propose(session, cxid, errorTxn(next));
-    else if (mayReconfigure(this.#changes, authIds)) this.#proposeConfig(session, cxid, next);
-    else this.#propose(session, cxid, errorTxn(ErrorCode.NO_AUTH));
+    // ZooKeeper checks the ACL last, and has no limit on sids that could come before it.
+    const reachesAcl = typeof next !== 'number' || (next === ErrorCode.BAD_ARGUMENTS && addsForeignSid(request));
+    if (reachesAcl && !mayReconfigure(this.#changes, authIds)) this.#propose(session, cxid, errorTxn(ErrorCode.NO_AUTH));
+    else if (typeof next === 'number') this.#propose(session, cxid, errorTxn(next));
+    else this.#proposeConfig(session, cxid, next);
   }
 
   #proposeConfig(session: bigint, cxid: number, config: Config): void {

@@ -1,5 +1,13 @@
 /** The checks of a reconfig request, in ZooKeeper's order (`PrepRequestProcessor.pRequest2Txn`). */
-import { CONFIG_LENGTH_MAX, ErrorCode, formatConfig, type MemberAddress, membersOf, type ReconfigRequest } from '@quorate/protocol';
+import {
+  CONFIG_LENGTH_MAX,
+  ErrorCode,
+  formatConfig,
+  type MemberAddress,
+  membersOf,
+  type ReconfigRequest,
+  SID_MAX,
+} from '@quorate/protocol';
 import { type Config, readConfig } from '@quorate/zab';
 
 /** A leader's settings for reconfiguration, and the state of Zab that the checks need. */
@@ -35,6 +43,13 @@ export function checkReconfig(request: ReconfigRequest, current: Config | undefi
   return policy.isQuorumReady(next) ? next : ErrorCode.NEW_CONFIG_NO_QUORUM;
 }
 
+/** Returns true if a request adds a sid that ZooKeeper allows and Quorate does not. */
+export function addsForeignSid({ joiningServers, newMembers }: ReconfigRequest): boolean {
+  const text = (newMembers ?? joiningServers ?? '').slice(0, CONFIG_LENGTH_MAX);
+  const sids = itemsOf(text).map((item) => Number(/^(?:server\.)?(\d+)\s*=/.exec(item)?.[1]));
+  return sids.some((sid) => sid === 0 || sid > SID_MAX);
+}
+
 /** Applies an incremental request. Returns undefined if it is malformed or there are groups. */
 function changed(current: Config, { joiningServers, leavingServers }: ReconfigRequest): Config | undefined {
   const leaving = new Set(itemsOf(leavingServers).map((item) => (/^[+-]?\d+$/.test(item) ? Number(item) : Number.NaN)));
@@ -62,10 +77,12 @@ function hasUsableAddresses(next: Config, current: Config): boolean {
   return new Set(ports).size === ports.length;
 }
 
-function portsOf({ host, quorumPort, electionPort, client }: MemberAddress): string[] {
-  const ports = [`${host} ${quorumPort}`, `${host} ${electionPort}`];
-  if (client === undefined) return ports;
-  // Two servers on one machine may use the same client port on different interfaces.
-  const sharesInterface = [undefined, '0.0.0.0', '::', host].includes(client.host);
-  return [...ports, sharesInterface ? `${host} ${client.port}` : `${host} ${client.host} ${client.port}`];
+function portsOf({ host, quorumPort, electionPort, client, secureClient }: MemberAddress): string[] {
+  const forClients = [client, secureClient].flatMap((at) => {
+    if (at === undefined) return [];
+    // Two servers on one machine may use the same client port on different interfaces.
+    const sharesInterface = [undefined, '0.0.0.0', '::', host].includes(at.host);
+    return sharesInterface ? `${host} ${at.port}` : `${host} ${at.host} ${at.port}`;
+  });
+  return [`${host} ${quorumPort}`, `${host} ${electionPort}`, ...forClients];
 }

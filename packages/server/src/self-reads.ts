@@ -1,12 +1,12 @@
 /** whoAmI and getEphemerals, which need no ACL check (`FinalRequestProcessor`). */
 import { type GetEphemeralsResponse, type Id, OpCode, type Response } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
-import type { AuthIds } from './auth-ids.js';
+import { type AuthIds, withoutAliases } from './auth-ids.js';
 import { userOf } from './digest-auth.js';
 
 /** Returns a connection's ids without their secrets (`AuthUtil.getClientInfos`). */
 export function whoAmI(ids: AuthIds): Response {
-  return { type: OpCode.whoAmI, clientInfo: ids.map(shown) };
+  return { type: OpCode.whoAmI, clientInfo: withoutAliases(ids).map(shown) };
 }
 
 /** Returns a session's ephemerals whose paths begin with a prefix, in order of creation. */

@@ -82,6 +82,14 @@ it('the ACL of the znode is checked last, and the superuser can open it', () => 
   expect(xids.map((xid) => user.err(xid))).toEqual(['BAD_VERSION', 'BAD_ARGUMENTS', 'NEW_CONFIG_NO_QUORUM', 'NO_AUTH', 'OK']);
 });
 
+it('a sid beyond the limit is refused with NO_AUTH first, because ZooKeeper has no such limit', () => {
+  const { ensemble, admin, user } = reconfigurable();
+  const request = { ...leaving(''), leavingServers: null, joiningServers: 'server.999=observer' };
+  const xids = [user.send(request), admin.send(request)] as const;
+  ensemble.settle();
+  expect([user.err(xids[0]), admin.err(xids[1])]).toEqual(['NO_AUTH', 'BAD_ARGUMENTS']);
+});
+
 it('a second change is refused while the first is pending', () => {
   const { ensemble, admin } = reconfigurable(5);
   const xids = [admin.send(leaving('2')), admin.send(leaving('3'))];

@@ -3,13 +3,15 @@
  * `X509AuthenticationProvider`).
  */
 import type { Socket } from 'node:net';
-import { createServer, type Server, TLSSocket, type TlsOptions } from 'node:tls';
-import { type RenewableTls, withCurrentTls } from '@quorate/connect';
+import { type Server, TLSSocket, type TlsOptions } from 'node:tls';
+import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect';
 import type { Id } from '@quorate/protocol';
-import { subjectName } from './x500-name.js';
+import { checkOption } from '@quorate/server';
+import { plainAddress } from '../sockets/plain-address.js';
+import { subjectNames } from './x500-name.js';
 
 /** The TLS settings of a client port, as PEM. `tlsFiles` reads and reloads them from files. */
-export interface ClientTls extends RenewableTls {
+export interface ClientTls extends RenewableTls, TlsProtocols {
   readonly key: string | Uint8Array;
   readonly cert: string | Uint8Array;
   /** The passphrase of the key, if it is encrypted. */
@@ -22,19 +24,17 @@ export interface ClientTls extends RenewableTls {
    */
   readonly clientCertificates?: 'REQUIRED' | 'OPTIONAL' | 'NONE' | undefined;
   /**
-   * True to accept plain connections on the same port (`client.portUnification`); false by default.
+   * True if a client's certificate must list the IP address from which the client connects
+   * (`ssl.clientHostnameVerification`); false by default.
    */
+  readonly verifyClientAddress?: boolean | undefined;
+  /** True to accept plain connections too, which need no certificate; false by default. */
   readonly alsoPlain?: boolean | undefined;
 }
 
-/**
- * The first byte of a TLS connection. A plain ZooKeeper client starts with 0, and a four-letter
- * word with a letter.
- */
-export const TLS_HANDSHAKE = 0x16;
-
 /** @throws TypeError that names the invalid option. The message never contains key material. */
-export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED' }: ClientTls): void {
+export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED', verifyClientAddress = false }: ClientTls): void {
+  checkOption(typeof verifyClientAddress === 'boolean', 'tls.verifyClientAddress', 'true or false', verifyClientAddress);
   if (!isPem(key)) throw new TypeError('tls.key must be a key as PEM');
   if (!isPem(cert)) throw new TypeError('tls.cert must be a certificate as PEM');
   if (!['REQUIRED', 'OPTIONAL', 'NONE'].includes(clientCertificates))
@@ -44,45 +44,42 @@ export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED' 
 }
 
 /**
- * Creates a TLS server without a port. Emit `connection` to hand it a socket; it emits
- * `secureConnection` after the handshake.
+ * Creates a TLS server that follows renewals.
+ *
+ * @throws TypeError if the keys or certificates cannot be used.
  */
-export function tlsServer(tls: ClientTls, handshakeTimeoutMs: number): Server {
-  return withCurrentTls(createServer(tlsOptions(tls, handshakeTimeoutMs)), tls, () => tlsOptions(tls, handshakeTimeoutMs));
-}
-
-/** Returns the options of a TLS server, with the current keys and certificates. */
-export function tlsOptions(tls: ClientTls, handshakeTimeoutMs: number): TlsOptions {
-  const { key, cert, passphrase, ca, clientCertificates = 'REQUIRED' } = { ...tls, ...tls.current?.() } as ClientTls;
-  return {
-    key: pem(key),
-    cert: pem(cert),
-    passphrase,
-    ca: ca === undefined ? undefined : pem(ca),
+export function tlsServer<S extends Server>(create: (options: TlsOptions) => S, tls: ClientTls, handshakeTimeoutMs: number): S {
+  const { clientCertificates = 'REQUIRED' } = tls;
+  // A port that asks for no certificates does not use `ca`, whatever it holds.
+  const current = tlsOptionsOf(clientCertificates === 'NONE' ? { ...tls, current: () => ({ ...tls.current?.(), ca: undefined }) } : tls);
+  const server = create({
+    ...current(),
     requestCert: clientCertificates !== 'NONE',
     // An optional certificate is checked after the handshake.
     rejectUnauthorized: clientCertificates === 'REQUIRED',
-    minVersion: 'TLSv1.2',
     handshakeTimeout: handshakeTimeoutMs,
-  };
+  });
+  return withCurrentTls(server, { current }, current);
 }
 
-/** Returns true if the client presented a certificate that failed verification. */
-export function hasUntrustedCertificate(socket: TLSSocket): boolean {
-  return !socket.authorized && socket.getPeerX509Certificate() !== undefined;
+/** Returns the reason to refuse a client after its handshake; undefined if there is none. */
+export function certificateFault(socket: TLSSocket, { verifyClientAddress = false }: ClientTls): NodeJS.ErrnoException | undefined {
+  const certificate = socket.getPeerX509Certificate();
+  if (certificate === undefined) return undefined;
+  if (!socket.authorized) return new Error('the certificate is not trusted');
+  if (!verifyClientAddress) return undefined;
+  const address = plainAddress(socket.remoteAddress).replace(/%.*/, '');
+  if (address !== '' && certificate.checkIP(address) !== undefined) return undefined;
+  return Object.assign(new Error('the certificate does not list the address of the client'), { code: 'IP_ADDRESS_MISMATCH' });
 }
 
-/** Returns the id proven by the client's certificate, if it has a valid one. */
+/** Returns the id proven by the client's certificate, in each spelling, if it has a valid one. */
 export function certificateIds(socket: Socket): readonly Id[] {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return [];
   const certificate = socket.getPeerX509Certificate();
-  return certificate === undefined ? [] : [{ scheme: 'x509', id: subjectName(certificate.raw) }];
+  return certificate === undefined ? [] : subjectNames(certificate.raw).map((id) => ({ scheme: 'x509', id }));
 }
 
 function isPem(value: string | Uint8Array | undefined): boolean {
-  return value !== undefined && pem(value).includes('-----BEGIN ');
-}
-
-function pem(value: string | Uint8Array): string {
-  return typeof value === 'string' ? value : new TextDecoder().decode(value);
+  return value !== undefined && Buffer.from(value).includes('-----BEGIN ');
 }

@@ -3,12 +3,12 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { withCurrentTls } from '@quorate/connect';
-import { type ClientTls, hasUntrustedCertificate, tlsOptions } from './client-tls.js';
+import { type ClientTls, certificateFault, tlsServer } from './client-tls.js';
 import { HANDSHAKE_TIMEOUT_MS, WEBSOCKET_MESSAGE_BYTES_MAX } from './limits.js';
 import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOptions, newLinks, newListenerShare } from './listen.js';
 import { originOf } from './stream-link.js';
 import { TlsFailures } from './tls-failures.js';
+import { limitMemory } from './websocket-memory.js';
 
 export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'words'> {
   /**
@@ -53,10 +53,8 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
   const server =
     tls === undefined
       ? createServer(times)
-      : withCurrentTls(createSecureServer({ ...tlsOptions(tls, handshakeTimeoutMs), ...times }), tls, () =>
-          tlsOptions(tls, handshakeTimeoutMs),
-        );
-  const share = newListenerShare();
+      : tlsServer((tlsOptions) => createSecureServer({ ...tlsOptions, ...times }), tls, handshakeTimeoutMs);
+  const share = newListenerShare(options);
   const failures = new TlsFailures(share.counts, options.log);
   const begin = newLinks(acceptor, options, share);
   // Compression would cost memory per client, and message lengths could leak secrets.
@@ -65,6 +63,7 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
     clientTracking: false,
     maxPayload: WEBSOCKET_MESSAGE_BYTES_MAX,
     perMessageDeflate: false,
+    autoPong: false,
   });
   server.on('request', (_, response) => {
     response.writeHead(426, { 'content-type': 'text/plain', connection: 'close', upgrade: 'websocket' });
@@ -73,11 +72,15 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => {});
     if (!isAllowed(request.headers.origin, origins)) return refuse(socket, '403 Forbidden');
-    if (tls !== undefined && hasUntrustedCertificate(request.socket as TLSSocket)) {
-      failures.record(request.socket as TLSSocket);
+    const fault = tls && certificateFault(request.socket as TLSSocket, tls);
+    if (fault !== undefined) {
+      failures.record(request.socket as TLSSocket, fault);
       return refuse(socket, '403 Forbidden');
     }
-    sockets.handleUpgrade(request, socket, head, (webSocket) => begin(streamOf(webSocket), originOf(request.socket)));
+    sockets.handleUpgrade(request, socket, head, (webSocket) => {
+      limitMemory(webSocket, socket, share.memory);
+      begin(streamOf(webSocket), originOf(request.socket));
+    });
   });
   server.on('tlsClientError', (error: Error, socket: TLSSocket) => failures.record(socket, error));
   return bind(server, options, share);

@@ -2,12 +2,14 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { TLSSocket } from 'node:tls';
+import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { hostPort } from '@quorate/protocol';
 import { type ClientLink, checkWholeOption } from '@quorate/server';
 import type { Logger } from '../monitoring/server-log.js';
+import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
 import { listenAt } from '../sockets/listen-port.js';
-import { type ClientTls, checkClientTls, hasUntrustedCertificate, TLS_HANDSHAKE, tlsServer } from './client-tls.js';
+import { plainAddress } from '../sockets/plain-address.js';
+import { type ClientTls, certificateFault, checkClientTls, tlsServer } from './client-tls.js';
 import { ConnectionsByAddress } from './connections-by-address.js';
 import { EventFrames } from './event-frames.js';
 import { FlushScheduler } from './flush-scheduler.js';
@@ -16,7 +18,7 @@ import { LinkMemory } from './link-memory.js';
 import { type ListenerCounts, noCounts } from './listener-counts.js';
 import { isBeyond, openFilesMax, openForClients } from './open-files.js';
 import { ReadTurns } from './read-turns.js';
-import { type LinkOrigin, type LinkPort, originOf, plainAddress, StreamLink } from './stream-link.js';
+import { type LinkOrigin, type LinkPort, originOf, StreamLink } from './stream-link.js';
 import { TlsFailures } from './tls-failures.js';
 
 /** ZooKeeper's client port. */
@@ -84,7 +86,7 @@ export interface Acceptor {
  */
 export async function listen(acceptor: Acceptor, options: ListenOptions = {}): Promise<Listener> {
   checkListenOptions(options);
-  const share = newListenerShare();
+  const share = newListenerShare(options);
   return await bind(createServer(newSockets(acceptor, options, share)), options, share);
 }
 
@@ -92,10 +94,11 @@ export async function listen(acceptor: Acceptor, options: ListenOptions = {}): P
 export interface ListenerShare {
   readonly turns: ReadTurns;
   readonly counts: ListenerCounts;
+  readonly memory: LinkMemory;
 }
 
-export function newListenerShare(): ListenerShare {
-  return { turns: new ReadTurns(), counts: noCounts() };
+export function newListenerShare({ linksBytesMax = LINKS_BYTES_MAX }: ListenOptions): ListenerShare {
+  return { turns: new ReadTurns(), counts: noCounts(), memory: new LinkMemory(linksBytesMax) };
 }
 
 /** Binds a socket server to its port and enforces the connection limits. */
@@ -151,8 +154,7 @@ export function newLinks(
   listener: ListenerShare,
 ): (stream: Duplex, origin: LinkOrigin) => void {
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, outboxBytesMax = OUTBOX_BYTES_MAX, words = () => undefined } = options;
-  const memory = new LinkMemory(options.linksBytesMax ?? LINKS_BYTES_MAX);
-  const share = { flushes: new FlushScheduler(), events: new EventFrames(), memory, answerWord: words, ...listener };
+  const share = { flushes: new FlushScheduler(), events: new EventFrames(), answerWord: words, ...listener };
   const accept = (link: ClientLink): LinkPort => acceptor.accept(link);
   return (stream, origin) => void new StreamLink(stream, accept, { handshakeTimeoutMs, outboxBytesMax }, share, origin);
 }
@@ -165,47 +167,25 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
     socket.setNoDelay(true);
     begin(socket, originOf(socket));
   };
-  const secure = tls === undefined ? undefined : tlsServer(tls, handshakeTimeoutMs);
+  if (tls === undefined) return (socket) => socket.destroyed || link(socket);
+  const secure = tlsServer((tlsOptions) => createTlsServer(tlsOptions), tls, handshakeTimeoutMs);
   const failures = new TlsFailures(share.counts, options.log);
-  const refuse = (socket: TLSSocket, error?: Error): void => {
+  const refuse = (socket: TLSSocket, error: Error): void => {
     failures.record(socket, error);
     socket.destroy();
   };
-  secure?.on('secureConnection', (socket) => (hasUntrustedCertificate(socket) ? refuse(socket) : link(socket)));
-  secure?.on('tlsClientError', (error, socket) => refuse(socket, error));
+  secure.on('secureConnection', (socket) => {
+    const fault = certificateFault(socket, tls);
+    if (fault === undefined) link(socket);
+    else refuse(socket, fault);
+  });
+  secure.on('tlsClientError', (error, socket) => refuse(socket, error));
+  const wait = { timeoutMs: handshakeTimeoutMs, onTimeout: () => void share.counts.handshakesExpired++ };
   return (socket) => {
     if (socket.destroyed) return;
-    if (secure === undefined) link(socket);
-    else if (tls?.alsoPlain !== true) secure.emit('connection', socket);
-    else
-      onFirstByte(socket, { handshakeTimeoutMs, counts: share.counts }, (byte) =>
-        byte === TLS_HANDSHAKE ? secure.emit('connection', socket) : link(socket),
-      );
+    if (tls.alsoPlain !== true) secure.emit('connection', socket);
+    else onFirstByte(socket, wait, (byte) => (byte === TLS_HANDSHAKE ? secure.emit('connection', socket) : link(socket)));
   };
-}
-
-/** Peeks at the first byte of a socket without consuming it. */
-function onFirstByte(
-  socket: Socket,
-  { handshakeTimeoutMs, counts }: { readonly handshakeTimeoutMs: number; readonly counts: ListenerCounts },
-  decide: (byte: number) => void,
-): void {
-  const timer = setTimeout(() => {
-    counts.handshakesExpired++;
-    socket.destroy();
-  }, handshakeTimeoutMs);
-  const ignore = (): void => {};
-  socket.on('error', ignore);
-  socket.once('close', () => clearTimeout(timer));
-  socket.once('data', (chunk) => {
-    clearTimeout(timer);
-    socket.off('error', ignore);
-    socket.pause();
-    socket.unshift(chunk);
-    decide(chunk[0] as number);
-    // Resume only after TLS has consumed the chunk that was put back.
-    process.nextTick(() => socket.resume());
-  });
 }
 
 /** A bound port. */

@@ -21,6 +21,7 @@ import {
   writeServerMessage,
 } from '@quorate/protocol';
 import type { ClientLink, ClientPort } from '@quorate/server';
+import { plainAddress } from '../sockets/plain-address.js';
 import { certificateIds } from './client-tls.js';
 import type { EventFrames } from './event-frames.js';
 import type { FlushScheduler } from './flush-scheduler.js';
@@ -307,12 +308,4 @@ export class StreamLink implements ClientLink {
 
 export function originOf(socket: Socket): LinkOrigin {
   return { address: plainAddress(socket.remoteAddress), remotePort: socket.remotePort ?? 0, ids: certificateIds(socket), socket };
-}
-
-/**
- * Strips the prefix of an IPv4-mapped IPv6 address, so that `ip` ACLs match on either kind of
- * socket.
- */
-export function plainAddress(address: string | undefined): string {
-  return (address ?? '').replace(/^::ffff:(?=\d+\.)/, '');
 }

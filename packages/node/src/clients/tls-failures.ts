@@ -1,4 +1,4 @@
-/** Counts and logs the clients that fail the TLS handshake. Often only the server knows why. */
+/** Counts and logs failed TLS handshakes. Often only the end that accepts knows the reason. */
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { type Logger, silent } from '../monitoring/server-log.js';
@@ -10,12 +10,14 @@ const REPEAT_MS = 60_000;
 export class TlsFailures {
   readonly #counts: ListenerCounts;
   readonly #log: Logger;
+  readonly #who: string;
   /** The time of the last line for each code. OpenSSL has a fixed set of codes. */
   readonly #loggedAtMs = new Map<string, number>();
 
-  constructor(counts: ListenerCounts, log: Logger = silent) {
+  constructor(counts: ListenerCounts, log: Logger = silent, who: 'client' | 'peer' = 'client') {
     this.#counts = counts;
     this.#log = log;
+    this.#who = who;
   }
 
   record(socket: TLSSocket, error?: NodeJS.ErrnoException): void {
@@ -30,7 +32,7 @@ export class TlsFailures {
     this.#loggedAtMs.set(code, nowMs);
     this.#log.warn(
       { address: addressOf(socket), code },
-      distrust ? 'a client certificate is not trusted' : 'a client failed the TLS handshake',
+      distrust ? `a ${this.#who} certificate is not trusted` : `a ${this.#who} failed the TLS handshake`,
     );
   }
 }

@@ -3,6 +3,7 @@
  * 2253 with the last attribute first, as in `CN=client,O=Example`. An attribute without a name in
  * RFC 2253 is written as its OID, with its DER value in hexadecimal.
  */
+import { type Element, elements } from './der.js';
 
 /** RFC 2253, section 2.3. */
 const NAMES: ReadonlyMap<string, string> = new Map([
@@ -27,32 +28,29 @@ const BYTE_STRINGS: ReadonlyMap<number, string> = new Map([
 ]);
 const VERSION = 0xa0;
 
-/** One element of DER. */
-interface Element {
-  readonly tag: number;
-  readonly content: Uint8Array;
-  /** Tag, length and content. */
-  readonly whole: Uint8Array;
-}
-
 /**
- * Returns the subject of a DER certificate.
+ * Returns the subject of a DER certificate as Java spells it. If RFC 2253's minimal escaping gives
+ * another text, that follows: stored ACLs may have this spelling.
  *
  * @throws RangeError if the bytes are not a certificate.
  */
-export function subjectName(der: Uint8Array): string {
+export function subjectNames(der: Uint8Array): readonly string[] {
   const certificate = elements(elements(der)[0]?.content)[0];
   const fields = elements(certificate?.content);
   // version, serialNumber, signature, issuer, validity, subject; the first may be absent.
   const subject = fields[fields[0]?.tag === VERSION ? 5 : 4];
-  return elements(subject?.content).map(relativeName).reverse().join(',');
+  const parts = elements(subject?.content).map(({ content }) => elements(content));
+  const spelled = (escaped: Escape): string =>
+    parts
+      .map((part) => part.map((each) => attribute(each, escaped)).join('+'))
+      .reverse()
+      .join(',');
+  return [...new Set([spelled(escapedLikeJava), spelled(escapedMinimally)])];
 }
 
-function relativeName({ content }: Element): string {
-  return elements(content).map(attribute).join('+');
-}
+type Escape = (text: string) => string;
 
-function attribute({ content }: Element): string {
+function attribute({ content }: Element, escaped: Escape): string {
   const [type, value] = elements(content);
   if (type === undefined || value === undefined) throw new RangeError('an attribute has a type and a value');
   const oid = objectId(type.content);
@@ -67,8 +65,21 @@ function textOf({ tag, content }: Element): string | undefined {
   return tag === BMP_STRING ? Buffer.from(content).swap16().toString('utf16le') : undefined;
 }
 
+/** `sun.security.x509.AVA.toRFC2253String`. */
+function escapedLikeJava(text: string): string {
+  const characters = [...text];
+  const isWord = (character: string): boolean => character !== ' ' && character !== '\r';
+  const [first, last] = [characters.findIndex(isWord), characters.findLastIndex(isWord)];
+  return characters
+    .map((character, at) => {
+      if (character === '\0') return '\\00';
+      return at < first || at > last || ',=+<>#;"\\'.includes(character) ? `\\${character}` : character;
+    })
+    .join('');
+}
+
 /** RFC 2253, section 2.4. */
-function escaped(text: string): string {
+function escapedMinimally(text: string): string {
   return text
     .replace(/[,+"\\<>;]/g, '\\$&')
     .replace(/^[ #]/, '\\$&')
@@ -87,21 +98,4 @@ function objectId(bytes: Uint8Array): string {
     number = 0;
   }
   return numbers.join('.');
-}
-
-/** Splits `bytes` into consecutive DER elements. */
-function elements(bytes: Uint8Array | undefined): readonly Element[] {
-  if (bytes === undefined) throw new RangeError('a certificate is a nest of DER elements');
-  const all: Element[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const short = bytes[at + 1] ?? 0;
-    const count = short < 0x80 ? 0 : short & 0x7f;
-    let length = count === 0 ? short : 0;
-    for (let i = 0; i < count; i++) length = length * 256 + (bytes[at + 2 + i] ?? 0);
-    const begin = at + 2 + count;
-    if (begin + length > bytes.length) throw new RangeError('an element of DER ends before its length');
-    all.push({ tag: bytes[at] as number, content: bytes.subarray(begin, begin + length), whole: bytes.subarray(at, begin + length) });
-    at = begin + length;
-  }
-  return all;
 }

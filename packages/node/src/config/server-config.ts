@@ -18,7 +18,7 @@ import type { WebsocketListenOptions } from '../clients/listen-websocket.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import { isWildcard, type PeerAddress } from '../peers/peer-address.js';
-import type { PeerTls } from '../peers/peer-tls.js';
+import type { QuorumTls } from '../peers/peer-tls.js';
 
 /** One server of an ensemble and its address (`server.N=host:quorumPort:electionPort`). */
 export interface ServerAddress extends PeerAddress {
@@ -27,6 +27,8 @@ export interface ServerAddress extends PeerAddress {
   readonly observer?: boolean | undefined;
   /** The address that `/zookeeper/config` gives to clients; none by default. */
   readonly client?: MemberAddress['client'];
+  /** The address that `/zookeeper/config` gives to TLS clients; none by default. */
+  readonly secureClient?: MemberAddress['client'];
 }
 
 /** A port for HTTP. */
@@ -44,6 +46,11 @@ export interface AdminConfig extends HttpPort {
    * There is no authentication, so only operators must be able to reach the port.
    */
   readonly unrestricted?: boolean | undefined;
+  /**
+   * Further names under which those commands are served. A request must name the port by one of
+   * these, an IP address, `localhost`, `host`, the machine's name or this server's in `servers`.
+   */
+  readonly hosts?: readonly string[] | undefined;
 }
 
 /** The running ensemble that a server joins. */
@@ -96,8 +103,11 @@ export interface ServerConfig extends ChosenOptions {
    * A recorded configuration is dropped if `servers` omits any of its voters, so set this once.
    */
   readonly abandonVoters?: boolean | undefined;
-  /** The client port; 127.0.0.1:2181 by default, or false for none. */
-  readonly client?: Omit<ListenOptions, 'tls' | 'words'> | false | undefined;
+  /**
+   * The client port; 127.0.0.1:2181 by default, or false for none. With `tls.alsoPlain` it accepts
+   * both TLS and plain clients (`client.portUnification`).
+   */
+  readonly client?: Omit<ListenOptions, 'words'> | false | undefined;
   /** A TLS client port (`secureClientPort`); none by default. */
   readonly secureClient?: (Omit<ListenOptions, 'words'> & { readonly tls: ClientTls }) | undefined;
   /** A WebSocket client port for browsers; none by default. */
@@ -121,7 +131,7 @@ export interface ServerConfig extends ChosenOptions {
    */
   readonly peerHost?: string | undefined;
   /** TLS between the servers (`sslQuorum`); none by default. */
-  readonly peerTls?: PeerTls | undefined;
+  readonly peerTls?: QuorumTls | undefined;
   /** True to allow peer ports without TLS on addresses other than loopback; false by default. */
   readonly insecurePeers?: boolean | undefined;
   /** Called when a configuration is applied. A server that catches up may report old ones first. */
@@ -160,6 +170,8 @@ export function checkServerConfig(config: ServerConfig): void {
   if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config)) checkRecordable(config);
   for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
     if (port !== undefined) checkWholeOption(`${name}.port`, port.port, [0, 65_535]);
+  const { hosts = [] } = config.admin ?? {};
+  checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'admin.hosts', 'host names without ports', hosts);
 }
 
 /** Returns true for a server that has no peers and cannot get any while it runs. */
@@ -224,7 +236,8 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
     );
     checkWholeOption(`servers: quorumPort of server ${server.sid}`, server.quorumPort, [1, 65_535]);
     checkWholeOption(`servers: electionPort of server ${server.sid}`, server.electionPort, [1, 65_535]);
-    if (server.client !== undefined) checkWholeOption(`servers: client.port of server ${server.sid}`, server.client.port, [1, 65_535]);
+    for (const name of ['client', 'secureClient'] as const)
+      if (server[name] !== undefined) checkWholeOption(`servers: ${name}.port of server ${server.sid}`, server[name].port, [1, 65_535]);
   }
   if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
 }

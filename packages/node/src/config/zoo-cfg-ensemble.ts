@@ -18,13 +18,15 @@ export interface ClientPlace {
 export interface Ensemble {
   readonly config: Pick<ServerConfig, 'sid' | 'servers' | 'groups'>;
   /** This server's client address; undefined if its line has none. */
-  readonly client: ClientPlace | undefined;
+  readonly client?: ClientPlace | undefined;
+  readonly secureClient?: ClientPlace | undefined;
   /** True if an error hides which `server.N` line is this server's, and so its client address. */
   readonly isUnknown?: boolean;
 }
 
 interface Member extends ServerAddress {
   readonly client: ClientPlace | undefined;
+  readonly secureClient: ClientPlace | undefined;
 }
 
 /** @param dataDir the directory of `myid`; undefined if zoo.cfg names none. */
@@ -34,19 +36,20 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
   const groups = takeGroups(keys);
   const isAlone = lines.length === 1;
   const members = lines.map((entry) => memberOf(keys, entry, isAlone)).filter((member) => member !== undefined);
-  if (members.length < lines.length || lines.length === 0) return { config: {}, client: undefined, isUnknown: lines.length > 0 };
+  if (members.length < lines.length || lines.length === 0) return { config: {}, isUnknown: lines.length > 0 };
   const sid = isAlone ? members[0]?.sid : dataDir === undefined ? undefined : readMyid(keys, dataDir);
   const own = members.find((member) => member.sid === sid);
   if (own === undefined) {
     if (sid !== undefined) keys.refuseFile(undefined, `server.${sid} is missing: myid names it as this server`);
-    return { config: {}, client: undefined, isUnknown: true };
+    return { config: {}, isUnknown: true };
   }
   if (peerType !== undefined) checkPeerType(keys, peerType, own);
-  const servers = members.map(({ client, ...address }) => ({
+  const servers = members.map(({ client, secureClient, ...address }) => ({
     ...address,
     ...(client && { client: { host: client.host, port: client.port } }),
+    ...(secureClient && { secureClient: { host: secureClient.host, port: secureClient.port } }),
   }));
-  return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client: own.client };
+  return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client: own.client, secureClient: own.secureClient };
 }
 
 /** @param isAlone true for the only server. Its id may be 0, because HBase numbers from 0. */
@@ -62,8 +65,16 @@ function memberOf(keys: ZooCfgKeys, entry: Entry, isAlone: boolean): Member | un
     keys.refuse(entry, line);
     return undefined;
   }
-  const { host, quorumPort, electionPort, observer, client } = line;
-  return { sid, host, quorumPort, electionPort, ...(observer && { observer }), client: client && { ...client, entry } };
+  const { host, quorumPort, electionPort, observer, client, secureClient } = line;
+  return {
+    sid,
+    host,
+    quorumPort,
+    electionPort,
+    ...(observer && { observer }),
+    client: client && { ...client, entry },
+    secureClient: secureClient && { ...secureClient, entry },
+  };
 }
 
 /** Returns the number after the last dot of a key, or NaN if there is none. */

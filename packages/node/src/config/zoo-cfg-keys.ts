@@ -3,7 +3,9 @@
  * collected, so that the operator sees all of them together.
  */
 import { fileText } from '@quorate/connect';
+import { assert } from '@quorate/protocol';
 import { type Property, parseProperties } from './java-properties.js';
+import { KEY_TABLE, keysOf } from './zoo-cfg-table.js';
 
 /** A configuration file is invalid. `line` is undefined if the problem is something missing. */
 export class ZooCfgError extends Error {
@@ -46,12 +48,14 @@ const IS_PATH = /(?:Dir|File|Path|\.location)$/;
 /** Keys that must not be empty. An empty host would bind every address. */
 const NEEDS_VALUE = /(?:dataDir|Address|httpHost)$/;
 
+const ALL_KEYS = keysOf(Object.values(KEY_TABLE).flat());
+const IGNORED_KEYS = keysOf(KEY_TABLE.ignored);
+
 export class ZooCfgKeys {
   readonly #file: string;
   readonly #read: ReadFile;
   /** The entries not yet consumed, by key without the `zookeeper.` prefix. */
   readonly #entries = new Map<string, Entry>();
-  readonly #asked = new Set<string>();
   readonly #refusals: Refusal[] = [];
   readonly notes: string[] = [];
 
@@ -92,7 +96,7 @@ export class ZooCfgKeys {
 
   /** Consumes a key and returns its entry. */
   take(key: string): Entry | undefined {
-    this.#asked.add(key);
+    assert(ALL_KEYS.has(key), 'the table has every key that is read');
     const entry = this.#entries.get(key);
     this.#entries.delete(key);
     return entry;
@@ -147,10 +151,6 @@ export class ZooCfgKeys {
     return typeof content === 'string' ? new TextEncoder().encode(content) : content;
   }
 
-  get refusalCount(): number {
-    return this.#refusals.length;
-  }
-
   /** Records an error for a line. Only the first error of each line is kept. */
   refuse({ file, line }: Entry, message: string): void {
     if (this.#refusals.some((refusal) => refusal.file === file && refusal.line === line)) return;
@@ -163,14 +163,14 @@ export class ZooCfgKeys {
   }
 
   /** @throws ZooCfgError with all recorded errors and all unknown keys. */
-  finish(withoutEffect: ReadonlySet<string>): void {
-    const known = [...this.#asked, ...withoutEffect];
+  finish(): void {
+    const known = [...ALL_KEYS].filter((key) => !key.endsWith('.N'));
     for (const entry of this.#entries.values()) {
       const number = /\d{1,9}$/.exec(entry.key)?.[0] ?? '1';
       const meant = meantKey(entry.key, known) ?? meantKey(entry.key, [`server.${number}`, `group.${number}`, `weight.${number}`]);
       if (meant === undefined) this.refuse(entry, `${entry.key} is not a ZooKeeper key: remove it`);
       // Some stock files misspell a key. That is harmless if the intended key has no effect.
-      else if (withoutEffect.has(meant))
+      else if (IGNORED_KEYS.has(meant))
         this.notes.push(`${entry.key} changes nothing: ZooKeeper calls it ${meant}, and that changes nothing here`);
       else this.refuse(entry, `${entry.key} is not a ZooKeeper key: it is called ${meant}`);
     }

@@ -2,8 +2,8 @@
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { ServerConfig } from './server-config.js';
-import type { Ensemble } from './zoo-cfg-ensemble.js';
-import type { ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { ClientPlace, Ensemble } from './zoo-cfg-ensemble.js';
+import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
 /** ZooKeeper's default bind address. */
@@ -18,45 +18,47 @@ type Shared = Pick<ListenOptions, 'connectionsPerAddressMax' | 'connectionsMax'>
 
 type Ports = Pick<ServerConfig, 'client' | 'secureClient' | 'webSocket' | 'words' | 'admin' | 'metrics'>;
 
-export function takePorts(keys: ZooCfgKeys, { client: own, isUnknown = false }: Ensemble): Ports {
+export function takePorts(keys: ZooCfgKeys, ensemble: Ensemble): Ports {
   const shared: Shared = {
     connectionsPerAddressMax: unlimited(keys.number('maxClientCnxns', -1, ANY_NUMBER)),
     connectionsMax: unlimited(keys.number('maxCnxns', -1, ANY_NUMBER)),
   };
-  const entry = keys.take('clientPort');
-  const port = entry === undefined ? own?.port : keys.numberIn(entry, entry.value, 1, 65_535);
-  if (entry !== undefined && own !== undefined && port !== undefined && own.port !== port)
-    keys.refuse(entry, `${own.entry.key} in line ${own.entry.line} says ${own.port}: say it once`);
-  const host = keys.take('clientPortAddress')?.value ?? own?.host ?? EVERY_ADDRESS;
-  const secureClient = takeSecurePort(keys, shared, host);
-  if (entry === undefined && own === undefined && secureClient === undefined && !isUnknown)
+  const plain = takePlace(keys, 'clientPort', ensemble.client);
+  const secure = takePlace(keys, 'secureClientPort', ensemble.secureClient);
+  if (plain.entry === undefined && secure.entry === undefined && ensemble.isUnknown !== true)
     keys.refuseFile(undefined, 'clientPort is missing: 2181 is the usual one');
+  const unification = keys.take('client.portUnification');
+  const isUnified = keys.flagIn(unification) === true;
+  const tls = takeClientTls(keys, secure.entry ?? (isUnified ? unification : undefined));
+  if (tls !== undefined && secure.entry === undefined && !isUnified && ensemble.isUnknown !== true)
+    keys.refuseFile(undefined, 'ssl.* needs secureClientPort or client.portUnification=true: no port would use TLS');
+  if (isUnified && plain.entry === undefined) keys.notes.push('client.portUnification changes nothing: it applies to clientPort only');
+  const unified = isUnified && tls !== undefined && { tls: { ...tls, alsoPlain: true } };
   return {
-    client: port === undefined ? false : { ...shared, host, port },
-    ...secureClient,
-    ...takeWebSocket(keys, shared, host),
+    client: plain.port === undefined ? false : { ...shared, host: plain.host, port: plain.port, ...unified },
+    ...(secure.port !== undefined && tls !== undefined && { secureClient: { ...shared, host: secure.host, port: secure.port, tls } }),
+    ...takeWebSocket(keys, shared, plain.host),
     words: takeWords(keys),
     ...takeAdmin(keys),
     ...takeMetrics(keys),
   };
 }
 
-/** Returns the TLS client port, or undefined if none is configured. */
-function takeSecurePort(keys: ZooCfgKeys, shared: Shared, clientHost: string): Pick<ServerConfig, 'secureClient'> | undefined {
-  const entry = keys.take('secureClientPort');
-  const host = keys.take('secureClientPortAddress')?.value ?? clientHost;
-  const alsoPlain = keys.flag('client.portUnification') ?? false;
-  const refusals = keys.refusalCount;
-  const tls = takeClientTls(keys);
-  if (entry === undefined) {
-    if (tls !== undefined || alsoPlain) keys.refuseFile(undefined, 'ssl.* and client.portUnification need secureClientPort');
-    return undefined;
-  }
-  const port = keys.numberIn(entry, entry.value, 1, 65_535);
-  if (tls === undefined && keys.refusalCount === refusals)
-    keys.refuse(entry, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
-  // Return {} for an invalid port, so that the caller does not also report it as missing.
-  return port === undefined || tls === undefined ? {} : { secureClient: { ...shared, host, port, tls: { ...tls, alsoPlain } } };
+interface Place {
+  readonly host: string;
+  /** Undefined if no line gives a valid port. */
+  readonly port: number | undefined;
+  /** The line that gives the port, if there is one. */
+  readonly entry: Entry | undefined;
+}
+
+/** Reads a port and its address, from their keys or else from this server's `server.N` line. */
+function takePlace(keys: ZooCfgKeys, key: 'clientPort' | 'secureClientPort', own: ClientPlace | undefined): Place {
+  const entry = keys.take(key);
+  const port = entry === undefined ? own?.port : keys.numberIn(entry, entry.value, 1, 65_535);
+  if (entry !== undefined && own !== undefined && port !== undefined && own.port !== port)
+    keys.refuse(entry, `${own.entry.key} in line ${own.entry.line} says ${own.port}: say it once`);
+  return { host: keys.take(`${key}Address`)?.value ?? own?.host ?? EVERY_ADDRESS, port, entry: entry ?? own?.entry };
 }
 
 /** Reads the WebSocket keys, which only Quorate has. */
@@ -87,12 +89,22 @@ function takeAdmin(keys: ZooCfgKeys): Pick<ServerConfig, 'admin'> {
   const port = keys.number('admin.serverPort', 1, 65_535) ?? ADMIN_PORT;
   const host = keys.take('admin.serverAddress')?.value;
   const unrestricted = keys.flag('quorate.adminUnrestricted') === true;
+  const names = keys.take('quorate.adminHosts');
+  const snapshot = keys.take('admin.snapshot.enabled');
+  const clientAuth = keys.take('admin.needClientAuth');
   if (enabled === undefined) keys.notes.push('the admin port is closed unless admin.enableServer=true');
   if (enabled !== true) return {};
+  if (clientAuth !== undefined && keys.flagIn(clientAuth) === true)
+    keys.refuse(clientAuth, 'the admin port cannot ask for certificates: leave this out, and put a TLS proxy in front of it');
+  if (snapshot !== undefined && keys.flagIn(snapshot) === !unrestricted) {
+    if (unrestricted) keys.refuse(snapshot, 'quorate.adminUnrestricted=true opens the command snapshot too: leave one of them out');
+    else keys.notes.push('admin.snapshot.enabled changes nothing: quorate.adminUnrestricted=true opens the command snapshot');
+  }
   if (!unrestricted) return { admin: { host: host ?? EVERY_ADDRESS, port } };
   if (host === undefined)
     keys.notes.push('the admin port is open only on 127.0.0.1, because it is unrestricted: set admin.serverAddress to change that');
-  return { admin: { ...(host !== undefined && { host }), port, unrestricted } };
+  const hosts = names?.value.split(',').map((name) => name.trim());
+  return { admin: { ...(host !== undefined && { host }), port, unrestricted, ...(hosts !== undefined && { hosts }) } };
 }
 
 function takeMetrics(keys: ZooCfgKeys): Pick<ServerConfig, 'metrics'> {

@@ -1,15 +1,14 @@
 /**
  * Reads ZooKeeper's configuration file (`QuorumPeerConfig`).
  *
- * Every key documented for ZooKeeper 3.8 to 3.10 is either applied, ignored with a note, or
- * rejected with advice on what to do instead.
+ * `zoo-cfg-table.ts` says what becomes of each key.
  */
 import { readFileSync } from 'node:fs';
 import type { RequestThrottle } from '@quorate/server';
 import { isWildcard } from '../peers/peer-address.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
-import { KEYS_WITHOUT_EFFECT, takeFixed } from './zoo-cfg-fixed.js';
+import { takeFixed } from './zoo-cfg-fixed.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takePorts } from './zoo-cfg-ports.js';
 import { takePeerTls } from './zoo-cfg-tls.js';
@@ -59,7 +58,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...takeRules(keys),
   };
   takeFixed(keys);
-  keys.finish(KEYS_WITHOUT_EFFECT);
+  keys.finish();
   return { config, ...(isElsewhere && { apacheLogDir: dataLogDir }), notes: keys.notes };
 }
 

@@ -7,10 +7,10 @@ import { hkdfSync } from 'node:crypto';
 import net, { type Server, type Socket } from 'node:net';
 import tls from 'node:tls';
 import type { ServerAddress } from '@quorate/client';
-import { HostResolver, withCurrentTls } from '@quorate/connect';
+import { HostResolver } from '@quorate/connect';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { isLoopback } from '../peers/peer-address.js';
-import { type PeerTls, secureContext } from '../peers/peer-tls.js';
+import { PeerContext, type PeerTls } from '../peers/peer-tls.js';
 import type { JoinOptions } from './join-options.js';
 
 export interface InstanceSockets {
@@ -29,6 +29,7 @@ const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2'
 /** The addresses of instances change, so their host names prove nothing. */
 const ANY_HOST = { checkServerIdentity: () => undefined };
 
+/** @throws TypeError if the certificates cannot be used, or this runtime cannot use a secret. */
 export function instanceSockets(options: JoinOptions): InstanceSockets {
   const { createServer, connect } = authenticatedSockets(options);
   const { lookup } = new HostResolver();
@@ -48,19 +49,18 @@ function authenticatedSockets({ tls: certificates, secret, insecurePeers = false
 }
 
 function withCertificates(certificates: PeerTls): InstanceSockets {
-  const context = () => secureContext(certificates);
+  const context = new PeerContext(certificates);
   return {
-    createServer: (onSocket) =>
-      withCurrentTls(
-        tls.createServer({ ...context(), requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, onSocket),
-        certificates,
-        context,
-      ),
-    connect: (address, onOpen) => tls.connect({ ...address, ...context(), ...ANY_HOST }, onOpen),
+    createServer: (onSocket) => context.server((options) => tls.createServer(options, onSocket)),
+    connect: (address, onOpen) => tls.connect({ ...address, ...context.dialOptions(), ...ANY_HOST }, onOpen),
   };
 }
 
 function withSecret(secret: string): InstanceSockets {
+  if (!tls.getCiphers().includes(PSK_ONLY.ciphers.toLowerCase()))
+    throw new TypeError(
+      'secret needs TLS with pre-shared keys, which this runtime lacks (as Deno and Bun 1.3 do): give tls instead, or run on Node',
+    );
   const psk = Buffer.from(hkdfSync('sha256', secret, '', 'quorate joinEnsemble', 32));
   const client = { secureContext: tls.createSecureContext({ ...PSK_ONLY, ca: [] }), pskCallback: () => ({ psk, identity: 'quorate' }) };
   return {

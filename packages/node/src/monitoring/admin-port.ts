@@ -3,15 +3,17 @@
  * `/health`, `/ready` and `/may-stop` for scripts and Kubernetes.
  *
  * Commands that change state or reveal data or clients are disabled, unless `admin.unrestricted`
- * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, which a link
- * in a web page cannot send. Session ids are hexadecimal strings.
+ * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, and requests
+ * of foreign web pages are refused. Session ids are hexadecimal strings.
  */
+import type { IncomingHttpHeaders } from 'node:http';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { ensembleConfigOf } from '../server-parts.js';
 import type { HttpAnswer } from '../sockets/http-port.js';
 import { writeBackup } from '../store/backup-file.js';
+import { isCrossSite, namesThisServer } from './foreign-pages.js';
 import { configurationOf, confText, environmentOf, grouped } from './four-letter-words.js';
 import { answerMayStop } from './may-stop.js';
 import { operationName } from './operation-names.js';
@@ -77,8 +79,14 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['wchs', 'watch_summary'],
 ]);
 
+interface AdminRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: IncomingHttpHeaders;
+}
+
 /** Answers a request to the admin port. */
-export function answerAdmin(view: ServerView, method: string, path: string): HttpAnswer {
+export function answerAdmin(view: ServerView, { method, path, headers }: AdminRequest): HttpAnswer {
   if (path === '/health') return plain(200, 'ok\n');
   if (path === '/ready') return view.server.isReadOnly || view.isReady() ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
   if (path === '/may-stop') return answerMayStop(view);
@@ -88,7 +96,17 @@ export function answerAdmin(view: ServerView, method: string, path: string): Htt
   const name = shortNames.get(asked) ?? asked;
   const command = commands.get(name);
   if (command === undefined) return refused(404, name, `Unknown command: ${name}`);
-  return answerCommand(view, method, name, command);
+  const fault = pageFault(view, headers, command);
+  return fault === undefined ? answerCommand(view, method, name, command) : refused(403, name, fault);
+}
+
+/** Returns a reason to refuse the request if a foreign web page may have made it. */
+function pageFault({ config }: ServerView, headers: IncomingHttpHeaders, { access }: AdminCommand): string | undefined {
+  if (config.admin?.unrestricted !== true) return undefined;
+  if (isCrossSite(headers)) return 'this port does not answer pages of other sites: open its address directly';
+  // Monitoring may use any name for the commands that are always open.
+  if (access === 'OPEN' || namesThisServer(headers, config)) return undefined;
+  return 'the Host header does not name this server: use its IP address, or add the name to admin.hosts (quorate.adminHosts in zoo.cfg)';
 }
 
 function answerCommand(view: ServerView, method: string, name: string, { access, always = false, run }: AdminCommand): HttpAnswer {

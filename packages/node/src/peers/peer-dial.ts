@@ -1,15 +1,15 @@
 /** Connects to a peer with a few retries, because a new leader may not be listening yet. */
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Clock, Random } from '@quorate/ports';
 import { ADDRESS_ATTEMPT_SHARE, PEER_CONNECT_TIMEOUT_MS, PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN } from '../clients/limits.js';
 import type { Endpoint } from './peer-address.js';
 import { type PeerSocket, tuned } from './peer-socket.js';
-import { identityFault, type PeerTls, secureContext } from './peer-tls.js';
 
 export interface DialOptions {
   readonly address: Endpoint;
-  readonly tls: PeerTls | undefined;
+  /** Returns the current TLS options; undefined for a plain connection. */
+  readonly tls: (() => ConnectionOptions) | undefined;
   readonly clock: Clock;
   readonly random: Random;
   /** The maximum number of attempts. */
@@ -24,8 +24,9 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
   const socket = open(options);
   let failure: NodeJS.ErrnoException | undefined;
   let awaited = isIP(options.address.host) === 0 ? 'DNS' : 'the host';
+  let isInHandshake = false;
   const onError = (error: NodeJS.ErrnoException): void => {
-    failure = error;
+    failure = isInHandshake ? new Error(`the TLS handshake failed: ${error.message}`, { cause: error }) : error;
   };
   const onClose = (): void => {
     // A quick retry helps only if the connection was refused.
@@ -39,6 +40,9 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
   socket.once('close', onClose);
   socket.once('lookup', () => {
     awaited = 'the host';
+  });
+  socket.once('connect', () => {
+    isInHandshake = options.tls !== undefined;
   });
   socket.setTimeout(PEER_CONNECT_TIMEOUT_MS, () =>
     socket.destroy(new Error(`${awaited} has not answered within ${PEER_CONNECT_TIMEOUT_MS / 1_000} s`)),
@@ -55,8 +59,7 @@ function open({ address, tls, lookup }: DialOptions): Socket {
   const { host, port } = address;
   const place = { host, port, lookup, autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE };
   if (tls === undefined) return connect(place);
-  const checkServerIdentity = (_: string, certificate: Parameters<typeof identityFault>[1]) => identityFault(address, certificate);
-  return connectTls({ ...secureContext(tls), ...place, servername: isIP(host) === 0 ? host : '', checkServerIdentity });
+  return connectTls({ ...tls(), ...place, servername: isIP(host) === 0 ? host : '' });
 }
 
 /** Returns an exponential backoff with jitter. */

@@ -1,23 +1,28 @@
 /** A server's election and quorum ports. They follow its address in the configuration. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { withCurrentTls } from '@quorate/connect';
 import { hostPort } from '@quorate/protocol';
 import type { ChannelPurpose } from '@quorate/zab';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
+import { noCounts } from '../clients/listener-counts.js';
+import { TlsFailures } from '../clients/tls-failures.js';
+import type { Logger } from '../monitoring/server-log.js';
+import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
 import { listenAt } from '../sockets/listen-port.js';
 import { type Endpoint, isLoopback, type PeerAddress } from './peer-address.js';
-import { type PeerTls, secureContext } from './peer-tls.js';
+import type { PeerContext, QuorumTls } from './peer-tls.js';
 
 export interface PeerPortsOptions {
   /** The address to bind. Defaults to this server's host in `servers`. */
   readonly bindHost?: string | undefined;
-  readonly tls?: PeerTls | undefined;
+  readonly tls?: QuorumTls | undefined;
   /**
    * True to allow a non-loopback port without TLS; false by default. Anyone who can reach the port
    * can then impersonate a server.
    */
   readonly insecurePeers?: boolean | undefined;
+  /** The logger for failed TLS handshakes. Each cause is logged at most once a minute. */
+  readonly log?: Logger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
 }
@@ -31,7 +36,7 @@ interface Port {
 
 /** @throws TypeError if a port on this host would be exposed without TLS. */
 export function checkExposure(host: string, { tls, insecurePeers = false }: PeerPortsOptions): void {
-  if (tls === undefined && !insecurePeers && !isLoopback(host))
+  if ((tls === undefined || tls.dialPlain === true) && !insecurePeers && !isLoopback(host))
     throw new TypeError(
       `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
     );
@@ -39,6 +44,8 @@ export function checkExposure(host: string, { tls, insecurePeers = false }: Peer
 
 export class PeerPorts {
   readonly #options: PeerPortsOptions;
+  readonly #context: PeerContext | undefined;
+  readonly #failures: TlsFailures;
   readonly #accept: (socket: Socket, purpose: ChannelPurpose) => void;
   /** The bound ports, by `host:port`. */
   readonly #ports = new Map<string, Port>();
@@ -50,8 +57,10 @@ export class PeerPorts {
   #stopped = false;
 
   /** @param accept receives each connection. With TLS, its certificate is already verified. */
-  constructor(options: PeerPortsOptions, accept: (socket: Socket, purpose: ChannelPurpose) => void) {
+  constructor(options: PeerPortsOptions, context: PeerContext | undefined, accept: (socket: Socket, purpose: ChannelPurpose) => void) {
     this.#options = options;
+    this.#context = context;
+    this.#failures = new TlsFailures(noCounts(), options.log, 'peer');
     this.#accept = accept;
   }
 
@@ -102,29 +111,37 @@ export class PeerPorts {
     const key = hostPort(at.host, at.port);
     const bound = this.#ports.get(key);
     if (bound !== undefined) return Object.assign(bound, { purpose });
-    const port: Port = { server: this.#createServer((socket) => this.#accept(socket, port.purpose)), purpose, wasConfigured: false };
+    const port: Port = { server: this.#createServer(at, (socket) => this.#accept(socket, port.purpose)), purpose, wasConfigured: false };
     await listenAt(port.server, at.host, at.port);
     if (this.#stopped) port.server.close();
     this.#ports.set(key, port);
     return port;
   }
 
-  #createServer(take: (socket: Socket) => void): Server {
-    const { tls } = this.#options;
-    const server =
-      tls === undefined
-        ? createServer(take)
-        : withCurrentTls(
-            createTlsServer({ ...secureContext(tls), requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, take),
-            tls,
-            () => secureContext(tls),
-          );
+  #createServer(at: Endpoint, take: (socket: Socket) => void): Server {
+    const server = this.#context === undefined ? createServer(take) : this.#createSecureServer(this.#context, at, take);
     server.maxConnections = this.#connectionsMax;
-    // Node reports a handshake timeout, but leaves the socket open.
-    server.on('tlsClientError', (_, socket: Socket) => socket.destroy());
     return server.on('connection', (socket: Socket) => {
       this.#sockets.add(socket);
       socket.once('close', () => this.#sockets.delete(socket));
     });
+  }
+
+  #createSecureServer(context: PeerContext, { host, port }: Endpoint, take: (socket: Socket) => void): Server {
+    const { tls, insecurePeers = false, log } = this.#options;
+    const secure = context.server(
+      (options) => createTlsServer(options, take),
+      (socket, error) => this.#failures.record(socket, error),
+    );
+    if (tls?.alsoPlain !== true) return secure;
+    if (!insecurePeers && !isLoopback(host)) {
+      log?.warn({ address: hostPort(host, port) }, 'this peer port accepts only TLS: portUnification (alsoPlain) needs insecurePeers here');
+      return secure;
+    }
+    return createServer((socket) =>
+      onFirstByte(socket, { timeoutMs: PEER_CONNECT_TIMEOUT_MS }, (byte) =>
+        byte === TLS_HANDSHAKE ? secure.emit('connection', socket) : take(socket),
+      ),
+    );
   }
 }

@@ -8,10 +8,10 @@ import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, C
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
 import { ownNameKnown } from './own-name.js';
 import { type Endpoint, type PeerAddress, parseEndpoint } from './peer-address.js';
-import { dial } from './peer-dial.js';
+import { type DialOptions, dial } from './peer-dial.js';
 import { checkExposure, PeerPorts, type PeerPortsOptions } from './peer-ports.js';
 import { PeerSocket, tuned } from './peer-socket.js';
-import { isFrom } from './peer-tls.js';
+import { checkQuorumTls, PeerContext } from './peer-tls.js';
 
 export interface PeerStreamsOptions extends PeerPortsOptions {
   readonly sid: Sid;
@@ -37,6 +37,7 @@ export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpP
   if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);
   const host = options.bindHost ?? own.host;
   if (own.quorumPort === own.electionPort) throw new TypeError(`server ${sid} needs two ports, but both are ${own.quorumPort}`);
+  if (options.tls !== undefined) checkQuorumTls(options.tls);
   checkExposure(host, options);
   await ownNameKnown(host, options.clock);
   const streams = new TcpPeerStreams(options);
@@ -59,6 +60,8 @@ interface Identity {
 export class TcpPeerStreams implements PeerStreams {
   readonly #options: PeerStreamsOptions;
   readonly #ports: PeerPorts;
+  /** Undefined without TLS. */
+  readonly #context: PeerContext | undefined;
   readonly #resolver: HostResolver;
   /** The open streams, each with the identity that a new configuration must confirm. */
   readonly #sockets = new Map<PeerSocket, Identity | undefined>();
@@ -80,7 +83,8 @@ export class TcpPeerStreams implements PeerStreams {
     });
     this.#configs = [options.servers];
     this.#addresses = new Map(options.servers);
-    this.#ports = new PeerPorts(options, (socket, purpose) => this.#acceptSocket(socket, purpose));
+    this.#context = options.tls && new PeerContext(options.tls);
+    this.#ports = new PeerPorts(options, this.#context, (socket, purpose) => this.#acceptSocket(socket, purpose));
     this.#ports.limit(CONNECTIONS_PER_PEER_MAX * options.servers.size);
   }
 
@@ -97,7 +101,7 @@ export class TcpPeerStreams implements PeerStreams {
   }
 
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
-    const { tls, clock, random, onDialFailure } = this.#options;
+    const { clock, random, onDialFailure } = this.#options;
     const address = this.#announcedEndpoint(to, announced) ?? this.#endpointOf(to, purpose);
     const stream = this.#newSocket();
     stream.handle(handler);
@@ -109,9 +113,15 @@ export class TcpPeerStreams implements PeerStreams {
         if (!this.#stopped) onDialFailure?.(to, hostPort(address.host, address.port), error);
       };
       const tries = purpose === 'LEARNER' ? LEARNER_TRIES : 1;
-      dial(stream, { address, tls, clock, random, tries, lookup: this.#resolver.lookup, onFailure });
+      dial(stream, { address, tls: this.#dialTls, clock, random, tries, lookup: this.#resolver.lookup, onFailure });
     }
     return stream;
+  }
+
+  get #dialTls(): DialOptions['tls'] {
+    const context = this.#context;
+    const { dialPlain = false, verifyHosts } = this.#options.tls ?? {};
+    return context === undefined || dialPlain ? undefined : () => context.dialOptions({ verifiesHost: verifyHosts !== 'NONE' });
   }
 
   /** Parses an announced address. A member may announce another port, but not another host. */
@@ -182,9 +192,13 @@ export class TcpPeerStreams implements PeerStreams {
     const stream = this.#newSocket();
     const mayBe = (sid: Sid, announced?: string): boolean => {
       this.#lookUp(sid);
-      if (this.#options.tls === undefined) return true;
-      if (!(socket instanceof TLSSocket && socket.authorized)) return false;
-      const identity: Identity = { sid, matches: (address) => !socket.destroyed && isFrom(socket, address) };
+      const context = this.#context;
+      const { verifyHosts = 'ALL' } = this.#options.tls ?? {};
+      // The ports pass on a plain socket only if the settings allow it.
+      if (context === undefined || !(socket instanceof TLSSocket)) return true;
+      if (verifyHosts !== 'ALL') return socket.authorized;
+      if (!socket.authorized) return false;
+      const identity: Identity = { sid, matches: (address) => !socket.destroyed && context.isFrom(socket, address) };
       this.#sockets.set(stream, identity);
       return this.#allows(identity, announced);
     };

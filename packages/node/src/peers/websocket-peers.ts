@@ -5,14 +5,14 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { HostResolver, withCurrentTls } from '@quorate/connect';
+import { HostResolver } from '@quorate/connect';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { listenAt } from '../sockets/listen-port.js';
 import type * as WebSockets from '../sockets/websocket-stream.js';
 import { isLoopback } from './peer-address.js';
 import { PeerSocket, tuned } from './peer-socket.js';
-import { type PeerTls, secureContext } from './peer-tls.js';
+import { PeerContext, type PeerTls } from './peer-tls.js';
 
 /** The largest frame body, plus room for its header. */
 const MESSAGE_BYTES_MAX = FRAME_BODY_BYTES_MAX + 1024;
@@ -73,7 +73,7 @@ function checkedUrl(text: string, isSecure: boolean): URL {
 
 class WebsocketPeers implements ByteTransport {
   readonly #urls: ReadonlyMap<Sid, URL>;
-  readonly #tls: PeerTls | undefined;
+  readonly #context: PeerContext | undefined;
   readonly #server: Server;
   readonly #ws: typeof WebSockets;
   readonly #upgrades: WebSockets.WebSocketServer;
@@ -93,16 +93,9 @@ class WebsocketPeers implements ByteTransport {
       perMessageDeflate: false,
     });
     this.#urls = urls;
-    this.#tls = tls;
+    this.#context = tls && new PeerContext(tls);
     const times = { headersTimeout: PEER_CONNECT_TIMEOUT_MS, requestTimeout: PEER_CONNECT_TIMEOUT_MS };
-    this.#server =
-      tls === undefined
-        ? ws.createServer(times)
-        : withCurrentTls(
-            ws.createSecureServer({ ...secureContext(tls), ...times, requestCert: true, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }),
-            tls,
-            () => secureContext(tls),
-          );
+    this.#server = this.#context?.server((options) => ws.createSecureServer({ ...options, ...times })) ?? ws.createServer(times);
     this.#server.maxConnections = CONNECTIONS_PER_PEER_MAX * urls.size;
     this.#server.on('connection', (socket: Socket) => {
       this.#raw.add(socket);
@@ -141,9 +134,9 @@ class WebsocketPeers implements ByteTransport {
   }
 
   #dial(stream: PeerSocket, url: URL): void {
-    const context = this.#tls === undefined ? {} : secureContext(this.#tls);
     const options = {
-      ...context,
+      // The types of `ws` have a wrong signature for `checkServerIdentity`.
+      ...(this.#context?.dialOptions() as object | undefined),
       lookup: this.#resolver.lookup,
       handshakeTimeout: PEER_CONNECT_TIMEOUT_MS,
       autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE,

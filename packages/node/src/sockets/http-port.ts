@@ -1,6 +1,6 @@
 /** A small HTTP server that routes by method and path, with short timeouts. */
 
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -17,10 +17,10 @@ export interface HttpAnswer {
 }
 
 /**
- * Answers a request by its method and path. It gets no headers, because a client can forge them
- * (CVE-2024-51504).
+ * Answers a request. A client can forge the headers, so they may be a reason to refuse it but never
+ * to trust it (CVE-2024-51504).
  */
-export type Answerer = (method: string, path: string) => HttpAnswer | Promise<HttpAnswer>;
+export type Answerer = (method: string, path: string, headers: IncomingHttpHeaders) => HttpAnswer | Promise<HttpAnswer>;
 
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
@@ -66,11 +66,11 @@ async function respond(request: IncomingMessage, response: ServerResponse, answe
   response.end(request.method === 'HEAD' ? undefined : body);
 }
 
-async function answerTo({ method = '', url = '' }: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
+async function answerTo({ method = '', url = '', headers }: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
   const path = pathOf(url);
   if (path === undefined) return { status: 400, type: 'text/plain', body: 'invalid path\n' };
   try {
-    return await answer(method, path);
+    return await answer(method, path, headers);
   } catch {
     return { status: 500, type: 'text/plain', body: 'internal error\n' };
   }

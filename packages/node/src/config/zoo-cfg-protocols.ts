@@ -1,0 +1,66 @@
+/** Reads the TLS versions and cipher suites from zoo.cfg (`SSLContextAndOptions`). */
+import { getCiphers } from 'node:tls';
+import type { TlsProtocols } from '@quorate/connect';
+import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+
+/** The versions that are spoken here, the oldest first. */
+const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
+type Version = (typeof VERSIONS)[number];
+
+/** @param isUsed false if no port has these settings. They are then not checked. */
+export function takeProtocols(keys: ZooCfgKeys, prefix: string, isUsed: boolean): TlsProtocols {
+  const protocol = keys.take(`${prefix}.protocol`);
+  const enabled = keys.take(`${prefix}.enabledProtocols`);
+  const suites = keys.take(`${prefix}.ciphersuites`);
+  if (!isUsed) return {};
+  const allowed = enabled === undefined ? versionsOf(keys, protocol) : listed(keys, enabled, versionNamed, 'TLSv1.2 or TLSv1.3');
+  if (suites === undefined) return rangeOf(allowed);
+  const ciphers = listed(keys, suites, opensslName, 'suites such as TLS_AES_256_GCM_SHA384 or TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384');
+  // Node would use its default suites for a version that the list has none for.
+  const usable = allowed.filter((version) => ciphers.some((cipher) => cipher.startsWith('TLS_') === (version === 'TLSv1.3')));
+  if (usable.length === 0 && allowed.length > 0) keys.refuse(suites, `has no suite for ${allowed.join(' or ')}: add one`);
+  return { ...rangeOf(usable), ciphers: ciphers.join(':') };
+}
+
+/** Returns the versions that `protocol` allows. It names the newest, as in ZooKeeper 3.9. */
+function versionsOf(keys: ZooCfgKeys, protocol: Entry | undefined): readonly Version[] {
+  if (protocol === undefined || protocol.value.toUpperCase() === 'TLS') return VERSIONS;
+  const version = versionNamed(protocol.value);
+  if (version === 'TLSv1.2') return [version];
+  const enabled = protocol.key.replace(/protocol$/, 'enabledProtocols');
+  if (version === undefined) keys.refuse(protocol, 'must be TLSv1.2 or TLSv1.3');
+  else keys.notes.push(`${protocol.key}=TLSv1.3 allows TLSv1.2 too: ${enabled}=TLSv1.3 excludes it`);
+  return VERSIONS;
+}
+
+/** Translates the items of a list. Notes those that are not available, and refuses if all are. */
+function listed<T>(keys: ZooCfgKeys, entry: Entry, translate: (item: string) => T | undefined, expected: string): readonly T[] {
+  const items = entry.value.split(',').map((item) => item.trim());
+  const found = items.flatMap((item) => translate(item) ?? []);
+  const others = items.filter((item) => item !== '' && translate(item) === undefined);
+  if (found.length === 0) keys.refuse(entry, `must list ${expected}`);
+  else if (others.length > 0) keys.notes.push(`${others.join(', ')} in ${entry.key} changes nothing: it is not available here`);
+  return found;
+}
+
+function rangeOf(versions: readonly Version[]): TlsProtocols {
+  const [only, ...others] = new Set(versions);
+  return only === undefined || others.length > 0 ? {} : { minVersion: only, maxVersion: only };
+}
+
+function versionNamed(name: string): Version | undefined {
+  return VERSIONS.find((version) => version.toLowerCase() === name.toLowerCase());
+}
+
+/** Returns OpenSSL's name for a suite in IANA's and Java's spelling, if this runtime has it. */
+function opensslName(suite: string): string | undefined {
+  const [, exchange, cipher] = /^TLS_(ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_(\w+)$/.exec(suite) ?? [];
+  const name =
+    cipher === undefined
+      ? /^TLS_\w+$/.exec(suite)?.[0]
+      : `${exchange}_${cipher}`
+          .replace(/^RSA_|_CBC|(?<=POLY1305)_SHA256/g, '')
+          .replace('AES_', 'AES')
+          .replaceAll('_', '-');
+  return name !== undefined && getCiphers().includes(name.toLowerCase()) ? name : undefined;
+}

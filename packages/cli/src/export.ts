@@ -9,7 +9,7 @@ import { ProgressLine } from './progress.js';
 export const EXPORT_HELP = `quorate export --data DIR APACHE-DIR [options]: writes a data directory for Apache ZooKeeper
 
 DIR is the store of a stopped server, and is not modified. APACHE-DIR must be empty or absent.
-Use it as dataDir in zoo.cfg. For an ensemble, add a myid file to it.
+Use it as dataDir in zoo.cfg. For an ensemble, add a myid file to it, and list all servers in zoo.cfg.
 
   --data DIR           the store
   --progress           show progress even if stderr is not a terminal
@@ -31,7 +31,12 @@ export async function exportDirectory(args: readonly string[], io: Io): Promise<
   checkDirectory(dataDir, 'give the store of a server that is stopped by --data DIR');
   const line = new ProgressLine(io, values.progress);
   const exported = await exportApache({ dataDir, directory, onProgress: line.onProgress }).finally(() => line.end());
-  const { snapshot, lastZxid, currentEpoch, znodes, sessions } = exported;
+  const { snapshot, lastZxid, currentEpoch, znodes, sessions, voters } = exported;
+  if (voters.length > 1)
+    io.stderr.write(
+      `this ensemble has the voters ${voters.join(', ')}, and the export does not name them: ` +
+        'list all of them in every zoo.cfg of Apache ZooKeeper, or each server will run alone\n',
+    );
   if (values.json === true) io.stdout.write(`${JSON.stringify({ ...exported, lastZxid: formatZxid(lastZxid) })}\n`);
   else io.stdout.write(`${znodes} znodes, ${sessions} sessions; last txn ${formatZxid(lastZxid)}, epoch ${currentEpoch}\n${snapshot}\n`);
   return ExitCode.OK;

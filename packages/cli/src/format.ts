@@ -13,7 +13,8 @@ left unchanged, so a script may format at every start.
 
 With --restore the ensemble starts from a backup (GET /commands/snapshot on an admin port with
 --admin-unrestricted). First stop the servers and clients of the old ensemble. Then restore the file
-on at least one voter.
+on at least one voter. If each zoo.cfg names only its own server, start the voter with the lowest
+sid first, and the others with --join.
 `;
 
 export const formatOptions = { data: { type: 'string' }, name: { type: 'string' }, restore: { type: 'string' } } as const;

@@ -26,8 +26,9 @@ import { withoutRepeats } from './monitoring/without-repeats.js';
 import { peerTransport } from './peers/peer-transport.js';
 import { readBackup, restoredName } from './store/backup-file.js';
 import { FileDisk } from './store/file-disk.js';
+import { saveFormerVoters } from './store/former-voters.js';
 import { INITIALIZE_FILE } from './store/store-files.js';
-import { databaseOf, forgetMembers } from './store/stored-database.js';
+import { databaseOf, forgetMembers, membersIn } from './store/stored-database.js';
 
 /**
  * Prepares an empty directory for a new ensemble, with a name and optional initial data.
@@ -43,7 +44,7 @@ import { databaseOf, forgetMembers } from './store/stored-database.js';
  */
 export async function formatStore(dataDir: string, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
   await checkImported(dataDir);
-  return withStore(dataDir, (storage) => prepareStore(storage, ensembleId, backup));
+  return withStore(dataDir, (storage) => prepareStore(storage, ensembleId, backup, (voters) => saveFormerVoters(dataDir, voters)));
 }
 
 /**
@@ -64,26 +65,38 @@ export async function ensureFormatted(dataDir: string, ensembleId: string): Prom
   });
 }
 
-/** Formats any kind of store as `formatStore` does. It must not have been recovered yet. */
-export async function prepareStore(storage: Storage, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
+/**
+ * Formats any kind of store as `formatStore` does. It must not have been recovered yet.
+ *
+ * @param onFormerVoters receives the voters of the backup, before anything is written.
+ */
+export async function prepareStore(
+  storage: Storage,
+  ensembleId: string,
+  backup?: Uint8Array | string,
+  onFormerVoters?: (voters: readonly Sid[]) => void,
+): Promise<string> {
   checkName(ensembleId);
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
-  if (begin !== undefined) await fill(storage, withoutMembers(begin));
+  const restored = begin && withoutMembers(begin);
+  onFormerVoters?.(restored?.voters ?? []);
+  if (restored !== undefined) await fill(storage, restored.snapshot);
   // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));
   return name;
 }
 
-/** Returns a backup without the members of its ensemble. */
-function withoutMembers(snapshot: Snapshot): Snapshot {
+/** Returns a backup without the members of its ensemble, and the voters among them. */
+function withoutMembers(snapshot: Snapshot): { readonly snapshot: Snapshot; readonly voters: readonly Sid[] } {
   try {
     const database = databaseOf({ snapshot, runs: [] });
-    return forgetMembers(database) ? { zxid: snapshot.zxid, pieces: [...database.snapshot()] } : snapshot;
+    const voters = membersIn(database)?.voters ?? [];
+    return { voters, snapshot: forgetMembers(database) ? { zxid: snapshot.zxid, pieces: [...database.snapshot()] } : snapshot };
   } catch (error) {
     // The server reports an unreadable snapshot when it starts.
-    if (isProtocolError(error)) return snapshot;
+    if (isProtocolError(error)) return { snapshot, voters: [] };
     throw error;
   }
 }
@@ -191,8 +204,7 @@ export async function transportOf(config: ServerConfig, logger: Logger): Promise
     random: realRandom,
     payloads: zookeeperPayloads,
     onListenError: (err) => log.warn({ sid, err }, 'this server cannot listen at its configured address, and keeps its old ports'),
-    onDialFailure: (peer, address, error) =>
-      log.warn({ sid, peer, address }, `server ${peer} cannot be reached at ${address}: ${causeOf(error)}`),
+    onDialFailure: (peer, address, error) => log.warn({ sid }, `server ${peer} cannot be reached at ${address}: ${causeOf(error)}`),
     onStaleName: (name, error) => log.warn({ sid }, `${name} cannot be resolved, so its last known address is used: ${causeOf(error)}`),
     onViolation: (violation) => log.warn({ sid, violation }, 'a peer was cut off'),
   });

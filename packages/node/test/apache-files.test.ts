@@ -315,6 +315,20 @@ describe('an import', () => {
     expect([...kept.sessions.entries()]).toEqual([...database.sessions.entries()]);
   });
 
+  test('of several voters does not let a second server begin alone', async () => {
+    const { directory, file } = copy();
+    const data = Buffer.from([1, 2, 3].map((sid) => `server.${sid}=old${sid}:2888:3888:participant;0.0.0.0:2181\n`).join(''));
+    append(file('log.22'), record(LAST + 1, { type: OpCode.setData, path: '/zookeeper/config', data, version: 5 }));
+    const dataDir = empty();
+    await importApache({ directory, dataDir, ensembleId: 'test' });
+    const servers = [{ sid: 2, host: '127.0.0.1', quorumPort: 2888, electionPort: 3888 }];
+    const refused = await startServer({ sid: 2, servers, dataDir, client: false });
+    expect((await refused.ended)?.message).toContain('the voters 1, 2, 3, but server 2 names no other voter');
+    await using alone = await startServer({ sid: 2, servers, dataDir, client: false, abandonVoters: true });
+    await alone.ready();
+    expect(readdirSync(dataDir)).not.toContain('former-voters');
+  });
+
   test('forgets the servers of the old ensemble', async () => {
     const { directory, file } = copy();
     const members = { type: OpCode.setData, path: '/zookeeper/config', data: Buffer.from('server.1=old:2888:3888'), version: 5 } as const;

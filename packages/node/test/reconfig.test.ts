@@ -1,6 +1,6 @@
 /** Durable servers whose members change, over TCP and TLS. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { LogStorage } from '@quorate/log';
 import { CONFIG_PATH, encodeTxn, encodeUtf8, makeZxid, OpCode } from '@quorate/protocol';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -182,8 +182,35 @@ describe('a store with a recorded configuration', () => {
     const client = await clientOf(await ensemble.start(three, [], STANDALONE));
     expect(await client.exists('/kept')).toBeTruthy();
     expect((await client.getData('/zookeeper/config')).data).toHaveLength(0);
-    const { snapshot } = await exportApache({ dataDir: ensemble.dataDir(2), directory: ensemble.dataDir('apache') });
+    const { snapshot, voters } = await exportApache({ dataDir: ensemble.dataDir(2), directory: ensemble.dataDir('apache') });
+    expect(voters).toEqual([1, 2]);
     expect(readFileSync(snapshot, 'latin1')).not.toContain('participant');
+  });
+
+  test('is restored as one ensemble, although each server names only itself', async () => {
+    const { ensemble, founder, one, two } = await pair({ admin: { port: 0, unrestricted: true } });
+    const backup = new Uint8Array(await (await fetch(`http://${founder.adminAddress}/commands/snapshot`)).arrayBuffer());
+    await ensemble.stopAll();
+    for (const { sid } of [one, two]) {
+      rmSync(ensemble.dataDir(sid), { recursive: true });
+      await formatStore(ensemble.dataDir(sid), 'restored', backup);
+    }
+    expect((await (await ensemble.start(two)).ended)?.message).toMatch(/the voters 1, 2, but server 2 .* let server 1 begin/);
+    const first = await ensemble.start(one);
+    await first.ready();
+    expect(ensemble.warnings).toContainEqual(expect.stringContaining('now founds an ensemble of one'));
+    const second = await ensemble.start(two, [], { join: { hosts: first.clientAddress as string, auth: AUTH } });
+    await second.ready();
+    expect(second.config.voters).toEqual([1, 2]);
+    expect(await (await clientOf(second)).exists('/both')).toBeTruthy();
+  });
+
+  test('abandons no voter that still runs, so two survivors do not become two ensembles', async () => {
+    const { ensemble, one, two } = await pair();
+    await ensemble.stopAll();
+    await (await ensemble.start(two, [], { abandonVoters: true })).ready();
+    expect((await (await ensemble.start(one, [], { abandonVoters: true })).ended)?.message).toContain('server 2 is not lost');
+    expect((await examineDataDirectory({ directory: ensemble.dataDir(1) })).state?.voters).toEqual([1, 2]);
   });
 
   test('is served alone only with abandonVoters, as a new ensemble', async () => {

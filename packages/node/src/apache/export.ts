@@ -6,7 +6,7 @@ import type { DiskError } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import { meteredDisk } from '../monitoring/metered-disk.js';
 import { FileDisk } from '../store/file-disk.js';
-import { databaseOf, forgetMembers } from '../store/stored-database.js';
+import { databaseOf, forgetMembers, membersIn } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { checkEmpty } from './import.js';
 import { LOG_FILE_HEADER } from './log-file.js';
@@ -28,6 +28,8 @@ export interface Exported {
   readonly currentEpoch: number;
   readonly znodes: number;
   readonly sessions: number;
+  /** The voters of the store's ensemble, if known. The export does not name them. */
+  readonly voters: readonly number[];
 }
 
 /**
@@ -50,6 +52,7 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   if (stored === undefined && runs.length === 0 && mark === undefined)
     throw new RangeError(`${dataDir} has nothing to export: it is not a store, or it is empty`);
   const database = databaseOf(image);
+  const voters = membersIn(database)?.voters ?? mark?.voters ?? [];
   forgetMembers(database);
   const { lastZxid, tree, sessions } = database;
   await mkdir(folder);
@@ -63,7 +66,7 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   await writeFlushed(join(folder, 'currentEpoch'), [new TextEncoder().encode(String(currentEpoch))]);
   await flushFolder(folder);
   await flushFolder(directory);
-  return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size };
+  return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size, voters };
 }
 
 /**

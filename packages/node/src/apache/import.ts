@@ -7,7 +7,8 @@ import type { Zxid } from '@quorate/protocol';
 import type { Storage } from '@quorate/server';
 import { completed, founderMark, recovered, withStore } from '../server-parts.js';
 import { isLockName } from '../store/directory-lock.js';
-import { forgetMembers } from '../store/stored-database.js';
+import { saveFormerVoters } from '../store/former-voters.js';
+import { forgetMembers, membersIn } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { type ApacheDirectory, type ApacheDirectoryOptions, readApacheDirectory } from './directory.js';
 import { hasUnimportedData } from './unimported-data.js';
@@ -46,8 +47,9 @@ export async function importApache(options: ImportOptions): Promise<Imported> {
   else await checkEmpty(dataDir);
   const { database, ...read } = await readApacheDirectory(options);
   const { tree, sessions, lastZxid } = database;
+  const voters = membersIn(database)?.voters ?? [];
   forgetMembers(database);
-  await writeStore(dataDir, { ...read, lastZxid, ensembleId, pieces: reported(database.snapshot(), onProgress) });
+  await writeStore(dataDir, { ...read, lastZxid, ensembleId, voters, pieces: reported(database.snapshot(), onProgress) });
   return { ...read, lastZxid, znodes: tree.nodeCount, sessions: sessions.size };
 }
 
@@ -77,15 +79,18 @@ interface Content {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly ensembleId: string;
+  /** The voters of Apache's ensemble. */
+  readonly voters: readonly number[];
 }
 
-async function writeStore(dataDir: string, { lastZxid, pieces, acceptedEpoch, currentEpoch, ensembleId }: Content): Promise<void> {
+async function writeStore(dataDir: string, { lastZxid, pieces, acceptedEpoch, currentEpoch, ensembleId, voters }: Content): Promise<void> {
   let skipped: Notice | undefined;
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'snapshotSkipped') skipped = notice;
   };
   const fill = async (store: Storage): Promise<void> => {
     await recovered(store);
+    saveFormerVoters(dataDir, voters);
     await completed((done) => store.saveSnapshot(lastZxid, pieces, done));
     if (skipped !== undefined) throw new DiskError('NO_SPACE', `there is no room for the snapshot in ${dataDir}`);
     await completed((done) => store.saveAcceptedEpoch(acceptedEpoch, done));

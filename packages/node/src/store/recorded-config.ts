@@ -3,7 +3,9 @@ import { membersOf } from '@quorate/protocol';
 import { type Config, configReader, type Storage, type StoredImage } from '@quorate/server';
 import { configsOf, nameOf } from '@quorate/zab';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
+import { silent } from '../monitoring/server-log.js';
 import { completed, ensembleConfigOf, founderMark } from '../server-parts.js';
+import { checkAbandoned, checkFounder } from './former-voters.js';
 import { databaseOf, forgetMembers } from './stored-database.js';
 
 /** Returns the configuration in force and any pending one. A static ensemble has neither. */
@@ -15,9 +17,10 @@ export function recordedConfigs({ snapshot, runs }: StoredImage, { reconfigEnabl
 /**
  * Returns the image with which a server starts. `abandonVoters` may rewrite the store first.
  *
- * @throws Error if the server could not reach the recorded members.
+ * @throws Error if the server could not reach the recorded members, or might split their ensemble.
  */
-export async function imageAtStart(storage: Storage, image: StoredImage, config: ServerConfig): Promise<StoredImage> {
+export async function imageAtStart(storage: Storage, image: StoredImage, config: ServerConfig, log = silent): Promise<StoredImage> {
+  checkFounder(image, config, log);
   const recorded = recordedConfigs(image, config);
   const obstacle = obstacleOf(recorded, config);
   const { voters } = ensembleConfigOf(config);
@@ -25,6 +28,7 @@ export async function imageAtStart(storage: Storage, image: StoredImage, config:
   const { dataDir = 'the store', abandonVoters = false } = config;
   if (abandonVoters && (omitsVoter || obstacle !== undefined)) {
     if (image.damage !== undefined) throw new Error(`${dataDir} is damaged, and cannot found a new ensemble: quorate doctor says more`);
+    await checkAbandoned(recorded, config, log);
     return await leaveEnsemble(storage, image);
   }
   if (obstacle === undefined) return image;

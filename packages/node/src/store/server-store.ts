@@ -41,6 +41,7 @@ export class ServerStore {
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
   readonly #config: ServerConfig;
+  readonly #log: Logger;
   readonly #metered: Storage;
   /** The result of `read`, until the server takes it. */
   #image: Promise<StoredImage> | undefined;
@@ -57,6 +58,7 @@ export class ServerStore {
     const [storage, released] = this.#open(config, log, meter);
     this.released = released;
     this.#config = config;
+    this.#log = log;
     this.#metered = meteredStorage(storage, clock, {
       onRecovered: (image, tookMs) => {
         meter?.onRecovered(image, tookMs);
@@ -95,7 +97,7 @@ export class ServerStore {
   }
 
   async #recover(): Promise<StoredImage> {
-    const image = await imageAtStart(this.#metered, await recovered(this.#metered), this.#config);
+    const image = await imageAtStart(this.#metered, await recovered(this.#metered), this.#config, this.#log);
     const { mark, damage, snapshot, runs } = image;
     this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
     return image;

@@ -1,5 +1,5 @@
 /** Reads the database of a store outside a server, and detaches it from its ensemble. */
-import { CONFIG_PATH, decodeTxn, formatZxid, isApacheTxn, OpCode, type Zxid } from '@quorate/protocol';
+import { CONFIG_PATH, decodeTxn, type EnsembleConfig, formatZxid, isApacheTxn, OpCode, parseConfig, type Zxid } from '@quorate/protocol';
 import { Database, type StoredImage } from '@quorate/server';
 
 /**
@@ -33,6 +33,19 @@ export class TxnError extends Error {
   constructor(zxid: Zxid, cause: Error) {
     super(`txn ${formatZxid(zxid)} cannot be applied: ${cause.message}`, { cause });
     this.zxid = zxid;
+  }
+}
+
+/** Returns the members that `/zookeeper/config` lists; undefined if it is empty or malformed. */
+export function membersIn({ tree }: Database): EnsembleConfig | undefined {
+  const node = tree.find(CONFIG_PATH);
+  if (node === undefined || tree.dataLength(node) === 0) return undefined;
+  try {
+    return parseConfig(new TextDecoder().decode(tree.data(node) ?? undefined));
+  } catch (error) {
+    // A client with the right ACL may have written anything there.
+    if (error instanceof RangeError) return undefined;
+    throw error;
   }
 }
 

@@ -12,7 +12,7 @@ const WAITING_BYTES_MAX = 1024 * 1024;
 export function jsonLog(stream: Writable): Logger {
   let dropped = 0;
   const write = (level: string, fields: object, message: string): void => {
-    if (stream.writableLength > WAITING_BYTES_MAX) {
+    if (isStalled(stream)) {
       dropped++;
       return;
     }
@@ -25,6 +25,11 @@ export function jsonLog(stream: Writable): Logger {
     warn: (fields, message) => write('warn', fields, message),
     error: (fields, message) => write('error', fields, message),
   };
+}
+
+/** Returns true if lines must be dropped, because the reader of the stream is too far behind. */
+export function isStalled(stream: Writable): boolean {
+  return stream.writableLength > WAITING_BYTES_MAX;
 }
 
 /** Serializes errors, which `JSON.stringify` would otherwise print as `{}`. */

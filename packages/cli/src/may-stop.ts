@@ -52,8 +52,11 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
 }
 
 async function ask(address: string, stop: AbortSignal): Promise<Answer> {
+  // Node may collect the signal of `AbortSignal.timeout` if only `AbortSignal.any` refers to it.
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(new Error(`no reply within ${ANSWER_MS_MAX / 1_000} s`)), ANSWER_MS_MAX);
   try {
-    const response = await fetch(`http://${address}/may-stop`, { signal: AbortSignal.any([stop, AbortSignal.timeout(ANSWER_MS_MAX)]) });
+    const response = await fetch(`http://${address}/may-stop`, { signal: AbortSignal.any([stop, timeout.signal]) });
     const text = (await response.text()).trimEnd();
     if (response.status === 200) return { verdict: 'YES', text };
     if (response.status === 503) return { verdict: 'NOT_YET', text };
@@ -66,5 +69,7 @@ async function ask(address: string, stop: AbortSignal): Promise<Answer> {
       verdict: 'NOT_YET',
       text: `no server answers at ${address}: ${(cause as NodeJS.ErrnoException | undefined)?.code ?? message}`,
     };
+  } finally {
+    clearTimeout(timer);
   }
 }

@@ -7,7 +7,6 @@ import {
   hasUnimportedData,
   importApache,
   type RunningServer,
-  type RunningStatus,
   readZooCfg,
   type ServerConfig,
   startServer,
@@ -17,7 +16,8 @@ import { formatZxid } from '@quorate/protocol';
 import { checkDataDirectory } from './given-directory.js';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
-import { jsonLog } from './json-log.js';
+import { isStalled, jsonLog } from './json-log.js';
+import { plainLog } from './plain-log.js';
 
 export const SERVE_HELP = `quorate serve [zoo.cfg] [options]: runs a ZooKeeper server until SIGINT or SIGTERM
 
@@ -49,7 +49,7 @@ no preparation: it starts once all voters are reachable and all their directorie
   --websocket-origins A,B  pages that may connect to it, like https://app.example (default none); * for all
   --insecure-peers     allow peer ports without TLS on addresses other than loopback
   --audit              log who changes what
-  --log                log to stderr, a line of JSON for each event
+  --log                log to stderr, a line of JSON for each event (default: warnings, as text)
 
 Exit code: 0 after a signal, 1 on failure, 2 if the options or zoo.cfg are invalid.
 `;
@@ -85,14 +85,11 @@ type Parsed = ReturnType<typeof parseArgs<{ options: typeof serveOptions }>>['va
 export async function serve(args: readonly string[], io: Io): Promise<ExitCode> {
   const { config, apacheLogDir, imports } = configOf(args, io);
   if (imports) await importOnce(config, apacheLogDir, io);
-  const reported = reportStatus(io);
   try {
     return await run(await startServer(config), config, io);
   } catch (error) {
     if (io.stop.aborted && error === io.stop.reason) return ExitCode.OK;
     throw error;
-  } finally {
-    reported.end();
   }
 }
 
@@ -101,11 +98,9 @@ async function run(server: RunningServer, config: ServerConfig, io: Io): Promise
   if (io.stop.aborted) end();
   io.stop.addEventListener('abort', end);
   say(io, describeServer(server, config));
-  server.ready().then(
-    () => say(io, [`serving as ${server.status.mode}`]),
-    () => {},
-  );
+  const endReports = reportRole(server, io);
   const failure = await server.ended;
+  endReports();
   io.stop.removeEventListener('abort', end);
   if (failure === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: the server has ended: ${failure.message}\n`);
@@ -119,19 +114,35 @@ async function importOnce({ dataDir }: ServerConfig, logDirectory: string | unde
   say(io, [`imported ${znodes} znodes and ${sessions} sessions of Apache ZooKeeper; last txn ${formatZxid(lastZxid)}`]);
 }
 
-/** Prints to stderr what the server is waiting for, and its removal from the ensemble. */
-function reportStatus(io: Io): { end(): void } {
+/** Prints each change of the server's role. Returns the function that ends the reports. */
+function reportRole(server: RunningServer, io: Io): () => void {
   let reported: string | undefined;
-  let wasRemoved = false;
-  const tell = (message: unknown): void => {
-    const { waitingFor, removed = false } = (message as { readonly status: RunningStatus }).status;
-    if (waitingFor !== reported && waitingFor !== undefined) io.stderr.write(`no leader: ${waitingFor}\n`);
-    if (removed && !wasRemoved) io.stderr.write('this server was removed from the ensemble\n');
-    reported = waitingFor;
-    wasRemoved = removed;
+  let isWaiting = false;
+  const report = (line: string): void => {
+    if (line !== reported && !io.stop.aborted && !isStalled(io.stdout)) say(io, [line]);
+    reported = line;
   };
-  subscribe('quorate:server.status', tell);
-  return { end: () => unsubscribe('quorate:server.status', tell) };
+  const look = (): void => {
+    const { mode } = server.status;
+    if (mode === 'read-only') report('read-only: without a quorum this server answers reads, which may be stale');
+    else if (mode === undefined && reported !== undefined) report('not serving: looking for a leader');
+    if (!isWaiting) void announce();
+  };
+  // A voter serves before it has its vote back, but must not be announced until then.
+  const announce = async (): Promise<void> => {
+    isWaiting = true;
+    try {
+      await server.ready();
+    } catch {
+      return;
+    }
+    isWaiting = false;
+    const { serving, mode } = server.status;
+    if (serving) report(`serving as ${mode}`);
+  };
+  subscribe('quorate:server.status', look);
+  look();
+  return () => unsubscribe('quorate:server.status', look);
 }
 
 interface Served {
@@ -173,7 +184,7 @@ function configOf(args: readonly string[], io: Io): Served {
       ...webSocketOf(config, values),
       ...(audit !== undefined && { audit }),
       ...(values['insecure-peers'] === true && { insecurePeers: true }),
-      ...(log === true && { log: jsonLog(io.stderr) }),
+      log: log === true ? jsonLog(io.stderr) : plainLog(io.stderr),
     },
   };
 }

@@ -43,6 +43,13 @@ const CONNECT_TIMEOUT_MS = 10_000;
 const SESSION_TIMEOUT_MS = 30_000;
 const HISTORY_LINES = 1_000;
 
+/** The line that the shell prints when its connection changes. */
+const STATE_TEXTS = {
+  CONNECTING: 'the connection is lost; reconnecting',
+  CONNECTED: 'connected again',
+  CONNECTED_READ_ONLY: 'connected again, to a read-only server',
+} as const;
+
 interface Options {
   readonly hosts: string;
   readonly sessionTimeoutMs: number;
@@ -54,10 +61,14 @@ interface Options {
 export async function shell(args: readonly string[], io: Io): Promise<ExitCode> {
   const options = optionsOf(args);
   const { hosts, sessionTimeoutMs, canBeReadOnly, command } = options;
-  const signal = AbortSignal.any([io.stop, AbortSignal.timeout(CONNECT_TIMEOUT_MS)]);
+  const patience = { connectTimeoutMs: CONNECT_TIMEOUT_MS, signal: io.stop };
   // Like zkCli.sh, the shell stays with the servers that the operator has named.
-  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false, signal }).catch((error) => {
-    throw signal.aborted ? new Error(`no server of ${hosts} answers`) : error;
+  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false, ...patience }).catch((error) => {
+    if (io.stop.aborted) throw new Error(`no server of ${hosts} answers`);
+    throw isZooKeeperError(error, 'CONNECTION_LOSS') ? new Error(`no server of ${hosts} answers: ${error.message}`) : error;
+  });
+  client.onState((state) => {
+    if (!isFinal(state)) io.stderr.write(`${STATE_TEXTS[state]}\n`);
   });
   try {
     const session = new Shell(client, io, options);

@@ -102,15 +102,24 @@ export async function connect(
  */
 export async function connectBy(connector: Connector, options: Omit<ClientOptions, 'connector'> & CallOptions): Promise<Client> {
   if (!isTcpConnector(connector)) return Client.connect({ ...options, connector });
-  const hopeless = new AbortController();
-  const signals = options.signal === undefined ? [hopeless.signal] : [options.signal, hopeless.signal];
-  return Client.connect({
-    ...options,
-    // The signal below is our own, so it must not switch off the default timeout.
-    connectTimeoutMs: options.connectTimeoutMs ?? (options.signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
-    connector: connectorTo({ ...connector.places, chroot: connector.chroot }, (error) => hopeless.abort(error)),
-    signal: AbortSignal.any(signals),
-  });
+  const { signal } = options;
+  if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');
+  const givingUp = new AbortController();
+  // `AbortSignal.any` holds its sources weakly, so Node could collect a timeout before it fires.
+  const onAbort = (): void => givingUp.abort(signal?.reason);
+  if (signal?.aborted === true) onAbort();
+  signal?.addEventListener('abort', onAbort);
+  try {
+    return await Client.connect({
+      ...options,
+      // The signal below is our own, so it must not switch off the default timeout.
+      connectTimeoutMs: options.connectTimeoutMs ?? (signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
+      connector: connectorTo({ ...connector.places, chroot: connector.chroot }, (error) => givingUp.abort(error)),
+      signal: givingUp.signal,
+    });
+  } finally {
+    signal?.removeEventListener('abort', onAbort);
+  }
 }
 
 /** A parsed connect string with its options. */

@@ -8,15 +8,20 @@ import { connect } from '@quorate/connect';
 import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol';
 import type { Config, StoredImage } from '@quorate/server';
 import { type JoinConfig, joinOf, type ServerAddress, type ServerConfig } from './config/server-config.js';
+import { silent } from './monitoring/server-log.js';
+import { withoutRepeats } from './monitoring/without-repeats.js';
 import { recordedConfigs } from './store/recorded-config.js';
 
 /** The longest wait for the ensemble, unless the store knows the members. */
 const ANSWER_MS_MAX = 60_000;
 /** The longest wait if the store knows the members. They may need this server for a quorum. */
 const RESTART_ANSWER_MS_MAX = 2_000;
+/** The time after which a wait for a member is logged, and begins again. */
+const CONNECT_MS_MAX = 10_000;
 const RETRY_MS = 200;
 const CLOSE_MS_MAX = 1_000;
 
+const FIRST_SERVER = 'The first server of a new or restored ensemble starts without join';
 const USED_STORE = 'its store has been in use: give it an empty directory';
 
 /** The refusals that a retry cannot overcome, with advice. */
@@ -82,7 +87,7 @@ export class ServerJoin {
     } catch (error) {
       signal?.throwIfAborted();
       if (recorded !== undefined) return recorded;
-      throw timeout.aborted ? this.#refusal(`no member has answered within ${ANSWER_MS_MAX / 1_000} s`) : error;
+      throw timeout.aborted ? this.#refusal(`no member has answered within ${ANSWER_MS_MAX / 1_000} s. ${FIRST_SERVER}`) : error;
     }
     this.#checkSid(current);
     // If this server is the only voter of its store's ensemble, another ensemble has answered.
@@ -106,10 +111,11 @@ export class ServerJoin {
   /** Runs `work` with a new session and the current configuration, until it succeeds. */
   async #retry<T>(signal: AbortSignal, work: (member: Client, current: Config) => T | Promise<T>): Promise<T> {
     const { hosts, tls, auth } = this.#join;
+    const log = withoutRepeats(this.#config.log ?? silent, { keyOf: (fields) => String('code' in fields && fields.code) });
     for (; ; await pause(RETRY_MS, undefined, { signal })) {
       let member: Client | undefined;
       try {
-        member = await connect(hosts, { tls, signal });
+        member = await connect(hosts, { tls, signal, connectTimeoutMs: CONNECT_MS_MAX });
         if (auth !== undefined) await member.addAuth('digest', auth, { signal });
         await member.sync(CONFIG_PATH, { signal });
         return await work(member, await member.config({ signal }));
@@ -117,7 +123,7 @@ export class ServerJoin {
         if (!isZooKeeperError(error)) throw error;
         const advice = REFUSALS[error.code];
         if (advice !== undefined) throw this.#refusal(advice, { cause: error });
-        this.#config.log?.info({ sid: this.#own.sid, code: error.code }, 'retrying to join');
+        log.warn({ sid: this.#own.sid, code: error.code, err: error }, 'retrying to join');
       } finally {
         await member?.close({ signal: AbortSignal.timeout(CLOSE_MS_MAX) }).catch(() => {});
       }

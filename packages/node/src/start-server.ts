@@ -30,9 +30,11 @@ import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
+import { withoutRepeats } from './monitoring/without-repeats.js';
 import { ServerJoin } from './server-join.js';
 import { ensembleConfigOf, foundingOf, membersZnodeOf, transportOf } from './server-parts.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
+import { removeFormerVoters } from './store/former-voters.js';
 import { ServerStore } from './store/server-store.js';
 import { removeInitializeFile, sizesOf } from './store/store-files.js';
 
@@ -347,6 +349,7 @@ export class RunningServer {
   }
 
   #serverOptions(transport: Transport): ServerOptions {
+    const limited = withoutRepeats(this.#log);
     return {
       sid: this.sid,
       config: ensembleConfigOf(this.#config),
@@ -369,7 +372,7 @@ export class RunningServer {
           { sid: this.sid, err },
           `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`,
         ),
-      onRejection: (rejection) => this.#log.warn({ sid: this.sid, ...rejection }, "a peer's message was rejected"),
+      onRejection: (rejection) => limited.warn({ sid: this.sid, ...rejection }, "a peer's message was rejected"),
       onFailure: (error) => this.#onFailure(error),
       ...(this.#timings !== undefined && { onInput: this.#timings.onInput, onEffect: this.#timings.onEffect }),
       ...(this.#isAudited && {
@@ -459,8 +462,9 @@ export class RunningServer {
     this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;
     if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
     this.#checkWaiters();
-    if (this.#server.status.votes) removeInitializeFile(this.#config);
-    else this.#checkVote();
+    if (!this.#server.status.votes) return this.#checkVote();
+    removeInitializeFile(this.#config);
+    if (status.serving) removeFormerVoters(this.#config);
   }
 
   /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */

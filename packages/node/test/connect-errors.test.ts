@@ -1,8 +1,11 @@
 /** Connecting to a wrong address fails within the default timeout, and the error says why. */
 import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { connect } from '@quorate/connect';
 import { isZooKeeperError } from '@quorate/protocol';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { failedConnect } from './support/failed-connect.ts';
 
 const servers: { close(): unknown }[] = [];
@@ -35,6 +38,15 @@ test.each([
   const error = await failedConnect(await start(), options);
   expect(isZooKeeperError(error, 'CONNECTION_LOSS')).toBe(true);
   expect(error).toMatchObject({ message: expect.stringMatching(reason), cause: expect.any(Error) });
+});
+
+test('a timeout that only `connect` refers to survives garbage collection', async () => {
+  setFlagsFromString('--expose-gc');
+  const collecting = setInterval(runInNewContext('gc') as () => void, 50);
+  onTestFinished(() => clearInterval(collecting));
+  const address = await stopped();
+  const start = () => connect(address, { signal: AbortSignal.timeout(200) });
+  await expect(start()).rejects.toMatchObject({ name: 'TimeoutError' });
 });
 
 test('an aborted attempt throws the signal’s reason, with the connection error as its cause', async () => {

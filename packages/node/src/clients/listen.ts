@@ -18,6 +18,7 @@ import { LinkMemory } from './link-memory.js';
 import { type ListenerCounts, noCounts } from './listener-counts.js';
 import { isBeyond, openFilesMax, openForClients } from './open-files.js';
 import { ReadTurns } from './read-turns.js';
+import { refusals } from './refusals.js';
 import { type LinkOrigin, type LinkPort, originOf, StreamLink } from './stream-link.js';
 import { TlsFailures } from './tls-failures.js';
 
@@ -57,7 +58,7 @@ export interface ListenOptions {
   readonly connectionsPerAddressMax?: number | undefined;
   /** The TLS settings; no TLS by default. */
   readonly tls?: ClientTls | undefined;
-  /** The logger for failed TLS handshakes. Each cause is logged at most once a minute. */
+  /** The logger for refused connections and failed TLS handshakes: a line a minute per cause. */
   readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
@@ -107,19 +108,21 @@ export async function bind(server: Server, options: ListenOptions, { turns, coun
   const sockets = new Set<Socket>();
   const addresses = new ConnectionsByAddress(connectionsPerAddressMax);
   const numbers = openForClients(openFilesMax());
+  const refuse = refusals(options, counts);
   // This runs first, so the other listeners find an excess socket already destroyed.
   server.prependListener('connection', (socket: Socket) => {
     turns.onNewcomer();
     const address = plainAddress(socket.remoteAddress);
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
-    if (isBeyond(socket, numbers) || !addresses.enter(address)) {
-      counts.rejected++;
+    const isOutOfFiles = isBeyond(socket, numbers);
+    if (isOutOfFiles || !addresses.enter(address)) {
+      refuse(address, isOutOfFiles ? 'files' : 'address');
       socket.destroy();
     } else socket.once('close', () => addresses.leave(address));
   });
-  server.on('drop', () => {
-    counts.rejected++;
+  server.on('drop', (dropped) => {
+    refuse(plainAddress(dropped?.remoteAddress), 'total');
     turns.onNewcomer();
   });
   server.maxConnections = connectionsMax;

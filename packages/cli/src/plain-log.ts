@@ -1,0 +1,28 @@
+/** A server log for people: a line of text for each warning. */
+import type { Writable } from 'node:stream';
+import type { Logger } from '@quorate/node';
+import { isStalled } from './json-log.js';
+
+/** The fields that say which server speaks, or that a message repeats in its text. */
+const KNOWN_FIELDS: ReadonlySet<string> = new Set(['sid', 'dataDir']);
+
+/** Returns a logger that writes warnings to `stream`. The command itself reports a failure. */
+export function plainLog(stream: Writable): Logger {
+  return {
+    info() {},
+    warn(fields, message) {
+      const details = Object.entries(fields)
+        .filter(([name, value]) => value !== undefined && !KNOWN_FIELDS.has(name))
+        .map(([name, value]) => `${name}: ${textOf(value)}`);
+      const line = details.length === 0 ? message : `${message} (${details.join(', ')})`;
+      // A peer chooses some of the text, and must not forge lines or steer the terminal.
+      if (!isStalled(stream)) stream.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+    },
+    error() {},
+  };
+}
+
+function textOf(value: unknown): string {
+  if (value instanceof Error) return value.message;
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}

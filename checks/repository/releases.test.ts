@@ -1,14 +1,15 @@
 // Tests compatibility with every release: its stores open intact, its programs print the same, and
 // its names and options still exist. `checks/repository/releases/write-release.ts` adds a release.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { connect, startServer } from '@quorate/node';
-import { afterAll, describe, expect, test } from 'vitest';
-import { freePorts } from '../harness/free-ports.ts';
+import { connect } from '@quorate/node';
+import type { Client } from 'quorate';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { contentOf } from './releases/content.ts';
 import { helpOf } from './releases/help.ts';
+import { crash, KeptService, startServers } from './releases/kept-ensembles.ts';
 import { restoreStore } from './releases/shrunk-store.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -21,25 +22,41 @@ const releases = readdirSync(join(root, 'checks/repository/releases'), { withFil
 describe.each(releases.map(({ name }) => name))('compatibility with %s', (release) => {
   const folder = join(root, 'checks/repository/releases', release);
 
-  test('stores open whole, with the sessions that were alive', async () => {
-    const sids = [1, 2, 3];
-    const ports = [...(await freePorts(2 * sids.length))];
-    const servers = sids.map((sid) => ({ sid, host: '127.0.0.1', quorumPort: ports.pop() as number, electionPort: ports.pop() as number }));
-    const running = await Promise.all(
-      sids.map((sid) => {
-        const dataDir = join(place, release, String(sid));
-        restoreStore(join(folder, 'stores', String(sid)), dataDir);
-        return startServer({ sid, servers, dataDir, client: { port: 0 }, tickTimeMs: 200 });
-      }),
-    );
-    await Promise.all(running.map((server) => server.ready()));
-    const client = await connect(running.map(({ clientAddress }) => clientAddress).join());
+  /** Copies the directories of one kind, and returns the folder of the copies. */
+  function restored(kind: string): string {
+    for (const entry of readdirSync(join(folder, kind), { withFileTypes: true }))
+      if (entry.isDirectory()) restoreStore(join(folder, kind, entry.name), join(place, release, kind, entry.name));
+    return join(place, release, kind);
+  }
+
+  async function expectWhole(client: Client, kind: string): Promise<void> {
     await client.addAuth('digest', 'ann:secret');
-    expect(await contentOf(client)).toEqual(JSON.parse(readFileSync(join(folder, 'stores/content.json'), 'utf8')));
+    await client.sync();
+    expect(await contentOf(client)).toEqual(JSON.parse(readFileSync(join(folder, kind, 'content.json'), 'utf8')));
     const { stat } = await client.getData('/sessions/living');
     expect(stat.ephemeralOwner).not.toBe(0n);
-    await client.close();
-    await Promise.all(running.map((server) => server.close()));
+  }
+
+  /** Returns those kinds of directories that this release has. */
+  const kept = (...kinds: string[]): string[] => kinds.filter((kind) => existsSync(join(folder, kind)));
+
+  test.each(kept('stores', 'reconfigured'))('%s: servers open whole, with the sessions that were alive', async (kind) => {
+    const reconfigEnabled = kind === 'reconfigured';
+    const running = await startServers(restored(kind), { reconfigEnabled });
+    onTestFinished(async () => void (await Promise.all(running.map((server) => server.close()))));
+    await using client = await connect(running.map(({ clientAddress }) => clientAddress).join(), { followEnsemble: false });
+    await expectWhole(client, kind);
+    expect((await client.config()).version > 0).toBe(reconfigEnabled);
+  });
+
+  test.each(kept('instances'))('%s: a service opens whole at new addresses, with the same voters', async (kind) => {
+    const instances = await new KeptService(restored(kind)).start([2, 3, 4]);
+    onTestFinished(() => crash(instances));
+    for (const { client, member } of instances) {
+      await expectWhole(client, kind);
+      expect(member.members.map(({ votes }) => votes)).toEqual([true, true, true]);
+    }
+    await instances[0]?.client.create('/later');
   });
 
   test('programs print what they printed', () => {

@@ -11,7 +11,9 @@ export function shrinkStore(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
   const lengths: Record<string, number> = {};
   for (const name of readdirSync(from).sort()) {
-    if (!statSync(join(from, name)).isFile()) continue;
+    const stat = statSync(join(from, name));
+    if (stat.isDirectory()) shrinkStore(join(from, name), join(to, name));
+    if (!stat.isFile()) continue;
     const bytes = readFileSync(join(from, name));
     lengths[name] = bytes.length;
     let end = bytes.length;
@@ -24,6 +26,8 @@ export function shrinkStore(from: string, to: string): void {
 /** Restores the original store. The files are sparse, so the zeros take no disk space. */
 export function restoreStore(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
+  for (const entry of readdirSync(from, { withFileTypes: true }))
+    if (entry.isDirectory()) restoreStore(join(from, entry.name), join(to, entry.name));
   for (const [name, length] of Object.entries(JSON.parse(readFileSync(join(from, LENGTHS), 'utf8')) as Record<string, number>)) {
     closeSync(openSync(join(to, name), 'w'));
     writeFileSync(join(to, name), readFileSync(join(from, name)));

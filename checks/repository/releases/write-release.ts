@@ -1,21 +1,25 @@
 /**
- * Records a release for the compatibility tests: the stores of an ensemble, the programs in its
- * documentation, and every exported name.
+ * Records a release for the compatibility tests: the stores of a static and of a reconfigured
+ * ensemble, the directories of a service, the programs in its documentation, and every exported
+ * name.
  *
  *     node --import ./scripts/from-source.mjs \
  *       checks/repository/releases/write-release.ts 0.2.0
  *
- * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it.
+ * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it, and run
+ * `npm run format`.
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { connect, formatStore, startServer } from '@quorate/node';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect, formatStore, type JoinedEnsemble, type RunningServer } from '@quorate/node';
+import { ErrorCode } from '@quorate/protocol';
 import { Lock } from '@quorate/recipes';
-import { CREATOR_ALL_ACL, CreateMode } from 'quorate';
+import { type Client, CREATOR_ALL_ACL, CreateMode } from 'quorate';
 import { contentOf } from './content.ts';
 import { helpOf } from './help.ts';
+import { crash, KeptService, SIDS, startServers } from './kept-ensembles.ts';
 import { shrinkStore } from './shrunk-store.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -24,25 +28,60 @@ if (release === undefined) throw new Error('which release is it? Give its number
 const folder = join(root, 'checks/repository/releases', release);
 rmSync(folder, { recursive: true, force: true });
 
-await writeStores();
+await writeStores('stores', { reconfigEnabled: false });
+await writeStores('reconfigured', { reconfigEnabled: true });
+await writeInstances();
 writePrograms();
 await writeNames();
 
 /** Runs three durable servers through snapshots and a second election, then saves their stores. */
-async function writeStores(): Promise<void> {
+async function writeStores(name: string, options: { readonly reconfigEnabled: boolean }): Promise<void> {
   const place = mkdtempSync(join(tmpdir(), 'release-'));
-  const servers = [];
-  for (const sid of [1, 2, 3]) servers.push({ sid, host: '127.0.0.1', quorumPort: await freePort(), electionPort: await freePort() });
-  const options = { servers, client: { port: 0 }, tickTimeMs: 200, snapshotEvery: 60, maxSessionTimeoutMs: 600_000 };
-  const start = (sid: number) => startServer({ ...options, sid, dataDir: join(place, String(sid)) });
-  for (const { sid } of servers) {
+  for (const sid of SIDS) {
     mkdirSync(join(place, String(sid)));
     await formatStore(join(place, String(sid)), 'kept');
   }
-  let running = await Promise.all(servers.map(({ sid }) => start(sid)));
-  await Promise.all(running.map((server) => server.ready()));
-  let client = await connect(running.map((server) => server.clientAddress).join());
+  let running = await startServers(place, options);
+  let client = await connect(running.map((server) => server.clientAddress).join(), { followEnsemble: false });
+  await writeTree(client);
 
+  // Restart, so that the history spans two epochs.
+  await client.close();
+  await Promise.all(running.map((server) => server.close()));
+  running = await startServers(place, options);
+  if (options.reconfigEnabled) await proposeSameMembers(running);
+  client = await connect(running.map((server) => server.clientAddress).join(), { followEnsemble: false, sessionTimeoutMs: 600_000 });
+  await writeRest(client);
+  const content = await contentOf(client);
+  await Promise.all(running.map((server) => server.close()));
+  await client.close({ signal: AbortSignal.abort() }).catch(() => {});
+  save(place, name, SIDS, content);
+}
+
+/** Puts a configuration into the log, because the first one is in a snapshot by now. */
+async function proposeSameMembers(running: readonly RunningServer[]): Promise<void> {
+  const [{ config }] = running as [RunningServer];
+  await until(() => running.some((server) => server.reconfigure(config) === ErrorCode.OK));
+  await until(() => running.every((server) => server.config.version > config.version && server.status.serving));
+}
+
+/** Runs a service in which instance 4 takes the vote of instance 1, then saves the directories. */
+async function writeInstances(): Promise<void> {
+  const place = mkdtempSync(join(tmpdir(), 'release-'));
+  const service = new KeptService(place);
+  const [first, second, third] = (await service.start([1, 2, 3])) as [JoinedEnsemble, JoinedEnsemble, JoinedEnsemble];
+  await writeTree(first.client);
+  const staying = [second, third, ...(await service.start([4]))];
+  service.forget(1);
+  await first.member.close();
+  await until(() => staying.every(({ member }) => member.votes && member.members.length === staying.length));
+  await writeRest(second.client);
+  const content = await contentOf(second.client);
+  await crash(staying);
+  save(place, 'instances', [2, 3, 4], content);
+}
+
+async function writeTree(client: Client): Promise<void> {
   await client.addAuth('digest', 'ann:secret');
   await client.create('/private', 'hidden', { acl: CREATOR_ALL_ACL });
   await client.create('/values', '');
@@ -59,27 +98,26 @@ async function writeStores(): Promise<void> {
   await client.create('/zookeeper/quota/values/zookeeper_limits', 'count=100,bytes=1000000');
   await client.create('/zookeeper/quota/values/zookeeper_stats', 'count=6,bytes=6101');
   await client.transaction().create('/multi', 'one').setData('/multi', 'two').check('/multi', 1).commit();
+}
 
-  // Restart, so that the history spans two epochs.
-  await client.close();
-  await Promise.all(running.map((server) => server.close()));
-  running = await Promise.all(servers.map(({ sid }) => start(sid)));
-  await Promise.all(running.map((server) => server.ready()));
-  client = await connect(running.map((server) => server.clientAddress).join(), { sessionTimeoutMs: 600_000 });
+/** Changes the tree, and leaves ephemerals behind. */
+async function writeRest(client: Client): Promise<void> {
   await client.addAuth('digest', 'ann:secret');
   for (let i = 0; i < 20; i++) await client.setData('/multi', `${i}`);
   await client.create('/sessions', '');
   await client.create('/sessions/living', '', { mode: CreateMode.EPHEMERAL });
   await new Lock(client, '/sessions/lock').acquire();
   await client.sync();
-  const content = await contentOf(client);
-  await Promise.all(running.map((server) => server.close()));
-  await client.close().catch(() => {});
+}
 
-  mkdirSync(join(folder, 'stores'), { recursive: true });
-  writeFileSync(join(folder, 'stores/content.json'), `${JSON.stringify(content, undefined, 2)}\n`);
-  for (const { sid } of servers) shrinkStore(join(place, String(sid)), join(folder, 'stores', String(sid)));
+function save(place: string, name: string, directories: readonly number[], content: Record<string, string>): void {
+  for (const each of directories) shrinkStore(join(place, String(each)), join(folder, name, String(each)));
+  writeFileSync(join(folder, name, 'content.json'), `${JSON.stringify(content, undefined, 2)}\n`);
   rmSync(place, { recursive: true });
+}
+
+async function until(holds: () => boolean): Promise<void> {
+  while (!holds()) await sleep(20);
 }
 
 /** Saves every example in the documentation that shows its output. */
@@ -121,16 +159,7 @@ async function writeNames(): Promise<void> {
   }
 
   const options: Record<string, string[]> = {};
-  for (const name of ['serve', 'format', 'shell', 'import', 'export', 'doctor'])
+  for (const name of ['serve', 'format', 'shell', 'import', 'export', 'doctor', 'may-stop'])
     options[name] = [...new Set((await helpOf(name)).match(/--[a-z][a-z-]+/g))].sort();
   writeFileSync(join(folder, 'names/command-line.json'), `${JSON.stringify(options, undefined, 2)}\n`);
-}
-
-function freePort(): Promise<number> {
-  return new Promise((done) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => done(port));
-    });
-  });
 }

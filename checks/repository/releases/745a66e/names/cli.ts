@@ -1,0 +1,2 @@
+export type { Io } from '@quorate/cli';
+export { ExitCode, main } from '@quorate/cli';

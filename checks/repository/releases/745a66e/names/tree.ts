@@ -1,0 +1,23 @@
+export type { ChangeListener, ChangeType, DataTreeOptions, NodeHandle, PersistedStat, StatSlot, TxnResult, Usage } from '@quorate/tree';
+export {
+  agree,
+  contentRemainder,
+  DataTree,
+  formatDigest,
+  formatQuota,
+  formatQuotaNumbers,
+  freed,
+  isDigested,
+  limitsPathOf,
+  numberOf,
+  parseQuota,
+  QUOTA_PATH,
+  quotaOfStats,
+  quotaOver,
+  statSlot,
+  statsAfter,
+  statsPathOf,
+  TreeDigest,
+  usageOf,
+  znodeDigest,
+} from '@quorate/tree';

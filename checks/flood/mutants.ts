@@ -22,7 +22,7 @@ export const MUTANTS: readonly Mutant[] = [
   }),
   mutant('all-files', 'connections may use up all file descriptors', {
     file: LISTEN,
-    find: `isBeyond(socket, numbers) || `,
+    find: `isOutOfFiles || `,
     replace: ``,
   }),
   mutant('no-deadline', 'a handshake has no timeout', {

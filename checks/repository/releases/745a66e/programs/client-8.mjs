@@ -2,7 +2,7 @@ import { CreateMode, Ensemble, forEachSession } from 'quorate';
 
 const ensemble = await Ensemble.start();
 let sessions = 0;
-const apply = (_config: unknown) => {};
+const apply = (_config) => {};
 const result = await forEachSession(
   () => ensemble.connect(),
   async (client) => {

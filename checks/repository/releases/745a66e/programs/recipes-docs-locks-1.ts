@@ -2,7 +2,8 @@ import { Ensemble, Lock } from 'quorate';
 
 const ensemble = await Ensemble.start();
 const client = await ensemble.connect();
-const bill = async ({ signal, fencingToken }) => console.log(signal.aborted, typeof fencingToken); // → false number
+const bill = async ({ signal, fencingToken }: { signal: AbortSignal; fencingToken: number }) =>
+  console.log(signal.aborted, typeof fencingToken); // → false number
 
 const lock = new Lock(client, '/locks/billing');
 {

@@ -141,6 +141,15 @@ test('a volume that is full of log is freed at the next start', () => {
   for (let round = 0; round < 20; round++) world.write(4, 64 * KIBIBYTE);
 });
 
+test('a follower catches up after fewer than 500 txns that exceed its volume', () => {
+  const world = new Counters(3);
+  world.write(1, 10);
+  world.stop(1);
+  for (let round = 0; round < 10; round++) world.write(4, 512 * KIBIBYTE);
+  world.start(1);
+  world.write(1, 10);
+});
+
 test.each([1, 2, 3])('three servers catch up after absences of any length (seed %i)', (seed) => {
   const random = new SeededRandom(seed);
   const world = new Counters(3);

@@ -14,3 +14,9 @@ export interface Limits {
 }
 
 export const DEFAULT_LIMITS: Limits = { committedLogTxns: 500, epochTxnsMax: 0xff00_0000 };
+
+/**
+ * The limit on the size of the `committedLogTxns`. A learner must store all that it catches up on
+ * before it can free any of it, and its volume may be small.
+ */
+export const COMMITTED_LOG_BYTES_MAX = 4 * 1024 * 1024;

@@ -150,6 +150,17 @@ export class Log {
     assert(this.#countThrough(zxid) === end, 'a truncated log ends at the requested zxid');
   }
 
+  /** Returns how many of the newest `countMax` entries fit into `bytesMax`. */
+  countNewest(countMax: number, bytesMax: number): number {
+    const payloads = this.#payloads;
+    let count = 0;
+    for (let bytes = 0; count < Math.min(countMax, payloads.length); count++) {
+      bytes += (payloads[payloads.length - 1 - count] as Uint8Array).length;
+      if (bytes > bytesMax) break;
+    }
+    return count;
+  }
+
   /** Drops the entries up to and including `zxid`, but always keeps the newest `keep` entries. */
   compact(zxid: Zxid, keep: number): void {
     const covered = this.#indexOf(zxid) + 1;

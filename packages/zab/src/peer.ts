@@ -21,7 +21,7 @@ import { countsBy, type FoundingOptions, markAtStart, type Standing } from './fo
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leading.js';
 import type { EarlyLearner } from './learners.js';
-import type { Limits } from './limits.js';
+import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Looking } from './looking.js';
 import { Membership } from './membership.js';
@@ -238,7 +238,7 @@ export class Peer {
         if (!this.#answering.onLogRead(input.channel, input.runs)) this.role.onLogRead(input.channel, input.runs);
         return;
       case 'snapshotSaved':
-        this.state.log.compact(input.zxid, this.limits.committedLogTxns);
+        this.state.log.compact(input.zxid, this.state.log.countNewest(this.limits.committedLogTxns, COMMITTED_LOG_BYTES_MAX));
         return;
       case 'paused':
         this.role.onPaused();

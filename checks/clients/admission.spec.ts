@@ -19,6 +19,9 @@ const CLASS_PATH = [JAR, ...['codec', 'resolver', 'transport-native-unix-common'
   ':',
 );
 
+// Each test starts a JVM.
+vi.setConfig({ maxConcurrency: 2 });
+
 const folder = mkdtempSync(join(tmpdir(), 'quorate-admission-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -86,7 +86,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
     origin: 'decision 25',
     level: 'zab',
     rule: 31,
-    edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return;', replace: '' }],
+    edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();', replace: '' }],
     survives: 'it only costs the server its vote for one epoch',
   },
 ];

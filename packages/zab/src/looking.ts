@@ -341,8 +341,9 @@ export class Looking implements Role {
 
   #conclude(): void {
     const vote = this.state.vote;
-    // The mended txns are being written. This server is about to regain its vote and start over.
-    if (this.#peer.state.mending?.ordered === true) return;
+    // The mended txns are being written. A voter then starts over, and any other server decides
+    // again at the next notification.
+    if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();
     if (vote.leader === this.#peer.sid) this.#lead();
     else this.#peer.becomeFollowing(vote);
   }

@@ -295,6 +295,25 @@ test.each([
   expect(ensemble.peer(3).membership.committed.voters).toEqual(voters);
 });
 
+test('Rule 31: a server that is no voter follows the elected one, although it was mending at the election', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  const history = run(2, 1, 'no-op', 'lost');
+  ensemble.start(4, { ...damaged({ ...history, epoch: 2 }, 'lost'), runs: RECORDED });
+  ensemble.hold(4);
+  const found = { type: 'FOUND', runs: [run(2, 2, 'lost')], more: false, end: makeZxid(2, 2) } as const;
+  ensemble.step(4, { type: 'leaderMessage', channel: 1, message: found });
+  const notification = { state: 'LOOKING', electionEpoch: 1, vote: { leader: 3, zxid: makeZxid(2, 2), peerEpoch: 2 } } as const;
+  const elect = (): void => {
+    for (const from of [2, 3]) ensemble.step(4, { type: 'notification', from, notification });
+    ensemble.fire(4, 'finalize');
+  };
+  elect();
+  expect(ensemble.peer(4).status.state).toBe('LOOKING');
+  ensemble.flush(4);
+  elect();
+  expect(ensemble.peer(4).status).toMatchObject({ state: 'OBSERVING', leader: 3 });
+});
+
 test('Rule 42: the old voters cannot vouch for the lost end of a log that has a change in its gap', () => {
   const ensemble = new TestEnsemble([1, 2, 3]);
   const history = run(1, 1, 'voters 1 2 3', 'voters 1 4 5');

@@ -7,9 +7,9 @@
  *       checks/repository/releases/write-release.ts 0.2.0
  *
  * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it, and run
- * `npm run format`.
+ * `npm run format`. Delete the programs that an earlier release has too.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -140,12 +140,22 @@ function writePrograms(): void {
   }
 }
 
-/** Saves the values and types that each package exports, and the command-line options. */
+/** Returns the texts of a file in the earlier releases. */
+function earlierFiles(...path: readonly string[]): string[] {
+  const files = readdirSync(import.meta.dirname).map((earlier) => join(import.meta.dirname, earlier, ...path));
+  return files.filter((file) => existsSync(file)).map((file) => readFileSync(file, 'utf8'));
+}
+
+/** Saves the exported values and types that no earlier release has, and the command's options. */
 async function writeNames(): Promise<void> {
   mkdirSync(join(folder, 'names'), { recursive: true });
   for (const name of readdirSync(join(root, 'packages'))) {
     const npmName = name === 'quorate' ? name : `@quorate/${name}`;
-    const values = Object.keys(await import(npmName)).sort();
+    const known = new Set(earlierFiles('names', `${name}.ts`).flatMap((text) => text.match(/\w+(?=,| \})/g) ?? []));
+    const isNew = (exported: string): boolean => !known.has(exported);
+    const values = Object.keys(await import(npmName))
+      .filter(isNew)
+      .sort();
     const source = readFileSync(join(root, `packages/${name}/src/index.ts`), 'utf8');
     const types = [...source.matchAll(/^export (type )?\{([^}]*)\}/gm)].flatMap(([, all, list = '']) =>
       list
@@ -153,9 +163,15 @@ async function writeNames(): Promise<void> {
         .map((each) => each.trim())
         .filter((each) => each !== '' && (all !== undefined || each.startsWith('type '))),
     );
-    const typeNames = types.map((each) => each.replace(/^type /, '').replace(/^.* as /, '')).sort();
-    const lines = [`export { ${values.join(', ')} } from '${npmName}';`, `export type { ${typeNames.join(', ')} } from '${npmName}';`];
-    writeFileSync(join(folder, 'names', `${name}.ts`), `${lines.join('\n')}\n`);
+    const typeNames = types
+      .map((each) => each.replace(/^type /, '').replace(/^.* as /, ''))
+      .filter(isNew)
+      .sort();
+    const lines = [
+      ...(values.length > 0 ? [`export { ${values.join(', ')} } from '${npmName}';`] : []),
+      ...(typeNames.length > 0 ? [`export type { ${typeNames.join(', ')} } from '${npmName}';`] : []),
+    ];
+    if (lines.length > 0) writeFileSync(join(folder, 'names', `${name}.ts`), `${lines.join('\n')}\n`);
   }
 
   const options: Record<string, string[]> = {};

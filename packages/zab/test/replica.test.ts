@@ -213,6 +213,22 @@ test('all servers lose power at once and come back with everything that was deli
   world.expectAgreement();
 });
 
+test('a store that still wants a snapshot after the last one gets it without a further txn', () => {
+  const world = new World(1);
+  world.clock.advance(1_000);
+  const storage = world.stores.get(1) as Storage;
+  const saves: { readonly zxid: number; readonly done: () => void }[] = [];
+  storage.wantsSnapshot = () => true;
+  storage.saveSnapshot = (zxid, _, done) => void saves.push({ zxid, done });
+  const zxids = [1, 2].map((value) => {
+    const zxid = world.replica(1).propose(Uint8Array.of(value));
+    world.clock.advance(1);
+    return zxid;
+  });
+  for (const index of [0, 1]) saves[index]?.done();
+  expect(saves.map(({ zxid }) => zxid)).toEqual(zxids);
+});
+
 test('snapshots shorten the log, a restart begins with one, and a learner that is far behind gets one', () => {
   for (const sid of [1, 2, 3]) world.stop(sid);
   for (const sid of [1, 2, 3]) world.start(sid, { snapshotEvery: 10 });

@@ -56,7 +56,10 @@ const coreSyntax = [
  * @param {string[]} kinds
  */
 const sources = (...kinds) =>
-  Object.entries(packages).flatMap(([folder, { kind }]) => (kinds.includes(kind) ? [`packages/${folder}/src/**`] : []));
+  Object.entries(packages).flatMap(([folder, { kind, core }]) => {
+    if (kinds.includes(kind)) return [`packages/${folder}/src/**`];
+    return core !== undefined && kinds.includes('core') ? [`packages/${folder}/${core}/**`] : [];
+  });
 
 const platformFolders = Object.entries(packages).flatMap(([folder, { platform }]) =>
   platform ? [`packages/${folder}/${platform}/**`] : [],
@@ -66,11 +69,12 @@ const platformFolders = Object.entries(packages).flatMap(([folder, { platform }]
  * Returns the rule that restricts the imports of one package.
  * @param {string} folder
  * @param {import('./.config/architecture.js').PackageRules} rules
+ * @param {string} relative the pattern of the relative imports that are allowed
  * @returns {import('eslint').Linter.Config}
  */
-function importsOf(folder, { kind, imports, libraries = [] }) {
+function importsOf(folder, { kind, imports, libraries = [] }, relative = String.raw`\.\.?/`) {
   const allowed = [
-    String.raw`\.\.?/`,
+    relative,
     ...imports.map((name) => `${npmName(name)}$`),
     ...libraries.map((name) => `${name}(/|$)`),
     ...(kind === 'node' ? ['node:'] : []),
@@ -98,6 +102,18 @@ function importsOf(folder, { kind, imports, libraries = [] }) {
   };
 }
 
+/**
+ * Returns the rule for a core in a package of another kind. It imports only itself and cores.
+ * @param {string} folder
+ * @param {import('./.config/architecture.js').PackageRules} rules
+ * @returns {import('eslint').Linter.Config[]}
+ */
+function importsOfCore(folder, { core, imports }) {
+  if (core === undefined) return [];
+  const cores = imports.filter((name) => packages[name]?.kind === 'core');
+  return [{ ...importsOf(folder, { kind: 'core', imports: cores }, String.raw`\./`), files: [`packages/${folder}/${core}/**/*.ts`] }];
+}
+
 export default defineConfig(
   { ignores: ['**/dist/', '**/coverage/', '**/*.d.ts'] },
   {
@@ -120,7 +136,7 @@ export default defineConfig(
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_' }],
     },
   },
-  ...Object.entries(packages).map(([folder, rules]) => importsOf(folder, rules)),
+  ...Object.entries(packages).flatMap(([folder, rules]) => [importsOf(folder, rules), ...importsOfCore(folder, rules)]),
   // The determinism rule.
   {
     files: sources('core', 'web'),

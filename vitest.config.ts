@@ -10,10 +10,10 @@ export const fromSource = { resolve: { conditions }, ssr: { resolve: { condition
 /** Tests run on slow and busy machines too; none asserts how long it takes. */
 const timeouts = { testTimeout: 180_000, hookTimeout: 60_000 };
 
-/** Tests that reload or mock a module, emit a signal, or measure the heap. */
+/** Tests that reload or mock a module, or measure the heap. */
 const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,join-sigterm,slow-addresses}.test.ts',
+  'packages/node/test/{blocking-flush,slow-addresses}.test.ts',
   'packages/tree/test/memory.test.ts',
 ];
 

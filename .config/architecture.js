@@ -7,13 +7,15 @@
  * - `web` runs wherever JavaScript does, and awaits only injected ports.
  * - `node` uses the operating system.
  *
- * `platform` names the one folder that wraps the platform for all other packages.
+ * `platform` names the one folder that wraps the platform for all other packages. `core` names a
+ * folder that obeys the rules of a core, in a package of another kind.
  *
  * @typedef {{
  *   readonly kind: 'core' | 'web' | 'node',
  *   readonly imports: readonly string[],
  *   readonly libraries?: readonly string[],
  *   readonly platform?: string,
+ *   readonly core?: string,
  * }} PackageRules
  * @type {Readonly<Record<string, PackageRules>>}
  */
@@ -38,6 +40,7 @@ export const packages = {
     kind: 'node',
     imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'quorate', 'connect'],
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
+    core: 'src/instance',
   },
   // The command is bundled with the code of `node`, so it needs the same libraries.
   cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },

@@ -13,6 +13,7 @@ const eslint = new ESLint({ cwd: root });
 const CORE = 'packages/zab/src/config.ts';
 const WEB = 'packages/client/src/index.ts';
 const NODE = 'packages/node/src/index.ts';
+const CORE_IN_NODE = 'packages/node/src/instance/instance.ts';
 const PLATFORM = 'packages/ports/src/platform/real-clock.ts';
 const RECIPE = 'packages/recipes/src/lock.ts';
 
@@ -155,4 +156,14 @@ test('Biome finds a cycle between files', () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test.each([
+  ['no-restricted-globals', 'setTimeout(() => {}, 1);'],
+  ['no-restricted-syntax', 'export async function wait(): unknown {}'],
+  ['no-restricted-imports', "import { readFileSync } from 'node:fs';"],
+  ['no-restricted-imports', "import { Client } from '@quorate/client';"],
+  ['no-restricted-imports', "import { startServer } from '../start-server.js';"],
+])('the core within the package node refuses %s: %s', async (rule, code) => {
+  expect(await broken(CORE_IN_NODE, code)).toEqual([rule]);
 });

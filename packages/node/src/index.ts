@@ -23,9 +23,11 @@ export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-w
 export type { ListenerCounts } from './clients/listener-counts.js';
 export type { AdminConfig, HttpPort, JoinConfig, ServerAddress, ServerConfig } from './config/server-config.js';
 export { readZooCfg, type ZooCfg, ZooCfgError } from './config/zoo-cfg.js';
+export { backupEnsemble, restoreEnsemble } from './join/ensemble-backup.js';
 export type { EnsembleMember, MemberInfo } from './join/ensemble-member.js';
+export { type RecoveredEnsemble, recoverEnsemble } from './join/ensemble-recovery.js';
 export { type JoinedEnsemble, joinEnsemble } from './join/join-ensemble.js';
-export type { JoinOptions, MemberClientOptions } from './join/join-options.js';
+export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/join-options.js';
 export type { AuditEntry } from './monitoring/audit-log.js';
 export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';
 export type { Logger } from './monitoring/server-log.js';

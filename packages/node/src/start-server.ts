@@ -73,7 +73,12 @@ const TICK_TIME_MS = 2_000;
  * await server.ready();
  * console.log(`zkCli.sh -server ${server.clientAddress}`);
  */
-export async function startServer(config: ServerConfig): Promise<RunningServer> {
+export function startServer(config: ServerConfig): Promise<RunningServer> {
+  return startWatchedServer(config, undefined);
+}
+
+/** Starts a server like `startServer`, and shows its core to `watch`. */
+export async function startWatchedServer(config: ServerConfig, watch: EarlyParts['watch']): Promise<RunningServer> {
   checkServerConfig(config);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
@@ -86,7 +91,7 @@ export async function startServer(config: ServerConfig): Promise<RunningServer> 
   try {
     const resolved = join === undefined ? config : await join.resolve(await store.read());
     transport = await transportOf(resolved, log);
-    running = new RunningServer(resolved, transport, { timings, store });
+    running = new RunningServer(resolved, transport, { timings, store, watch });
     await running.open(join);
     return running;
   } catch (error) {
@@ -103,6 +108,8 @@ export async function startServer(config: ServerConfig): Promise<RunningServer> 
 interface EarlyParts {
   readonly timings?: ServerTimings | undefined;
   readonly store?: ServerStore;
+  /** Called before the server starts, and with each change of its status. */
+  readonly watch?: ((server: Server) => void) | undefined;
 }
 
 /** A running server. */
@@ -142,7 +149,7 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport, { timings, store }: EarlyParts = {}) {
+  constructor(config: ServerConfig, transport: Transport, { timings, store, watch }: EarlyParts = {}) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -153,7 +160,8 @@ export class RunningServer {
     this.#timings = timings;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
-    this.#server = new Server(this.#serverOptions(transport));
+    this.#server = new Server(this.#serverOptions(transport, watch));
+    watch?.(this.#server);
     this.#timings?.countsOf(this.#server);
     const running = this;
     this.#view = {
@@ -348,7 +356,7 @@ export class RunningServer {
     timer.cancel();
   }
 
-  #serverOptions(transport: Transport): ServerOptions {
+  #serverOptions(transport: Transport, watch: EarlyParts['watch']): ServerOptions {
     const limited = withoutRepeats(this.#log);
     return {
       sid: this.sid,
@@ -361,7 +369,10 @@ export class RunningServer {
       founding: this.#founding,
       ...membersZnodeOf(this.#config),
       ...chosenOptions(this.#config, realRandom),
-      onStatus: () => this.#onStatus(),
+      onStatus: () => {
+        watch?.(this.#server);
+        this.#onStatus();
+      },
       onConfig: (config) => {
         this.#noteConfig();
         this.#config.onConfig?.(config);

@@ -2,10 +2,13 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { VirtualClock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { JoinOptions, RunningServer } from '../src/index.js';
 import { settingsOf } from '../src/join/join-options.js';
+import { MemberLog } from '../src/join/member-log.js';
+import { silent } from '../src/monitoring/server-log.js';
 import { CertificateAuthority } from './support/client-certificates.js';
 import { Service } from './support/service.js';
 
@@ -46,10 +49,12 @@ describe.concurrent('founding', () => {
   });
 
   test('two ensembles stay apart, and a new instance joins neither', async () => {
+    const visible = ['127.0.0.2'];
     await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
-    await service.start([2], resolvingTo(2));
+    await service.start([2], { resolve: async () => visible });
     void service.start([3], { members: [1, 2].map((host) => service.address(host)) });
     await service.logs(/^3: waiting: the instances belong to different ensembles/);
+    visible.push('127.0.0.1');
     await service.logs(/^1: an instance of this service belongs to another ensemble/);
     expect(await service.at(2).client.exists('/data')).toBeFalsy();
   });
@@ -83,6 +88,51 @@ describe.concurrent('an instance returns', () => {
     await service.logs(/^2: this instance was removed/);
     await service.at(2).member.ready();
     await expectData(service, 2);
+  });
+});
+
+describe.concurrent('readiness', () => {
+  test('follows the quorum, and the log says what is missing', async () => {
+    await using service = await founded([1, 2, 3]);
+    const { member } = service.at(1);
+    expect([member.isReady, service.logged(/survive the loss of one/)]).toEqual([true, []]);
+    await Promise.all([service.crash(2), service.crash(3)]);
+    await service.logs(
+      /^1: waiting: no quorum of the 3 voters: .*voter \d at 127.0.0.2:\d+ does not reply \(ECONNREFUSED\).*quorate recover/,
+    );
+    expect(member.isReady).toBe(false);
+    await expect(member.ready({ signal: AbortSignal.timeout(100) })).rejects.toMatchObject({ name: 'TimeoutError' });
+    await Promise.all([service.start([2]), member.ready()]);
+    expect(member.isReady).toBe(true);
+    await service.logs(/^2: only 2 of 3 voters run/);
+    void member.retire();
+    expect(member.isReady).toBe(false);
+    await expect(member.ready()).rejects.toThrow('stopping');
+  });
+
+  test('one or two instances say what a loss would cost', async () => {
+    await using service = await founded([1], { founders: 1 });
+    await service.start([2]);
+    expect(service.logged(/survive the loss of one/)).toEqual([
+      expect.stringMatching(/^1: the only instance has the only copy/),
+      expect.stringMatching(/^2: one instance votes/),
+    ]);
+  });
+
+  test('without a logger, a long wait is a process warning, and rarely repeated', () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const clock = new VirtualClock();
+    const log = new MemberLog({ log: silent, tickTimeMs: 500 }, clock);
+    for (const [seconds, reason] of [
+      [9, 'short'],
+      [1, undefined],
+      [65, 'no quorum'],
+      [11, 'another'],
+    ] as const)
+      for (let second = 0; second < seconds; second++, clock.advance(1_000)) log.noteWaiting(reason);
+    const warnings = warn.mock.calls.flat();
+    warn.mockRestore();
+    expect(warnings).toEqual(['joinEnsemble is waiting: no quorum', 'joinEnsemble is waiting: another']);
   });
 });
 
@@ -197,7 +247,7 @@ function longScenarios(): void {
     await using service = await founded([1, 2, 3]);
     await service.start([4, 5, 6]);
     expect([1, 2, 3, 4, 5, 6].map((host) => service.at(host).member.server?.sid).sort()).toEqual([1, 2, 3, 4, 5, 6]);
-    for (const voters of [5, 3, 3, 2, 1]) {
+    for (const voters of [5, 5, 3, 3, 1]) {
       await service.stop(await service.leader());
       const { member } = service.at(await service.leader());
       await service.until(() => member.members.filter(({ votes }) => votes).length === voters);

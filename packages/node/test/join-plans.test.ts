@@ -1,13 +1,19 @@
 import { membersOf } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Entrant, planEntry } from '../src/join/entry-plan.js';
-import { type Health, type MemberState, type MembershipPlan, planMembership } from '../src/join/membership-plan.js';
-import { foundingConfig, holdsSid, plannedConfig } from '../src/join/roster.js';
+import { type Entrant, planEntry, type Survey } from '../src/instance/entry-plan.js';
+import {
+  ABSENT_OBSERVERS_MAX,
+  type Health,
+  type MemberState,
+  type MembershipPlan,
+  planMembership,
+} from '../src/instance/membership-plan.js';
+import { foundingConfig, holdsSid, plannedConfig } from '../src/instance/roster.js';
 
 const LIMITS = { votersMin: 1, votersMax: 5 };
 const NOTHING: MembershipPlan = { admit: [], promote: [], demote: [], remove: [] };
-const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', f: 'FAILED', g: 'GONE' };
+const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', j: 'JOINING', g: 'GONE' };
 
 /**
  * Parses members with sids from 1. Each letter gives a member's health. A capital marks a voter,
@@ -35,23 +41,32 @@ describe('planMembership', () => {
     ['a spare replaces a leaving voter', 'R R! R r', { promote: [4], demote: [2] }],
     ['a spare replaces a leaving leader', 'R! R R r', { promote: [4], demote: [1] }],
     ['a spare replaces the only voter', 'R! r', { promote: [2], demote: [1] }],
-    ['five become three if one leaves', 'R R! R R R', { demote: [2, 5] }],
-    ['two that stay both keep their votes', 'R R R!', { demote: [3] }],
+    ['five stay five if one leaves', 'R R! R R R', {}],
+    ['five become three if two leave', 'R R! R R! R', { demote: [2, 4] }],
+    ['three stay three if one leaves', 'R R R!', {}],
     ['two become three again', 'R R r', { promote: [3] }],
+    ['two stay two', 'R R', {}],
+    ['four become three', 'R R R R', { demote: [4] }],
+    ['the last instance continues alone, after one has left', 'R R! A!', { demote: [2, 3] }],
     ['the last instance continues alone', 'R! R R!', { demote: [1, 3] }],
-    ['votersMin keeps a leaving voter', 'R R R!', {}, { votersMin: 3 }],
+    ['votersMin keeps a leaving voter', 'R R! R!', {}, { votersMin: 3 }],
     ['a voter that has left is replaced at once', 'R R A! r', { promote: [4], demote: [3] }, { votersMin: 3 }],
     ['nothing changes if all leave', 'R! R! R! r!', {}],
     ['a voter keeps its vote if the rest is no quorum', 'R R! A', {}],
-    ['a short absence changes nothing', 'R R A r', {}],
-    ['an absent voter is the first to lose its vote', 'R A R R R!', { demote: [2, 5] }],
+    ['a spare replaces an absent voter', 'R R A r', { promote: [4], demote: [3] }],
+    ['the voters do not grow while one is absent', 'R R A r r r', { promote: [4], demote: [3] }],
+    ['an absent voter keeps its vote without a spare', 'R R A R R', {}],
+    ['five become three if that survives another loss', 'R A R R R!', { demote: [2, 5] }],
+    ['five become three if one is gone', 'R G R R R', { demote: [2, 5] }],
+    ['a leaving voter loses its vote before an absent one', 'R R! A r', { promote: [4], demote: [2] }],
     ['a spare replaces a voter that is gone', 'R R G r', { promote: [4], demote: [3] }],
-    ['a spare replaces a failed voter', 'R R F r', { promote: [4], demote: [3] }],
+    ['a spare replaces a voter that cannot synchronize', 'R R J r', { promote: [4], demote: [3] }],
     ['three keep a gone voter without a spare', 'R R G', {}],
     ['five become three without a spare', 'R G R G R', { demote: [2, 4] }],
-    ['only an observer that is gone is removed', 'R R R a f g', { remove: [6] }],
+    ['only an observer that is gone is removed', 'R R R a j g', { remove: [6] }],
+    ['absent observers are limited', `R${' a'.repeat(ABSENT_OBSERVERS_MAX + 2)}`, { remove: [2, 3] }],
     ['a change does not reuse the sid that it frees', 'R R R g', { admit: [5], remove: [4] }, { applicants: 1 }],
-    ['an applicant waits if all sids are taken', `R${' a'.repeat(252)}`, { admit: [254] }, { applicants: 2 }],
+    ['an applicant waits if all sids are taken', `R${' j'.repeat(252)}`, { admit: [254] }, { applicants: 2 }],
   ])('%s', (_, members, expected, { leader = 1, applicants = 0, ...limits } = {}) => {
     expect(planMembership({ leader, members: parse(members), applicants }, { ...LIMITS, ...limits })).toEqual({ ...NOTHING, ...expected });
   });
@@ -60,8 +75,8 @@ describe('planMembership', () => {
   /** Returns the number of further failures that the voters survive. */
   const toleranceOf = (voters: readonly MemberState[]): number => voters.filter(isDependable).length - Math.floor(voters.length / 2) - 1;
 
-  test('a change keeps a quorum, never weakens the ensemble, and needs no correction', () => {
-    const others = fc.array(fc.constantFrom(...'R R R R r r r R! r! A a A! F f G g G!'.split(' ')), { maxLength: 10 });
+  test('a change keeps a quorum, never weakens the ensemble, and is not taken back', () => {
+    const others = fc.array(fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G!'.split(' ')), { maxLength: 10 });
     const limits = fc.record({ votersMin: fc.constantFrom(1, 3), votersMax: fc.constantFrom(3, 5, 7) });
     const property = fc.property(fc.constantFrom('R', 'R!'), others, limits, (first, rest, limit) => {
       const members = parse([first, ...rest].join(' '));
@@ -74,9 +89,13 @@ describe('planMembership', () => {
       expect(toleranceOf(after)).toBeGreaterThanOrEqual(before.length > limit.votersMax ? 0 : Math.max(0, toleranceOf(before)));
       expect(after.length).toBeLessThanOrEqual(limit.votersMax);
       expect(after.length).toBeGreaterThanOrEqual(Math.min(limit.votersMin, before.length));
-      expect(after.length % 2 === 1 || after.length === 2).toBe(true);
+      expect(after.length % 2 === 1 || after.length === before.length).toBe(true);
+      if (!before.every(isDependable)) expect(after.length).toBeLessThanOrEqual(before.length);
       if (first === 'R') expect(demote).not.toContain(1);
-      expect(planMembership({ leader: 1, members: next, applicants: 0 }, limit)).toMatchObject({ promote: [], demote: [] });
+      const again = planMembership({ leader: 1, members: next, applicants: 0 }, limit);
+      // Only growth may follow, once the absent voters are replaced.
+      if (before.length % 2 === 1) expect(again.demote).toEqual([]);
+      if (before.every(isDependable)) expect(again.promote).toEqual([]);
     });
     fc.assert(property, { numRuns: 1_000 });
   });
@@ -97,11 +116,20 @@ describe('planMembership', () => {
 
 describe('planEntry', () => {
   const RULES = { founders: 3, autocreate: true };
-  /** Parses `a>b` (a has nominated b) and `a@x` (a belongs to ensemble x). */
-  const entrant = ([id = '', sign, other]: string): Entrant => ({ id, [sign === '@' ? 'ensemble' : 'nominee']: other });
+  /**
+   * Parses `a>b` (a has nominated b), `a@x` (a is a member of ensemble x), `a~x` (a has applied to
+   * x), and `a+x` (a has the backup x).
+   */
+  const entrant = ([id = '', sign, other]: string): Entrant => {
+    const member = { ensemble: other, isFounded: true, admission: { sid: 1, version: 1 } };
+    return { id, ...{ '>': { nominee: other }, '@': member, '~': { ensemble: other }, '+': { backup: other } }[sign ?? ''] };
+  };
+  const surveyOf = (listed: readonly Entrant[], more: Partial<Survey> = {}): Survey => {
+    return { listed, reached: listed, present: listed, missing: [], isIncomplete: false, ...more };
+  };
   const wait = (reason: string) => ({ type: 'wait', reason: expect.stringContaining(reason) });
 
-  test.each<[string, object, { missing?: string[]; autocreate?: boolean }?]>([
+  test.each<[string, object, { missing?: string[]; autocreate?: boolean; caller?: string; isIncomplete?: boolean }?]>([
     ['b a c', { type: 'nominate', nominee: 'a' }],
     ['a>a b>a c>a', { type: 'found', ids: ['a', 'b', 'c'] }],
     ['a>a b>a c>a d', wait('not agreed')],
@@ -114,10 +142,24 @@ describe('planEntry', () => {
     ['c>b b>b a', wait('not agreed')],
     ['b>b c>b a', { type: 'nominate', nominee: 'a' }],
     ['c>b b>a a', { type: 'nominate', nominee: 'a' }],
-    ['b>a c d', wait('a has disappeared')],
-  ])('%s: %j', (text, expected, { missing = [], autocreate = true } = {}) => {
+    ['b>a c d', { type: 'orphaned', reason: expect.stringContaining('a has disappeared') }],
+    ['a b@x', wait('not all instances have replied'), { isIncomplete: true }],
+    ['a>a b>a c>a', wait('has known one'), { caller: 'd@x' }],
+    ['a b@y', { type: 'join', ensemble: 'y' }, { caller: 'd@x' }],
+    ['a>a b>a c>a', { type: 'found', ids: ['a', 'b', 'c'] }, { caller: 'd' }],
+    ['a b~x c', wait('has known one')],
+    ['a~x b@x', wait('quorate recover')],
+    ['a~x b@y', { type: 'join', ensemble: 'y' }],
+    ['a~x b~x c', { type: 'orphaned', reason: expect.stringContaining('no instance with data') }],
+    ['a~x b~x', wait('no reply from c'), { missing: ['c'] }],
+    ['a~x b~x c', wait('set autocreate: true'), { autocreate: false }],
+    ['a b c+x', { type: 'nominate', nominee: 'c' }, { autocreate: false }],
+    ['a b+y c+x', wait('different backups')],
+    ['a+x b@y', wait('has a backup to restore')],
+  ])('%s: %j', (text, expected, { autocreate = true, caller, ...more } = {}) => {
     const [self, ...others] = text.split(' ').map(entrant);
-    expect(planEntry(self as Entrant, { others, missing }, { ...RULES, autocreate })).toEqual(expected);
+    const present = caller === undefined ? others : [...others, entrant(caller)];
+    expect(planEntry(self as Entrant, surveyOf(others, { present, ...more }), { ...RULES, autocreate })).toEqual(expected);
   });
 
   test('five instances with partial and outdated views found exactly one ensemble', () => {
@@ -131,8 +173,10 @@ describe('planEntry', () => {
         const self = history[0] as Entrant;
         if (self.ensemble !== undefined) continue;
         const others = histories.flatMap((states, other) => (other === index ? [] : (states[view[other] ?? -1] ?? [])));
-        const plan = planEntry(self, { others, missing: [] }, RULES);
-        if (plan.type !== 'wait') history.unshift({ ...self, ...(plan.type === 'found' ? { ensemble: self.id } : plan) });
+        const plan = planEntry(self, surveyOf(others), RULES);
+        if (plan.type === 'nominate') history.unshift({ ...self, nominee: plan.nominee });
+        if (plan.type === 'found' || plan.type === 'join')
+          history.unshift({ ...self, ...entrant(`${self.id}@${plan.type === 'join' ? plan.ensemble : self.id}`) });
       }
       expect([...new Set(histories.map(([last]) => last?.ensemble))]).toEqual([expect.any(String)]);
     });

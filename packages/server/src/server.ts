@@ -231,6 +231,11 @@ export class Server {
     return this.#member.database.lastZxid;
   }
 
+  /** The last txn of this server's history, committed or not; 0 until the storage is read. */
+  get lastLoggedZxid(): Zxid {
+    return this.#replica.lastLoggedZxid;
+  }
+
   /** The tree, for reading only. Restoring a snapshot replaces the object. */
   get tree(): DataTree {
     return this.#member.database.tree;

@@ -155,6 +155,11 @@ export class Replica {
     return this.#peer?.config ?? this.#options.config;
   }
 
+  /** The last txn of this server's history, committed or not; 0 until the storage is read. */
+  get lastLoggedZxid(): Zxid {
+    return this.#peer?.state.log.lastZxid ?? (0 as Zxid);
+  }
+
   /** A configuration in this server's log that is not known to be committed. */
   get pendingConfig(): Config | undefined {
     return this.#peer?.membership.history.pending;

@@ -1,12 +1,17 @@
-/** The data directory of an instance: its identity in `instance.json`, and its data in `store`. */
-import { open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+/** The data directory of an instance (docs/data-formats.md). */
+import { existsSync } from 'node:fs';
+import { copyFile, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { completed } from '../server-parts.js';
+import { realRandom } from '@quorate/ports';
+import { type Identity, parseIdentity, randomId } from '../instance/identity.js';
+import { completed, formatStore, recovered, withStore } from '../server-parts.js';
 import { FileDisk } from '../store/file-disk.js';
-import { type Identity, parseIdentity, randomId } from './identity.js';
+import { detachedImage } from '../store/recorded-config.js';
 
-const IDENTITY_FILE = 'instance.json';
-const STORE = 'store';
+export const IDENTITY_FILE = 'instance.json';
+export const STORE = 'store';
+export const OUTDATED_STORE = 'outdated-store-';
+const BACKUP = 'backup';
 
 /** The files that indicate the store of an instance, of a plain server, or of Apache ZooKeeper. */
 const DATA = /^(?:store|manifest-.|version-2)$/;
@@ -21,7 +26,7 @@ export class InstanceFiles {
     this.#dataDir = dataDir;
     this.storeDir = join(dataDir, STORE);
     this.#lock = FileDisk.open(dataDir);
-    this.#identity = { name, id: randomId() };
+    this.#identity = { name, id: randomId(realRandom) };
   }
 
   /**
@@ -46,19 +51,51 @@ export class InstanceFiles {
     return this.#identity;
   }
 
-  /** Changes the identity atomically. Calls must not overlap. */
-  async update(changes: Partial<Identity>): Promise<void> {
-    const identity = { ...this.#identity, ...changes };
+  async saveIdentity(identity: Identity): Promise<void> {
     const path = join(this.#dataDir, IDENTITY_FILE);
     await writeFile(`${path}.new`, `${JSON.stringify(identity, undefined, 2)}\n`, { flush: true });
     await rename(`${path}.new`, path);
-    await this.#syncDirectory();
+    await sync(this.#dataDir);
     this.#identity = identity;
   }
 
   async deleteStore(): Promise<void> {
     await rm(this.storeDir, { recursive: true, force: true });
-    await this.#syncDirectory();
+    await sync(this.#dataDir);
+  }
+
+  async setStoreAside(id: string): Promise<void> {
+    if (existsSync(this.storeDir)) await rename(this.storeDir, join(this.#dataDir, OUTDATED_STORE + id));
+    await sync(this.#dataDir);
+  }
+
+  /** Of a damaged store, the readable part remains. The mark comes last, so it proves the rest. */
+  detachStore(): Promise<void> {
+    return withStore(this.storeDir, async (storage) => {
+      const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage));
+      await completed((done) => storage.saveMark(undefined, done));
+      await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
+      await completed((done) => storage.installSnapshot(snapshot, [], done));
+      await completed((done) => storage.saveCurrentEpoch(currentEpoch, done));
+      await completed((done) => storage.saveMark(mark, done));
+    });
+  }
+
+  /** Keeps a copy of a backup, under the name that the founders compare. */
+  async saveBackup(file: string, name: string): Promise<void> {
+    await copyFile(file, join(this.#dataDir, BACKUP));
+    await sync(join(this.#dataDir, BACKUP));
+    await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
+  }
+
+  async restoreStore(): Promise<void> {
+    await mkdir(this.storeDir, { recursive: true });
+    await formatStore(this.storeDir, this.#identity.name, join(this.#dataDir, BACKUP));
+    await sync(this.#dataDir);
+  }
+
+  deleteBackup(): Promise<void> {
+    return rm(join(this.#dataDir, BACKUP), { force: true });
   }
 
   close(): Promise<void> {
@@ -71,16 +108,17 @@ export class InstanceFiles {
     const names = await readdir(this.#dataDir);
     if (!names.includes(IDENTITY_FILE)) {
       if (names.some((name) => DATA.test(name))) throw refusal(`has a server's data, but no ${IDENTITY_FILE}`);
-      return this.update({});
+      return this.saveIdentity(this.#identity);
     }
     const stored = parseIdentity(await readFile(join(this.#dataDir, IDENTITY_FILE), 'utf8'));
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
     if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
     this.#identity = stored;
   }
+}
 
-  async #syncDirectory(): Promise<void> {
-    const directory = await open(this.#dataDir, 'r');
-    await directory.sync().finally(() => directory.close());
-  }
+/** Flushes a file or a directory. */
+export async function sync(path: string): Promise<void> {
+  const handle = await open(path, 'r');
+  await handle.sync().finally(() => handle.close());
 }

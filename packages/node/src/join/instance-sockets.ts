@@ -11,7 +11,9 @@ import { HostResolver } from '@quorate/connect';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { isLoopback } from '../peers/peer-address.js';
 import { PeerContext, type PeerTls } from '../peers/peer-tls.js';
-import type { JoinOptions } from './join-options.js';
+import type { InstanceAccess } from './join-options.js';
+
+type InstanceProtection = Pick<InstanceAccess, 'secret' | 'tls' | 'insecurePeers'>;
 
 export interface InstanceSockets {
   /** Creates a server that reports authenticated connections. */
@@ -30,13 +32,13 @@ const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2'
 const ANY_HOST = { checkServerIdentity: () => undefined };
 
 /** @throws TypeError if the certificates cannot be used, or this runtime cannot use a secret. */
-export function instanceSockets(options: JoinOptions): InstanceSockets {
+export function instanceSockets(options: InstanceProtection): InstanceSockets {
   const { createServer, connect } = authenticatedSockets(options);
   const { lookup } = new HostResolver();
   return { createServer, connect: (address, onOpen) => connect({ ...address, lookup }, onOpen) };
 }
 
-function authenticatedSockets({ tls: certificates, secret, insecurePeers = false }: JoinOptions): InstanceSockets {
+function authenticatedSockets({ tls: certificates, secret, insecurePeers = false }: InstanceProtection): InstanceSockets {
   if (certificates !== undefined) return withCertificates(certificates);
   if (secret !== undefined) return withSecret(secret);
   return {

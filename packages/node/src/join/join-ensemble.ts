@@ -1,7 +1,6 @@
 /** An ensemble inside the instances of a service (docs/operating/in-your-service.md). */
 import type { Client } from '@quorate/client';
 import { EnsembleMember } from './ensemble-member.js';
-import { Instance } from './instance.js';
 import { InstanceFiles } from './instance-files.js';
 import { type JoinOptions, type JoinSettings, settingsOf } from './join-options.js';
 
@@ -13,8 +12,8 @@ export interface JoinedEnsemble extends AsyncDisposable {
 
 /**
  * Makes this process a member of its service's ensemble, and founds the ensemble if all instances
- * are new. Resolves once the member serves, and has a vote if one is due to it. Until then it
- * waits without a time limit, and logs the reason.
+ * are new. Resolves once the member is ready, as `member.ready` does. Until then it waits without a
+ * time limit, and logs the reason.
  *
  * @throws TypeError if an option is invalid, or `dataDir` holds other data.
  * @throws ListenError if the port cannot be opened, or DiskError if the directory cannot be used.
@@ -33,7 +32,7 @@ export async function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble
   const settings = settingsOf(options);
   const { signal } = settings;
   signal?.throwIfAborted();
-  const member = new EnsembleMember(await openInstance(settings), settings);
+  const member = await startMember(settings);
   try {
     await member.ready({ signal });
     const client = await member.connect({ signal, connectTimeoutMs: Number.POSITIVE_INFINITY });
@@ -44,12 +43,10 @@ export async function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble
   }
 }
 
-async function openInstance(settings: JoinSettings): Promise<Instance> {
+async function startMember(settings: JoinSettings): Promise<EnsembleMember> {
   const files = await InstanceFiles.open(settings);
   try {
-    const instance = new Instance(settings, files);
-    await instance.open();
-    return instance;
+    return await EnsembleMember.start(settings, files);
   } catch (error) {
     await files.close();
     throw error;

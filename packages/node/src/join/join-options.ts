@@ -52,7 +52,10 @@ export interface JoinOptions {
   readonly votersMax?: number | undefined;
   /** The number of voters below which the ensemble does not shrink, an odd number; 1 by default. */
   readonly votersMin?: number | undefined;
-  /** The absence after which a member is replaced, in milliseconds; 60,000 by default. */
+  /**
+   * The absence after which a member counts as gone for good, in milliseconds; 60,000 by default.
+   * A spare takes an absent voter's vote without waiting for that.
+   */
   readonly replaceAfterMs?: number | undefined;
   /**
    * The longest wait for the other instances in `retire` and `close`, in milliseconds; 10,000 by
@@ -62,8 +65,8 @@ export interface JoinOptions {
   /** False to only log promotions, demotions and removals; true by default. */
   readonly autopilot?: boolean | undefined;
   /**
-   * False to add no listener for SIGTERM. By default the signal makes the instance give up its
-   * vote. If the process has no other listener, the instance also closes and the process exits.
+   * False to add no listeners for SIGTERM and SIGINT. By default either signal retires the member.
+   * If the signal would have ended the process, the member first closes.
    */
   readonly handleSigterm?: boolean | undefined;
   /** Resolves `members` instead of DNS. Each result is a host or `host:port`. */
@@ -91,6 +94,7 @@ const DEFAULTS = {
   autopilot: true,
   handleSigterm: true,
   tickTimeMs: 500,
+  syncLimit: 5,
   log: silent,
 };
 
@@ -150,12 +154,29 @@ export function settingsOf(options: JoinOptions): JoinSettings {
   }
   checkProtection(options);
   const founders = typeof members === 'string' ? DEFAULTS.founders : new Set(members).size;
-  const settings = { ...DEFAULTS, founders, tickTimeMs: server?.tickTimeMs ?? DEFAULTS.tickTimeMs, ...given };
+  const { tickTimeMs = DEFAULTS.tickTimeMs, syncLimit = DEFAULTS.syncLimit } = server ?? {};
+  const settings = { ...DEFAULTS, founders, tickTimeMs, syncLimit, ...given };
   // After the loss of its disk, a single founder would found a second ensemble at once.
   if (founders === 1 && options.founders === undefined && settings.autocreate)
     throw new TypeError('members lists one instance: set founders: 1 to found an ensemble alone, or autocreate: false to only join');
   checkOption(settings.votersMin <= settings.votersMax, 'votersMin', `at most votersMax (${settings.votersMax})`, settings.votersMin);
   return settings;
+}
+
+/** The options with which an operator's program reaches a running instance. */
+export interface InstanceAccess extends Pick<JoinOptions, 'name' | 'secret' | 'tls' | 'insecurePeers' | 'signal'> {
+  /** The `listen` address of any instance. */
+  readonly address: string;
+}
+
+/** @throws TypeError that names the option and its rule. */
+export function checkAccess(access: InstanceAccess): void {
+  record('the options', access);
+  const { name, address, secret, tls, insecurePeers, signal } = access;
+  text('name', name);
+  checkListen('address', address);
+  for (const [option, value] of Object.entries({ secret, tls, insecurePeers, signal }))
+    if (value !== undefined) RULES[option as keyof JoinOptions](option, value);
 }
 
 function checkProtection({ listen, bindHost = parseAddress(listen).host, secret, tls, insecurePeers }: JoinOptions): void {

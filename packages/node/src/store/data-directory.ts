@@ -1,4 +1,5 @@
 /** Examines a data directory, ours or Apache ZooKeeper's, without changing it. */
+import { existsSync } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Damage, Inspection } from '@quorate/log';
@@ -8,6 +9,7 @@ import { formatDigest } from '@quorate/tree';
 import { type ApacheDirectoryOptions, isApacheDirectory, readApacheDirectory } from '../apache/directory.js';
 import { inspectStore } from '../apache/export.js';
 import { ApacheFileError } from '../apache/file-error.js';
+import { type ExaminedInstance, readInstanceDirectory } from '../join/examine-instance.js';
 import { isLockName } from './directory-lock.js';
 import { recordedConfigs } from './recorded-config.js';
 import { databaseOf, TxnError } from './stored-database.js';
@@ -45,6 +47,8 @@ export interface Examination {
   readonly failingTxn?: Zxid;
   /** The state, as far as it can be read; undefined if nothing can be read. */
   readonly state: ExaminedState | undefined;
+  /** Present for the directory of a `joinEnsemble` instance; null if its identity is damaged. */
+  readonly instance?: ExaminedInstance | null;
 }
 
 export interface ExaminedState {
@@ -81,11 +85,22 @@ const READ_BYTES = 1024 * 1024;
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
   const { directory, onProgress } = options;
-  const names = (await readdir(directory)).filter((name) => !isLockName(name));
-  if (names.some((name) => /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name)))
-    return await examineStore(directory, names, onProgress);
+  const own = await readInstanceDirectory(directory);
+  const store = await examineIfStore(own?.storeDir ?? directory, onProgress);
+  if (own !== undefined) {
+    const { findings = [], ...rest } = store ?? { kind: 'quorate', files: [], state: undefined };
+    const damage = { verdict: 'DAMAGED', file: own.identityFile, offset: 0, reason: 'it is not the identity of an instance' } as const;
+    return { ...rest, ...found(own.instance === undefined ? [damage, ...findings] : findings), instance: own.instance ?? null };
+  }
+  if (store !== undefined) return store;
   if (await isApacheDirectory(directory)) return await examineApache(options);
   throw new RangeError(`${directory} is not a data directory: it has no Quorate or Apache ZooKeeper files`);
+}
+
+async function examineIfStore(directory: string, onProgress: OnProgress | undefined): Promise<Examination | undefined> {
+  const names = (existsSync(directory) ? await readdir(directory) : []).filter((name) => !isLockName(name));
+  const isStore = names.some((name) => /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name));
+  return isStore ? await examineStore(directory, names, onProgress) : undefined;
 }
 
 async function examineStore(directory: string, names: readonly string[], onProgress: OnProgress | undefined): Promise<Examination> {

@@ -1,6 +1,6 @@
 /** Reconciles a store's recorded configuration with its server's options (docs/decisions/0082). */
-import { membersOf } from '@quorate/protocol';
-import { type Config, configReader, type Storage, type StoredImage } from '@quorate/server';
+import { epochOf, membersOf } from '@quorate/protocol';
+import { type Config, configReader, type Snapshot, type Storage, type StoredImage } from '@quorate/server';
 import { configsOf, nameOf } from '@quorate/zab';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import { silent } from '../monitoring/server-log.js';
@@ -51,11 +51,18 @@ function obstacleOf(recorded: readonly Config[], config: ServerConfig): string |
  * a crash between the two writes, the store is a member's without a vote, and this can be repeated.
  */
 async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<StoredImage> {
-  const database = databaseOf(image);
-  forgetMembers(database);
-  const snapshot = { zxid: database.lastZxid, pieces: [...database.snapshot()] };
-  const mark = founderMark(nameOf(image.mark?.ensembleId ?? ''), snapshot.zxid);
+  const { snapshot, mark } = detachedImage(image);
   await completed((done) => storage.saveMark(mark, done));
   await completed((done) => storage.installSnapshot(snapshot, [], done));
   return { ...image, mark, snapshot, runs: [] };
+}
+
+/** Returns the image of a founder's store that has the readable data of a member's store. */
+export function detachedImage(image: StoredImage): StoredImage & { readonly snapshot: Snapshot } {
+  const database = databaseOf(image);
+  forgetMembers(database);
+  const snapshot = { zxid: database.lastZxid, pieces: [...database.snapshot()] };
+  const currentEpoch = Math.max(image.currentEpoch, epochOf(snapshot.zxid));
+  const mark = founderMark(nameOf(image.mark?.ensembleId ?? ''), snapshot.zxid);
+  return { acceptedEpoch: Math.max(image.acceptedEpoch, currentEpoch), currentEpoch, snapshot, runs: [], mark };
 }

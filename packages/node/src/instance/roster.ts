@@ -5,7 +5,6 @@
  */
 import { type MemberAddress, membersOf } from '@quorate/protocol';
 import type { Config, Sid } from '@quorate/server';
-import type { ServerAddress } from '../config/server-config.js';
 import type { Identity } from './identity.js';
 import { type MembershipPlan, oddAtMost } from './membership-plan.js';
 
@@ -41,11 +40,6 @@ export function plannedConfig(config: Config, { admit, promote, demote, remove }
   for (const [index, sid] of admit.entries()) addresses.set(sid, addressOf(applicants[index] as string));
   const voters = [...config.voters, ...promote].filter((sid) => !demote.includes(sid));
   return { ...config, voters, observers: [...addresses.keys()].filter((sid) => !voters.includes(sid)), addresses };
-}
-
-/** Returns the members in the form that `startServer` takes. */
-export function serversOf(config: Config): ServerAddress[] {
-  return membersOf(config).map((sid) => ({ sid, ...addressOf(idOf(config, sid)), observer: !config.voters.includes(sid) }));
 }
 
 function addressOf(id: string): MemberAddress {

@@ -3,6 +3,7 @@
  *
  * - Only a synchronized member gains a vote.
  * - The voters change only if a quorum of the new ones is synchronized and stays.
+ * - The voters grow only if all of them are synchronized and stay.
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
  */
 
@@ -12,15 +13,18 @@ import type { Sid } from '@quorate/server';
 /** The fewest voters that survive a failure. */
 const VOTERS_TOLERANT = 3;
 
+/** The most absent observers that keep their sids. Frequent deployments leave many behind. */
+export const ABSENT_OBSERVERS_MAX = 32;
+
 /**
  * A member's state, as the leader sees it.
  *
  * - READY: it is synchronized and could vote.
- * - ABSENT: it is not synchronized, but is expected back.
- * - FAILED: it has not been synchronized for too long, or another instance has taken its address.
- * - GONE: it has not been synchronized for too long, and its process does not reply.
+ * - JOINING: its process replies, but it is not synchronized.
+ * - ABSENT: its process does not reply, but is expected back.
+ * - GONE: its process does not reply, and it has not been synchronized for too long.
  */
-export type Health = 'READY' | 'ABSENT' | 'FAILED' | 'GONE';
+export type Health = 'READY' | 'JOINING' | 'ABSENT' | 'GONE';
 
 export interface MemberState {
   readonly sid: Sid;
@@ -56,40 +60,49 @@ export function planMembership(situation: Situation, limits: VoterLimits): Membe
   const { members, applicants } = situation;
   const voters = chooseVoters(situation, limits);
   const sidsOf = (isMeant: (member: MemberState) => boolean): Sid[] => members.filter(isMeant).map(({ sid }) => sid);
+  const absent = sidsOf(({ votes, health }) => !votes && health === 'ABSENT');
   return {
     admit: freeSids(members).slice(0, applicants),
     promote: sidsOf((member) => !member.votes && voters.includes(member)),
     demote: sidsOf((member) => member.votes && !voters.includes(member)),
-    remove: sidsOf(({ votes, health }) => !votes && health === 'GONE'),
+    remove: [...sidsOf(({ votes, health }) => !votes && health === 'GONE'), ...absent.slice(0, -ABSENT_OBSERVERS_MAX)],
   };
 }
 
-function chooseVoters({ leader, members }: Situation, { votersMin, votersMax }: VoterLimits): readonly MemberState[] {
+function chooseVoters({ leader, members }: Situation, limits: VoterLimits): readonly MemberState[] {
   const voters = members.filter(({ votes }) => votes);
   const spares = members.filter((member) => !member.votes && isDependable(member));
-  const staying = voters.filter(({ isLeaving }) => !isLeaving);
-  const expected = staying.filter(({ health }) => health === 'READY' || health === 'ABSENT');
-
-  const strongest = oddAtMost(expected.length + spares.length);
-  // If three voters became one while two stay, a write would be acknowledged with a single copy.
-  const fewest = Math.min(voters.length, Math.max(votersMin, Math.min(VOTERS_TOLERANT, staying.length + spares.length)));
-  const count = Math.min(votersMax, Math.max(strongest, fewest));
-  // A short absence causes no change. But if the voters change anyway, an absent voter ranks below
-  // the synchronized members that stay.
-  if (count === voters.length && expected.length === voters.length) return voters;
-
-  const chosen = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || a.sid - b.sid).slice(0, count);
-  return chosen.filter(isDependable).length > chosen.length / 2 ? chosen : voters;
+  const candidates = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || a.sid - b.sid);
+  const chosen = candidates.slice(0, countVoters(voters, candidates, limits));
+  return hasDependableQuorum(chosen) ? chosen : voters;
 }
 
-function isDependable({ health, isLeaving }: MemberState): boolean {
+/** Returns the number of voters that survives the most failures. A tie changes nothing. */
+function countVoters(voters: readonly MemberState[], candidates: readonly MemberState[], { votersMin, votersMax }: VoterLimits): number {
+  const dependable = candidates.filter(isDependable).length;
+  const strongest = oddAtMost(Math.min(dependable, votersMax));
+  if (strongest >= voters.length) return voters.every(isDependable) ? strongest : voters.length;
+  // A voter that restarts keeps its vote, because its directory counts again when it returns.
+  const awaitsOne = voters.length === strongest + 2 && dependable === strongest + 1 && candidates[dependable]?.health !== 'GONE';
+  if (awaitsOne && voters.length <= votersMax) return voters.length;
+  // A single voter acknowledges writes that have one copy. That is for the last instance only.
+  const isLast = dependable === 1 && candidates.slice(1).every(({ health, isLeaving }) => isLeaving || health === 'GONE');
+  return Math.min(voters.length, votersMax, Math.max(strongest, votersMin, isLast ? 1 : VOTERS_TOLERANT));
+}
+
+export function isDependable({ health, isLeaving }: MemberState): boolean {
   return health === 'READY' && !isLeaving;
+}
+
+export function hasDependableQuorum(voters: readonly MemberState[]): boolean {
+  return voters.filter(isDependable).length > voters.length / 2;
 }
 
 /** Ranks a candidate for a vote; lower is better. */
 function rankOf({ sid, votes, health, isLeaving }: MemberState, leader: Sid): number {
+  if (health === 'GONE') return 6;
   if (isLeaving) return 5;
-  if (health !== 'READY') return health === 'ABSENT' ? 3 : 4;
+  if (health !== 'READY') return health === 'JOINING' ? 3 : 4;
   if (!votes) return 2;
   return sid === leader ? 0 : 1;
 }

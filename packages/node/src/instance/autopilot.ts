@@ -1,0 +1,156 @@
+/** The leader's part: observes the members, and carries out what `planMembership` decides. */
+import { ErrorCode, epochOf, membersOf } from '@quorate/protocol';
+import type { Config, Server, Sid } from '@quorate/server';
+import type { Directory } from './directory.js';
+import type { Phase, Settled } from './greeting.js';
+import type { Host, Settings } from './host.js';
+import {
+  type Health,
+  hasDependableQuorum,
+  isDependable,
+  type MemberState,
+  type MembershipPlan,
+  planMembership,
+} from './membership-plan.js';
+import { idOf, plannedConfig, sidOf } from './roster.js';
+
+interface AutopilotOptions {
+  readonly directory: Directory;
+  readonly host: Host;
+  readonly settings: Settings;
+}
+
+/** One leadership of one server. Each new leader measures absences from zero. */
+export class Autopilot {
+  readonly #server: Server;
+  readonly #options: AutopilotOptions;
+  /** The time since which each member has not been synchronized. */
+  readonly #absentSinceMs = new Map<Sid, number>();
+  /** The voters that were absent or leaving at the last step; undefined before the first step. */
+  #doubtful: readonly Sid[] | undefined;
+  #pausedUntilMs = 0;
+  /** The epoch of the last proposal, and the version that it replaces. */
+  #proposed: { readonly epoch: number; readonly version: number } | undefined;
+  /** The last plan that was logged without being carried out. */
+  #withheld = '';
+
+  constructor(server: Server, options: AutopilotOptions) {
+    this.#server = server;
+    this.#options = options;
+  }
+
+  /** Proposes the next change if one is due. Returns the settled members if none is. */
+  step(phase: Phase): Settled | undefined {
+    if (this.#isChanging) return undefined;
+    const { directory, host, settings } = this.#options;
+    const { config, sid: leader } = this.#server;
+    const members = this.#observe(config, phase);
+    if (this.#isPaused(members)) return undefined;
+
+    const applicants = directory.kin
+      .filter((other) => other.admission === undefined && other.phase === 'RUNNING' && sidOf(config, other.id) === undefined)
+      .map(({ id }) => id);
+    const plan = this.#permitted(planMembership({ leader, members, applicants: applicants.length }, settings), members);
+    if (isEmpty(plan)) return phase !== 'RUNNING' && this.#handOver(members) ? undefined : this.#settle(config, members, phase);
+    // A refusal is transient, and the next step plans again.
+    if (this.#server.reconfigure(plannedConfig(config, plan, applicants)) !== ErrorCode.OK) return undefined;
+    this.#proposed = { epoch: this.#server.status.epoch, version: config.version };
+    host.log.info({ sid: leader, ...plan }, `changing the members: ${describe(plan, members)}`);
+    return undefined;
+  }
+
+  /**
+   * True while a change is incomplete. A change of voters ends the epoch, and the old voters are
+   * needed until the next epoch has committed a txn (docs/decisions/0081).
+   */
+  get #isChanging(): boolean {
+    const { status, config, lastZxid } = this.#server;
+    if (!status.serving || epochOf(lastZxid) < status.epoch) return true;
+    return this.#proposed?.epoch === status.epoch && this.#proposed.version === config.version;
+  }
+
+  #observe(config: Config, ownPhase: Phase): MemberState[] {
+    const { directory, host } = this.#options;
+    const sids = membersOf(config);
+    const { readyServers } = this.#server;
+    const absent = sids.filter((sid) => !readyServers.includes(sid));
+    for (const sid of this.#absentSinceMs.keys()) if (!absent.includes(sid)) this.#absentSinceMs.delete(sid);
+    for (const sid of absent) {
+      if (this.#absentSinceMs.has(sid)) continue;
+      this.#absentSinceMs.set(sid, host.clock.now());
+      directory.probeInstance(idOf(config, sid));
+    }
+    return sids.map((sid) => {
+      const id = idOf(config, sid);
+      const phase = sid === this.#server.sid ? ownPhase : (directory.greetingOf(id)?.phase ?? 'RUNNING');
+      return { sid, votes: config.voters.includes(sid), health: this.#healthOf(sid, id), isLeaving: phase !== 'RUNNING' };
+    });
+  }
+
+  #healthOf(sid: Sid, id: string): Health {
+    const { directory, host, settings } = this.#options;
+    const sinceMs = this.#absentSinceMs.get(sid);
+    if (sinceMs === undefined) return 'READY';
+    if (directory.isPresent(id)) return 'JOINING';
+    return host.clock.now() - sinceMs >= settings.replaceAfterMs ? 'GONE' : 'ABSENT';
+  }
+
+  /**
+   * Pauses for a tick after this leader took office, so that its followers can connect. Also pauses
+   * after a voter began to leave or went missing, so that voters which stop together are planned
+   * together. A pause is never extended, so a flapping voter cannot prevent its replacement.
+   */
+  #isPaused(members: readonly MemberState[]): boolean {
+    const { host, settings } = this.#options;
+    const nowMs = host.clock.now();
+    if (nowMs < this.#pausedUntilMs) return true;
+    const before = this.#doubtful;
+    const hasJustPaused = this.#pausedUntilMs > 0;
+    this.#doubtful = members.filter((member) => member.votes && !isDependable(member)).map(({ sid }) => sid);
+    const isNews = before === undefined || this.#doubtful.some((sid) => !before.includes(sid));
+    this.#pausedUntilMs = isNews && !hasJustPaused ? nowMs + settings.tickTimeMs : 0;
+    return this.#pausedUntilMs > 0;
+  }
+
+  /** Returns the part of a plan that the settings allow, and logs the rest once. */
+  #permitted(plan: MembershipPlan, members: readonly MemberState[]): MembershipPlan {
+    const { host, settings } = this.#options;
+    if (settings.autopilot) return plan;
+    const rest = { ...plan, admit: [] };
+    const text = describe(rest, members);
+    if (text !== '' && text !== this.#withheld) host.log.warn({ sid: this.#server.sid, ...rest }, `autopilot is off, and would ${text}`);
+    this.#withheld = text;
+    return { admit: plan.admit, promote: [], demote: [], remove: [] };
+  }
+
+  /** Starts to hand the leadership to a voter that stays. Returns false if none can take it. */
+  #handOver(members: readonly MemberState[]): boolean {
+    return members.some((member) => member.votes && isDependable(member) && this.#server.handOver(member.sid));
+  }
+
+  /** A leaving voter waits for an heir if the others need its vote, and anybody stays or comes. */
+  #settle(config: Config, members: readonly MemberState[], phase: Phase): Settled {
+    const hasFuture = phase === 'RUNNING' || this.#options.directory.expectsOthers;
+    const needsLeavers = hasFuture && !hasDependableQuorum(members.filter(({ votes }) => votes));
+    const idsOf = (isMeant: (member: MemberState) => boolean): string[] => members.filter(isMeant).map(({ sid }) => idOf(config, sid));
+    return { staying: idsOf(isDependable), leaving: idsOf(({ isLeaving, votes }) => isLeaving && !(votes && needsLeavers)) };
+  }
+}
+
+function isEmpty({ admit, promote, demote, remove }: MembershipPlan): boolean {
+  return admit.length + promote.length + demote.length + remove.length === 0;
+}
+
+/** Describes a plan: `promote 4, demote 2 (absent)`. */
+function describe({ admit, promote, demote, remove }: MembershipPlan, members: readonly MemberState[]): string {
+  const reasonOf = ({ health, isLeaving }: MemberState): string => {
+    if (isLeaving) return 'leaving';
+    return { READY: 'surplus', JOINING: 'not synchronized', ABSENT: 'absent', GONE: 'gone' }[health];
+  };
+  return [
+    ...admit.map((sid) => `admit ${sid}`),
+    ...promote.map((sid) => `promote ${sid}`),
+    ...members.filter(({ sid }) => demote.includes(sid)).map((member) => `demote ${member.sid} (${reasonOf(member)})`),
+    ...remove.map((sid) => `remove ${sid}`),
+  ].join(', ');
+}

@@ -1,0 +1,76 @@
+/**
+ * Decides when an instance is ready, which tells an orchestrator that it may stop the next one.
+ *
+ * The leader's word is not enough: it takes syncLimit to notice a machine that has died in silence.
+ * So the instance asks the leader and every voter itself. Only answers count that it has asked for
+ * after it was last found unready.
+ */
+import type { Config, Server } from '@quorate/server';
+import type { Directory } from './directory.js';
+import type { Greeting, Settled } from './greeting.js';
+import { idOf } from './roster.js';
+
+export interface Standing {
+  readonly id: string;
+  readonly server: Server;
+  readonly config: Config;
+  /** The leader's latest greeting; undefined if this instance leads. */
+  readonly leader: Greeting | undefined;
+  /** The leader's latest verdict. */
+  readonly settled: Settled | undefined;
+  /** True if a spare is expected to take an absent voter's vote. */
+  readonly autopilot: boolean;
+}
+
+/** One question whether the instance is ready. */
+export class Confirmation {
+  readonly #directory: Directory;
+  /** The number of probes that are too old for an answer. */
+  #staleProbes: number;
+
+  constructor(directory: Directory) {
+    this.#directory = directory;
+    this.#staleProbes = directory.probeCount;
+  }
+
+  /** Discards the answers so far. */
+  restart(): void {
+    this.#staleProbes = this.#directory.probeCount;
+  }
+
+  /** Asks for the answers that are missing. Returns what it waits for, or undefined if nothing. */
+  step(standing: Standing): string | undefined {
+    const { id, config, server, leader, settled } = standing;
+    const voters = config.voters.map((sid) => idOf(config, sid));
+    const staying = settled?.staying ?? [];
+    // A leader of an earlier release reports a spare as settled while a voter is absent.
+    const isVoteDue = standing.autopilot && leader !== undefined && leader.process === undefined && !voters.includes(id);
+    if (!staying.includes(id) || (isVoteDue && !voters.every((voter) => staying.includes(voter)))) {
+      this.restart();
+      if (leader !== undefined) this.#directory.probeInstance(leader.id);
+      if (!staying.includes(id)) return 'the leader has not yet settled who votes';
+      return 'a voter is absent, and the leader runs an earlier release, which replaces it only after replaceAfterMs';
+    }
+    const witnesses = [...voters.filter((voter) => voter !== id && staying.includes(voter)), ...(leader === undefined ? [] : [leader.id])];
+    const doubted = witnesses.filter((witness) => !this.#confirms(witness, server.status.epoch));
+    const [first] = doubted;
+    if (first === undefined) return undefined;
+    for (const witness of [...doubted, leader?.id ?? '']) this.#directory.probeInstance(witness);
+    const address = this.#directory.greetingOf(first)?.address ?? first;
+    return `the leader counts on the voter at ${address}, which this instance cannot confirm (${this.#doubtAbout(first)})`;
+  }
+
+  #doubtAbout(id: string): string {
+    if (!this.#directory.isPresent(id)) return this.#directory.absenceOf(id);
+    return this.#directory.hasAnsweredSince(id, this.#staleProbes) ? 'it does not serve, or is stopping' : 'no reply yet';
+  }
+
+  #confirms(id: string, epoch: number): boolean {
+    const greeting = this.#directory.greetingOf(id);
+    if (greeting === undefined || !this.#directory.hasAnsweredSince(id, this.#staleProbes)) return false;
+    const { phase, isFounded, process, settled } = greeting;
+    // The verdict of a leaving leader already counts it out.
+    if (isFounded !== true || (phase !== 'RUNNING' && (settled?.staying.includes(id) ?? true))) return false;
+    return process === undefined || (process.server?.epoch === epoch && process.server.votes);
+  }
+}

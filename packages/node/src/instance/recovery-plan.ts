@@ -1,0 +1,38 @@
+/** Chooses the store from which an ensemble continues after the loss of its majority. */
+import type { Config } from '@quorate/server';
+import type { Greeting } from './greeting.js';
+import { idOf } from './roster.js';
+
+export type RecoveryPlan =
+  | { readonly type: 'refuse'; readonly reason: string }
+  /** Another survivor has a more complete history. */
+  | { readonly type: 'redirect'; readonly address: string }
+  | { readonly type: 'inherit'; readonly lastZxid: number; readonly lostVoters: readonly number[] };
+
+/**
+ * Returns what an instance does with the order to recover.
+ *
+ * The highest zxid decides. A log that ends earlier may belong to a later epoch, but then the other
+ * log has all of its committed txns too.
+ *
+ * @param others the instances of the same ensemble that reply.
+ */
+export function planRecovery(self: Greeting, others: readonly Greeting[], config: Config): RecoveryPlan {
+  const all = [self, ...others];
+  const serving = all.find(({ process, settled }) => process?.server?.epoch !== undefined || settled !== undefined);
+  if (serving !== undefined) return { type: 'refuse', reason: `the ensemble needs no recovery, because ${serving.address} serves` };
+  const earlier = others.find(({ process }) => process === undefined);
+  if (earlier !== undefined) return { type: 'refuse', reason: `${earlier.address} runs an earlier release: upgrade it, or stop it` };
+
+  const heir = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
+  if (heir !== self) return { type: 'redirect', address: heir.address };
+  if (lastZxidOf(self) === 0 && self.store !== 'OUTDATED')
+    return { type: 'refuse', reason: `neither ${self.address} nor an instance that it reaches has data: restore a backup` };
+  const survivors = all.filter(({ process }) => process?.server?.votes === true).map(({ id }) => id);
+  return { type: 'inherit', lastZxid: lastZxidOf(self), lostVoters: config.voters.filter((sid) => !survivors.includes(idOf(config, sid))) };
+}
+
+/** Returns the end of an instance's history. A removed instance knows only a lower bound. */
+function lastZxidOf({ process, admission, terms }: Greeting): number {
+  return process?.server?.lastZxid ?? (admission === undefined ? (terms?.at(-1)?.base ?? 0) : 0);
+}

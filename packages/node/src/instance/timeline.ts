@@ -1,0 +1,74 @@
+/**
+ * Detects that two instances of one ensemble have different histories (docs/decisions/0096).
+ *
+ * Zab cannot, because it trusts its stores. If a quorum starts from copies of older stores, it
+ * elects a leader of its own and continues from the past. Such a fork leaves a trace: a new epoch
+ * begins with every committed txn, so no txn is ever committed between its base and its start.
+ */
+import { epochOf, formatZxid, type Zxid } from '@quorate/protocol';
+
+/** The start of an epoch in which a leader has served. */
+export interface Term {
+  readonly epoch: number;
+  /** The last txn before the epoch. */
+  readonly base: number;
+  readonly wallMs: number;
+  /** A random number that tells apart two leaders of one epoch. */
+  readonly nonce: number;
+}
+
+/** Facts about one history. Terms may be missing, but none is wrong. */
+export interface Timeline {
+  /** In the order of their epochs. */
+  readonly terms: readonly Term[];
+  /** A committed txn of the last term or an earlier one; 0 if none is known. */
+  readonly committed: number;
+}
+
+export const TERMS_MAX = 32;
+
+/** The place at which two histories part. */
+export interface Fork {
+  /** The timeline that began an epoch without the other's txns, or began the same epoch later. */
+  readonly outdated: 'own' | 'other';
+  /** The first term that only the outdated timeline has. */
+  readonly term: Term;
+}
+
+/** Returns the earliest fork that two timelines prove. Both sides reach the same verdict. */
+export function forkOf(own: Timeline, other: Timeline): Fork | undefined {
+  const [ours, theirs] = [firstOutdatedTerm(own, other), firstOutdatedTerm(other, own)];
+  if (ours !== undefined && (theirs === undefined || (ours.base - theirs.base || compareStarts(ours, theirs)) < 0))
+    return { outdated: 'own', term: ours };
+  return theirs && { outdated: 'other', term: theirs };
+}
+
+function firstOutdatedTerm({ terms }: Timeline, other: Timeline): Term | undefined {
+  const committed = [...other.terms.map(({ base }) => base), other.committed];
+  return terms.find((term) => {
+    const rival = other.terms.find(({ epoch }) => epoch === term.epoch);
+    if (rival?.base === term.base) return compareStarts(term, rival) < 0;
+    return committed.some((zxid) => zxid > term.base && epochOf(zxid as Zxid) < term.epoch);
+  });
+}
+
+/** Orders terms with one base. The result is negative if `a` began later, and so gives way. */
+function compareStarts(a: Term, b: Term): number {
+  return b.wallMs - a.wallMs || b.nonce - a.nonce;
+}
+
+/** Returns the epoch of the last term, or 0. */
+export function lastEpochOf(terms: readonly Term[] = []): number {
+  return terms.at(-1)?.epoch ?? 0;
+}
+
+/** Adds terms of the same history. Returns `terms` itself if nothing changes. */
+export function withTerms(terms: readonly Term[], more: readonly Term[]): readonly Term[] {
+  const added = more.filter((term) => !terms.some(({ epoch }) => epoch === term.epoch));
+  const all = [...terms, ...added].sort((a, b) => a.epoch - b.epoch).slice(-TERMS_MAX);
+  return all.some((term) => added.includes(term)) ? all : terms;
+}
+
+export function describeFork({ epoch, base }: Term, address: string): string {
+  return `it began epoch ${epoch} from an old or copied store, at txn ${formatZxid(base as Zxid)}, and ${address} has another history`;
+}

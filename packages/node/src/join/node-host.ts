@@ -1,0 +1,104 @@
+/** Connects the core of an instance to the operating system. It decides nothing. */
+import { lookup } from 'node:dns/promises';
+import { realClock, realRandom } from '@quorate/ports';
+import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol';
+import type { Completion, Server } from '@quorate/server';
+import type { ByteChannel } from '@quorate/zab';
+import type { Files, Host, LocalServer, LocalServerOptions, SocketHandler } from '../instance/host.js';
+import { type RunningServer, startWatchedServer } from '../start-server.js';
+import { isAddress, parseAddress } from './instance-address.js';
+import type { InstanceFiles } from './instance-files.js';
+import { InstancePort, reasonOf } from './instance-port.js';
+import type { JoinSettings } from './join-options.js';
+
+const SESSION_TIMEOUT_TICKS_MAX = 120;
+
+interface HostParts {
+  readonly files: InstanceFiles;
+  readonly log: Host['log'];
+  /** Returns the handler of an authenticated connection. */
+  accept(channel: ByteChannel): SocketHandler;
+}
+
+export class NodeHost implements Host {
+  readonly clock = realClock;
+  readonly random = realRandom;
+  readonly log: Host['log'];
+  readonly files: Files;
+  /** The server that was started last. */
+  running: RunningServer | undefined;
+  readonly #settings: JoinSettings;
+  readonly #directory: InstanceFiles;
+  readonly #port: InstancePort;
+
+  constructor(settings: JoinSettings, { files: directory, log, accept }: HostParts) {
+    this.log = log;
+    this.#settings = settings;
+    this.#directory = directory;
+    this.#port = new InstancePort(settings, accept);
+    const report = (work: Promise<void>, done: Completion): void => void work.then(() => done(), done);
+    this.files = {
+      saveIdentity: (identity, done) => report(directory.saveIdentity(identity), done),
+      deleteStore: (done) => report(directory.deleteStore(), done),
+      setStoreAside: (id, done) => report(directory.setStoreAside(id), done),
+      detachStore: (done) => report(directory.detachStore(), done),
+      restoreStore: (done) => report(directory.restoreStore(), done),
+      deleteBackup: (done) => report(directory.deleteBackup(), done),
+    };
+  }
+
+  /** @throws ListenError if the port cannot be bound. */
+  open(): Promise<void> {
+    return this.#port.open();
+  }
+
+  async close(): Promise<void> {
+    await this.#port.close();
+    await this.#directory.close();
+  }
+
+  connect(address: string, handler: SocketHandler): ByteChannel {
+    return this.#port.connect(address, handler);
+  }
+
+  resolve(name: string, done: (result: readonly string[] | Error) => void): void {
+    this.#addressesOf(name).then(done, (error) => done(new Error(reasonOf(error))));
+  }
+
+  startServer(options: LocalServerOptions, done: (result: LocalServer | Error) => void): void {
+    this.#startServer(options).then(done, done);
+  }
+
+  async #addressesOf(name: string): Promise<string[]> {
+    const { listen, resolve } = this.#settings;
+    const found = await (resolve?.(name) ??
+      lookup(name, { all: true, family: this.#port.family }).then((all) => all.map(({ address }) => address)));
+    return found.map((entry: string) => (isAddress(entry) ? entry : hostPort(entry, parseAddress(listen).port)));
+  }
+
+  async #startServer({ sid, config, autocreate, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
+    const { server: chosen = {}, tickTimeMs, log } = this.#settings;
+    const servers = membersOf(config).map((member) => ({
+      ...(config.addresses?.get(member) as MemberAddress),
+      sid: member,
+      observer: !config.voters.includes(member),
+    }));
+    let server!: Server;
+    const running = await startWatchedServer(
+      {
+        ...chosen,
+        ...{ sid, servers, autocreate, tickTimeMs, log, dataDir: this.#directory.storeDir, reconfigEnabled: true },
+        client: chosen.client ?? false,
+        maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
+        transport: () => transport,
+      },
+      (watched) => {
+        server = watched;
+        onStatus(watched);
+      },
+    );
+    this.running = running;
+    void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));
+    return { server, close: (done) => void running.close().then(done) };
+  }
+}

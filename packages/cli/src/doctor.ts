@@ -2,13 +2,15 @@
 import { parseArgs } from 'node:util';
 import { type Examination, examineDataDirectory, type Finding, type Verdict } from '@quorate/node';
 import { formatZxid, type Zxid } from '@quorate/protocol';
+import { instanceAdvice, instanceLines } from './doctor-instance.js';
 import { checkDirectory } from './given-directory.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { bytesText, ProgressLine } from './progress.js';
 
 export const DOCTOR_HELP = `quorate doctor DIR [options]: says what is in a data directory, and what is wrong with it
 
-DIR is a Quorate store or an Apache ZooKeeper dataDir. Stop its server first. DIR is not modified.
+DIR is a Quorate store, the dataDir of a joinEnsemble instance, or an Apache ZooKeeper dataDir.
+Stop its server first. DIR is not modified.
 
   --logs DIR           Apache ZooKeeper's dataLogDir, if it is separate
   --progress           show progress even if stderr is not a terminal
@@ -43,13 +45,14 @@ export async function doctor(args: readonly string[], io: Io): Promise<ExitCode>
 
 const WORDS: Readonly<Record<Verdict, string>> = { OK: 'OK', CUT_TAIL: 'OK, cut tail', SPARED: 'OK, spared', DAMAGED: 'DAMAGED' };
 
-function text(directory: string, { kind, verdict, findings, files, state }: Examination, advice: string): string {
+function text(directory: string, { kind, verdict, findings, files, state, instance }: Examination, advice: string): string {
   const sum = files.reduce((bytes, file) => bytes + file.bytes, 0);
-  const lines = [`${directory}: ${kind === 'quorate' ? 'a store of quorate' : 'a data directory of Apache ZooKeeper'}`];
+  const title = kind === 'quorate' ? 'a store of quorate' : 'a data directory of Apache ZooKeeper';
+  const lines = instance === undefined ? [`${directory}: ${title}`] : instanceLines(directory, instance);
   if (state !== undefined) {
     const { snapshotZxid, ensembleId } = state;
     if (verdict === 'DAMAGED') lines.push('  as far as it can be read:');
-    if (kind === 'quorate')
+    if (kind === 'quorate' && instance === undefined)
       lines.push(`  ensemble   ${ensembleId ?? 'none: its server cannot vote until it has synchronized with a leader'}`);
     if (state.voters !== undefined) lines.push(`  voters     ${state.voters.join(', ')}`);
     lines.push(...block('config', state.config), ...block('pending', state.pendingConfig));
@@ -85,7 +88,8 @@ function plain(directory: string, { state, failingTxn, ...rest }: Examination, a
 }
 
 /** Returns what the operator should do, with the command for it. */
-function adviceFor({ kind, verdict, state, failingTxn }: Examination, directory: string): string {
+function adviceFor({ kind, verdict, state, failingTxn, instance }: Examination, directory: string): string {
+  if (instance !== undefined && failingTxn === undefined) return instanceAdvice(instance, verdict, state !== undefined);
   if (kind !== 'quorate') return apacheAdvice(verdict, directory);
   return failingTxn === undefined ? storeAdvice(verdict, directory, startOf(directory, state)) : txnAdvice(failingTxn, directory);
 }

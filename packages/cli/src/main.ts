@@ -8,6 +8,7 @@ import { IMPORT_HELP, importDirectory, importOptions } from './import.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { MAY_STOP_HELP, mayStop, mayStopOptions } from './may-stop.js';
 import { SERVE_HELP, serve, serveOptions } from './serve.js';
+import { accessOptions, BACKUP_HELP, backup, RECOVER_HELP, RESTORE_HELP, recover, restore, restoreOptions } from './service.js';
 import { SHELL_HELP, shell, shellOptions, shellWords } from './shell.js';
 
 const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
@@ -20,6 +21,7 @@ const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
   quorate export … APACHE-DIR          write one
   quorate doctor DIR                   say what is wrong with a data directory
   quorate may-stop [HOST:PORT]         say whether a server may be stopped now, or wait until it may
+  quorate backup, restore, recover     save, restore or revive the ensemble inside a service
   quorate completion bash|zsh          print a shell completion script
   quorate version
 
@@ -43,6 +45,9 @@ const commands: ReadonlyMap<string, Command> = new Map(
     export: { help: EXPORT_HELP, run: exportDirectory, options: exportOptions },
     doctor: { help: DOCTOR_HELP, run: doctor, options: doctorOptions },
     'may-stop': { help: MAY_STOP_HELP, run: mayStop, options: mayStopOptions },
+    backup: { help: BACKUP_HELP, run: backup, options: accessOptions },
+    restore: { help: RESTORE_HELP, run: restore, options: restoreOptions },
+    recover: { help: RECOVER_HELP, run: recover, options: accessOptions },
     completion: { help: COMPLETION_HELP, run: completion, words: ['bash', 'zsh'] },
   }),
 );

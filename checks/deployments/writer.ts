@@ -1,0 +1,58 @@
+/** The load of a pod: it creates one znode after another at its local server. */
+import type { Clock } from '@quorate/ports';
+import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
+import type { ClientPort, Server } from '@quorate/server';
+
+const WRITE_EVERY_MS = 400;
+const SESSION_TIMEOUT_MS = 10_000;
+
+interface WriterOptions {
+  readonly name: string;
+  readonly clock: Clock;
+  server(): Server | undefined;
+  onAcknowledged(path: string): void;
+}
+
+export class Writer {
+  readonly #options: WriterOptions;
+  #port: ClientPort | undefined;
+  #count = 0;
+  /** True if the session is open, and no write is in flight. */
+  #isFree = false;
+
+  constructor(options: WriterOptions) {
+    this.#options = options;
+    this.#act();
+  }
+
+  get #path(): string {
+    return `/${this.#options.name}-${this.#count}`;
+  }
+
+  #act(): void {
+    this.#options.clock.setTimer(WRITE_EVERY_MS, () => this.#act());
+    if (this.#port === undefined) return this.#connect();
+    if (!this.#isFree) return;
+    this.#isFree = false;
+    const xid = ++this.#count;
+    const request = { type: OpCode.create, path: this.#path, data: null, acl: OPEN_ACL_UNSAFE, flags: CreateMode.PERSISTENT } as const;
+    this.#port.receive({ kind: 'request', xid, request });
+  }
+
+  #connect(): void {
+    const server = this.#options.server();
+    if (server?.status.serving !== true) return;
+    const close = (): void => {
+      this.#port = undefined;
+      this.#isFree = false;
+    };
+    this.#port = server.accept({ send: (message) => this.#onMessage(message), close });
+    const session = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: SESSION_TIMEOUT_MS };
+    this.#port.receive({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session });
+  }
+
+  #onMessage(message: ServerMessage): void {
+    this.#isFree = true;
+    if (message.kind === 'reply' && message.err === ErrorCode.OK) this.#options.onAcknowledged(this.#path);
+  }
+}

@@ -1,0 +1,24 @@
+import { picture } from '@quorate/testkit';
+import { expect, test, vi } from 'vitest';
+import { ONE_AT_A_TIME } from '../deployments/deployments.ts';
+import { drawHistory, OPERATIONS, type OperationName, play, shrink } from '../deployments/history.ts';
+
+test.each(Object.keys(OPERATIONS) as OperationName[])('a service gets through: %s', (name) => {
+  expect(play({ seed: name.length, steps: [[name, 0]], knobs: { instances: 3 } }).violation).toBeUndefined();
+});
+
+test('a seed always gives the same history', () => {
+  expect(play(drawHistory(2)).record).toEqual(play(drawHistory(2)).record);
+});
+
+test('a failure shrinks to the operation that causes it, and has a picture', () => {
+  const broken = vi.spyOn(OPERATIONS, 'long absence').mockImplementation(function* (service) {
+    service.promised.add('/never-written');
+    yield 0;
+  });
+  const names: (keyof typeof ONE_AT_A_TIME)[] = ['crash loop', 'long absence', 'crash loop'];
+  const small = shrink(play({ seed: 1, steps: names.map((name, index) => [name, index]), knobs: { instances: 3 } }));
+  broken.mockRestore();
+  expect([small.violation?.property, small.history.steps]).toEqual(['NoLostWrite', [['long absence', 1]]]);
+  expect(picture(small.record)).toContain('/never-written');
+});

@@ -1,8 +1,7 @@
 # Three servers on one machine, to try an ensemble:
 #   docker compose --file examples/deploy/compose.yaml up
 # Clients connect to 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183.
-x-server: &server
-  # Each service gets a tag of its own. Builds that write one tag at the same time fail.
+x-server: &server # Each service gets a tag of its own. Builds that write one tag at the same time fail.
   build:
     context: ../..
     dockerfile: examples/deploy/Dockerfile

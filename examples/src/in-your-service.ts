@@ -1,7 +1,8 @@
 /**
  * A service whose instances are their own ensemble. Three processes become five and then three:
- * one is killed with SIGKILL, and one stops on SIGTERM. The service's election, lock and
- * configuration continue throughout. This program only starts the instances and calls them by HTTP.
+ * one is killed with SIGKILL, and one stops on SIGTERM. A rolling update then kills all three.
+ * The service's election, lock and configuration continue throughout. This program only starts the
+ * instances and calls them by HTTP.
  */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -13,7 +14,7 @@ import type { Status } from './in-your-service/instance.ts';
 import { Child } from './processes/child.ts';
 import { freePorts } from './processes/free-ports.ts';
 
-const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve'];
+const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'finn', 'gus', 'hana'];
 const PAUSE_MS = 250;
 const GIVE_UP_MS = 60_000;
 
@@ -24,12 +25,7 @@ process.env.ENSEMBLE_SECRET = randomBytes(32).toString('hex');
 const folder = mkdtempSync(join(tmpdir(), 'quorate-service-'));
 const addresses = (await freePorts(NAMES.length)).map((port) => `127.0.0.1:${port}`);
 const program = new URL('./in-your-service/instance.ts', import.meta.url);
-const children = new Map(
-  NAMES.map((name, index) => {
-    const args = [name, join(folder, name), addresses[index] as string, ...addresses.slice(0, 3)];
-    return [name, new Child(name, { program, args, ready: /ready: (.*)/ })];
-  }),
-);
+const children = new Map<string, Child>();
 process.on('exit', () => rmSync(folder, { recursive: true, maxRetries: 3 }));
 
 /** The URLs of the running instances, by name. */
@@ -39,23 +35,39 @@ const tickets: { readonly seller: string; readonly number: number }[] = [];
 await Promise.all(NAMES.slice(0, 3).map(start));
 await check('three instances have started', { voters: 3, price: 10 });
 
-await Promise.all(NAMES.slice(3).map(start));
+await Promise.all(NAMES.slice(3, 5).map(start));
 const { leader } = await check('two more have joined', { voters: 5, price: 11 });
 
 await stop(leader, 'SIGKILL');
-const { manager } = await check(`${leader}, which led the ensemble, was killed`, { voters: 3, price: 12 });
+const { manager } = await check(`${leader}, which led the ensemble, was killed`, { voters: 5, price: 12 });
 
 await stop(manager, 'SIGTERM');
 await check(`${manager}, the manager, has stopped`, { voters: 3, price: 13 });
+
+// As in a Kubernetes Deployment, an old instance goes as soon as a new one is ready.
+const old = [...urls.keys()];
+for (const [index, name] of old.entries()) {
+  await start(NAMES[5 + index] as string);
+  await stop(name, 'SIGKILL');
+}
+await check(`a rolling update has killed ${old.join(', ')}`, { voters: 3, price: 14 });
 
 await Promise.all([...urls.keys()].map((name) => stop(name, 'SIGTERM')));
 assert.equal(new Set(tickets.map(({ number }) => number)).size, tickets.length, 'a number was issued twice');
 console.log(`${tickets.length} tickets were issued, and no number twice`);
 
 async function start(name: string): Promise<void> {
-  const [, url = ''] = await (children.get(name) as Child).start();
+  // The founders list each other. A later instance lists those that run, as DNS would.
+  const members = (urls.size === 0 ? NAMES.slice(0, 3) : [...urls.keys()]).map(addressOf);
+  const child = new Child(name, { program, args: [name, join(folder, name), addressOf(name), ...members], ready: /ready: (.*)/ });
+  children.set(name, child);
+  const [, url = ''] = await child.start();
   urls.set(name, url);
   void buyTickets(name);
+}
+
+function addressOf(name: string): string {
+  return addresses[NAMES.indexOf(name)] as string;
 }
 
 async function stop(name: string, signal: NodeJS.Signals): Promise<void> {
@@ -84,7 +96,9 @@ async function check(event: string, { voters, price }: Pick<Status, 'voters' | '
     const agree = statuses.every((status) => status?.voters === voters && status.price === price);
     const sell = names.every((name) => tickets.slice(issued).some(({ seller }) => seller === name));
     if (leader === undefined || manager === undefined || !agree || !sell) continue;
-    console.log(`${event}: ${voters} of ${names.length} vote, ${manager} is the manager, and all sell tickets at ${price}`);
+    console.log(
+      `${event}: ${names.length} instances run, ${voters} have a vote, ${manager} is the manager, and all sell tickets at ${price}`,
+    );
     return { leader, manager };
   }
 }

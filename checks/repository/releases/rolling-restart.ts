@@ -3,22 +3,20 @@
  * switches `reconfigEnabled` on, and a fourth server joins. It needs the git history and npm.
  */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { ask } from '../../harness/ask.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { freePorts } from '../../harness/free-ports.ts';
+import { releasedProgram } from '../../harness/released.ts';
 import { agreement, PROGRAM, ServeProcess } from '../../harness/server-processes.ts';
 import { restoreStore } from './shrunk-store.ts';
 
 const RELEASE = { name: '0.1.0', commit: 'be0d456' };
-const ROOT = resolve(import.meta.dirname, '../../..');
 const VOTERS = [1, 2, 3];
 const WAIT_MS_MAX = 60_000;
 const WRITES_PER_STEP = 20;
@@ -27,23 +25,6 @@ const RECONFIG = [
   'reconfigEnabled=true',
   `DigestAuthenticationProvider.superDigest=super:${createHash('sha1').update(AUTH).digest('base64')}`,
 ];
-
-/** Bundles the command of the release from its commit. */
-function releasedProgram(folder: string): Promise<string> {
-  const packages = join(folder, 'packages');
-  mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
-  execFileSync('git', ['archive', '--output', join(folder, 'release.tar'), RELEASE.commit, 'packages'], { cwd: ROOT });
-  execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
-  const libraries: [string, string][] = [];
-  for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {
-    const { name, dependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));
-    symlinkSync(join(packages, directory), join(packages, 'node_modules', name));
-    libraries.push(...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
-  }
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
-  execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
-  return bundle(pathToFileURL(join(packages, 'cli/src/bin.ts')), { folder });
-}
 
 /** Starts a session that writes continuously and records each acknowledged write. */
 async function startWriter(hosts: string) {
@@ -76,7 +57,10 @@ async function startWriter(hosts: string) {
 }
 
 await inTemporaryFolder(async (folder) => {
-  const [released, current] = await Promise.all([releasedProgram(join(folder, 'release')), bundle(PROGRAM, { folder })]);
+  const [released, current] = await Promise.all([
+    releasedProgram(RELEASE.commit, 'cli/src/bin.ts', join(folder, 'release')),
+    bundle(PROGRAM, { folder }),
+  ]);
   const ports = await freePorts(12);
   const portOf = (sid: number, index: number): number => ports[3 * (sid - 1) + index] as number;
   const servers = new Map<number, ServeProcess>();

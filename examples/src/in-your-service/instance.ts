@@ -25,8 +25,6 @@ const { client, member } = await joinEnsemble({
   listen,
   members,
   secret: process.env.ENSEMBLE_SECRET,
-  // The default is a minute.
-  replaceAfterMs: 3_000,
 });
 // An expired session has lost its lock and its candidacy. Leave the restart to the supervisor.
 client.onState((state) => {
@@ -65,7 +63,7 @@ const server = createServer((request, response) => {
     () => response.writeHead(503).end(),
   );
 });
-// On SIGTERM the member gives up its vote. Its client keeps working for the requests in progress.
+// On SIGTERM the member retires. Its client keeps working for the requests in progress.
 process.once('SIGTERM', () => server.close(() => void member.close().then(() => process.exit(0))));
 
 void followPrice();

@@ -1,0 +1,33 @@
+/** Builds programs with the code of an earlier release. It needs the git history and npm. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { bundle } from './bundle.ts';
+
+const ROOT = resolve(import.meta.dirname, '../..');
+
+/**
+ * Bundles a program with the packages of a commit.
+ *
+ * @param program a path below that commit's `packages`, or a file that imports only packages.
+ */
+export function releasedProgram(commit: string, program: string | URL, folder: string): Promise<string> {
+  const packages = join(folder, 'packages');
+  mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
+  execFileSync('git', ['archive', '--output', join(folder, 'release.tar'), commit, 'packages'], { cwd: ROOT });
+  execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
+  const libraries: [string, string][] = [];
+  for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {
+    const { name, dependencies = {}, devDependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));
+    symlinkSync(join(packages, directory), join(packages, 'node_modules', name));
+    // A release has this library built in, so it is no dependency.
+    const builtIn = Object.entries<string>(devDependencies).filter(([library]) => library === '@noble/hashes');
+    libraries.push(...builtIn, ...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
+  }
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
+  execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
+  const entry = join(packages, typeof program === 'string' ? program : 'program.ts');
+  if (typeof program !== 'string') copyFileSync(program, entry);
+  return bundle(pathToFileURL(entry), { folder });
+}

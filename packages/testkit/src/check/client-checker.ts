@@ -106,9 +106,10 @@ export class ClientChecker {
       this.#history.session(new JuteReader(touches, at).long()).hear(leader, now);
   }
 
-  /** Notes that a server has resumed after a pause. */
-  onStalled(server: Sid): void {
-    this.#history.stalledUntilMs.set(server, this.#clockOf(server));
+  /** Notes that a server has resumed after a pause, which began by `sinceMs` on its clock. */
+  onStalled(server: Sid, sinceMs = 0): void {
+    const { stalls } = this.#history;
+    stalls.set(server, (stalls.get(server) ?? new Map<number, number>()).set(sinceMs, this.#clockOf(server)));
   }
 
   /** Checks a leader's decision to expire a session. */

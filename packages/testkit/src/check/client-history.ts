@@ -122,8 +122,8 @@ export class ClientHistory {
   readonly txns: (CommittedTxn | undefined)[] = [undefined];
   /** The highest index that any client has seen. */
   shown = 0;
-  /** The end of each server's last pause, on its own clock. */
-  readonly stalledUntilMs = new Map<Sid, number>();
+  /** For each server: the end of each of its pauses, by its beginning, on the server's clock. */
+  readonly stalls = new Map<Sid, Map<number, number>>();
 
   constructor(witness: Witness, sometimes: Sometimes, rules: Rules) {
     this.witness = witness;

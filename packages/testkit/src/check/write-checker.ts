@@ -120,9 +120,9 @@ export class WriteChecker {
 
   /**
    * Checks NoEarlyExpiry: a leader gives each session its full timeout, on its own clock. The
-   * timeout restarts when the leader takes office, learns that the client is active, or resumes
-   * after a pause. The decision itself is checked, even if the leader is deposed and never commits
-   * it.
+   * timeout restarts when the leader takes office or learns that the client is active. It does not
+   * run while the leader is paused. The decision itself is checked, even if the leader is deposed
+   * and never commits it.
    */
   onExpiring(id: bigint, { leader, epoch, atMs }: { readonly leader: Sid; readonly epoch: number; readonly atMs: number }): void {
     const session = this.#history.session(id);
@@ -131,7 +131,9 @@ export class WriteChecker {
     const termAtMs = this.#history.witness.established.get(epoch)?.termAtMs ?? 0;
     const createdAtMs = created.proposer === leader ? created.proposedAtMs : 0;
     const heardAtMs = session.lastHeard(leader, atMs);
-    const silentMs = atMs - Math.max(termAtMs, createdAtMs, heardAtMs, this.#history.stalledUntilMs.get(leader) ?? 0);
+    const sinceMs = Math.max(termAtMs, createdAtMs, heardAtMs);
+    let silentMs = atMs - sinceMs;
+    for (const [fromMs, untilMs] of this.#history.stalls.get(leader) ?? []) silentMs -= Math.max(0, untilMs - Math.max(fromMs, sinceMs));
     if (silentMs < session.timeoutMs)
       this.#fail(
         'NoEarlyExpiry',

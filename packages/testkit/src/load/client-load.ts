@@ -19,6 +19,9 @@ import { TreeSketch } from './tree-sketch.js';
 /** The number of requests that each client sends when a calm begins (see `CalmChecker`). */
 const REQUESTS_IN_CALM = 4;
 
+/** A client's longest pause between two attempts to connect. */
+const CLIENT_PAUSE_MS_MAX = 1000;
+
 export interface ClientLoadOptions {
   readonly knobs: Knobs;
   readonly clock: VirtualClock;
@@ -61,6 +64,17 @@ export class ClientLoad implements Load {
       this.#clients.push(
         new SimClient({ id, knobs, clock, random: streams.stream(`client ${id}`), machineRandom, wire, sids, sketch, verdict }),
       );
+  }
+
+  /**
+   * A client leaves a silent server within its session timeout. A round of attempts takes another
+   * timeout and a pause for each, and may name a server twice. If the session has expired, a new
+   * client needs a second round.
+   */
+  get searchMsMax(): number {
+    const { knobs, sids } = this.#options;
+    const timeoutMs = knobs.sessionTimeoutTicks * knobs.tickTimeMs;
+    return timeoutMs + 2 * (timeoutMs + 2 * sids.length * CLIENT_PAUSE_MS_MAX);
   }
 
   start(): void {

@@ -1,5 +1,7 @@
 /** The workload of a simulation. */
 export interface Load {
+  /** The time that the load may need to find a server that serves; 0 if absent. */
+  readonly searchMsMax?: number;
   /** Starts the workload at the beginning of the run. */
   start(): void;
   /** Stops issuing operations. Pending ones continue. */

@@ -157,7 +157,9 @@ export class ServerMachine implements Machine {
   #noticeStall(): void {
     if (this.#lastTickMs === undefined) return;
     const { process, knobs } = this.#context;
-    if (process.now() - this.#lastTickMs > TICKS_OF_A_STALL * knobs.tickTimeMs) this.#wire.checker.onStalled(this.sid);
+    if (process.now() - this.#lastTickMs <= TICKS_OF_A_STALL * knobs.tickTimeMs) return;
+    // The pause began before the next timer was due.
+    this.#wire.checker.onStalled(this.sid, this.#lastTickMs + knobs.tickTimeMs);
   }
 
   /** Detects a txn that expires a session. For speed, it reads only the header. */

@@ -153,8 +153,9 @@ export class Liveness {
     this.#load.probe(() => {
       this.#probed = true;
     });
-    if (!this.#runUntil(() => this.#probed, boundMs))
-      return this.#fail(`a write after the last fault was not acknowledged within ${boundMs} ms: ${this.#describeServers()}`);
+    const probeMs = boundMs + (this.#load.searchMsMax ?? 0);
+    if (!this.#runUntil(() => this.#probed, probeMs))
+      return this.#fail(`a write after the last fault was not acknowledged within ${probeMs} ms: ${this.#describeServers()}`);
     if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), boundMs))
       return this.#fail(`the healthy servers did not settle on a healthy leader within ${boundMs} ms: ${this.#describeServers()}`);
     if (!this.#runUntil(() => this.#sameZxid(), boundMs))

@@ -162,9 +162,9 @@ export class ElectionChecker {
     for (const { vote, electionEpoch } of decided.values()) {
       if (vote.leader !== leader) continue;
       const isInRound = votes && said?.electionEpoch === electionEpoch;
-      if (leader === sid && !isInRound) continue;
+      // While it backs off after a failed attempt, a server has not announced its round yet.
+      if (leader === sid && !isInRound && said !== undefined) continue;
       const supports = (voter: Sid): boolean => {
-        // While it backs off after a failed attempt, a server has not announced its round yet.
         if (voter === sid && said === undefined) return votes;
         // This server counts too if it would adopt the vote in this round.
         if (voter === sid) return isInRound && (said.vote.leader === leader || compareVotes(vote, said.vote) > 0);

@@ -16,6 +16,11 @@ export class SessionWatches {
   readonly exist: Table = new Map();
   readonly child: Table = new Map();
   readonly standing: StandingWatches;
+  /**
+   * The paths for which setWatches has caused an event on this connection. The client fires
+   * all its matching watches then, even one that the same request has armed on the server.
+   */
+  readonly firedAtRearming = new Set<string>();
   /** The connection on which they are armed. */
   connection: WireConnection | undefined;
   /** The index up to which all events have been checked for delivery. */

@@ -79,9 +79,11 @@ export class WatchChecker {
         if (requests.some((request) => pathsOf(request).includes(path))) continue;
         // The client may omit a watch that it removed, even if the removal was never answered.
         if (removals.some((one) => one.path === path && watches.meantBy(one.watcherType).includes(table))) table.delete(path);
+        else if ((kind === 'data' || kind === 'exist') && watches.firedAtRearming.has(path)) table.delete(path);
         else this.#reportLostWatch(connection, kind, path);
       }
     }
+    watches.firedAtRearming.clear();
   }
 
   /** Arms the watch of a read that has been answered. */
@@ -131,6 +133,7 @@ export class WatchChecker {
     const watches = this.#watchesOf(connection);
     if (rearming === undefined || watches === undefined) return;
     const { request, proved, events } = rearming;
+    for (const { path } of events) watches.firedAtRearming.add(path);
     const since = request.relativeZxid;
     const { znodes } = this.#history;
     const rearmAll = (table: Table, paths: readonly string[], missed: (znode: Znode | undefined) => TriggerType | undefined): void => {

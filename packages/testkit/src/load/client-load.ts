@@ -109,13 +109,13 @@ export class ClientLoad implements Load {
   }
 
   /**
-   * Waits until every serving server has applied `zxid`. Until then, slow operations from the fault
-   * phase, such as a flush, may still be in progress.
+   * Waits until every serving server has applied `zxid`, and no delayed message is in flight. Until
+   * then, slow operations from the fault phase, such as a flush, may still be in progress.
    */
   #awaitCalm(zxid: Zxid, disturbances: number): void {
-    const { clock, knobs, wire } = this.#options;
+    const { clock, knobs, network, wire } = this.#options;
     if (wire.disturbances !== disturbances) return;
-    if (wire.serversHave(zxid)) this.#beginCalm(disturbances);
+    if (wire.serversHave(zxid) && !network.isLate) this.#beginCalm(disturbances);
     else clock.setTimer(knobs.tickTimeMs, () => this.#awaitCalm(zxid, disturbances));
   }
 

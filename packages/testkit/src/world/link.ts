@@ -29,6 +29,8 @@ export class Link {
   slowness = 1;
   /** The time at which the link was last restored or had a connection reset. */
   #disturbedAt = 0;
+  /** The time at which the last delayed message arrives. */
+  #lateUntil = 0;
   /** The callbacks to run when the link is restored. */
   #blocked: (() => void)[] = [];
 
@@ -64,7 +66,14 @@ export class Link {
     const { latencyMinMs, latencyMaxMs, spikePermille } = this.#climate;
     let latency = millis(this.#random, latencyMinMs, latencyMaxMs);
     if (chance(this.#random, spikePermille)) latency *= millis(this.#random, 2, 30);
-    return latency * this.slowness;
+    latency *= this.slowness;
+    if (latency > latencyMaxMs) this.#lateUntil = Math.max(this.#lateUntil, this.#clock.now() + latency);
+    return latency;
+  }
+
+  /** True while a delayed message is in flight. It holds up the later ones on its connection. */
+  get isLate(): boolean {
+    return this.#clock.now() < this.#lateUntil;
   }
 
   cut(): void {

@@ -187,6 +187,11 @@ export class SimNetwork {
     for (const outgoing of this.#links.values()) for (const link of outgoing.values()) link.disturb();
   }
 
+  /** True while a message that a fault has delayed is still in flight. */
+  get isLate(): boolean {
+    return [...this.#links.values()].some((outgoing) => [...outgoing.values()].some((link) => link.isLate));
+  }
+
   #registerFault(undo: () => void): () => void {
     const once = (): void => {
       if (this.#faults.delete(once)) undo();

@@ -112,6 +112,12 @@ export const SEVERAL_AT_ONCE = {
     for (const address of addresses) service.foreignAddresses.add(address);
     service.publish();
     yield service.world.knobs.dnsAgeMs + 10;
+    if (chance(random, 500)) {
+      // The first heir dies in silence, and the leader takes it for the best successor.
+      const early = service.start(random, { address: service.world.newAddress() });
+      yield* service.joined(early);
+      early.kill(true);
+    }
     for (const pod of evicted) pod.terminate();
     yield millis(random, 0, 2_500);
     service.foreignAddresses.clear();
@@ -140,7 +146,7 @@ export const SEVERAL_AT_ONCE = {
   /** A majority of the directories is intact throughout, so ZooKeeper would serve. */
   *'restart, and machines that die meanwhile'(service, random) {
     const [restarted, ...others] = shuffled(random, service.pods) as [Pod, ...Pod[]];
-    const dead = others.slice(0, Math.floor(restarted.instance.config.voters.length / 2));
+    const dead = others.slice(0, Math.floor(Math.min(restarted.instance.config.voters.length, others.length) / 2));
     yield* service.stop(random, restarted, 'graceful');
     yield gap(random);
     for (const pod of dead) pod.kill(chance(random, 500));

@@ -40,6 +40,7 @@ const CALM: Partial<Knobs> = {
 const HARDEST: Partial<Record<OperationName, Partial<Knobs>>> = {
   'drained node with most of the pods': { votersMin: 3 },
   'restart, and machines that die meanwhile': { instances: 3, votersMin: 1 },
+  'drained node with all pods': { instances: 3, votersMin: 1, hasList: false },
   'loss of a majority': { instances: 5 },
 };
 

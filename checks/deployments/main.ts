@@ -82,10 +82,11 @@ async function findMutants(range: Range): Promise<boolean> {
   for (const mutant of MUTANTS) {
     const summaries = await playSeeds({ ...range, count: MUTANT_SEEDS }, mutant, () => {});
     const found = summaries.find(({ violation }) => violation !== undefined);
-    if (found === undefined) survivors++;
-    console.log(
-      `${mutant.id}: ${found === undefined ? `SURVIVES ${MUTANT_SEEDS} seeds` : `${found.violation?.property} at seed ${found.history.seed}`}`,
-    );
+    // A seed that fails without the mutant proves nothing.
+    const isFound = found !== undefined && play(found.history).violation === undefined;
+    if (!isFound) survivors++;
+    const verdict = isFound ? `${found.violation?.property} at seed ${found.history.seed}` : `NOT FOUND in ${MUTANT_SEEDS} seeds`;
+    console.log(`${mutant.id}: ${verdict}`);
   }
   return survivors === 0;
 }

@@ -40,6 +40,11 @@ export const MUTANTS: readonly Mutant[] = [
     'if (first === undefined) return undefined;',
     'if (first !== id) return undefined;',
   ]),
+  mutant('promotes-unasked', 'the leader promotes a spare without asking whether it is alive', [
+    'autopilot',
+    'if (changesVoters && !this.#haveAnswered(',
+    'if (false && !this.#haveAnswered(',
+  ]),
   mutant('first-survivor-inherits', 'a recovery continues the history of the instance that is asked', [
     'recovery-plan',
     'lastZxidOf(other) > lastZxidOf(best)',

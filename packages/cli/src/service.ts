@@ -54,7 +54,7 @@ export async function restore(args: readonly string[], io: Io): Promise<ExitCode
   const [{ data: dataDir, name }, [file, ...more]] = [values, positionals];
   if (file === undefined || more.length > 0 || !dataDir || !name) throw new UsageError('restore takes FILE, --data DIR and --name NAME');
   const zxid = await restoreEnsemble(file, { name, dataDir });
-  io.stdout.write(`${dataDir} has the backup of txn ${zxid}: start this instance first, or all together\n`);
+  io.stdout.write(`${dataDir} has the backup of txn ${zxid}: start this instance before the others\n`);
   return ExitCode.OK;
 }
 

@@ -1,6 +1,6 @@
 /** The leader's part: observes the members, and carries out what `planMembership` decides. */
 import { ErrorCode, epochOf, membersOf } from '@quorate/protocol';
-import type { Config, Server, Sid } from '@quorate/server';
+import { type Config, hasQuorum, type Server, type Sid } from '@quorate/server';
 import type { Directory } from './directory.js';
 import type { Phase, Settled } from './greeting.js';
 import type { Host, Settings } from './host.js';
@@ -31,6 +31,8 @@ export class Autopilot {
   #pausedUntilMs = 0;
   /** The epoch of the last proposal, and the version that it replaces. */
   #proposed: { readonly epoch: number; readonly version: number } | undefined;
+  /** The new voters that are being asked, and the number of probes that are too old for that. */
+  #asking: { readonly ids: string; readonly staleProbes: number } | undefined;
   /** The last plan that was logged without being carried out. */
   #withheld = '';
 
@@ -45,15 +47,20 @@ export class Autopilot {
     const { directory, host, settings } = this.#options;
     const { config, sid: leader } = this.#server;
     const members = this.#observe(config, phase);
-    if (this.#isPaused(members)) return undefined;
-
+    const isPaused = this.#isPaused(members);
     const applicants = directory.kin
       .filter((other) => other.admission === undefined && other.phase === 'RUNNING' && sidOf(config, other.id) === undefined)
       .map(({ id }) => id);
-    const plan = this.#permitted(planMembership({ leader, members, applicants: applicants.length }, settings), members);
+    const due = planMembership({ leader, members, applicants: applicants.length }, settings);
+    if (isPaused && !(settings.autopilot && replacesVoters(due, members))) return undefined;
+    const plan = this.#permitted(due, members);
+    const changesVoters = plan.promote.length + plan.demote.length > 0;
+    if (!changesVoters) this.#asking = undefined;
     if (isEmpty(plan)) return phase !== 'RUNNING' && this.#handOver(members) ? undefined : this.#settle(config, members, phase);
+    const next = plannedConfig(config, plan, applicants);
+    if (changesVoters && !this.#haveAnswered(next, plan.promote)) return undefined;
     // A refusal is transient, and the next step plans again.
-    if (this.#server.reconfigure(plannedConfig(config, plan, applicants)) !== ErrorCode.OK) return undefined;
+    if (this.#server.reconfigure(next) !== ErrorCode.OK) return undefined;
     this.#proposed = { epoch: this.#server.status.epoch, version: config.version };
     host.log.info({ sid: leader, ...plan }, `changing the members: ${describe(plan, members)}`);
     return undefined;
@@ -112,6 +119,21 @@ export class Autopilot {
     return this.#pausedUntilMs > 0;
   }
 
+  /**
+   * Asks the new voters, and returns true once the promoted ones and a quorum have answered. A
+   * machine may have died in silence, and a change cannot be withdrawn (docs/decisions/0081).
+   */
+  #haveAnswered(next: Config, promoted: readonly Sid[]): boolean {
+    const { directory } = this.#options;
+    const ids = next.voters.map((sid) => idOf(next, sid)).join();
+    if (this.#asking?.ids !== ids) this.#asking = { ids, staleProbes: directory.probeCount };
+    const { staleProbes } = this.#asking;
+    const hasAnswered = (sid: Sid): boolean => sid === this.#server.sid || directory.hasAnsweredSince(idOf(next, sid), staleProbes);
+    if (promoted.every(hasAnswered) && hasQuorum(next, hasAnswered)) return true;
+    for (const sid of next.voters) if (!hasAnswered(sid)) directory.probeInstance(idOf(next, sid));
+    return false;
+  }
+
   /** Returns the part of a plan that the settings allow, and logs the rest once. */
   #permitted(plan: MembershipPlan, members: readonly MemberState[]): MembershipPlan {
     const { host, settings } = this.#options;
@@ -139,6 +161,12 @@ export class Autopilot {
 
 function isEmpty({ admit, promote, demote, remove }: MembershipPlan): boolean {
   return admit.length + promote.length + demote.length + remove.length === 0;
+}
+
+/** Returns true if a plan gives spares the votes of stopped members. That needs no pause. */
+function replacesVoters({ promote, demote }: MembershipPlan, members: readonly MemberState[]): boolean {
+  const stopped = members.filter(({ sid, health, isLeaving }) => demote.includes(sid) && (isLeaving || health === 'ABSENT'));
+  return promote.length > 0 && promote.length === demote.length && stopped.length === demote.length;
 }
 
 /** Describes a plan: `promote 4, demote 2 (absent)`. */

@@ -43,6 +43,8 @@ export class Directory {
   readonly #contacts = new Map<string, Contact>();
   /** The addresses with a probe in flight, and the time at which it began. */
   readonly #probing = new Map<string, number>();
+  /** The calls that wait for a reply, with their addresses. */
+  readonly #pending = new Map<Call, string>();
   /** The number of the latest probe that each instance has answered. */
   readonly #answered = new Map<string, number>();
   #probeCount = 0;
@@ -136,8 +138,12 @@ export class Directory {
     const known = this.#greetings.get(greeting.id);
     const latest = known !== undefined && precedes(greeting, known) ? known : greeting;
     if (!this.#owner.onGreeting(latest)) return false;
-    this.#greetings.set(latest.id, latest);
-    this.#contacts.set(latest.address, { atMs: this.#host.clock.now(), id: latest.id });
+    const { id, address, process } = latest;
+    this.#greetings.set(id, latest);
+    this.#contacts.set(address, { atMs: this.#host.clock.now(), id });
+    // A call that began before this process did would wait for its timeout, and hold up the next.
+    if (known === undefined || known.process?.startedMs !== process?.startedMs)
+      for (const [call, to] of [...this.#pending]) if (to === address) call.fail('a new process has the address');
     return true;
   }
 
@@ -172,6 +178,7 @@ export class Directory {
    */
   call(address: string, opensChannel: boolean, onReply: (greeting: Greeting | undefined) => void): Call {
     const { clock } = this.#host;
+    const before = this.#contacts.get(address);
     const call = new Call({
       clock,
       open: (handler) => this.#host.connect(address, handler),
@@ -179,14 +186,19 @@ export class Directory {
         const greeting = parseGreeting(text);
         if (greeting === undefined) return call.fail(NO_GREETING);
         if (greeting.name !== this.#settings.name) return call.fail(`it belongs to the service "${greeting.name}"`);
+        this.#pending.delete(call);
         this.#contacts.set(address, { atMs: clock.now(), id: greeting.id });
         onReply(this.note(greeting) ? greeting : undefined);
       },
       onFailure: (failure) => {
-        this.#contacts.set(address, { atMs: clock.now(), failure });
+        this.#pending.delete(call);
+        const latest = this.#contacts.get(address);
+        // A greeting that came after this call began is the newer evidence.
+        if (latest === before || latest?.id === undefined) this.#contacts.set(address, { atMs: clock.now(), failure });
         onReply(undefined);
       },
     });
+    this.#pending.set(call, address);
     call.say({ ...this.#owner.greeting(), opensChannel });
     return call;
   }
@@ -239,6 +251,7 @@ export class Directory {
   }
 
   #forgetAllBut(addresses: ReadonlySet<string>): void {
+    for (const call of this.#pending.keys()) if (call.isClosed) this.#pending.delete(call);
     const oldestMs = this.#host.clock.now() - CALLER_TICKS * this.#settings.tickTimeMs;
     for (const [address, { atMs }] of this.#contacts) if (!addresses.has(address) && atMs < oldestMs) this.#contacts.delete(address);
     for (const id of this.#greetings.keys()) {

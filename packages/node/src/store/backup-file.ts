@@ -86,7 +86,7 @@ export function readBackup(backup: Uint8Array | string): Backup {
 function readSource(source: Source): Backup {
   const isLongEnough = source.length >= HEADER_BYTES + 2 * INT_BYTES;
   if (!isLongEnough || source.int(0) !== MAGIC)
-    throw new TypeError('this is not a backup: get one from /commands/snapshot on the admin port');
+    throw new TypeError('this is not a backup: get one from /commands/snapshot on the admin port, or from quorate backup');
   const version = source.int(INT_BYTES);
   if (version !== VERSION) throw new TypeError(`a backup of version ${version}; version ${VERSION} is known`);
   const end = source.length - INT_BYTES;

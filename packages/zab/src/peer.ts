@@ -25,6 +25,7 @@ import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { Looking } from './looking.js';
 import { Membership } from './membership.js';
+import { endOf } from './mending-state.js';
 import type { Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
@@ -284,9 +285,19 @@ export class Peer {
 
   /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
-    // A founding id is final only once a txn is written. Until then, follow a leader with any id.
-    if (this.isNew && (this.votes || this.state.log.lastZxid === 0)) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
+    if (this.#followsAnyFounding) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
     this.#become(Looking.begin(this, lostLeader));
+  }
+
+  /**
+   * True if the founding id in the mark may have been abandoned, because no txn was written under
+   * it. A damaged store without any trace of a txn has no more to protect than an empty one.
+   */
+  get #followsAnyFounding(): boolean {
+    const { mark, log, damaged, mending } = this.state;
+    if (!damaged) return this.isNew && (this.votes || log.lastZxid === 0);
+    const end = mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);
+    return countsBy(mark) && mark?.begins !== undefined && end <= mark.begins;
   }
 
   becomeFollowing(vote: Vote): void {

@@ -5,6 +5,8 @@ import { type Effect, MemoryNetwork, MemoryStorage, Replica, type Sid } from '@q
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
+import { TestEnsemble } from './ensemble.js';
+import { run } from './scenes.js';
 import { flushingSlowly } from './support/flushing-slowly.js';
 
 const TICK_MS = 100;
@@ -93,6 +95,18 @@ test('a founder that agrees late has its vote before anybody serves', () => {
   for (const sid of founders.voters) founders.start(sid);
   clock.advance(30 * TICK_MS);
   expect(founders.serving).toEqual([1, 2]);
+});
+
+test.each([
+  ['follows another founding if it shows no txn', [], true],
+  ['follows no other founding if it has a txn', [run(1, 1, 'a')], false],
+])('a damaged store %s', (_, txns, serving) => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  const markOf = (digit: string) => ({ ensembleId: `shop#${digit.repeat(12)}`, begins: makeZxid(0, 0) });
+  for (const sid of [2, 3]) ensemble.start(sid, { acceptedEpoch: 2, currentEpoch: 2, runs: [run(2, 1, 'b')], mark: markOf('2') });
+  ensemble.start(1, { currentEpoch: 1, runs: txns, mark: markOf('1'), damage: 'acceptedEpoch cannot be read' });
+  ensemble.settle();
+  expect(ensemble.peer(1).status.serving).toBe(serving);
 });
 
 /** A crash at the n-th write of any server since the last crash. */

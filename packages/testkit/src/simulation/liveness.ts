@@ -123,8 +123,9 @@ export class Liveness {
    */
   stayDown(): void {
     this.#load.settle();
-    // In these seeds no disk is lost before the founding is complete, so it must complete now.
-    if (this.#knobs.founds === true) return this.run();
+    // No disk is lost before a founding is complete, so it must complete now. But a later change
+    // may have given the vote to a server whose loss was not noticed yet.
+    if (this.#knobs.founds === true && this.#ensemble.required.every(({ version }) => version === 0)) return this.run();
     this.#pace.runUntil(this.#clock.now() + livenessBoundMs(this.#knobs) / 4);
     const { config } = this.#ensemble;
     const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;

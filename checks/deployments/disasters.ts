@@ -6,6 +6,7 @@ import type { Random } from '@quorate/ports';
 import type { Server, Snapshot } from '@quorate/server';
 import { between, chance, millis, pick } from '@quorate/testkit';
 import { randomId } from '../../packages/node/src/instance/identity.ts';
+import { TERMS_MAX } from '../../packages/node/src/instance/timeline.ts';
 import { shuffled } from '../../packages/testkit/src/world/random-streams.ts';
 import { gap, ONE_AT_A_TIME, type Operation } from './deployments.ts';
 import type { Pod } from './pod.ts';
@@ -20,19 +21,9 @@ const OPERATOR_WAITS_MS = 25_000;
 const MEETING_MS_MAX = 40_000;
 
 export const DISASTERS = {
-  /** The others run, so nothing may be lost, not even a write of the restored instance. */
-  *'one volume restored from a snapshot'(service, random) {
-    const pod = service.pods[0] as Pod;
-    const others = chance(random, 600) && service.world.knobs.votersMin === 1 ? service.pods.slice(1) : [];
-    for (const other of others) yield* service.stop(random, other, 'graceful');
-    const volume = pod.volume.copy();
-    yield* service.joined(...others.map((other) => service.restart(random, other)));
-    yield millis(random, 500, 4_000);
-    yield* service.ask(pod);
-    yield* service.stop(random, pod);
-    yield gap(random) + service.world.knobs.dnsAgeMs;
-    yield* service.joined(service.start(random, { volume, address: pod.address }));
-  },
+  'one volume restored from a snapshot': (service, random) => restoreOne(service, random, 0),
+
+  'one volume restored from a snapshot that no term remembers': (service, random) => restoreOne(service, random, TERMS_MAX + 8),
 
   *'most volumes restored from snapshots'(service, random) {
     const restored = shuffled(random, service.pods).slice(1);
@@ -130,6 +121,32 @@ export const DISASTERS = {
     yield* service.joined(...fresh, service.start(random));
   },
 } satisfies Record<string, Operation>;
+
+/**
+ * Restores the volume of one pod, which may have been the only voter at the time. The others run,
+ * so nothing may be lost, not even a write of the restored pod.
+ *
+ * @param epochs the number of hand-overs between the snapshot and the restore.
+ */
+function* restoreOne(service: Service, random: Random, epochs: number): Script {
+  const pod = service.pods[0] as Pod;
+  const others = (epochs > 0 || chance(random, 600)) && service.world.knobs.votersMin === 1 ? service.pods.slice(1) : [];
+  for (const other of others) yield* service.stop(random, other, 'graceful');
+  const volume = pod.volume.copy();
+  yield* service.joined(...others.map((other) => service.restart(random, other)));
+  yield millis(random, 500, 4_000);
+  for (let epoch = 0; epoch < epochs; epoch++) {
+    yield* service.until(
+      () => service.pods.some(({ instance, isLeading }) => isLeading && instance.server?.handOver()),
+      'a leader hands over',
+    );
+    yield 300;
+  }
+  yield* service.ask(pod);
+  yield* service.stop(random, pod);
+  yield gap(random) + service.world.knobs.dnsAgeMs;
+  yield* service.joined(service.start(random, { volume, address: pod.address }));
+}
 
 /** Ends a partition, and waits until one leader, one ensemble and one holder of each id remain. */
 function* heal(service: Service, random: Random): Script {

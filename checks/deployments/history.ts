@@ -41,6 +41,7 @@ const HARDEST: Partial<Record<OperationName, Partial<Knobs>>> = {
   'drained node with most of the pods': { votersMin: 3 },
   'restart, and machines that die meanwhile': { instances: 3, votersMin: 1 },
   'drained node with all pods': { instances: 3, votersMin: 1, hasList: false },
+  'one volume restored from a snapshot that no term remembers': { instances: 3, votersMin: 1 },
   'loss of a majority': { instances: 5 },
 };
 

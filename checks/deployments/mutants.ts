@@ -30,6 +30,11 @@ export const MUTANTS: readonly Mutant[] = [
     ['timeline', 'return terms.find((term) => {', 'return terms.slice(0, 0).find((term) => {'],
     ['membership', 'lastEpochOf(other.terms) > epoch &&', 'false &&'],
   ),
+  mutant('overtaken-leader-goes-on', 'a leader goes on although another instance is many epochs ahead', [
+    'membership',
+    'if (overtaker === undefined) return;',
+    'if (overtaker !== null) return;',
+  ]),
   mutant('joins-a-caller', 'a new instance joins the ensemble of any instance that calls it', [
     'entry-plan',
     'const guides = [...listed, ',

@@ -10,12 +10,15 @@ type Epochs = typeof epochs extends fc.Arbitrary<infer T> ? T : never;
 const START: Timeline = { terms: [], committed: 0 };
 
 /** Returns the timelines after each of these epochs. */
-function continued(from: Timeline, more: Epochs, nonce: number): Timeline[] {
+function continued(from: Timeline, more: Epochs, nonce: number, isWarm = false): Timeline[] {
   const timelines = [from];
   for (const { skipped, txns } of more) {
     const { terms, committed: base } = timelines.at(-1) as Timeline;
     const epoch = (terms.at(-1)?.epoch ?? 0) + skipped + 1;
-    timelines.push({ terms: [...terms, { epoch, base, wallMs: nonce, nonce }], committed: makeZxid(epoch, txns) });
+    timelines.push({
+      terms: [...terms, { epoch, base, wallMs: nonce, nonce, isWarm: isWarm || timelines.length > 1 }],
+      committed: makeZxid(epoch, txns),
+    });
   }
   return timelines.slice(1);
 }
@@ -45,6 +48,16 @@ test('a copy that has missed a txn is outdated, however many epochs either side 
   fc.assert(property, { numRuns: 200 });
 });
 
+test('a copy that commits a proposal which the running original has dropped is outdated', () => {
+  const property = fc.property(epochs, epochs, epochs, (before, ofOriginal, ofCopy) => {
+    const snapshot = continued(START, before, 1).at(-1) as Timeline;
+    const original = continued(snapshot, ofOriginal, 2, true).at(-1) as Timeline;
+    const copy = continued({ ...snapshot, committed: snapshot.committed + 1 }, ofCopy, 0).at(-1) as Timeline;
+    expect([forkOf(copy, original)?.outdated, forkOf(original, copy)?.outdated]).toEqual(['own', 'other']);
+  });
+  fc.assert(property, { numRuns: 200 });
+});
+
 test('of two exact copies that both go on, exactly one is outdated', () => {
   const property = fc.property(epochs, epochs, epochs, (before, first, second) => {
     const snapshot = continued(START, before, 1).at(-1) as Timeline;
@@ -56,7 +69,7 @@ test('of two exact copies that both go on, exactly one is outdated', () => {
 });
 
 test('only the latest terms are kept', () => {
-  const all = Array.from({ length: TERMS_MAX + 2 }, (_, index) => ({ epoch: index + 1, base: 0, wallMs: 0, nonce: 0 }));
+  const all = Array.from({ length: TERMS_MAX + 2 }, (_, index) => ({ epoch: index + 1, base: 0, wallMs: 0, nonce: 0, isWarm: true }));
   const kept = withTerms(all.slice(0, 5), all.slice(3));
   expect(kept).toEqual(all.slice(2));
   expect(withTerms(kept, all)).toBe(kept);

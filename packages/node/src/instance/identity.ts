@@ -60,7 +60,9 @@ export const IDENTITY: Shape<Identity> = {
   admission: optional(recordOf<Admission>({ sid: Number.isInteger, version: Number.isSafeInteger })),
   config: optional(isString),
   isFounded: optional(isBoolean),
-  terms: optional(listOf(recordOf<Term>({ epoch: isCount, base: isCount, wallMs: Number.isSafeInteger, nonce: isCount }), TERMS_MAX)),
+  terms: optional(
+    listOf(recordOf<Term>({ epoch: isCount, base: isCount, wallMs: Number.isSafeInteger, nonce: isCount, isWarm: isBoolean }), TERMS_MAX),
+  ),
   abandoned: optional(listOf(isId, ABANDONED_MAX)),
   store: optional(oneOf('OUTDATED', 'INHERITED')),
   backup: optional(isString),

@@ -41,7 +41,8 @@ export class Lineage implements Timeline {
     const { epoch } = status;
     if (status.state === 'LEADING' && lastEpochOf(this.terms) < epoch && epochOf(lastZxid) < epoch) {
       const { clock, random } = this.#host;
-      this.terms = withTerms(this.terms, [{ epoch, base: lastZxid, wallMs: clock.wallNow(), nonce: random.uint32() }]);
+      const term = { epoch, base: lastZxid, wallMs: clock.wallNow(), nonce: random.uint32(), isWarm: this.committed > 0 };
+      this.terms = withTerms(this.terms, [term]);
     } else if (lastEpochOf(this.terms) < epoch && leader?.terms !== undefined && lastEpochOf(leader.terms) === epoch) {
       if (forkOf(this, timelineOf(leader)) === undefined) this.terms = withTerms(this.terms, leader.terms);
     }

@@ -15,6 +15,8 @@ export interface Term {
   readonly wallMs: number;
   /** A random number that tells apart two leaders of one epoch. */
   readonly nonce: number;
+  /** True if the leader's process had served before. The first leader among copies never has. */
+  readonly isWarm: boolean;
 }
 
 /** Facts about one history. Terms may be missing, but none is wrong. */
@@ -38,9 +40,22 @@ export interface Fork {
 /** Returns the earliest fork that two timelines prove. Both sides reach the same verdict. */
 export function forkOf(own: Timeline, other: Timeline): Fork | undefined {
   const [ours, theirs] = [firstOutdatedTerm(own, other), firstOutdatedTerm(other, own)];
-  if (ours !== undefined && (theirs === undefined || (ours.base - theirs.base || compareStarts(ours, theirs)) < 0))
-    return { outdated: 'own', term: ours };
-  return theirs && { outdated: 'other', term: theirs };
+  if (ours !== undefined && (theirs === undefined || (ours.base - theirs.base || compareStarts(ours, theirs)) < 0)) {
+    const copied = coldRivalOf(ours, other);
+    return copied === undefined ? { outdated: 'own', term: ours } : { outdated: 'other', term: copied };
+  }
+  if (theirs === undefined) return undefined;
+  const copied = coldRivalOf(theirs, own);
+  return copied === undefined ? { outdated: 'other', term: theirs } : { outdated: 'own', term: copied };
+}
+
+/**
+ * Returns the first term of the other branch, if that is the copy although it has more txns. A
+ * snapshot may hold proposals that the original has dropped, and that the copy then commits.
+ */
+function coldRivalOf(term: Term, { terms }: Timeline): Term | undefined {
+  const rival = terms.find(({ epoch }) => epoch > epochOf(term.base as Zxid));
+  return term.isWarm && rival?.isWarm === false ? rival : undefined;
 }
 
 function firstOutdatedTerm({ terms }: Timeline, other: Timeline): Term | undefined {

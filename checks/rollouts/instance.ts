@@ -21,7 +21,7 @@ const joined = await joinEnsemble({
 });
 let { client } = joined;
 report('ready');
-process.on('message', () => void reportStored());
+process.on('message', (question) => void (question === 'ready?' ? joined.member.ready().then(() => report('ready')) : reportStored()));
 
 async function reportStored(): Promise<void> {
   await client.sync('/');

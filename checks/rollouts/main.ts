@@ -73,13 +73,18 @@ class Deployment {
       rmSync(old.dataDir, { recursive: true });
       if (!hasSurge) await this.start(program);
     }
+    // With surge, the update ends with a kill. The next one must wait for a readiness after that.
+    const last = this.pods.at(-1) as Pod;
+    last.isReady = false;
+    last.child.send('ready?');
+    await until(`${last.address} is ready again`, () => last.isReady);
   }
 
   /** Checks that every instance writes and has every acknowledged write, and stops them all. */
   async finish(title: string): Promise<void> {
     const [acknowledged, before] = [[...this.#acknowledged], this.pods.map(({ writes }) => writes)];
     await until('all instances write', () => this.pods.every(({ writes }, index) => writes > (before[index] as number) + 2));
-    for (const { child } of this.pods) child.send('list');
+    for (const { child } of this.pods) child.send('stored?');
     await until('all instances list their data', () => this.pods.every(({ stored }) => stored !== undefined));
     for (const pod of [...this.pods]) {
       const stored = new Set(pod.stored);

@@ -26,7 +26,7 @@ export interface Outcome {
 }
 
 /** The circumstances that shrinking tries to do without. */
-const CALM: Partial<Knobs> = {
+export const CALM: Partial<Knobs> = {
   blockMsMax: 0,
   dnsAgeMs: 0,
   reusesAddresses: false,

@@ -1,10 +1,26 @@
 import { picture } from '@quorate/testkit';
 import { expect, test, vi } from 'vitest';
 import { ONE_AT_A_TIME } from '../deployments/deployments.ts';
-import { drawHistory, OPERATIONS, type OperationName, play, shrink } from '../deployments/history.ts';
+import { CALM, drawHistory, OPERATIONS, type OperationName, play, shrink } from '../deployments/history.ts';
+import type { Pod } from '../deployments/pod.ts';
+import { Service } from '../deployments/service.ts';
+import { World } from '../deployments/world.ts';
 
 test.each(Object.keys(OPERATIONS) as OperationName[])('a service gets through: %s', (name) => {
   expect(play({ seed: name.length, steps: [[name, 0]], knobs: { instances: 3 } }).violation).toBeUndefined();
+});
+
+test("an instance does not take its predecessor's last call for a twin", () => {
+  const world = new World(1, { ...CALM, latencyMsMax: 25, diskMsMax: 1 });
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  for (let restarts = 0; restarts < 5; restarts++) {
+    const [pod, address] = [service.pods[0] as Pod, world.newAddress()];
+    pod.instance.directory.probe(address);
+    pod.kill();
+    world.play(service.joined(service.start(random, { volume: pod.volume, address })));
+  }
+  expect(service.failed).toEqual([]);
 });
 
 test('a seed always gives the same history', () => {

@@ -21,8 +21,8 @@ interface DirectoryOwner {
   greeting(): Greeting;
   /** Returns the id of this instance's ensemble. */
   ensemble(): string | undefined;
-  /** Receives each greeting. Returns false to ignore it. */
-  onGreeting(greeting: Greeting): boolean;
+  /** Receives each greeting, as a reply or from a caller. Returns false to ignore it. */
+  onGreeting(greeting: Greeting, isReply: boolean): boolean;
   /** Returns true if an instance must be remembered while it does not reply. */
   isMember(id: string): boolean;
 }
@@ -134,10 +134,10 @@ export class Directory {
   }
 
   /** Records a greeting from an incoming or outgoing call. Returns false if it is ignored. */
-  note(greeting: Greeting): boolean {
+  note(greeting: Greeting, isReply = false): boolean {
     const known = this.#greetings.get(greeting.id);
     const latest = known !== undefined && precedes(greeting, known) ? known : greeting;
-    if (!this.#owner.onGreeting(latest)) return false;
+    if (!this.#owner.onGreeting(latest, isReply)) return false;
     const { id, address, process } = latest;
     this.#greetings.set(id, latest);
     this.#contacts.set(address, { atMs: this.#host.clock.now(), id });
@@ -151,7 +151,7 @@ export class Directory {
   refresh(): void {
     const addresses = this.#addresses;
     this.#forgetAllBut(addresses);
-    for (const address of addresses) this.#probe(address);
+    for (const address of addresses) this.probe(address);
     this.#resolve();
   }
 
@@ -163,12 +163,12 @@ export class Directory {
 
   /** Probes the addresses that have never been tried. */
   explore(): void {
-    for (const address of this.#addresses) if (!this.#contacts.has(address)) this.#probe(address);
+    for (const address of this.#addresses) if (!this.#contacts.has(address)) this.probe(address);
   }
 
   probeInstance(id: string): void {
     const address = this.addressOf(id);
-    if (address !== undefined) this.#probe(address);
+    if (address !== undefined) this.probe(address);
   }
 
   /**
@@ -188,7 +188,7 @@ export class Directory {
         if (greeting.name !== this.#settings.name) return call.fail(`it belongs to the service "${greeting.name}"`);
         this.#pending.delete(call);
         this.#contacts.set(address, { atMs: clock.now(), id: greeting.id });
-        onReply(this.note(greeting) ? greeting : undefined);
+        onReply(this.note(greeting, true) ? greeting : undefined);
       },
       onFailure: (failure) => {
         this.#pending.delete(call);
@@ -203,7 +203,8 @@ export class Directory {
     return call;
   }
 
-  #probe(address: string): void {
+  /** Exchanges greetings with an address, unless that is already under way. */
+  probe(address: string): void {
     if (this.#probing.has(address)) return;
     this.#probing.set(address, this.#host.clock.now());
     const number = ++this.#probeCount;

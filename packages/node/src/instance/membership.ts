@@ -60,7 +60,7 @@ export class Membership {
     this.directory = new Directory(host, settings, {
       greeting: () => this.greeting(),
       ensemble: () => this.identity.ensemble,
-      onGreeting: (greeting) => this.#onGreeting(greeting),
+      onGreeting: (greeting, isReply) => this.#onGreeting(greeting, isReply),
       isMember: (id) => sidOf(this.config, id) !== undefined,
     });
     this.#entry = new Entry({ host, settings, file: this.#file, directory: this.directory, stopServer: this.#stopServer });
@@ -259,7 +259,7 @@ export class Membership {
   }
 
   /** Learns from a greeting. Returns false if it is this instance's own, or outdated. */
-  #onGreeting(other: Greeting): boolean {
+  #onGreeting(other: Greeting, isReply: boolean): boolean {
     const { id, address, ensemble, config } = other;
     const { host, settings, onFailure } = this.#options;
     const own = this.identity;
@@ -267,7 +267,9 @@ export class Membership {
     this.#dismiss(this.#lineage.dismissalBy(other));
     if (this.#lineage.outdates(other)) return false;
     if (id === own.id) {
-      if (this.#dismissal === undefined && yieldsToTwin(this.greeting(), other))
+      // A call may be the last one of this directory's previous process. A reply proves a twin.
+      if (!isReply) this.directory.probe(address);
+      else if (this.#dismissal === undefined && yieldsToTwin(this.greeting(), other))
         onFailure(new TypeError(`dataDir ${settings.dataDir} is a copy of that of ${address}: give this instance an empty directory`));
       return false;
     }

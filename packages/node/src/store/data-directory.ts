@@ -86,7 +86,9 @@ const READ_BYTES = 1024 * 1024;
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
   const { directory, onProgress } = options;
   const own = await readInstanceDirectory(directory);
-  const store = await examineIfStore(own?.storeDir ?? directory, onProgress);
+  // An instance has no store before its admission.
+  const hasStoreDir = own === undefined || existsSync(own.storeDir);
+  const store = hasStoreDir ? await examineIfStore(own?.storeDir ?? directory, onProgress) : undefined;
   if (own !== undefined) {
     const { findings = [], ...rest } = store ?? { kind: 'quorate', files: [], state: undefined };
     const damage = { verdict: 'DAMAGED', file: own.identityFile, offset: 0, reason: 'it is not the identity of an instance' } as const;
@@ -98,7 +100,7 @@ export async function examineDataDirectory(options: ApacheDirectoryOptions): Pro
 }
 
 async function examineIfStore(directory: string, onProgress: OnProgress | undefined): Promise<Examination | undefined> {
-  const names = (existsSync(directory) ? await readdir(directory) : []).filter((name) => !isLockName(name));
+  const names = (await readdir(directory)).filter((name) => !isLockName(name));
   const isStore = names.some((name) => /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name));
   return isStore ? await examineStore(directory, names, onProgress) : undefined;
 }

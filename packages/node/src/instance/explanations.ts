@@ -5,7 +5,7 @@ import type { Settled } from './greeting.js';
 import { idOf } from './roster.js';
 
 /** Explains why a server does not serve, with the address and the trouble of each voter. */
-export function whyNoLeader({ sid: own, status }: Server, config: Config, directory: Directory): string {
+export function whyNoLeader({ sid: own, status }: Server, config: Config, directory: Directory, isFounded: boolean): string {
   if (status.leader !== undefined && status.leader !== own) return `copying the data from ${nameOf(status.leader, config, directory)}`;
   if (status.leader === own) return 'this instance leads, and waits for a quorum to synchronize';
   const troubles = config.voters.flatMap((sid) => {
@@ -15,7 +15,7 @@ export function whyNoLeader({ sid: own, status }: Server, config: Config, direct
     const votes = sid === own ? status.votes : directory.greetingOf(id)?.process?.server?.votes;
     return votes === false ? `${name} has a new, lost or damaged store` : [];
   });
-  if (config.version === 0 && status.epoch === 0) return ['the first election needs all founders', ...troubles].join('; ');
+  if (!isFounded) return ['the first election needs all founders', ...troubles].join('; ');
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
   const advice = 'Start the missing instances with their directories. If those are lost for good, run quorate recover';
   return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}`;

@@ -115,7 +115,9 @@ export class Membership {
     this.#onStatus(server);
     this.#watchOvertaker(server);
     this.member?.step(this.phase);
-    return reason ?? (server.status.serving ? undefined : whyNoLeader(server, this.config, this.directory));
+    return (
+      reason ?? (server.status.serving ? undefined : whyNoLeader(server, this.config, this.directory, this.identity.isFounded === true))
+    );
   }
 
   /** Makes this instance's store the first one of a new ensemble, and abandons the old ensemble. */

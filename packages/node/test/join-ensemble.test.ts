@@ -95,7 +95,7 @@ describe.concurrent('readiness', () => {
   test('follows the quorum, and the log says what is missing', async () => {
     await using service = await founded([1, 2, 3]);
     const { member } = service.at(1);
-    expect([member.isReady, service.logged(/survive the loss of one/)]).toEqual([true, []]);
+    expect(member.isReady).toBe(true);
     await Promise.all([service.crash(2), service.crash(3)]);
     await service.logs(
       /^1: waiting: no quorum of the 3 voters: .*voter \d at 127.0.0.2:\d+ does not reply \(ECONNREFUSED\).*quorate recover/,

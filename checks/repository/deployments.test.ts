@@ -23,6 +23,21 @@ test("an instance does not take its predecessor's last call for a twin", () => {
   expect(service.failed).toEqual([]);
 });
 
+test('nobody is ready while a slow spare has yet to take an absent vote', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const spare = service.start(random);
+  world.play(service.joined(spare));
+  const leader = voters.find(({ isLeading }) => isLeading) as Pod;
+  spare.block(3_000);
+  leader.kill();
+  const asked = service.pods[0] as Pod;
+  world.play(service.ask(asked));
+  expect(asked.instance.config.voters).toContain(spare.instance.server?.sid);
+});
+
 test('a seed always gives the same history', () => {
   expect(play(drawHistory(2)).record).toEqual(play(drawHistory(2)).record);
 });

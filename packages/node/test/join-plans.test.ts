@@ -2,6 +2,7 @@ import { membersOf } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Entrant, planEntry, type Survey } from '../src/instance/entry-plan.js';
+import { costOfLoss } from '../src/instance/explanations.js';
 import {
   ABSENT_OBSERVERS_MAX,
   type Health,
@@ -182,4 +183,10 @@ describe('planEntry', () => {
     });
     fc.assert(property, { numRuns: 300 });
   });
+});
+
+test('a loss costs nothing only if a quorum remains', () => {
+  const costOf = (voters: string, staying: string) => costOfLoss(foundingConfig([...voters], 5), { staying: [...staying], leaving: [] });
+  expect([costOf('abc', 'abc'), costOf('abcde', 'abcd')]).toEqual([undefined, undefined]);
+  expect(costOf('abc', 'ab')).toContain('only 2 of 3 voters run');
 });

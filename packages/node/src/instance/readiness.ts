@@ -51,6 +51,12 @@ export class Confirmation {
       if (!staying.includes(id)) return 'the leader has not yet settled who votes';
       return 'a voter is absent, and the leader runs an earlier release, which replaces it only after replaceAfterMs';
     }
+    const spare = standing.autopilot ? this.#awaitedSpare(voters, staying) : undefined;
+    if (spare !== undefined) {
+      this.restart();
+      for (const other of [spare.id, leader?.id ?? '']) this.#directory.probeInstance(other);
+      return `a voter is absent, and the spare at ${spare.address} is not synchronized yet`;
+    }
     const witnesses = [...voters.filter((voter) => voter !== id && staying.includes(voter)), ...(leader === undefined ? [] : [leader.id])];
     const doubted = witnesses.filter((witness) => !this.#confirms(witness, server.status.epoch));
     const [first] = doubted;
@@ -58,6 +64,13 @@ export class Confirmation {
     for (const witness of [...doubted, leader?.id ?? '']) this.#directory.probeInstance(witness);
     const address = this.#directory.greetingOf(first)?.address ?? first;
     return `the leader counts on the voter at ${address}, which this instance cannot confirm (${this.#doubtAbout(first)})`;
+  }
+
+  /** Returns a running spare that the leader lacks, if an absence has used up the tolerance. */
+  #awaitedSpare(voters: readonly string[], staying: readonly string[]): Greeting | undefined {
+    const running = voters.filter((voter) => staying.includes(voter)).length;
+    if (running === voters.length || running - 1 > voters.length / 2) return undefined;
+    return this.#directory.kin.find(({ id, phase }) => phase === 'RUNNING' && !voters.includes(id) && !staying.includes(id));
   }
 
   #doubtAbout(id: string): string {

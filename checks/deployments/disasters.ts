@@ -47,9 +47,11 @@ export const DISASTERS = {
     yield millis(random, 0, 15_000);
     service.mayFail = true;
     yield* heal(service, random);
-    if (!originals.every(({ isAlive }) => isAlive)) throw new Violated('OriginalWins', 'an original has given way to its copy');
+    // Of two processes that share an identity and a history, either may stop.
+    if (originals.some(({ failure }) => /is outdated/.test(failure?.message ?? '')))
+      throw new Violated('OriginalWins', 'an original has given way to its copy');
     yield* service.verify();
-    for (const pod of service.pods.filter((each) => !originals.includes(each))) {
+    for (const pod of service.pods.slice(originals.length)) {
       pod.terminate();
       yield* service.until(() => !pod.isAlive, 'the copy exits');
     }
@@ -168,10 +170,13 @@ function* untilServing(service: Service, random: Random): Script {
   const mayFail = service.mayFail;
   service.mayFail = true;
   const serves = (): boolean => {
-    for (const { volume, failure } of service.failed.splice(0)) {
-      const isCopy = /is a copy/.test(failure?.message ?? '');
-      if (!isCopy && !/is outdated/.test(failure?.message ?? '')) throw new Violated('NoFailure', `a pod fails: ${failure?.message}`);
-      service.start(random, isCopy ? {} : { volume });
+    for (const pod of service.failed.splice(0)) {
+      const { volume, failure } = pod;
+      const isOutdated = /is outdated/.test(failure?.message ?? '');
+      // A copy that has missed the term of its fork stops at a txn (docs/decisions/0096).
+      if (!isOutdated && !service.copies.has(pod) && !/is a copy/.test(failure?.message ?? ''))
+        throw new Violated('NoFailure', `a pod fails: ${failure?.message}`);
+      service.start(random, isOutdated ? { volume } : {});
     }
     return service.pods.every(({ instance }) => instance.isReady);
   };

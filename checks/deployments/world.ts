@@ -1,6 +1,7 @@
 /** The time, the network and the record of one simulated history. */
 import { type Random, VirtualClock } from '@quorate/ports';
 import { between, chance, type FaultSpan, pick, type RunEvent, type ServerState, type Topic } from '@quorate/testkit';
+import { CALL_TIMEOUT_MS } from '../../packages/node/src/instance/call.ts';
 import { RandomStreams } from '../../packages/testkit/src/world/random-streams.ts';
 import { Network } from './network.ts';
 
@@ -31,7 +32,8 @@ function drawKnobs(random: Random): Knobs {
     refuses: chance(random, 500),
     hasList: chance(random, 150),
     dnsAgeMs: chance(random, 500) ? 0 : between(random, 100, 8_000),
-    blockMsMax: pick(random, [0, 0, 1_000, 6_000]),
+    // An instance that misses a whole call counts as stopped, which would be a second loss.
+    blockMsMax: pick(random, [0, 0, 1_000, 0.9 * CALL_TIMEOUT_MS]),
     reusesAddresses: chance(random, 500),
   };
 }

@@ -1,6 +1,6 @@
 import { picture } from '@quorate/testkit';
 import { expect, test, vi } from 'vitest';
-import { ONE_AT_A_TIME } from '../deployments/deployments.ts';
+import type { ONE_AT_A_TIME } from '../deployments/deployments.ts';
 import { CALM, drawHistory, OPERATIONS, type OperationName, play, shrink } from '../deployments/history.ts';
 import type { Pod } from '../deployments/pod.ts';
 import { Service } from '../deployments/service.ts';

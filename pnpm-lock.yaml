@@ -416,6 +416,22 @@ importers:
         specifier: ^4.10.2
         version: 4.10.2
 
+  packages/service:
+    dependencies:
+      '@quorate/client':
+        specifier: workspace:*
+        version: link:../client
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
+      quorate:
+        specifier: workspace:*
+        version: link:../quorate
+    devDependencies:
+      '@quorate/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+
   packages/session:
     dependencies:
       '@quorate/protocol':

@@ -42,6 +42,7 @@ export const packages = {
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
     core: 'src/instance',
   },
+  service: { kind: 'node', imports: ['protocol', 'ports', 'client', 'recipes', 'quorate', 'connect', 'node'] },
   // The command is bundled with the code of `node`, so it needs the same libraries.
   cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },
 };

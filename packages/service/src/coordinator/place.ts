@@ -1,0 +1,23 @@
+/** The port through which a coordinator reaches its ensemble. `src/places` has the adapters. */
+import type { Client, ClientLogger } from '@quorate/client';
+
+export interface SessionOptions {
+  /** The session timeout to ask for. If absent, the place chooses one that suits it. */
+  readonly sessionTimeoutMs?: number | undefined;
+  readonly logger?: ClientLogger | undefined;
+  /** A signal that ends the attempt to connect. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface Place {
+  /**
+   * Opens a new session. The caller closes the client.
+   *
+   * @throws ZooKeeperError CONNECTION_LOSS if no server has answered in time. The caller may retry.
+   */
+  connect(options: SessionOptions): Promise<Client>;
+  /** The reason why a readiness probe must fail although a session may exist; else undefined. */
+  readonly problem?: string | undefined;
+  /** Stops whatever the place has started. The caller has closed its clients. Never rejects. */
+  close(): Promise<void>;
+}

@@ -174,6 +174,7 @@ export class Server {
       storage,
       clock,
       application: this.#member,
+      copyBytes: false,
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
       ...(initLimit !== undefined && { initLimit }),

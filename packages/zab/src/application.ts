@@ -3,21 +3,28 @@ import type { Sid } from './config.js';
 import type { ConfigReader } from './config-history.js';
 import type { Run } from './log.js';
 
+/** Any result but a promise. A method that is declared `void` would accept an async function. */
+type NoPromise = ReturnType<() => void> | null | boolean | number | bigint | string | symbol | (object & { readonly then?: never });
+
 /**
  * The replicated state machine on top of Zab. The driver calls its methods one at a time, and never
- * from inside a call to the driver.
+ * from inside a call to the driver. It waits for no promise, so it refuses an async `deliver`,
+ * `snapshot` or `restore`.
  */
 export interface Application {
   /**
    * Applies txns that are committed and durable. They arrive in zxid order, each exactly once since
-   * the start or the last `restore`. This method must not fail.
+   * the start or the last `restore`. This method must not fail. It may keep the payloads, but must
+   * not change them: the log holds the same bytes.
    */
-  deliver(run: Run): void;
+  deliver(run: Run): NoPromise;
   /**
-   * Returns the whole state as of the last delivered txn, in pieces of at most 64 KiB.
+   * Returns the whole state as of the last delivered txn, in pieces of any size. Pieces of about
+   * 64 KiB keep the pauses short.
    *
-   * The driver reads the pieces later, while it delivers more txns. Every piece must still show the
-   * state at the time of this call. If the driver stops early, it calls `return` on the iterator.
+   * The driver copies an array of pieces at once. It reads any other iterable later, while it
+   * delivers more txns. Every piece must still show the state at the time of this call. If the
+   * driver stops early, it calls `return` on the iterator.
    */
   snapshot(): Iterable<Uint8Array>;
   /**
@@ -27,7 +34,7 @@ export interface Application {
    *
    * @param zxid the last txn that the snapshot includes.
    */
-  restore(pieces: readonly Uint8Array[], zxid: Zxid): void;
+  restore(pieces: readonly Uint8Array[], zxid: Zxid): NoPromise;
   /**
    * Reports this server's status, once the storage has been read and then on every change.
    *
@@ -35,7 +42,7 @@ export interface Application {
    * (FOLLOWING) or steps down (LOOKING). The application holds back requests during the pause.
    */
   onStatus(status: Status): void;
-  /** Receives, on the leader, a request that a learner sent with `Replica.request`. */
+  /** Receives, on the leader, a request that any server sent with `Replica.request`. */
   onRequest?(from: Sid, payload: Uint8Array): void;
   /** Receives a learner's `Replica.revalidate` on the leader, and the reply on the learner. */
   onRevalidate?(from: Sid, payload: Uint8Array): void;
@@ -48,6 +55,11 @@ export interface Application {
    * before that call.
    */
   onSynced?(tag: number): void;
+  /**
+   * Reports that `Replica.sync(tag)` will never complete, because this server has lost its leader
+   * or its leadership. It follows that `onStatus`. Sync again once the server serves.
+   */
+  onSyncLost?(tag: number): void;
 }
 
 /**

@@ -7,11 +7,20 @@ import type { Transport } from './transport.js';
 
 /** @throws TypeError if the payload is not bytes, or RangeError if it is too large. */
 export function checkPayload(payload: Uint8Array, { payloadBytesMax }: Transport): void {
-  // `instanceof` would refuse the arrays of another realm, such as a test runner's sandbox.
-  if (!ArrayBuffer.isView(payload) || payload.BYTES_PER_ELEMENT !== 1)
-    throw new TypeError(`a payload is a Uint8Array, not ${Object.prototype.toString.call(payload).slice('[object '.length, -1)}`);
+  checkBytes('a payload', payload);
   if (payloadBytesMax !== undefined && payload.length > payloadBytesMax)
     throw new RangeError(`the payload has ${payload.length} bytes, but the transport carries at most ${payloadBytesMax}: split it`);
+}
+
+/** @throws TypeError if `value` is not bytes. */
+export function checkBytes(what: string, value: Uint8Array): void {
+  // `instanceof` would refuse the arrays of another realm, such as a test runner's sandbox.
+  if (!ArrayBuffer.isView(value) || value.BYTES_PER_ELEMENT !== 1) throw new TypeError(`${what} is a Uint8Array, not ${typeName(value)}`);
+}
+
+/** Returns the name of a value's built-in type, such as `String` or `AsyncFunction`. */
+export function typeName(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
 /** @throws RangeError if the tag of a sync would not survive encoding. */

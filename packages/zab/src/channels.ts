@@ -5,7 +5,7 @@ import type { Message } from './messages.js';
 import type { SnapshotReader } from './snapshot-reader.js';
 import type { Channel, ChannelHandler, Transport } from './transport.js';
 
-/** The report that a server has rejected a peer's message and closed the channel. */
+/** The report that a server has rejected a peer's message. */
 export interface Rejection {
   /** The sender; undefined if its channel had already closed. */
   readonly peer: Sid | undefined;

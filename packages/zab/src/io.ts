@@ -39,7 +39,7 @@ export type Input =
   | { readonly type: 'timer'; readonly name: TimerName }
   /** Application of the serving leader: payloads for the next zxids. */
   | { readonly type: 'propose'; readonly payloads: readonly Uint8Array[] }
-  /** Application of a serving learner: a request for the leader. */
+  /** Application of a serving server: a request for the leader. */
   | { readonly type: 'request'; readonly payload: Uint8Array }
   /** Application of a serving learner: a question to the leader. */
   | { readonly type: 'revalidate'; readonly payload: Uint8Array }
@@ -100,7 +100,7 @@ export type Effect =
    * the application's remaining proposals and then answers with `paused`.
    */
   | { readonly type: 'status'; readonly status: Status }
-  /** Application of the leader: a learner's request. */
+  /** Application of the leader: a request of a learner, or its own. */
   | { readonly type: 'request'; readonly from: Sid; readonly payload: Uint8Array }
   /** Application: a learner's question, or the leader's answer. */
   | { readonly type: 'revalidate'; readonly from: Sid; readonly payload: Uint8Array }

@@ -380,6 +380,10 @@ export class Leading implements Role {
     if (this.state.established) this.#barrier.begin(undefined, tag);
   }
 
+  request(payload: Uint8Array): void {
+    if (this.state.established) this.#peer.effects.push({ type: 'request', from: this.#peer.sid, payload });
+  }
+
   answerRevalidate(to: Sid, payload: Uint8Array): void {
     const learner = this.#term.learners.of(to);
     if (learner?.serves === true) this.#term.send(learner, { type: 'REVALIDATE', payload });
@@ -393,7 +397,6 @@ export class Leading implements Role {
 
   onLeaderMessage(): void {}
   onLeaderClosed(): void {}
-  request(): void {}
   revalidate(): void {}
   heartbeat(): void {}
 }

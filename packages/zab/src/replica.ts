@@ -9,19 +9,22 @@
  */
 
 import type { Clock, Timer } from '@quorate/ports';
-import { assert, unreachable, type Zxid } from '@quorate/protocol';
+import { unreachable, type Zxid } from '@quorate/protocol';
 import type { Application, Reconfiguration, Status } from './application.js';
 import { checkPayload, checkTag, checkTiming } from './arguments.js';
 import type { Hindrance } from './attendance.js';
 import { Channels, type Rejection } from './channels.js';
 import { type Config, checkConfig, hasQuorum, type Sid } from './config.js';
 import { empty } from './empty.js';
+import { Following } from './following.js';
 import type { FoundingOptions } from './founding-plan.js';
+import { GuardedApplication } from './guarded-application.js';
 import { Inbox } from './inbox.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leading.js';
 import { DEFAULT_LIMITS, type Limits } from './limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from './log.js';
+import { OpenSyncs } from './open-syncs.js';
 import { Peer } from './peer.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
@@ -53,6 +56,11 @@ export interface ReplicaOptions {
   readonly snapshotEvery?: number;
   /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
   readonly founding?: FoundingOptions | undefined;
+  /**
+   * True if payloads and pieces of snapshots are copied, so that the application may reuse its
+   * buffers. Set it to false if the application never changes such bytes. Default: true.
+   */
+  readonly copyBytes?: boolean;
   /** Overrides of the default limits, for tests. */
   readonly limits?: Partial<Limits>;
   /** Called before the core handles each input. For checkers and traces. */
@@ -79,6 +87,8 @@ export class Replica {
   readonly #clock: Clock;
   readonly #storage: Storage;
   readonly #application: Application;
+  readonly #guarded: GuardedApplication;
+  readonly #syncs = new OpenSyncs();
   readonly #onInput: ReplicaOptions['onInput'];
   readonly #onEffect: ReplicaOptions['onEffect'];
   readonly #snapshots: SnapshotSchedule;
@@ -87,8 +97,6 @@ export class Replica {
   /** The leader role, for as long as the application has been told that it leads and serves. */
   #leading: Leading | undefined;
   #started = false;
-  /** True once the storage has been read and the core has its first input. */
-  #joined = false;
   #stopped = false;
   #scheduled = false;
   #inTurn = false;
@@ -107,7 +115,10 @@ export class Replica {
   readonly #firedTimers = new Map<TimerName, Input>();
   readonly #channels: Channels;
 
-  /** @throws RangeError if a time is not above 0. */
+  /**
+   * @throws RangeError if a time is not above 0.
+   * @throws TypeError if the application's `deliver`, `snapshot` or `restore` is async.
+   */
   constructor(options: ReplicaOptions) {
     const { tickTimeMs = 2_000, initLimit = 10, syncLimit = 5 } = options;
     this.#timing = { tickTimeMs, initLimit, syncLimit };
@@ -116,6 +127,7 @@ export class Replica {
     this.#clock = options.clock;
     this.#storage = options.storage;
     this.#application = options.application;
+    this.#guarded = new GuardedApplication(options.application, options.copyBytes ?? true);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshots = new SnapshotSchedule(options.snapshotEvery);
@@ -200,13 +212,19 @@ export class Replica {
   /** Serving leader: the zxid that the next `propose` takes. */
   get nextZxid(): Zxid {
     if (this.#leading === undefined)
-      throw new TypeError(`only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first`);
+      throw new TypeError(
+        `only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first, or call request`,
+      );
     return (this.#leading.nextZxid + this.#inbox.proposals.length) as Zxid;
   }
 
-  /** Reads the storage and joins the ensemble. */
+  /**
+   * Reads the storage and joins the ensemble.
+   *
+   * @throws TypeError if it was called before.
+   */
   start(): void {
-    assert(!this.#started, 'a replica starts once');
+    if (this.#started) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
     this.#started = true;
     this.#options.storage.recover((result) => {
       if (this.#stopped) return;
@@ -242,10 +260,10 @@ export class Replica {
    */
   propose(payload: Uint8Array): Zxid {
     const zxid = this.nextZxid;
-    checkPayload(payload, this.#options.transport);
-    const config = this.#options.reconfiguration?.inTxn(payload);
+    const own = this.#take(payload);
+    const config = this.#options.reconfiguration?.inTxn(own);
     if (config !== undefined) this.#checkChange(config);
-    this.#inbox.propose(payload);
+    this.#inbox.propose(own);
     this.#schedule();
     return zxid;
   }
@@ -257,40 +275,64 @@ export class Replica {
   }
 
   /**
-   * Serving learner: sends a request to the leader's `onRequest`. Lost if the leader fails.
+   * Sends a request to the leader's `onRequest`, also if this server is the leader. The request may
+   * be lost if the leader changes, which `onStatus` reports.
    *
+   * @returns false if nothing was sent, because this server does not serve.
+   * @throws TypeError if this server leads and its application has no `onRequest`.
    * @throws the errors of `propose` for a wrong payload, as do the next two methods.
    */
-  request(payload: Uint8Array): void {
-    checkPayload(payload, this.#options.transport);
-    this.#submit({ type: 'request', payload });
-  }
-
-  /** Serving learner: sends a question to the leader's `onRevalidate`. Lost if the leader fails. */
-  revalidate(payload: Uint8Array): void {
-    checkPayload(payload, this.#options.transport);
-    this.#submit({ type: 'revalidate', payload });
-  }
-
-  /** Leader: answers a learner's `revalidate`. */
-  answerRevalidate(to: Sid, payload: Uint8Array): void {
-    checkPayload(payload, this.#options.transport);
-    this.#submit({ type: 'answerRevalidate', to, payload });
+  request(payload: Uint8Array): boolean {
+    const own = this.#take(payload);
+    const role = this.#servingRole;
+    if (role instanceof Leading) this.#require('onRequest');
+    return this.#submitIf(role !== undefined, { type: 'request', payload: own });
   }
 
   /**
-   * Serving server: calls `onSynced(tag)` once it has delivered every txn committed so far.
+   * Sends a question to the leader's `onRevalidate`. It may be lost like a request.
    *
-   * @throws RangeError if the tag is not a safe integer.
+   * @returns false if nothing was sent, because this server is not a serving learner.
    */
-  sync(tag: number): void {
-    checkTag(tag);
-    this.#submit({ type: 'sync', tag });
+  revalidate(payload: Uint8Array): boolean {
+    return this.#submitIf(this.#servingRole instanceof Following, { type: 'revalidate', payload: this.#take(payload) });
   }
 
-  /** Serving learner: fetches the leader's whole state. Call it if a txn could not be applied. */
-  renew(): void {
-    this.#submit({ type: 'renew' });
+  /**
+   * Answers a learner's `revalidate`. The answer is lost if the learner has left.
+   *
+   * @returns false if nothing was sent, because this server does not lead.
+   */
+  answerRevalidate(to: Sid, payload: Uint8Array): boolean {
+    return this.#submitIf(this.#servingRole instanceof Leading, { type: 'answerRevalidate', to, payload: this.#take(payload) });
+  }
+
+  /**
+   * Calls `onSynced(tag)` once this server has delivered every txn committed so far. If the leader
+   * changes first, it calls `onSyncLost(tag)` instead. A stopped server calls neither.
+   *
+   * @returns false if this server does not serve. Neither call follows then.
+   * @throws RangeError if the tag is not a safe integer.
+   * @throws TypeError if the application has no `onSynced`.
+   */
+  sync(tag: number): boolean {
+    checkTag(tag);
+    const role = this.#servingRole;
+    if (role === undefined) return false;
+    this.#require('onSynced');
+    this.#syncs.add(tag, role);
+    this.#enqueue({ type: 'sync', tag });
+    return true;
+  }
+
+  /**
+   * Fetches the leader's whole state. Call it if a txn could not be applied.
+   *
+   * @returns false if nothing is fetched, because this server is not a synchronized learner.
+   */
+  renew(): boolean {
+    const role = this.#servingRole;
+    return this.#submitIf(role instanceof Following && role.state.stage === 'BROADCAST', { type: 'renew' });
   }
 
   /**
@@ -307,13 +349,13 @@ export class Replica {
   }
 
   #joinEnsemble(image: StoredImage): void {
-    const { sid, config, limits, transport, application, founding } = this.#options;
+    const { sid, config, limits, transport, founding } = this.#options;
     try {
       const timing = this.#timing;
       const configReader = this.#options.reconfiguration;
       this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
       if (image.snapshot !== undefined) {
-        application.restore(image.snapshot.pieces, image.snapshot.zxid);
+        this.#guarded.restore(image.snapshot.pieces, image.snapshot.zxid);
         this.#applied = image.snapshot.zxid;
         this.#snapshots.onRestored(image.snapshot.pieces);
       }
@@ -326,12 +368,28 @@ export class Replica {
       return;
     }
     this.#enqueue({ type: 'start' });
-    this.#joined = true;
   }
 
-  /** Queues a call of the application. Before the start it is dropped, as it is while LOOKING. */
-  #submit(input: Input): void {
-    if (this.#joined) this.#enqueue(input);
+  /** The role of a server that serves, or of a leader that has only paused. */
+  get #servingRole(): Leading | Following | undefined {
+    if (this.#stopped || this.#peer === undefined || this.#peer.status.state === 'LOOKING') return undefined;
+    const { role } = this.#peer;
+    return (role instanceof Leading && role.state.established) || (role instanceof Following && role.state.serving) ? role : undefined;
+  }
+
+  /** Checks a payload of the application, and returns bytes that this server may keep. */
+  #take(payload: Uint8Array): Uint8Array {
+    checkPayload(payload, this.#options.transport);
+    return this.#guarded.copy(payload);
+  }
+
+  #require(callback: 'onRequest' | 'onSynced'): void {
+    if (this.#application[callback] === undefined) throw new TypeError(`the application needs the method ${callback} for this call`);
+  }
+
+  #submitIf(isPossible: boolean, input: Input): boolean {
+    if (isPossible) this.#enqueue(input);
+    return isPossible;
   }
 
   #enqueue(input: Input): void {
@@ -406,7 +464,7 @@ export class Replica {
         return;
       case 'deliver':
         this.#applied = lastZxidOf(effect.run);
-        this.#application.deliver(effect.run);
+        this.#guarded.deliver(effect.run);
         this.#txnsLeft -= effect.run.payloads.length;
         this.#countDelivered(effect.run);
         return;
@@ -457,28 +515,29 @@ export class Replica {
         this.#awaitsRestore = false;
         this.#applied = effect.snapshot.zxid;
         this.#snapshots.onRestored(effect.snapshot.pieces);
-        this.#application.restore(effect.snapshot.pieces, effect.snapshot.zxid);
+        this.#guarded.restore(effect.snapshot.pieces, effect.snapshot.zxid);
         return;
       case 'status':
         this.#setStatus(effect.status);
         return;
       case 'request':
-        this.#application.onRequest?.(effect.from, effect.payload);
+        this.#pass('onRequest', effect);
         return;
       case 'revalidate':
-        this.#application.onRevalidate?.(effect.from, effect.payload);
+        this.#pass('onRevalidate', effect);
         return;
       case 'heartbeat':
-        this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#application.heartbeat?.() ?? NOTHING });
+        this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
         return;
       case 'heartbeatReceived':
         this.#application.onHeartbeat?.(effect.from, effect.payload);
         return;
       case 'synced':
+        this.#syncs.remove(effect.tag);
         this.#application.onSynced?.(effect.tag);
         return;
       case 'readSnapshot':
-        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#application.snapshot()));
+        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot()));
         return;
       case 'readLog':
         this.#storage.readLog(effect.after, LOG_PIECE_BYTES, (result) => this.#onLogRead(effect.channel, result));
@@ -488,6 +547,17 @@ export class Replica {
     }
   }
 
+  /** Hands a peer's payload to the application, or reports that nobody takes it. */
+  #pass(callback: 'onRequest' | 'onRevalidate', { from, payload }: { readonly from: Sid; readonly payload: Uint8Array }): void {
+    if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
+    else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
+  }
+
+  #heartbeatReply(): Uint8Array {
+    const payload = this.#application.heartbeat?.();
+    return payload === undefined ? NOTHING : this.#take(payload);
+  }
+
   #setStatus(status: Status): void {
     this.#status = status;
     const role = this.#peer?.role;
@@ -495,7 +565,9 @@ export class Replica {
     if (pauses) this.#inbox.pause();
     else this.#inbox.dropProposals();
     this.#leading = status.serving && role instanceof Leading ? role : undefined;
-    this.#options.application.onStatus(status);
+    const lostSyncs = this.#syncs.takeLost(role);
+    this.#application.onStatus(status);
+    for (const tag of lostSyncs) if (!this.#stopped) this.#application.onSyncLost?.(tag);
     if (!this.#stopped && this.#leading !== undefined && this.#peer?.membership.isDynamic === true)
       this.#options.reconfiguration?.proposeNoOp();
   }
@@ -546,7 +618,7 @@ export class Replica {
   #saveSnapshot(): void {
     this.#savingSnapshot = true;
     const zxid = this.#applied;
-    this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#application.snapshot()), (error) => {
+    this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#guarded.snapshot()), (error) => {
       this.#savingSnapshot = false;
       if (error !== undefined) return this.#fail(error);
       this.#enqueue({ type: 'snapshotSaved', zxid });

@@ -90,8 +90,11 @@ describe.each([
   });
 });
 
-test('a snapshot reaches a learner although its one piece is larger than a message', () => {
-  const { clock, leader, late, bytes } = start(frames, { snapshotEvery: 1, limits: { committedLogTxns: 0 } });
+test.each([
+  ['frames', frames],
+  ["ZooKeeper's packets", packets],
+])('a snapshot reaches a learner over %s although its one piece is larger than a message', (_, network) => {
+  const { clock, leader, late, bytes } = start(network, { snapshotEvery: 1, limits: { committedLogTxns: 0 } });
   for (const length of [9 * MIB, 9 * MIB, 0]) {
     leader.propose(new Uint8Array(length));
     clock.advance(100);

@@ -47,6 +47,8 @@ export class LedgerMachine implements Machine, Application {
       storage: context.storage,
       clock: process,
       application: this,
+      // The load recognises its payloads by their identity.
+      copyBytes: false,
       reconfiguration: {
         inTxn: configInLedgerTxn,
         inSnapshot: ({ pieces }) => configInLedgerTxn(concatBytes(pieces).subarray(STATE_BYTES)),

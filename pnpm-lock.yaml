@@ -421,6 +421,12 @@ importers:
       '@quorate/client':
         specifier: workspace:*
         version: link:../client
+      '@quorate/connect':
+        specifier: workspace:*
+        version: link:../connect
+      '@quorate/node':
+        specifier: workspace:*
+        version: link:../node
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports

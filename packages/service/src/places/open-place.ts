@@ -1,0 +1,34 @@
+/** Turns the `where` of a coordinator into a place. */
+import type { ClientLogger } from '@quorate/client';
+import { openEnsemble } from '@quorate/node';
+import type { Place } from '../coordinator/place.js';
+import { givenPlace } from './given-place.js';
+import { ServersPlace } from './servers-place.js';
+import { parseWhere, type Where } from './where.js';
+
+export type { Where };
+
+export interface PlaceOptions {
+  readonly logger?: ClientLogger | undefined;
+  /** A signal that ends the opening. It has no effect afterwards. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** @throws TypeError if `where` is invalid; the reason of the signal. */
+export async function openPlace(where: Where, options: PlaceOptions): Promise<Place> {
+  const parsed = parseWhere(where);
+  options.signal?.throwIfAborted();
+  switch (parsed.kind) {
+    case 'memory': {
+      const ensemble = await openEnsemble(parsed.address, { signal: options.signal });
+      return { connect: (session) => ensemble.connect(session), close: () => ensemble.close() };
+    }
+    case 'servers':
+      return new ServersPlace(parsed.servers);
+    case 'source':
+      return givenPlace(parsed.source);
+    case 'file':
+    case 'join':
+      throw new TypeError(`${parsed.kind} is not available in this version`);
+  }
+}

@@ -1,0 +1,42 @@
+/** Separate servers, ours or Apache's. */
+import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client';
+import { connectBy, tcpConnector } from '@quorate/connect';
+import type { Place, SessionOptions } from '../coordinator/place.js';
+import type { SecuredServers } from './where.js';
+
+export class ServersPlace implements Place {
+  readonly #connector: Connector;
+  readonly #auth: string | undefined;
+
+  /** @throws TypeError if the connect string or the TLS settings are invalid. */
+  constructor({ connect, tls, auth }: SecuredServers) {
+    this.#connector = tcpConnector(connect, { tls });
+    this.#auth = auth;
+  }
+
+  /** Opens a session, and creates the chroot if it is missing. */
+  connect(options: SessionOptions): Promise<Client> {
+    const { chroot } = this.#connector;
+    const { signal } = options;
+    return this.#open(this.#connector, options, async (client) => {
+      if (chroot === undefined || (await client.exists('/', { signal })) !== undefined) return;
+      const outside = await this.#open({ ...this.#connector, chroot: undefined }, { signal }, (it) => it.ensurePath(chroot, { signal }));
+      await outside.close({ signal });
+      await client.sync('/', { signal });
+    });
+  }
+
+  async close(): Promise<void> {}
+
+  async #open(connector: Connector, options: SessionOptions, prepare: (client: Client) => Promise<void>): Promise<Client> {
+    const client = await connectBy(connector, { ...options, connectTimeoutMs: CONNECT_TIMEOUT_MS });
+    try {
+      if (this.#auth !== undefined) await client.addAuth('digest', this.#auth, { signal: options.signal });
+      await prepare(client);
+      return client;
+    } catch (error) {
+      await client.close({ signal: AbortSignal.abort() }).catch(() => {});
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,113 @@
+/** The ways to say where the servers of a coordinator run. */
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Client } from '@quorate/client';
+import type { ConnectorTls } from '@quorate/connect';
+import type { JoinOptions } from '@quorate/node';
+
+/** Separate servers that need more than a connect string. */
+export interface SecuredServers {
+  /** A connect string, such as `'zk1:2281,zk2:2281/shop'`. */
+  readonly connect: string;
+  /** The TLS settings; plain TCP by default. */
+  readonly tls?: ConnectorTls | undefined;
+  /** The `user:password` of a digest id; none by default. */
+  readonly auth?: string | undefined;
+}
+
+/** A source of sessions, such as an `Ensemble`, or an `Actor` of `underFaults`. */
+export interface SessionSource {
+  connect(): Promise<Client>;
+}
+
+/**
+ * The place where the servers run.
+ *
+ * - `'memory'`: in this process, for tests.
+ * - `'file:DIRECTORY'`, or such a URL: in one of the processes that name the directory.
+ * - `{ join }`: in the instances of the service, with the options of `joinEnsemble`.
+ * - A connect string, or `{ connect, tls, auth }`: on separate servers.
+ * - An `Ensemble`, or any other object whose `connect()` returns a client.
+ */
+export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | SessionSource;
+
+export type ParsedWhere =
+  | { readonly kind: 'memory'; readonly address: string }
+  | { readonly kind: 'file'; readonly directory: string }
+  | { readonly kind: 'join'; readonly options: JoinOptions }
+  | { readonly kind: 'servers'; readonly servers: SecuredServers }
+  | { readonly kind: 'source'; readonly source: SessionSource };
+
+const FORMS =
+  "'memory', 'file:DIRECTORY', a connect string like 'zk1:2181,zk2:2181/app', { connect, tls, auth }, { join: { … } } or an Ensemble";
+
+/** @throws TypeError that says what would be right. No message repeats a password. */
+export function parseWhere(where: Where): ParsedWhere {
+  if (typeof where === 'string') return parseText(where.trim());
+  if (where instanceof URL) return parseText(where.href);
+  if (typeof where !== 'object' || where === null) throw wrong(typeof where === 'function' ? 'a function' : String(where));
+  if (Array.isArray(where)) throw wrong('an array');
+  if ('then' in where) throw wrong('a promise: await it first');
+  if ('connect' in where && typeof where.connect === 'function') return { kind: 'source', source: where as SessionSource };
+  if ('join' in where) {
+    checkKeys(where, ['join']);
+    if (typeof where.join !== 'object' || where.join === null)
+      throw new TypeError('join must be the options of joinEnsemble, like { name, dataDir, listen, members, secret }');
+    return { kind: 'join', options: where.join };
+  }
+  if ('connect' in where) return { kind: 'servers', servers: checkServers(where as SecuredServers) };
+  throw wrong(`{ ${Object.keys(where).join(', ')} }`);
+}
+
+function parseText(text: string): ParsedWhere {
+  if (text === '') throw wrong('an empty string');
+  if (/^(?:undefined|null)$/.test(text)) throw wrong(`the string '${text}'`);
+  if (/^["']/.test(text)) throw wrong('a string that begins with a quotation mark');
+  if (/^memory$/i.test(text)) return { kind: 'memory', address: 'memory:1' };
+  if (/^memory:\d/.test(text)) return { kind: 'memory', address: text };
+  if (/^memory[:/]|^file$/i.test(text)) throw wrong(`'${text}'`);
+  if (/^file:/i.test(text)) return { kind: 'file', directory: directoryOf(text) };
+  if (/^[./~]/.test(text)) throw new TypeError(`'${text}' looks like a directory: write 'file:${text}'`);
+  if (text.startsWith('{')) throw wrong('JSON in a string: parse it first');
+  return { kind: 'servers', servers: checkServers({ connect: text }) };
+}
+
+/** Returns the absolute path. Only `file:///…` is a URL, in which `%20` means a blank. */
+function directoryOf(text: string): string {
+  const path = text.slice('file:'.length).trim();
+  if (/^file:\/\/(?:localhost)?\/./i.test(text)) return resolve(pathOfUrl(text));
+  // `file://./data` is no valid URL, but it is common and has only one meaning.
+  if (/^\/\/\.\.?\//.test(path)) return resolve(path.slice('//'.length));
+  if (path === '' || path.startsWith('//') || path.includes('\0'))
+    throw new TypeError(`'${text}' names no directory: write 'file:./coordination' or 'file:/var/lib/coordination'`);
+  if (/^~(?:\/|$)/.test(path)) throw new TypeError(`'${text}': only a shell knows ~, so write the whole path of the directory`);
+  return resolve(path);
+}
+
+function pathOfUrl(text: string): string {
+  try {
+    if (!/[?#]/.test(text)) return fileURLToPath(text);
+  } catch {}
+  throw new TypeError(`'${text}' is not the URL of a directory: write the plain path, as in 'file:/var/lib/coordination'`);
+}
+
+function checkServers(servers: SecuredServers): SecuredServers {
+  checkKeys(servers, ['connect', 'tls', 'auth']);
+  const { connect, auth } = servers;
+  if (typeof connect !== 'string') throw new TypeError("connect must be a connect string like 'zk1:2181,zk2:2181/app'");
+  const hosts = connect.trim();
+  const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(hosts)?.[1];
+  if (scheme !== undefined && scheme !== 'dns-srv') throw wrong(`a URL that begins with ${scheme}://`);
+  if (/^[^/]*@/.test(hosts)) throw new TypeError("a connect string has no user: write { connect: 'zk1:2181', auth: 'user:password' }");
+  if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError("auth must be 'user:password'");
+  return { ...servers, connect: hosts };
+}
+
+function checkKeys(object: object, known: readonly string[]): void {
+  const unknown = Object.keys(object).find((key) => !known.includes(key));
+  if (unknown !== undefined) throw new TypeError(`${unknown} is not an option beside ${known[0]}: write { ${known.join(', ')} }`);
+}
+
+function wrong(given: string): TypeError {
+  return new TypeError(`where must be ${FORMS}, not ${given}`);
+}

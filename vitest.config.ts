@@ -23,7 +23,10 @@ const ISOLATED = [
  */
 export const sharedModules = {
   isolate: false,
-  setupFiles: [fileURLToPath(new URL('checks/harness/stack-traces.ts', import.meta.url))],
+  setupFiles: [
+    fileURLToPath(new URL('checks/harness/stack-traces.ts', import.meta.url)),
+    fileURLToPath(new URL('checks/harness/subscribers.ts', import.meta.url)),
+  ],
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
   server: { deps: { external: [/(?<!\.test|\.spec)\.ts$/] } },

@@ -108,7 +108,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a waiter that gives up keeps its place in line',
     origin: 'this code',
     level: 'recipe lock',
-    edits: [{ file: LINE, find: '      this.leave(place).catch(() => {});\n', replace: '' }],
+    edits: [{ file: LINE, find: '      inBackground(this.#client, this.leave(place));\n', replace: '' }],
   },
   {
     id: 'release-another',
@@ -165,7 +165,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a semaphore gives one permit more than it has',
     origin: 'this code',
     level: 'recipe semaphore',
-    edits: [{ file: SEMAPHORE, find: '(before) => before.length < this.permits,', replace: '(before) => before.length <= this.permits,' }],
+    edits: [{ file: SEMAPHORE, find: 'before.length < this.permits,\n', replace: 'before.length <= this.permits,\n' }],
     expects: 'Limit',
   },
   {
@@ -423,7 +423,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a client that has taken an item keeps its place in line',
     origin: 'this code',
     level: 'recipe queue',
-    edits: [{ file: WAITING_LINE, find: '      this.#line.leave(place).catch(() => {});\n', replace: '      void this.#line;\n' }],
+    edits: [
+      { file: WAITING_LINE, find: '      inBackground(this.#client, this.#line.leave(place));\n', replace: '      void this.#line;\n' },
+    ],
     test: {
       file: 'packages/recipes/test/queues.test.ts',
       name: 'gives an item to the client that has waited longest, and wakes no other',
@@ -524,7 +526,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'following a value starts without a sync',
     origin: 'this code',
     level: 'recipe config',
-    edits: [{ file: CELL, find: '    await this.#catchUp(options);\n    for (let seen', replace: '    for (let seen' }],
+    edits: [{ file: CELL, find: '      await this.#catchUp(bounds);\n', replace: '' }],
     test: {
       file: 'packages/recipes/test/values.test.ts',
       name: 'is read and followed with everything that was written before the call, also at a server that lags',

@@ -50,6 +50,7 @@ export interface WatchOptions extends CallOptions {
   /**
    * Called once when the result of the read has changed, before any reply shows the change. The
    * watch is kept over reconnections, and ends with the session. A read that fails leaves no watch.
+   * `signal` limits only the read; `client.unwatch` removes the watch.
    *
    * An error that the function throws is thrown again in a task of its own, where the platform
    * reports it.

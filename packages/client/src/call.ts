@@ -18,6 +18,8 @@ export abstract class Call {
    * watch.
    */
   watcher: Watcher | undefined;
+  /** The function that calls `watcher` in the context of its caller; undefined if it has none. */
+  boundWatcher: Watcher | undefined = undefined;
   /** The number of the request on its connection; 0 before it is sent. */
   xid = 0;
   /**

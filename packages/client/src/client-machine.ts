@@ -132,7 +132,7 @@ export class ClientMachine {
       onOver: () =>
         options.onLeaseOver?.(this.#finalState !== undefined || this.#closeCall !== undefined ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS'),
     });
-    this.#watches = new WatchUpkeep(options.clock, options.pathPrefixBytes);
+    this.#watches = new WatchUpkeep(options.clock, (call) => this.#sendIfReady(call), options.pathPrefixBytes);
     this.#canBeReadOnly = options.canBeReadOnly ?? false;
     this.#search = new ReadWriteSearch({
       connector: options.connector,
@@ -265,7 +265,7 @@ export class ClientMachine {
 
   /**
    * Gives up a call: its caller is no longer interested. The call is not sent if that can still be
-   * prevented, and its watch is not registered.
+   * prevented. Its watch is not registered, and is removed from the server.
    *
    * @returns true if the call was not sent. It then has no outcome. Otherwise its outcome will
    * still come.
@@ -276,6 +276,14 @@ export class ClientMachine {
     if (call.queue !== this.#waiting) return false;
     this.#waiting.remove(call);
     return true;
+  }
+
+  /**
+   * Removes the one-shot watches of a watcher at a path, without an event. The server's watch is
+   * removed once no watcher needs it.
+   */
+  unwatch(path: string, watcher: Watcher): void {
+    this.#watches.unwatch(path, watcher);
   }
 
   /** Unsubscribes a watcher from a persistent watch. The server keeps the watch. */
@@ -526,8 +534,14 @@ export class ClientMachine {
   #send(call: Call): void {
     this.#xid = call.xid = nextXid(this.#xid);
     this.#sent.push(call);
+    this.#watches.onSent(call);
     this.#lease.sent(call.xid, this.#heartbeat.sent());
     this.#connection?.send({ kind: 'request', xid: call.xid, request: call.request });
+  }
+
+  /** Sends a call that concerns only the current connection, unless that is gone or ending. */
+  #sendIfReady(call: Call): void {
+    if (this.#phase === 'READY' && this.#closeCall === undefined) this.#send(call);
   }
 
   #sendWaiting(): void {

@@ -75,8 +75,9 @@ export interface ClientOptions {
    */
   readonly canBeReadOnly?: boolean | undefined;
   /**
-   * A logger that gets every change of the state, with its reason: a pino logger, or one with
-   * the same methods. Nothing is logged when absent.
+   * A logger that gets every change of the state with its reason, and the failures of caches and
+   * recipes in the background: a pino logger, or one with the same methods. Nothing is logged when
+   * absent.
    */
   readonly logger?: ClientLogger | undefined;
   /**

@@ -16,6 +16,7 @@ import {
   type CreateCallOptions,
   type CreateOptions,
   checkBoolean,
+  checkFunction,
   checkPath,
   checkString,
   checkWatch,
@@ -56,6 +57,7 @@ import type { StandardSchema } from './standard-schema.js';
 import { createPath, deleteSubtree, withParents } from './subtrees.js';
 import { Transaction } from './transaction.js';
 import { type Codec, jsonCodec, TypedValue } from './typed-value.js';
+import type { Watcher } from './watch-registry.js';
 
 /**
  * A client of a ZooKeeper ensemble: one session, over one connection at a time.
@@ -271,6 +273,22 @@ export class Client extends SessionHolder {
    */
   removeWatches(path: string, options?: RemoveWatchesOptions): Promise<void> {
     return attempt(() => this.watches.removeAll(path, options));
+  }
+
+  /**
+   * Removes the one-shot watches that reads of a path have set with this function. It gets no
+   * event, and other watchers of the path stay. The server's watch is removed in the background,
+   * once the client has no watcher at the path. Does nothing if there is no such watch.
+   *
+   * A read that is still unanswered is not affected. Abort it by its `signal`.
+   *
+   * @throws ZooKeeperError BAD_ARGUMENTS if `path` is not a valid path.
+   * @throws TypeError if `watch` is not a function.
+   */
+  unwatch(path: string, watch: Watcher): void {
+    checkPath(path);
+    checkFunction('watch', watch);
+    this.dispatch.machine.unwatch(path, watch);
   }
 
   /**

@@ -10,6 +10,7 @@ import type { Call } from './call.js';
 import { requestBelow, shownPath } from './chroot.js';
 import { calls } from './client-log.js';
 import type { ClientMachine } from './client-machine.js';
+import { explainAbort } from './failure-reasons.js';
 import { type CallTerms, PromiseCall, type Select } from './promise-call.js';
 import { checkSize, operationOf, takenBy } from './requests.js';
 import { nothing } from './results.js';
@@ -55,14 +56,7 @@ export class Dispatch {
     this.check(call.request, options);
     call.terms = this.#termsOf(options);
     this.#abortOn(call, options?.signal);
-    const send = (): Promise<T> => {
-      this.machine.submit(call);
-      return call.promise;
-    };
-    if (!calls.hasSubscribers) return send();
-    const { request } = call;
-    const path = 'path' in request ? shownPath(request.path) : undefined;
-    return calls.tracePromise(send, { operation: operationOf(request), path, sessionId: this.machine.sessionId });
+    return this.#traced(call, () => this.machine.submit(call));
   }
 
   /**
@@ -72,13 +66,31 @@ export class Dispatch {
     this.check(request, options);
     const call = new PromiseCall(request, undefined, nothing);
     this.#abortOn(call, options?.signal);
-    this.machine.addAuth(call as Call as AuthCall);
-    return call.promise;
+    return this.#traced(call, () => this.machine.addAuth(call as Call as AuthCall));
+  }
+
+  /**
+   * Sends a call, and tells the subscribers of the tracing channel. Returns the call's own promise,
+   * so that a program runs the same way with and without them.
+   */
+  #traced<T>({ request, promise }: PromiseCall<T>, send: () => void): Promise<T> {
+    if (calls.hasSubscribers) {
+      const path = 'path' in request ? shownPath(request.path) : undefined;
+      const call = (): Promise<T> => {
+        send();
+        return promise;
+      };
+      calls.tracePromise(call, { operation: operationOf(request), path, sessionId: this.machine.sessionId }).catch(() => {});
+    } else {
+      send();
+    }
+    return promise;
   }
 
   #abortOn<T>(call: PromiseCall<T>, signal: AbortSignal | undefined): void {
     if (signal === undefined) return;
     call.abortOn(signal, () => {
+      explainAbort(signal.reason, this.machine.disconnectReason);
       if (this.machine.withdraw(call)) call.onGivenUp();
     });
   }

@@ -13,7 +13,7 @@ export class EventStream<T> implements AsyncIterable<T> {
   readonly #keptMax: number;
   readonly #missed: Missed<T> | undefined;
   readonly #readers = new Set<Reader<T>>();
-  #ended = false;
+  #end: End | undefined;
 
   /**
    * @param keptMax the number of unread events that a loop keeps.
@@ -31,9 +31,12 @@ export class EventStream<T> implements AsyncIterable<T> {
 
   /** Ends the stream. Every loop ends once it has read its buffer. */
   end(): void {
-    this.#ended = true;
-    for (const reader of this.#readers) reader.end();
-    this.#readers.clear();
+    this.#finish(DONE);
+  }
+
+  /** Ends the stream by a failure. Every loop throws `reason` once it has read its buffer. */
+  fail(reason: unknown): void {
+    this.#finish(() => Promise.reject(reason));
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<T> {
@@ -51,9 +54,15 @@ export class EventStream<T> implements AsyncIterable<T> {
     };
   }
 
+  #finish(end: End): void {
+    this.#end ??= end;
+    for (const reader of this.#readers) reader.end(end);
+    this.#readers.clear();
+  }
+
   #read(): Reader<T> {
     const reader = new Reader<T>(this.#keptMax, this.#missed, () => this.#readers.delete(reader));
-    if (this.#ended) reader.end();
+    if (this.#end !== undefined) reader.end(this.#end);
     else this.#readers.add(reader);
     return reader;
   }
@@ -61,15 +70,20 @@ export class EventStream<T> implements AsyncIterable<T> {
 
 type Missed<T> = (lastLost: T) => T;
 
+/** Returns the outcome of a read after the last event. */
+type End = () => Promise<IteratorReturnResult<undefined>>;
+
+const DONE: End = () => Promise.resolve({ value: undefined, done: true });
+
 class Reader<T> implements AsyncIterableIterator<T> {
   readonly #keptMax: number;
   readonly #missed: Missed<T> | undefined;
   readonly #onReturn: () => void;
   readonly #unread: T[] = [];
-  readonly #waiting: ((result: IteratorResult<T>) => void)[] = [];
+  readonly #waiting: ((result: IteratorResult<T> | Promise<IteratorResult<T>>) => void)[] = [];
   /** The event that stands for lost ones. It comes before all unread events. */
   #gap: { readonly event: T } | undefined;
-  #ended = false;
+  #end: End | undefined;
 
   constructor(keptMax: number, missed: Missed<T> | undefined, onReturn: () => void) {
     this.#keptMax = keptMax;
@@ -87,9 +101,9 @@ class Reader<T> implements AsyncIterableIterator<T> {
     this.#unread.push(event);
   }
 
-  end(): void {
-    this.#ended = true;
-    for (const waiting of this.#waiting.splice(0)) waiting({ value: undefined, done: true });
+  end(end: End): void {
+    this.#end = end;
+    for (const waiting of this.#waiting.splice(0)) waiting(end());
   }
 
   next(): Promise<IteratorResult<T>> {
@@ -97,7 +111,7 @@ class Reader<T> implements AsyncIterableIterator<T> {
     this.#gap = undefined;
     const event = gap === undefined ? this.#unread.shift() : gap.event;
     if (event !== undefined) return Promise.resolve({ value: event, done: false });
-    if (this.#ended) return Promise.resolve({ value: undefined, done: true });
+    if (this.#end !== undefined) return this.#end();
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
@@ -105,8 +119,8 @@ class Reader<T> implements AsyncIterableIterator<T> {
     this.#onReturn();
     this.#unread.length = 0;
     this.#gap = undefined;
-    this.end();
-    return Promise.resolve({ value: undefined, done: true });
+    this.end(DONE);
+    return DONE();
   }
 
   [Symbol.asyncIterator](): this {

@@ -58,7 +58,7 @@ export function follow<T>(client: Client, path: string, followed: Followed<T>, o
   checkPath(path);
   const signal = signalOf(options, takes('a loop over a znode'));
   const left = new AbortController();
-  const loop = following(client, followed, signal, left);
+  const loop = following(client, path, followed, signal, left);
   // `return` of a generator takes effect only when the generator goes on, so the abort below ends
   // its wait.
   const leave = loop.return.bind(loop);
@@ -74,14 +74,17 @@ const LEFT = Symbol('left');
 
 async function* following<T>(
   client: Client,
+  path: string,
   { read, same }: Followed<T>,
   signal: AbortSignal | undefined,
   left: AbortController,
 ): AsyncGenerator<T> {
-  const change = new Change(left.signal);
+  const change = new Change(left.signal, (watch) => client.unwatch(path, watch));
   const stop = client.onState((state) => {
     if (isFinal(state)) change.end();
   });
+  // After an abort the caller may never ask for another value, so `finally` may never run.
+  left.signal.addEventListener('abort', stop);
   const abort = (): void => left.abort(signal?.reason);
   signal?.addEventListener('abort', abort);
   if (signal?.aborted === true) abort();
@@ -98,6 +101,7 @@ async function* following<T>(
   } catch (error) {
     if (error !== LEFT && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
   } finally {
+    change.end();
     stop();
     signal?.removeEventListener('abort', abort);
   }
@@ -128,17 +132,19 @@ class Change {
   #ended = false;
   #changed = false;
   readonly #left: AbortSignal;
+  readonly #unwatch: (watch: Watcher) => void;
 
-  constructor(left: AbortSignal) {
+  constructor(left: AbortSignal, unwatch: (watch: Watcher) => void) {
     this.#left = left;
-    left.addEventListener('abort', () => this.#wake?.());
+    this.#unwatch = unwatch;
+    left.addEventListener('abort', () => this.end());
   }
 
-  /** Returns the watcher for the next read. Events of earlier watchers do not count from now on. */
+  /** Returns the watcher for the next read. The previous watcher is removed. */
   watch(): Watcher {
+    if (this.#watch !== undefined) this.#unwatch(this.#watch);
     this.#changed = false;
     const watch = (): void => {
-      if (this.#watch !== watch) return;
       this.#changed = true;
       this.#wake?.();
     };
@@ -146,7 +152,9 @@ class Change {
     return watch;
   }
 
+  /** Ends the wait, and removes the watcher. */
   end(): void {
+    if (this.#watch !== undefined) this.#unwatch(this.#watch);
     this.#ended = true;
     this.#wake?.();
   }
@@ -157,7 +165,7 @@ class Change {
    * @throws the reason for which the loop was aborted.
    */
   async happened(): Promise<void> {
-    while (!this.#changed && !this.#ended && !this.#left.aborted) await new Promise<void>((resolve) => (this.#wake = resolve));
+    while (!this.#changed && !this.#ended) await new Promise<void>((resolve) => (this.#wake = resolve));
     this.#left.throwIfAborted();
   }
 }

@@ -40,7 +40,11 @@ export async function forEachSession<T>(
   const signal = signalOf(options, takes('forEachSession'));
   let last: Client | undefined;
   for (;;) {
-    const client = last === undefined ? await connect() : await connectAgain(connect, last, signal);
+    signal?.throwIfAborted();
+    const client = await connectUnlessAborted(
+      last === undefined ? Promise.resolve(connect()) : connectAgain(connect, last, signal),
+      signal,
+    );
     const abort = (): void => void client.close();
     signal?.addEventListener('abort', abort);
     try {
@@ -56,6 +60,18 @@ export async function forEachSession<T>(
     }
     last = client;
   }
+}
+
+/** Waits for a client. If the signal aborts first, the client is closed when it comes. */
+function connectUnlessAborted(connecting: Promise<Client>, signal: AbortSignal | undefined): Promise<Client> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => {
+      reject(signal?.reason);
+      connecting.then((client) => client.close()).catch(() => {});
+    };
+    signal?.addEventListener('abort', abort, { once: true });
+    connecting.finally(() => signal?.removeEventListener('abort', abort)).then(resolve, reject);
+  });
 }
 
 /**

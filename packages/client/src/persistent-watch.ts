@@ -1,4 +1,5 @@
 /** A persistent watch, as its owner sees it (ZooKeeper: `addWatch`). */
+import { bindContext } from '@quorate/ports';
 import { type CallOptions, signalOf, takes } from './arguments.js';
 import { EVENTS_KEPT_MAX, EventStream } from './event-stream.js';
 import type { WatchEvent, Watcher } from './watch-registry.js';
@@ -43,7 +44,7 @@ export class PersistentWatch implements AsyncIterable<WatchEvent>, AsyncDisposab
     const { path, recursive, callback, remove } = options;
     this.path = path;
     this.recursive = recursive;
-    this.#callback = callback;
+    this.#callback = callback && bindContext(callback);
     this.#remove = remove;
     this.#events = new EventStream(EVENTS_KEPT_MAX, ({ zxid }) => ({ type: 'EVENTS_MISSED', path, zxid }));
     if (callback === undefined) this.#first = this.#events[Symbol.asyncIterator]();

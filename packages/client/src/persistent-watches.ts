@@ -213,8 +213,8 @@ class CheckWatchesCall extends PromiseCall<boolean> {
 /**
  * Removes a watch on the server that no watch of the client needs. An error counts as done.
  *
- * Apache ZooKeeper before 3.9 does not know the types of persistent watches, and refuses. It then
- * keeps the watch for as long as this connection lives, and the client ignores the events.
+ * Apache ZooKeeper before 3.9 does not know the types of persistent watches, and refuses. The
+ * machine then removes all watches of the path, once the client has no other one there.
  */
 class ReleaseCall extends PromiseCall<void> {
   constructor(request: WatcherRequest) {

@@ -1,4 +1,5 @@
 /** A call whose outcome is a promise. */
+import { bindContext } from '@quorate/ports';
 import {
   ErrorCode,
   type ErrorName,
@@ -50,6 +51,7 @@ export class PromiseCall<T> extends Call {
 
   constructor(request: Request, watcher: Watcher | undefined, select: Select<T>) {
     super(request, watcher);
+    if (watcher !== undefined) this.boundWatcher = bindContext(watcher);
     this.#select = select;
     this.promise = new Promise<T>((resolve, reject) => {
       this.#resolve = resolve;

@@ -19,6 +19,7 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol';
 import type { Client } from './client.js';
+import { explainAbort } from './failure-reasons.js';
 import type { PromiseCall } from './promise-call.js';
 
 /** The result of a create. */
@@ -75,8 +76,8 @@ export class ProtectedCreate {
     if (signal === undefined) return outcome;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
-        this.#abandon(outcome);
-        reject(signal.reason);
+        reject(explainAbort(signal.reason, this.#client.disconnectReason));
+        this.#abandon(outcome, signal.reason);
       };
       signal.addEventListener('abort', abort, { once: true });
       const settled = (): void => signal.removeEventListener('abort', abort);
@@ -123,9 +124,10 @@ export class ProtectedCreate {
     }
   }
 
-  #abandon(outcome: Promise<Created>): void {
+  #abandon(outcome: Promise<Created>, reason: unknown): void {
     this.#abandoned = true;
-    if (this.#call !== undefined && this.#withdraw(this.#call)) return;
+    // A withdrawn call gets no outcome from the machine, and its trace would never end.
+    if (this.#call !== undefined && this.#withdraw(this.#call)) return this.#call.reject(reason);
     outcome.then(
       ({ path }) => this.#delete(path),
       () => {},

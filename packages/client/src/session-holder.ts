@@ -3,7 +3,7 @@
  *
  * `Client` extends this class. It adds the requests to the servers.
  */
-import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
+import { bindContext, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports';
 import { encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol';
 import { type CallOptions, checkFunction, signalGiven, signalOf, takes } from './arguments.js';
 import { callListener } from './call-listener.js';
@@ -36,6 +36,11 @@ export abstract class SessionHolder {
    * servers.
    */
   readonly chroot: string;
+  /**
+   * The logger of this client, if it has one. Code that is built on the client reports here what
+   * fails in the background.
+   */
+  readonly logger: ClientLogger | undefined;
   readonly #lease: LeaseSignal;
   readonly #states = new EventStream<ClientState>();
   readonly #listeners = new Set<Registration>();
@@ -43,7 +48,6 @@ export abstract class SessionHolder {
   protected readonly dispatch: Dispatch;
   /** @internal */
   protected readonly watches: PersistentWatches;
-  readonly #logger: ClientLogger | undefined;
   #closed: Promise<void> | undefined;
 
   /**
@@ -57,7 +61,7 @@ export abstract class SessionHolder {
     const { connector, sessionTimeoutMs = SESSION_TIMEOUT_MS, session, requestBytesMax = FRAME_BYTES_MAX } = options;
     const { connectTimeoutMs, firstServer, followEnsemble, rebalance, canBeReadOnly, callsMax, callBytesMax } = options;
     const chroot = chrootOf(options);
-    this.#logger = options.logger;
+    this.logger = options.logger;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;
     this.chroot = chroot ?? '/';
@@ -77,8 +81,8 @@ export abstract class SessionHolder {
       callsMax,
       callBytesMax,
       pathPrefixBytes: encodeUtf8(chroot ?? '').length,
-      onState: (state) => this.#onState(state),
-      onLeaseOver: (code) => this.#lease.abort(code),
+      onState: (state) => inRootContext(() => this.#onState(state)),
+      onLeaseOver: (code) => inRootContext(() => this.#lease.abort(code)),
     });
     const rule = retryRule(options.retry);
     this.dispatch = new Dispatch({ machine: this.#machine, clock: this.clock, random: this.random, requestBytesMax, chroot, rule });
@@ -157,7 +161,7 @@ export abstract class SessionHolder {
    */
   onState(listener: (state: ClientState) => void): () => void {
     checkFunction('listener', listener);
-    const registration = { listener };
+    const registration = { listener: bindContext(listener) };
     this.#listeners.add(registration);
     return () => this.#listeners.delete(registration);
   }
@@ -216,7 +220,7 @@ export abstract class SessionHolder {
   }
 
   #onState(state: ClientState): void {
-    reportState(this.#logger, state, this.sessionId, this.disconnectReason);
+    reportState(this.logger, state, this.sessionId, this.disconnectReason);
     this.#states.push(state);
     if (isFinal(state)) {
       this.#states.end();

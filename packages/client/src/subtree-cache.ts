@@ -5,11 +5,12 @@
  * reconnection during which events may have been missed, the cache compares the subtree with its
  * copy, znode by znode. Invariants:
  * - A znode in the cache is never replaced by an older state: the cache compares czxid and mzxid.
- *   It removes a znode only after a read that did not find it.
+ *   It removes a znode only after a read that did not find it, or was not allowed.
  * - The cache reads a path again if an event for it came after the last read was sent.
  * - The changes that a loop gets, applied in order to the copy at the beginning of the loop, give
  *   the current copy.
  */
+import { bindContext } from '@quorate/ports';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol';
 import { type CallOptions, checkPath, checkWhole, signalOf, takes } from './arguments.js';
 import type { Client } from './client.js';
@@ -81,8 +82,11 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   readonly #waiters = new Set<() => void>();
   readonly #stopListening: () => void;
   #watch: PersistentWatch | undefined;
-  /** The reason why the cache has stopped following; undefined while it follows. */
-  #end: { readonly reason: unknown } | undefined;
+  readonly #end = new AbortController();
+  /** Aborts `ended` in the context that has opened the cache. */
+  readonly #abort = bindContext((reason: unknown) => this.#end.abort(reason));
+  /** True once `open` has read the subtree. */
+  #isOpen = false;
 
   private constructor(client: Client, path: string, nodesMax: number) {
     this.path = path;
@@ -90,8 +94,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
     this.#nodesMax = nodesMax;
     this.#changes = new EventStream<CacheChange>(EVENTS_KEPT_MAX, () => ({ type: 'CHANGES_MISSED', path }));
     this.#stopListening = client.onState((state) => {
-      if (isFinal(state))
-        this.#finish(new CacheError('CLOSED', `the session of the cache of ${path} has ended: open another one over a new client`));
+      if (isFinal(state)) this.#endWithSession();
     });
   }
 
@@ -101,6 +104,9 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
    * Opening costs a `getData` and a `getChildren` for each znode. After that each change costs a
    * `getData`. After a reconnection during which events may have been missed, the cache makes a
    * `getChildren` for each znode, and a `getData` for each one that has changed.
+   *
+   * A znode below the path that turns out to be unreadable after this call is left out, with a
+   * warning to the client's logger.
    *
    * @throws CacheError TOO_MANY_NODES if there are more than `nodesMax` znodes.
    * @throws ZooKeeperError NO_AUTH if a znode of the subtree may not be read.
@@ -124,6 +130,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
       cache.#watch = await client.addWatch(path, { recursive: true, watch, signal, retry: WHILE_IT_LIVES });
       cache.#read(path, true);
       await cache.ready({ signal });
+      cache.#isOpen = true;
       return cache;
     } catch (error) {
       await cache.close();
@@ -140,7 +147,15 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
    * True if a server is connected and the cache has read every change that the server has reported.
    */
   get isCurrent(): boolean {
-    return this.#end === undefined && this.#isIdle && this.#client.state === 'CONNECTED';
+    return !this.ended.aborted && this.#isIdle && this.#client.state === 'CONNECTED';
+  }
+
+  /**
+   * A signal that aborts when the cache stops following, with the reason for that. From then on the
+   * cache keeps its last content.
+   */
+  get ended(): AbortSignal {
+    return this.#end.signal;
   }
 
   /** Returns a znode of the subtree, or undefined if there is none at the path. */
@@ -164,6 +179,8 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   /**
    * Returns every change from the beginning of the loop to the end of the cache. A loop that is
    * more than 1,024 changes behind loses the oldest, and gets CHANGES_MISSED in their place.
+   *
+   * @throws the reason of `ended`, in the loop, unless `close` or the session ended the cache.
    */
   [Symbol.asyncIterator](): AsyncIterableIterator<CacheChange> {
     return this.#changes[Symbol.asyncIterator]();
@@ -180,7 +197,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
     return new Promise((resolve, reject) => {
       const signal = signalOf(options, takes('ready'));
       const look = (): void => {
-        if (this.#end !== undefined) settle(() => reject(this.#end?.reason));
+        if (this.ended.aborted) settle(() => reject(this.ended.reason));
         else if (this.#isIdle) settle(resolve);
       };
       const abort = (): void => settle(() => reject(signal?.reason));
@@ -211,8 +228,10 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
 
   #onEvent({ type, path }: WatchEvent): void {
     if (type === 'PERSISTENT_WATCH_REMOVED')
-      return this.#finish(new CacheError('WATCH_REMOVED', `the watch of the cache of ${this.path} was removed by removeWatches`));
+      return this.#fail(new CacheError('WATCH_REMOVED', `the watch of the cache of ${this.path} was removed by removeWatches`));
     this.#read(path, type === 'EVENTS_MISSED');
+    // No listing leads to the znodes below an unreadable one.
+    if (type === 'EVENTS_MISSED') for (const parent of this.#names.keys()) if (!this.#nodes.has(parent)) this.#readChildren(parent, true);
   }
 
   /**
@@ -221,10 +240,14 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
    * @param deep true if the children are to be compared too.
    */
   #read(path: string, deep: boolean): void {
-    if (this.#end !== undefined) return;
+    if (this.ended.aborted) return;
     this.#due.set(path, deep || this.#due.get(path) === true);
-    if (this.#due.size > 2 * this.#nodesMax) return this.#finish(this.#tooMany());
+    if (this.#due.size > 2 * this.#nodesMax) return this.#fail(this.#tooMany());
     this.#readMore();
+  }
+
+  #readChildren(path: string, deep: boolean): void {
+    for (const name of this.#names.get(path) ?? []) this.#read(joinPath(path, name), deep);
   }
 
   #readMore(): void {
@@ -249,7 +272,9 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
       }
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) this.#remove(path);
-      else this.#finish(error);
+      else if (isZooKeeperError(error, 'NO_AUTH') && this.#isOpen && path !== this.path) this.#leaveOut(path);
+      else if (isZooKeeperError(error, 'SESSION_EXPIRED')) this.#endWithSession();
+      else this.#fail(error);
     }
     this.#reading.delete(path);
     this.#readMore();
@@ -265,7 +290,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   }
 
   #put(path: string, node: CachedNode): void {
-    if (this.#end !== undefined) return;
+    if (this.ended.aborted) return;
     const previous = this.#nodes.get(path);
     if (previous === undefined) return this.#create(path, node);
     const { czxid, mzxid } = previous.stat;
@@ -279,7 +304,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   }
 
   #create(path: string, node: CachedNode): void {
-    if (this.#nodes.size >= this.#nodesMax) return this.#finish(this.#tooMany());
+    if (this.#nodes.size >= this.#nodesMax) return this.#fail(this.#tooMany());
     this.#nodes.set(path, node);
     if (path !== this.path) {
       const parent = parentOf(path);
@@ -296,7 +321,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
    */
   #remove(path: string): void {
     const previous = this.#nodes.get(path);
-    if (previous === undefined || this.#end !== undefined) return;
+    if (previous === undefined || this.ended.aborted) return;
     this.#nodes.delete(path);
     if (path !== this.path) {
       const names = this.#names.get(parentOf(path));
@@ -304,19 +329,39 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
       if (names?.size === 0) this.#names.delete(parentOf(path));
     }
     this.#changes.push({ type: 'DELETED', path, previous });
-    for (const name of this.#names.get(path) ?? []) this.#read(joinPath(path, name), false);
+    this.#readChildren(path, false);
+  }
+
+  /** Removes a znode that the client may not read. The znodes below it may be readable. */
+  #leaveOut(path: string): void {
+    this.#remove(path);
+    this.#readChildren(path, true);
+    this.#client.logger?.warn({ path, code: 'NO_AUTH' }, `the cache of ${this.path} leaves out ${path}, which its client may not read`);
   }
 
   #tooMany(): CacheError {
     return new CacheError('TOO_MANY_NODES', `there are more than ${this.#nodesMax} znodes at ${this.path}: allow more by nodesMax`);
   }
 
+  #endWithSession(): void {
+    this.#finish(new CacheError('CLOSED', `the session of the cache of ${this.path} has ended: open another one over a new client`));
+  }
+
+  /** Ends the cache by a failure that no caller may be waiting for. */
+  #fail(error: unknown): void {
+    if (this.ended.aborted) return;
+    this.#changes.fail(error);
+    this.#finish(error);
+    void this.#watch?.remove();
+    if (this.#isOpen) this.#client.logger?.error({ path: this.path, err: error }, `the cache of ${this.path} has stopped following`);
+  }
+
   #finish(reason: unknown): void {
-    if (this.#end !== undefined) return;
-    this.#end = { reason };
+    if (this.ended.aborted) return;
     this.#due.clear();
     this.#stopListening();
     this.#changes.end();
+    this.#abort(reason);
     this.#wakeWaiters();
   }
 

@@ -125,17 +125,24 @@ export class TypedValue<Input, Output = Input> {
    * changed the value meanwhile, `next` is called again with the new value. If there is no znode,
    * `next` gets undefined, and the znode is created.
    *
+   * `next` returns an input of the schema. If the schema transforms, compute it from the second
+   * argument, which is the input that is stored. If `next` returns its first argument unchanged,
+   * the stored input stays.
+   *
    * @returns the value that was written, and the Stat.
    * @throws ZooKeeperError CONNECTION_LOSS if the connection was lost. The value may have been
    * written or not.
    * @throws InvalidValueError if the old or the new value does not match the schema.
    * @throws the error of `next`.
    */
-  async update(next: (value: Output | undefined) => Input | Promise<Input>, options?: CallOptions): Promise<Versioned<Input>> {
+  async update(
+    next: (value: Output | undefined, stored: Input | undefined) => Input | Promise<Input>,
+    options?: CallOptions,
+  ): Promise<Versioned<Input>> {
     checkFunction('next', next);
     for (;;) {
       const old = await this.#find(options);
-      const value = await next(old?.value);
+      const value = old === undefined ? await next(undefined, undefined) : await this.#nextInput(next, old.data);
       try {
         if (old === undefined) return { value, stat: (await this.create(value, options)).stat };
         return { value, stat: await this.set(value, { ...options, version: old.stat.version }) };
@@ -167,23 +174,44 @@ export class TypedValue<Input, Output = Input> {
     return follow(this.#client, this.path, followed, options);
   }
 
-  async #find(options: CallOptions | undefined): Promise<Versioned<Output> | undefined> {
+  async #find(options: CallOptions | undefined): Promise<{ data: Uint8Array; stat: Stat } | undefined> {
     try {
-      return await this.get(options);
+      return await this.#client.getData(this.path, options);
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
       throw error;
     }
   }
 
-  async #read(data: Uint8Array): Promise<Output> {
-    let value: unknown;
+  /** Asks `next` for the input that replaces the stored one. */
+  async #nextInput(next: (value: Output, stored: Input) => Input | Promise<Input>, data: Uint8Array): Promise<Input> {
+    const output = await this.#read(data);
+    const before = this.#bytesOf(output);
+    const result = await next(output, this.#decode(data) as Input);
+    // An object may have been changed in place.
+    const isUnchanged = Object.is(result, output) && before !== undefined && isSame(before, this.#bytesOf(result));
+    return isUnchanged ? (this.#decode(data) as Input) : result;
+  }
+
+  /** Returns the data of a value; undefined if the codec cannot write it. */
+  #bytesOf(value: unknown): Uint8Array | undefined {
     try {
-      value = this.#codec.decode(data);
+      return givenBytes('what it makes', this.#codec.encode(value));
+    } catch {
+      return undefined;
+    }
+  }
+
+  async #read(data: Uint8Array): Promise<Output> {
+    return this.#check(this.#decode(data));
+  }
+
+  #decode(data: Uint8Array): unknown {
+    try {
+      return this.#codec.decode(data);
     } catch (cause) {
       throw new InvalidValueError(this.path, { what: 'the codec cannot read the data', cause });
     }
-    return this.#check(value);
   }
 
   /**
@@ -243,6 +271,10 @@ export class TypedValue<Input, Output = Input> {
     const { clock, random } = this.#client;
     return new Promise((resolve) => clock.setTimer(randomBelow(random, PAUSE_MS), resolve));
   }
+}
+
+function isSame(a: Uint8Array, b: Uint8Array | undefined): boolean {
+  return a.length === b?.length && a.every((byte, index) => byte === b[index]);
 }
 
 /** Returns true for a promise, also for one of another realm or library. */

@@ -62,7 +62,10 @@ export interface WatchEvent {
  */
 export type Watcher = (event: WatchEvent) => void;
 
-type Table = Map<string, Set<Watcher>>;
+/** Watchers, each with the function that calls it. */
+type Watchers = Map<Watcher, Watcher>;
+
+type Table = Map<string, Watchers>;
 
 /** The watchers of a persistent watch. */
 interface PersistentEntry {
@@ -110,19 +113,21 @@ export class WatchRegistry {
   /**
    * Registers the watcher of a request, if the server has set the watch according to its answer
    * `err`.
+   *
+   * @param bound the function that calls a one-shot watcher.
    */
-  answered(request: Request, err: number, watcher: Watcher): void {
+  answered(request: Request, err: number, watcher: Watcher, bound: Watcher = watcher): void {
     switch (request.type) {
       case OpCode.exists:
-        if (err === ErrorCode.OK) add(this.#data, request.path, watcher);
-        if (err === ErrorCode.NO_NODE) add(this.#exist, request.path, watcher);
+        if (err === ErrorCode.OK) add(this.#data, request.path, watcher, bound);
+        if (err === ErrorCode.NO_NODE) add(this.#exist, request.path, watcher, bound);
         return;
       case OpCode.getData:
-        if (err === ErrorCode.OK) add(this.#data, request.path, watcher);
+        if (err === ErrorCode.OK) add(this.#data, request.path, watcher, bound);
         return;
       case OpCode.getChildren:
       case OpCode.getChildren2:
-        if (err === ErrorCode.OK) add(this.#child, request.path, watcher);
+        if (err === ErrorCode.OK) add(this.#child, request.path, watcher, bound);
         return;
       case OpCode.addWatch:
         if (err === ErrorCode.OK) addPersistent(this.#tableOf(request.mode), request.path, watcher);
@@ -136,8 +141,8 @@ export class WatchRegistry {
    * Removes every one-shot watch that an event from a server fires. Returns all watchers that must
    * get the event.
    */
-  fire(type: NodeEventType, path: string): Set<Watcher> {
-    const fired = new Set<Watcher>();
+  fire(type: NodeEventType, path: string): Iterable<Watcher> {
+    const fired: Watchers = new Map();
     if (type !== 'NODE_CHILDREN_CHANGED') {
       move(this.#data, path, fired);
       move(this.#exist, path, fired);
@@ -147,11 +152,11 @@ export class WatchRegistry {
     collect(this.#persistent, path, fired);
     // A recursive watch gets no events about children: such an event belongs to a watch of another
     // kind (ZOOKEEPER-4475).
-    if (type === 'NODE_CHILDREN_CHANGED' || this.#recursive.size === 0) return fired;
-    if (path === OUTER_CONFIG_PATH) return fired;
+    if (type === 'NODE_CHILDREN_CHANGED' || this.#recursive.size === 0) return fired.values();
+    if (path === OUTER_CONFIG_PATH) return fired.values();
     for (let at = path; ; at = parentOf(at)) {
       collect(this.#recursive, at, fired);
-      if (at === '/') return fired;
+      if (at === '/') return fired.values();
     }
   }
 
@@ -177,16 +182,34 @@ export class WatchRegistry {
   }
 
   /**
+   * Removes the one-shot watches of one watcher at a path. Returns true if a watch of the server
+   * has no watcher any more.
+   */
+  unwatch(path: string, watcher: Watcher): boolean {
+    let wasLast = false;
+    for (const table of [this.#data, this.#exist, this.#child]) {
+      const watchers = table.get(path);
+      if (watchers?.delete(watcher) === true && watchers.size === 0) wasLast = table.delete(path);
+    }
+    return wasLast;
+  }
+
+  /** Returns true if a watch of any kind is set at exactly this path. */
+  has(path: string): boolean {
+    return [this.#data, this.#exist, this.#child, this.#persistent, this.#recursive].some((table) => table.has(path));
+  }
+
+  /**
    * Removes the watches of a path and a `WatcherType`. Returns the events which tell their
    * watchers.
    */
   remove(path: string, type: number, zxid: Zxid): Notification[] {
     const any = type === WatcherType.any;
     const notifications: Notification[] = [];
-    const tell = (removed: WatchEventType, take: (to: Set<Watcher>) => void): void => {
-      const watchers = new Set<Watcher>();
+    const tell = (removed: WatchEventType, take: (to: Watchers) => void): void => {
+      const watchers: Watchers = new Map();
       take(watchers);
-      if (watchers.size > 0) notifications.push({ watchers, event: { type: removed, path, zxid } });
+      if (watchers.size > 0) notifications.push({ watchers: watchers.values(), event: { type: removed, path, zxid } });
     };
     if (any || type === WatcherType.data)
       tell('DATA_WATCH_REMOVED', (to) => {
@@ -226,10 +249,10 @@ const eventTypes: ReadonlyMap<number, NodeEventType> = new Map([
   [EventType.nodeChildrenChanged, 'NODE_CHILDREN_CHANGED'],
 ]);
 
-function add(table: Table, path: string, watcher: Watcher): void {
+function add(table: Table, path: string, watcher: Watcher, bound: Watcher): void {
   const watchers = table.get(path);
-  if (watchers === undefined) table.set(path, new Set([watcher]));
-  else watchers.add(watcher);
+  if (watchers === undefined) table.set(path, new Map([[watcher, bound]]));
+  else watchers.set(watcher, bound);
 }
 
 function addPersistent(table: PersistentTable, path: string, watcher: Watcher): void {
@@ -242,21 +265,21 @@ function addPersistent(table: PersistentTable, path: string, watcher: Watcher): 
   }
 }
 
-function move(table: Table, path: string, to: Set<Watcher>): void {
+function move(table: Table, path: string, to: Watchers): void {
   const watchers = table.get(path);
   if (watchers === undefined) return;
   table.delete(path);
-  for (const watcher of watchers) to.add(watcher);
+  for (const [watcher, bound] of watchers) to.set(watcher, bound);
 }
 
-function movePersistent(table: PersistentTable, path: string, to: Set<Watcher>): void {
-  for (const watcher of table.get(path)?.watchers ?? []) to.add(watcher);
+function movePersistent(table: PersistentTable, path: string, to: Watchers): void {
+  for (const watcher of table.get(path)?.watchers ?? []) to.set(watcher, watcher);
   table.delete(path);
 }
 
-function collect(table: PersistentTable, path: string, to: Set<Watcher>): void {
+function collect(table: PersistentTable, path: string, to: Watchers): void {
   const entry = table.get(path);
-  if (entry?.armed === true) for (const watcher of entry.watchers) to.add(watcher);
+  if (entry?.armed === true) for (const watcher of entry.watchers) to.set(watcher, watcher);
 }
 
 function arm(table: PersistentTable, paths: readonly string[], zxid: Zxid): Notification[] {

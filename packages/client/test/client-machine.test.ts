@@ -511,7 +511,12 @@ describe('calls', () => {
     expect(machine.withdraw(sent)).toBe(false);
     ensemble.last.reply(1, dataOf());
     ensemble.last.event('nodeDeleted', '/a', 2);
-    expect(ensemble.take().slice(2)).toEqual(['0 state CONNECTED', '0 send 1 getData /a', '0 sent -> 0']);
+    expect(ensemble.take().slice(2)).toEqual([
+      '0 state CONNECTED',
+      '0 send 1 getData /a',
+      '0 send 2 removeWatches /a type=3',
+      '0 sent -> 0',
+    ]);
   });
 
   test('an answer out of order ends the connection, and no call gets it', () => {

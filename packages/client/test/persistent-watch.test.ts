@@ -176,7 +176,7 @@ describe('a persistent watch', () => {
     // Apache ZooKeeper before 3.9 does not know the type: the watch ends anyway.
     ensemble.last.reply(2, undefined, ErrorCode.MARSHALLING_ERROR);
     await disposing;
-    expect(sent()).toEqual(['2 removeWatches /a type=5']);
+    expect(sent()).toEqual(['2 removeWatches /a type=5', '3 removeWatches /a type=3']);
   });
 });
 

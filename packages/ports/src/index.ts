@@ -1,6 +1,7 @@
 export type { Clock, Timer } from './clock.js';
 export { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished } from './disk.js';
 export { type DiskCall, type DiskFault, MemoryDisk, type MemoryDiskOptions, type Unflushed } from './memory-disk.js';
+export { bindContext, inRootContext } from './platform/async-context.js';
 export { type DiagnosticsChannel, diagnosticsChannel, type TracingChannel, tracingChannel } from './platform/diagnostics.js';
 export { allowManyListeners } from './platform/many-listeners.js';
 export { macrotask, realClock } from './platform/real-clock.js';

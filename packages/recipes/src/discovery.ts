@@ -1,22 +1,23 @@
 /** Services and their instances. */
-import type { CallOptions, Client, StandardSchema } from '@quorate/client';
+import type { CallOptions, Client } from '@quorate/client';
 import { joinPath, validatePath } from '@quorate/protocol';
 import { type Joined, Membership } from './membership.js';
 import { checkComponent, checkOptions } from './parts/arguments.js';
 import type { ZnodeOptions } from './parts/parents.js';
-import { encodeValue } from './parts/schema.js';
+import { encodeValue, type ValueSchema } from './parts/schema.js';
 import { ServiceView, type ServiceViewOptions } from './parts/service-view.js';
 
 /** Options of `register`. */
-export interface RegisterOptions<T> extends CallOptions {
+export interface RegisterOptions<T, Input = T> extends CallOptions {
   /** The name of the instance: one component of a path. Consistent hashing goes by it. */
   readonly id: string;
   /**
    * The data that callers need, such as the address of the instance. It may be anything that JSON
    * can represent.
    */
-  readonly data: T;
-  readonly schema?: StandardSchema<unknown, T> | undefined;
+  readonly data: Input;
+  /** The schema that checks `data`. They are stored as they are, not as its output. */
+  readonly schema?: ValueSchema<T, Input> | undefined;
 }
 
 /**
@@ -56,7 +57,7 @@ export class Discovery {
    * @throws TypeError if an option is wrong.
    * @throws as `Membership.join`.
    */
-  async register<T>(service: string, options: RegisterOptions<T>): Promise<Joined> {
+  async register<T, Input = T>(service: string, options: RegisterOptions<T, Input>): Promise<Joined> {
     checkOptions('register', options, ['id', 'data', 'schema', 'signal']);
     const { id, data, schema, signal } = options ?? {};
     checkComponent('id', id);

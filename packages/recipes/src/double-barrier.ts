@@ -20,6 +20,7 @@ import { type CallOptions, type Client, MultiError, type Operation, type WatchOp
 import { randomBelow } from '@quorate/ports';
 import { decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, NO_ZXID, type Stat, validatePath, type Zxid } from '@quorate/protocol';
 import { checkOptions, checkWhole } from './parts/arguments.js';
+import { inBackground } from './parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { firstOf } from './parts/first-of.js';
 import { Line, type Member, type Place } from './parts/line.js';
@@ -178,8 +179,7 @@ export class DoubleBarrier {
         await this.#untilRoundEnds(round, bounds);
       });
     } catch (error) {
-      // The caller need not wait for this. If it fails, the end of the session removes the place.
-      this.#line.leave(place).catch(() => {});
+      inBackground(this.#client, this.#line.leave(place));
       throw error;
     } finally {
       this.#isInLine = false;

@@ -2,6 +2,7 @@
 import type { CallOptions, Client } from '@quorate/client';
 import { checkOptions } from './parts/arguments.js';
 import { Background } from './parts/background.js';
+import { briefly } from './parts/clean-up.js';
 import { aborted, beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { type CandidateOptions, Electorate } from './parts/electorate.js';
 import type { Hold } from './parts/hold.js';
@@ -41,7 +42,11 @@ export class LeaderLatch implements AsyncDisposable {
     this.#electorate = new Electorate(client, path, 'latch', options);
     checkOptions('LeaderLatch', options, ['id', 'acl']);
     this.#listeners = new Listeners(client.clock);
-    this.#background = new Background((signal) => this.#standUntilClosed(signal), `the latch of ${path}`);
+    this.#background = new Background(
+      (signal) => this.#standUntilClosed(signal),
+      `the latch of ${path}`,
+      () => client,
+    );
   }
 
   /**
@@ -82,7 +87,8 @@ export class LeaderLatch implements AsyncDisposable {
    */
   leadership(options: WaitOptions = {}): Promise<Hold> {
     const { path } = this.#electorate;
-    return beforeDeadline(this.#client, `waiting to lead ${path}`, options, (bounds) => this.#background.until(() => this.term, bounds));
+    const wait = (bounds: CallOptions): Promise<Hold> => this.#background.until(() => this.term, bounds);
+    return beforeDeadline(this.#client, `waiting to lead ${path}`, options, wait, (bounds) => this.#electorate.holders(bounds));
   }
 
   /** Returns the id of the candidate that leads or is about to lead; undefined if there is none. */
@@ -96,8 +102,8 @@ export class LeaderLatch implements AsyncDisposable {
   }
 
   /**
-   * Gives up the latch's place in line, and its leadership. Resolves when that is done. Never
-   * rejects.
+   * Gives up the latch's place in line, and its leadership. Resolves when that is done, or goes on
+   * in the background because no server answers. Never rejects.
    */
   close(): Promise<void> {
     return this.#background.close();
@@ -114,7 +120,7 @@ export class LeaderLatch implements AsyncDisposable {
       this.#setTerm(term);
       await aborted(term.signal, signal);
       this.#setTerm(undefined);
-      await term.release();
+      await briefly(this.#client, term.release());
     }
   }
 

@@ -27,6 +27,7 @@ export interface LeaderSelectorOptions extends CandidateOptions, UpgradeOptions 
  * await selector.close();
  */
 export class LeaderSelector implements AsyncDisposable {
+  readonly #client: Client;
   readonly #electorate: Electorate;
   readonly #task: (term: Hold) => Promise<void>;
   readonly #requeue: boolean;
@@ -45,9 +46,14 @@ export class LeaderSelector implements AsyncDisposable {
     // Version 0.1 recognises only latches.
     this.#electorate = new Electorate(client, path, isUpgrading(options) ? 'latch' : 'selector', options);
     checkOptions('LeaderSelector', options, ['id', 'acl', 'requeue', 'rollingUpgradeFrom']);
+    this.#client = client;
     this.#task = task;
     this.#requeue = options.requeue ?? true;
-    this.#background = new Background((signal) => this.#standUntilClosed(signal), `the selector of ${path}`);
+    this.#background = new Background(
+      (signal) => this.#standUntilClosed(signal),
+      `the selector of ${path}`,
+      () => client,
+    );
   }
 
   /**
@@ -102,6 +108,7 @@ export class LeaderSelector implements AsyncDisposable {
       });
       if (held === undefined) return;
       await runHolding(
+        this.#client,
         () => Promise.resolve(held),
         () => this.#runTask(held),
       );
@@ -114,6 +121,7 @@ export class LeaderSelector implements AsyncDisposable {
     const unfollow = [follow(ending, held.signal), follow(ending, this.#background.signal)];
     const { path, fencingToken } = held;
     const term = new Hold({
+      client: this.#client,
       path,
       fencingToken,
       safe: () => (held.signal.aborted ? held.signal : ending.signal),

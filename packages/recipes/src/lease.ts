@@ -63,7 +63,7 @@ export class Lease {
    * @throws as `acquire`.
    */
   run<T>(task: (held: LeaseHold) => T | Promise<T>, options?: Omit<AcquireOptions, 'within'>): Promise<T> {
-    return runHolding(() => this.acquire(options), task);
+    return runHolding(this.#client, () => this.acquire(options), task);
   }
 }
 
@@ -83,7 +83,7 @@ export class LeaseHold extends Hold {
     const { path, fencingToken, signal } = inner;
     const timeOver = new AbortController();
     super({
-      ...{ path, fencingToken },
+      ...{ client, path, fencingToken },
       safe: () => (inner.signal.aborted ? inner.signal : timeOver.signal),
       giveUp: () => {
         this.#timer?.cancel();

@@ -85,9 +85,9 @@ export class ReadWriteLock {
     const { data, acl } = options;
     this.path = path;
     const line = new Line(client, path, isUpgrading(options) ? OLD_READ_WRITE_NAMES : READ_WRITE_NAMES, { acl });
-    this.write = new LineLock({ client, line, kind: 'write', data, inTheWay: (before) => before.at(-1) });
+    this.write = new LineLock({ client, line, shared: 'read', kind: 'write', data, inTheWay: (before) => before.at(-1) });
     this.read = new LineLock({
-      ...{ client, line, data, kind: 'read', wider: this.write },
+      ...{ client, line, data, kind: 'read', shared: 'read', wider: this.write },
       inTheWay: (before) => before.findLast(({ kind }) => kind === 'write'),
     });
   }

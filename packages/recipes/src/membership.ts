@@ -2,6 +2,7 @@
 import type { CallOptions, Client, Data } from '@quorate/client';
 import { CreateMode, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol';
 import { checkComponent, checkOptions, ownData } from './parts/arguments.js';
+import { inBackground } from './parts/clean-up.js';
 import { GroupView } from './parts/group-view.js';
 import { Hold, untilLeaseIsGood } from './parts/hold.js';
 import { withParents, type ZnodeOptions } from './parts/parents.js';
@@ -62,7 +63,12 @@ export class Membership {
     const how = { mode: CreateMode.EPHEMERAL, protected: true, ...this.#options, signal };
     const create = (): ReturnType<Client['create']> => this.#client.create(joinPath(this.path, id), own, how);
     const created = await withParents(this.#client, this.path, create, { ...this.#options, signal });
-    await untilLeaseIsGood(this.#client);
+    try {
+      await untilLeaseIsGood(this.#client, { signal });
+    } catch (error) {
+      inBackground(this.#client, leave(this.#client, created.path));
+      throw error;
+    }
     return new Joined({ client: this.#client, watchpost: this.#watchpost, id, ...created });
   }
 
@@ -92,7 +98,7 @@ export class Joined extends Hold {
 
   /** @internal */
   constructor({ client, watchpost, id, path, stat }: JoinedOptions) {
-    super({ path, fencingToken: stat.czxid, safe: () => client.leaseSignal, watchpost, giveUp: () => leave(client, path) });
+    super({ client, path, fencingToken: stat.czxid, safe: () => client.leaseSignal, watchpost, giveUp: () => leave(client, path) });
     this.id = id;
     this.#client = client;
   }

@@ -1,9 +1,11 @@
 /** Several locks as one: a caller gets all of them, or none. */
-import type { CallOptions } from '@quorate/client';
+import type { CallOptions, Client } from '@quorate/client';
 import type { Zxid } from '@quorate/protocol';
-import { beforeDeadline, follow, type WaitOptions } from './parts/deadline.js';
+import { briefly, quietly } from './parts/clean-up.js';
+import { beforeDeadline, boundController, follow, type WaitOptions } from './parts/deadline.js';
 import { type Hold, runHolding } from './parts/hold.js';
-import type { LineLock } from './parts/line-lock.js';
+import { LineLock } from './parts/line-lock.js';
+import type { FindHolders } from './parts/timeout-inquiry.js';
 
 /** A `Lock`, or one side of a `ReadWriteLock`. */
 export type SingleLock = Pick<LineLock, 'client' | 'path' | 'acquire'>;
@@ -39,18 +41,29 @@ export class MultiLock {
    * @throws what `acquire` of a lock rejects with.
    */
   acquire(options: WaitOptions = {}): Promise<MultiHold> {
-    const { client } = this.#locks[0] as SingleLock;
-    return beforeDeadline(client, `waiting for the locks ${this.#locks.map(({ path }) => path).join(', ')}`, options, async (bounds) => {
-      for (;;) {
-        const held = new MultiHold(await this.#acquireEach(bounds));
+    const client = this.#client;
+    let holds: Hold[] = [];
+    const wait = async (bounds: CallOptions): Promise<MultiHold> => {
+      for (; ; holds = []) {
+        const held = new MultiHold(client, await this.#acquireEach(holds, bounds));
         if (!held.signal.aborted) return held;
-        await held.release();
+        await briefly(client, held.release());
       }
-    });
+    };
+    const findHolders: FindHolders = async (bounds) => {
+      const awaited = this.#locks[holds.length];
+      return awaited instanceof LineLock ? awaited.holders(bounds) : [];
+    };
+    return beforeDeadline(client, `waiting for the locks ${this.#locks.map(({ path }) => path).join(', ')}`, options, wait, findHolders);
   }
 
-  async #acquireEach(options: CallOptions): Promise<Hold[]> {
-    const holds: Hold[] = [];
+  /** The client whose clock and logger the calls use. */
+  get #client(): Client {
+    return (this.#locks[0] as SingleLock).client;
+  }
+
+  /** Acquires one lock after the other, and adds each hold to `holds`. */
+  async #acquireEach(holds: Hold[], options: CallOptions): Promise<Hold[]> {
     try {
       for (const lock of this.#locks) holds.push(await lock.acquire(options));
       return holds;
@@ -67,7 +80,7 @@ export class MultiLock {
    * @throws as `acquire`.
    */
   run<T>(task: (held: MultiHold) => T | Promise<T>, options?: WaitOptions): Promise<T> {
-    return runHolding(() => this.acquire(options), task);
+    return runHolding(this.#client, () => this.acquire(options), task);
   }
 }
 
@@ -75,10 +88,12 @@ export class MultiLock {
 export class MultiHold implements AsyncDisposable {
   /** The hold of each lock, in the order of their paths. */
   readonly holds: readonly Hold[];
-  readonly #controller = new AbortController();
+  readonly #client: Client;
+  readonly #controller = boundController();
 
   /** @internal */
-  constructor(holds: readonly Hold[]) {
+  constructor(client: Client, holds: readonly Hold[]) {
+    this.#client = client;
     this.holds = holds;
     for (const { signal } of holds) follow(this.#controller, signal);
   }
@@ -104,8 +119,8 @@ export class MultiHold implements AsyncDisposable {
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
 
-  /** Releases all holds and never rejects. */
+  /** Releases all holds and never rejects. If no server answers, that goes on in the background. */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.release().catch(() => {});
+    await quietly(this.#client, this.release());
   }
 }

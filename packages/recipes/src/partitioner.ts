@@ -8,7 +8,7 @@ import { Lock } from './lock.js';
 import { type Joined, Membership } from './membership.js';
 import { checkFunction, checkOptions } from './parts/arguments.js';
 import { divide } from './parts/consistent-hash.js';
-import { aborted, follow } from './parts/deadline.js';
+import { aborted, boundController, follow } from './parts/deadline.js';
 import type { GroupView } from './parts/group-view.js';
 import { type Hold, runHolding } from './parts/hold.js';
 import type { ZnodeOptions } from './parts/parents.js';
@@ -140,7 +140,10 @@ export class Partitioner {
     let isSeen = false;
     const settle = (): void => {
       const isMember = view.members.some((member) => member.joined === joined.fencingToken);
-      if (isSeen && !isMember) stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
+      // The view may never show this member if another one has taken its id at once.
+      const isReplaced = view.members.some((member) => member.id === joined.id && member.joined > joined.fencingToken);
+      if (isReplaced || (isSeen && !isMember))
+        stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
       isSeen ||= isMember;
       const mine = new Set(isMember && !stop.signal.aborted ? this.#shareOf(view) : []);
       for (const [partition, claim] of this.#claims)
@@ -191,6 +194,7 @@ export class Partitioner {
       });
       if (held === undefined) return;
       await runHolding(
+        this.#client,
         () => Promise.resolve(held),
         () => this.#workAt(partition, held, signal),
       );
@@ -201,7 +205,7 @@ export class Partitioner {
     // The partition may have gone to another member while this one waited for the lock.
     if (held.signal.aborted || claim.aborted) return;
     const { fencingToken } = held;
-    const controller = new AbortController();
+    const controller = boundController();
     const unfollow = [follow(controller, held.signal), follow(controller, claim)];
     const owned: OwnedPartition = {
       partition,

@@ -3,6 +3,7 @@ import { type CallOptions, type Client, type Data, isFinal } from '@quorate/clie
 import { CreateMode, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol';
 import { checkOptions, ownData } from './parts/arguments.js';
 import { Background } from './parts/background.js';
+import { quietly } from './parts/clean-up.js';
 import { withParents, type ZnodeOptions } from './parts/parents.js';
 import { persevere, retry } from './parts/persevere.js';
 import { Watchpost } from './parts/watchpost.js';
@@ -28,6 +29,8 @@ export class PersistentNode implements AsyncDisposable {
   #data: Data;
   /** The client whose session owns the znode; undefined while the znode does not exist. */
   #owner: Client | undefined;
+  /** The client of the newest session. */
+  #client: Client | undefined;
 
   /**
    * @param source a client, or a function that returns a new client at each call. The znode ends
@@ -44,7 +47,11 @@ export class PersistentNode implements AsyncDisposable {
     this.path = path;
     this.#data = ownData('data', data);
     this.#options = options;
-    this.#background = new Background((signal) => this.#keepUntilClosed(signal), `the keeping of ${path}`);
+    this.#background = new Background(
+      (signal) => this.#keepUntilClosed(signal),
+      `the keeping of ${path}`,
+      () => this.#client,
+    );
   }
 
   /**
@@ -96,7 +103,10 @@ export class PersistentNode implements AsyncDisposable {
     }
   }
 
-  /** Removes the znode. Resolves when that is done. Never rejects. */
+  /**
+   * Removes the znode. Resolves when that is done, or goes on in the background because no server
+   * answers. Never rejects.
+   */
   close(): Promise<void> {
     return this.#background.close();
   }
@@ -110,12 +120,11 @@ export class PersistentNode implements AsyncDisposable {
     const source = this.#source;
     if (typeof source !== 'function') return this.#keepInSession(source, signal);
     const connect = (): Promise<Client> => source({ signal });
-    let last: Client | undefined;
     for (;;) {
+      const last = this.#client;
       // A failure of the first connection is reported. Later the servers may only be away for a
       // while, and the znode must come back with them.
       const client: Client = last === undefined ? await connect() : await retry(last, connect, () => !signal.aborted, { signal });
-      last = client;
       try {
         await this.#keepInSession(client, signal);
       } catch (error) {
@@ -128,17 +137,17 @@ export class PersistentNode implements AsyncDisposable {
 
   /** Keeps the znode for as long as one session lasts. */
   async #keepInSession(client: Client, signal: AbortSignal): Promise<never> {
+    this.#client = client;
     const watchpost = new Watchpost(client);
     try {
       for (;;) {
         await this.#createNode(client, watchpost, { signal });
-        this.#setOwner(client);
         await watchpost.untilGone(this.path, { signal });
         this.#setOwner(undefined);
       }
     } finally {
       this.#setOwner(undefined);
-      if (signal.aborted) await this.#removeIfOwn(client).catch(() => {});
+      if (signal.aborted) await quietly(client, this.#removeIfOwn(client));
     }
   }
 
@@ -150,24 +159,38 @@ export class PersistentNode implements AsyncDisposable {
         const create = (): Promise<unknown> =>
           persevere(client, () => client.create(this.path, data, { mode: CreateMode.EPHEMERAL, acl, ...options }), options);
         await withParents(client, parentOf(this.path), create, { ...this.#options, ...options });
-        if (data !== this.#data) await this.#writeData(client, options);
-        return;
+        return await this.#becomeOwner(client, data, options);
       } catch (error) {
         if (isZooKeeperError(error, 'NO_NODE')) continue;
         if (!isZooKeeperError(error, 'NODE_EXISTS')) throw error;
       }
       // The znode may be this session's own: the answer to an earlier create may have been lost.
       if (!(await this.#isOwn(client, options))) await watchpost.untilGone(this.path, options);
-      else return this.#writeData(client, options).then(() => {});
+      else return this.#becomeOwner(client, undefined, options);
     }
   }
 
   /**
-   * Writes the newest data. Each attempt reads them anew, so the data that were set last are those
-   * that stay.
+   * Writes the data until the znode has the newest. Then `setData` takes over, in the same turn.
+   *
+   * @param written the data that the znode has, if they are known.
    */
-  #writeData(client: Client, options?: CallOptions): Promise<unknown> {
-    return persevere(client, () => client.setData(this.path, this.#data, options), options);
+  async #becomeOwner(client: Client, written: Data | undefined, options: CallOptions): Promise<void> {
+    while (written !== this.#data) written = await this.#writeData(client, options);
+    this.#setOwner(client);
+  }
+
+  /**
+   * Writes the newest data. Each attempt reads them anew, so the data that were set last are those
+   * that stay. Returns the data that were written.
+   */
+  #writeData(client: Client, options?: CallOptions): Promise<Data> {
+    const write = async (): Promise<Data> => {
+      const data = this.#data;
+      await client.setData(this.path, data, options);
+      return data;
+    };
+    return persevere(client, write, options);
   }
 
   async #isOwn(client: Client, options?: CallOptions): Promise<boolean> {
@@ -176,7 +199,11 @@ export class PersistentNode implements AsyncDisposable {
   }
 
   async #removeIfOwn(client: Client): Promise<void> {
-    if (await this.#isOwn(client)) await persevere(client, () => client.delete(this.path));
+    try {
+      if (await this.#isOwn(client)) await persevere(client, () => client.delete(this.path));
+    } catch (error) {
+      if (!isZooKeeperError(error, 'NO_NODE') && !isFinal(client.state)) throw error;
+    }
   }
 
   #setOwner(owner: Client | undefined): void {

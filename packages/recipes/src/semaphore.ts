@@ -7,6 +7,7 @@ import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { Hold, runHolding, untilLeaseIsGood } from './parts/hold.js';
 import { Line, type Place } from './parts/line.js';
 import { LOCK_NAMES } from './parts/line-lock.js';
+import type { FindHolders } from './parts/timeout-inquiry.js';
 import { Watchpost } from './parts/watchpost.js';
 
 /** Options of a semaphore. */
@@ -68,9 +69,10 @@ export class Semaphore {
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
   acquire(options: WaitOptions = {}): Promise<Hold> {
-    return beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, async (bounds) =>
-      this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds),
-    );
+    const wait = async (bounds: CallOptions): Promise<Hold> =>
+      this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds);
+    const findHolders: FindHolders = (bounds) => this.#leases.holders((before) => before.length < this.permits, bounds);
+    return beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders);
   }
 
   /**
@@ -90,7 +92,7 @@ export class Semaphore {
    * @throws as `acquire` and `release`.
    */
   run<T>(task: (held: Hold) => T | Promise<T>, options?: WaitOptions): Promise<T> {
-    return runHolding(() => this.acquire(options), task);
+    return runHolding(this.#client, () => this.acquire(options), task);
   }
 
   /** Takes a lease while this client holds the gate, and then opens the gate for the next. */
@@ -131,6 +133,13 @@ export class Semaphore {
   #makeHold(place: Place): Hold {
     const { path, czxid } = place;
     const giveUp = (): Promise<void> => this.#leases.leave(place);
-    return new Hold({ path, fencingToken: czxid, safe: () => this.#client.leaseSignal, watchpost: this.#watchpost, giveUp });
+    return new Hold({
+      client: this.#client,
+      path,
+      fencingToken: czxid,
+      safe: () => this.#client.leaseSignal,
+      watchpost: this.#watchpost,
+      giveUp,
+    });
   }
 }

@@ -3,15 +3,15 @@ import type { CallOptions, Client, StandardSchema } from '@quorate/client';
 import { checkOptions } from './parts/arguments.js';
 import { Cell, type Content } from './parts/cell.js';
 import type { ZnodeOptions } from './parts/parents.js';
-import { decodeValue, encodeValue } from './parts/schema.js';
+import { decodeInput, decodeValue, encodeInput, encodeValue, type ValueSchema } from './parts/schema.js';
 
 /** Options of a shared value. */
-export interface SharedValueOptions<T> extends ZnodeOptions {
+export interface SharedValueOptions<T, Input = T> extends ZnodeOptions {
   /**
    * The schema of the value. It is checked whenever the value is written or read. If absent, the
    * value may be anything that JSON can represent.
    */
-  readonly schema?: StandardSchema<unknown, T> | undefined;
+  readonly schema?: ValueSchema<T, Input> | undefined;
 }
 
 /** A value and its version. */
@@ -25,13 +25,15 @@ export interface VersionedValue<T> {
  * A value, kept as JSON in one znode. Every change is made exactly once, even if the connection is
  * lost. Only if the session ends during a change is it unknown whether it was made.
  *
+ * A caller writes inputs of the schema, which are stored as they are, and reads its outputs, `T`.
+ *
  * @example
  * const schema = z.object({ perSecond: z.number() });
  * await using limits = new SharedValue(client, '/limits', { schema });
  * await limits.update((now) => ({ perSecond: (now?.perSecond ?? 50) * 2 }));
  * for await (const { value } of limits.follow()) apply(value);
  */
-export class SharedValue<T> implements AsyncDisposable {
+export class SharedValue<T, Input = T> implements AsyncDisposable {
   readonly #cell: Cell;
   readonly #schema: StandardSchema<unknown, T> | undefined;
 
@@ -40,7 +42,7 @@ export class SharedValue<T> implements AsyncDisposable {
    * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
    * @throws TypeError if an option is wrong.
    */
-  constructor(client: Client, path: string, options: SharedValueOptions<T> = {}) {
+  constructor(client: Client, path: string, options: SharedValueOptions<T, Input> = {}) {
     this.#cell = new Cell(client, path, { acl: options.acl });
     checkOptions('SharedValue', options, ['acl', 'schema']);
     this.#schema = options.schema;
@@ -67,7 +69,7 @@ export class SharedValue<T> implements AsyncDisposable {
    * @throws RecipeError INVALID_DATA, or the signal's reason: nothing was done.
    * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the outcome is unknown.
    */
-  async set(value: T, options?: CallOptions): Promise<number> {
+  async set(value: Input, options?: CallOptions): Promise<number> {
     const data = await encodeValue(this.path, value, this.#schema);
     return this.#cell.update(() => ({ data }), options);
   }
@@ -78,7 +80,7 @@ export class SharedValue<T> implements AsyncDisposable {
    * @returns true if the value was replaced.
    * @throws as `set`.
    */
-  async compareAndSet(version: number, value: T, options?: CallOptions): Promise<boolean> {
+  async compareAndSet(version: number, value: Input, options?: CallOptions): Promise<boolean> {
     const data = await encodeValue(this.path, value, this.#schema);
     let matches = false;
     await this.#cell.update((content) => {
@@ -92,14 +94,24 @@ export class SharedValue<T> implements AsyncDisposable {
    * Replaces the value by the result of a function. The function is called again whenever another
    * client was faster.
    *
+   * The function gets and returns an input of the schema. If the schema only checks values or fills
+   * in defaults, it gets the value that `get` returns. If the schema transforms, it gets the value
+   * as it was written.
+   *
+   * @returns the output of the schema for the new value, and the new version.
    * @throws the error of the function: nothing was done.
    * @throws as `set`.
    */
-  async update(change: (value: T | undefined) => T | Promise<T>, options?: CallOptions): Promise<VersionedValue<T>> {
+  async update(
+    change: (value: ([T] extends [Input] ? T : Input) | undefined) => Input | Promise<Input>,
+    options?: CallOptions,
+  ): Promise<VersionedValue<T>> {
     let value!: T;
-    const version = await this.#cell.update(async (content) => {
-      value = await change((await this.#parseValue(content))?.value);
-      return { data: await encodeValue(this.path, value, this.#schema) };
+    const version = await this.#cell.update(async ({ data }) => {
+      const old = data.length === 0 ? undefined : await decodeInput(this.path, data, this.#schema);
+      const { text, output } = await encodeInput(this.path, await change(old as Parameters<typeof change>[0]), this.#schema);
+      value = output;
+      return { data: text };
     }, options);
     return { value, version };
   }
@@ -112,11 +124,8 @@ export class SharedValue<T> implements AsyncDisposable {
    * @throws ZooKeeperError SESSION_EXPIRED if the session ends.
    * @throws the signal's reason.
    */
-  async *follow(options?: CallOptions): AsyncGenerator<VersionedValue<T>, void, undefined> {
-    for await (const content of this.#cell.follow(options)) {
-      const versioned = await this.#parseValue(content);
-      if (versioned !== undefined) yield versioned;
-    }
+  follow(options?: CallOptions): AsyncGenerator<VersionedValue<T>, void, undefined> {
+    return this.#cell.follow((content) => this.#parseValue(content), options);
   }
 
   /**

@@ -1,5 +1,5 @@
 /** A configuration that programs follow, and whose versions are kept. */
-import type { CallOptions, Client, Operation } from '@quorate/client';
+import type { CallOptions, Client, Operation, StandardSchema } from '@quorate/client';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { checkOptions, checkWhole } from './parts/arguments.js';
 import { Cell, type Content } from './parts/cell.js';
@@ -14,7 +14,7 @@ import type { SharedValueOptions, VersionedValue } from './shared-value.js';
 export const VERSIONS_KEPT = 100;
 
 /** Options of a configuration. */
-export interface VersionedConfigOptions<T> extends SharedValueOptions<T> {
+export interface VersionedConfigOptions<T, Input = T> extends SharedValueOptions<T, Input> {
   /**
    * The number of versions that are kept for `history`, `read` and `rollBack`, including the
    * newest; 100 if absent.
@@ -49,17 +49,19 @@ export interface ConfigVersion {
  * is published exactly once, by one txn. The version numbers only grow, even if an earlier version
  * is published again. No client sees an older version after a newer one.
  *
+ * A caller publishes inputs of the schema, and reads its outputs, `T`.
+ *
  * @example
  * const config = new VersionedConfig(client, '/config/mail', { schema });
  * await config.publish({ host: 'mail.example', retries: 3 });
  * for await (const { version, value } of config.follow()) apply(value);
  */
-export class VersionedConfig<T> implements AsyncDisposable {
+export class VersionedConfig<T, Input = T> implements AsyncDisposable {
   readonly #client: Client;
   readonly #cell: Cell;
   readonly #historyPath: string;
   readonly #options: ZnodeOptions;
-  readonly #schema: SharedValueOptions<T>['schema'];
+  readonly #schema: StandardSchema<unknown, T> | undefined;
   readonly #versionsKept: number;
 
   /**
@@ -67,7 +69,7 @@ export class VersionedConfig<T> implements AsyncDisposable {
    * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
    * @throws TypeError if an option is wrong.
    */
-  constructor(client: Client, path: string, options: VersionedConfigOptions<T> = {}) {
+  constructor(client: Client, path: string, options: VersionedConfigOptions<T, Input> = {}) {
     checkOptions('VersionedConfig', options, ['acl', 'schema', 'versionsKept']);
     const { acl, schema, versionsKept = VERSIONS_KEPT } = options;
     checkWhole('versionsKept', versionsKept, 1);
@@ -101,7 +103,7 @@ export class VersionedConfig<T> implements AsyncDisposable {
    * the signal's reason: nothing was published.
    * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the outcome is unknown.
    */
-  async publish(value: T, { after, ...options }: PublishOptions = {}): Promise<number> {
+  async publish(value: Input, { after, ...options }: PublishOptions = {}): Promise<number> {
     const data = await encodeValue(this.path, value, this.#schema);
     return this.#publishData(data, after, options);
   }
@@ -115,8 +117,8 @@ export class VersionedConfig<T> implements AsyncDisposable {
    * @throws as `publish`.
    */
   async rollBack(version: number, options: CallOptions = {}): Promise<number> {
-    const { value } = await this.read(version, options);
-    return this.publish(value, options);
+    const input = await decodeValue<Input>(this.#pathOf(version), await this.#readData(version, options), undefined);
+    return this.publish(input, options);
   }
 
   /**
@@ -126,10 +128,13 @@ export class VersionedConfig<T> implements AsyncDisposable {
    * @throws RecipeError INVALID_DATA if the schema rejects it.
    */
   async read(version: number, options?: CallOptions): Promise<VersionedValue<T>> {
+    return { value: await decodeValue(this.#pathOf(version), await this.#readData(version, options), this.#schema), version };
+  }
+
+  async #readData(version: number, options: CallOptions | undefined): Promise<Uint8Array> {
     const path = this.#pathOf(version);
     try {
-      const { data } = await readNewest(this.#client, path, () => this.#client.getData(path, options), options);
-      return { value: await decodeValue(path, data, this.#schema), version };
+      return (await readNewest(this.#client, path, () => this.#client.getData(path, options), options)).data;
     } catch (error) {
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
       throw new RecipeError('NOT_KEPT', `version ${version} of ${this.path} is not kept: history() lists those that are`, { cause: error });
@@ -154,15 +159,14 @@ export class VersionedConfig<T> implements AsyncDisposable {
    * @throws ZooKeeperError SESSION_EXPIRED if the session ends.
    * @throws the signal's reason.
    */
-  async *follow({ onInvalid, ...options }: FollowOptions = {}): AsyncGenerator<VersionedValue<T>, void, undefined> {
-    for await (const content of this.#cell.follow(options)) {
-      const versioned = await this.#parseValue(content).catch((error) => {
+  follow({ onInvalid, ...options }: FollowOptions = {}): AsyncGenerator<VersionedValue<T>, void, undefined> {
+    const parse = (content: Content): Promise<VersionedValue<T> | undefined> =>
+      this.#parseValue(content).catch((error) => {
         if (onInvalid === undefined || !isRecipeError(error, 'INVALID_DATA')) throw error;
         onInvalid(error);
         return undefined;
       });
-      if (versioned !== undefined) yield versioned;
-    }
+    return this.#cell.follow(parse, options);
   }
 
   /**

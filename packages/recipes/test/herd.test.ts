@@ -76,8 +76,7 @@ it('wakes one of a thousand waiters', async () => {
   // its own znode.
   expect(counting.events).toBeGreaterThanOrEqual(RELEASES);
   expect(counting.events).toBeLessThanOrEqual(2 * RELEASES);
-  // The requests are the release, the check of the predecessor, the listing, and the watch on the
-  // client's own znode.
-  expect(counting.requests).toBe(4 * RELEASES);
+  // The requests are the release, the listing, and the watch on the client's own znode.
+  expect(counting.requests).toBe(3 * RELEASES);
   await Promise.allSettled([...waiting, ...clients.map((client) => client.close())]);
 });

@@ -64,14 +64,14 @@ describe('a shared value', () => {
     await place.settled(written.set(2));
     // The server of this client does not know the second version until it is made to catch up.
     let lags = true;
-    const lagging = new Proxy(place.client, {
+    const lagging: typeof place.client = new Proxy(place.client, {
       get: (target, name) => {
         if (name === 'getData' && lags) return () => Promise.resolve(old);
         const value = Reflect.get(target, name, target);
         if (typeof value !== 'function') return value;
         return (...args: unknown[]) => {
           if (name === 'sync') lags = false;
-          return value.apply(target, args);
+          return value.apply(name === 'watchData' ? lagging : target, args);
         };
       },
     });

@@ -12,7 +12,10 @@ export interface DiagnosticsChannel {
  */
 export interface TracingChannel {
   readonly hasSubscribers: boolean;
-  /** @param call returns a promise. The result is the same promise. */
+  /**
+   * @param call returns a promise.
+   * @returns another promise with the same outcome. Its rejection must be handled too.
+   */
   tracePromise<P>(call: () => P, context: object): P;
 }
 

@@ -1,10 +1,12 @@
 /** A task that runs by itself from `start` to `close`. */
-import type { CallOptions } from '@quorate/client';
+import type { CallOptions, Client } from '@quorate/client';
+import { isZooKeeperError } from '@quorate/protocol';
 import { RecipeError } from './recipe-error.js';
 
 export class Background<T> {
   readonly #task: (signal: AbortSignal) => Promise<T>;
   readonly #name: string;
+  readonly #clientOf: () => Client | undefined;
   readonly #closing = new AbortController();
   /** The callers that wait for something that the task does. */
   readonly #waiters = new Set<Waiter>();
@@ -14,8 +16,10 @@ export class Background<T> {
   /**
    * @param task the work. It ends at the latest when its signal aborts.
    * @param name the name of what is started and closed, for error messages.
+   * @param clientOf returns the client whose logger hears of a failure of the task.
    */
-  constructor(task: (signal: AbortSignal) => Promise<T>, name: string) {
+  constructor(task: (signal: AbortSignal) => Promise<T>, name: string, clientOf: () => Client | undefined) {
+    this.#clientOf = clientOf;
     this.#task = task;
     this.#name = name;
   }
@@ -45,6 +49,8 @@ export class Background<T> {
     });
     this.#ended.catch((reason) => {
       for (const { fail } of [...this.#waiters]) fail(reason);
+      if (!signal.aborted && !isZooKeeperError(reason, 'SESSION_EXPIRED'))
+        this.#clientOf()?.logger?.error({ err: reason }, `${this.#name} has stopped`);
     });
   }
 

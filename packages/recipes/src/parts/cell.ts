@@ -1,13 +1,13 @@
 /**
  * A znode whose data several clients change. Each change is made exactly once, and none is lost.
  */
-import type { CallOptions, Client, Data, Operation, Watcher } from '@quorate/client';
-import { CreateMode, isZooKeeperError, NO_ZXID, validatePath, type Zxid } from '@quorate/protocol';
-import { unlessAborted } from './deadline.js';
+import type { CallOptions, Client, Data, Operation } from '@quorate/client';
+import { CreateMode, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol';
+import { follow, unlessAborted } from './deadline.js';
 import type { ZnodeOptions } from './parents.js';
 import { backOffMs, catchUp, pause, persevere } from './persevere.js';
 import { Receipt } from './receipt.js';
-import { Watchpost } from './watchpost.js';
+import { endedError } from './watchpost.js';
 
 /** The content of a cell. */
 export interface Content {
@@ -15,8 +15,6 @@ export interface Content {
   readonly data: Uint8Array;
   /** The number of changes so far. */
   readonly version: number;
-  /** The txn of the last change; 0 if the znode does not exist yet. */
-  readonly mzxid: Zxid;
 }
 
 /** A change of a cell. */
@@ -29,7 +27,10 @@ export interface Change {
 /** Returns the change to make, or undefined to make none. */
 export type Changer = (content: Content) => Change | undefined | Promise<Change | undefined>;
 
-const NOTHING: Content = { data: new Uint8Array(0), version: 0, mzxid: NO_ZXID };
+const NOTHING: Content = { data: new Uint8Array(0), version: 0 };
+
+/** The reason by which a loop is aborted when its caller has left it. */
+const LEFT = Symbol('left');
 
 /**
  * One znode, which the first change creates and nothing removes. The receipts of the clients that
@@ -41,7 +42,6 @@ export class Cell {
   readonly path: string;
   readonly #client: Client;
   readonly #receipt: Receipt;
-  readonly #watchpost: Watchpost;
   /**
    * Settles when the earlier changes of this object have settled. Two changes of one client at the
    * same time would only conflict.
@@ -53,7 +53,6 @@ export class Cell {
     this.path = path;
     this.#client = client;
     this.#receipt = new Receipt(client, path, CreateMode.PERSISTENT, options);
-    this.#watchpost = new Watchpost(client);
   }
 
   /** Returns the content with every change that was made before the call. */
@@ -88,22 +87,47 @@ export class Cell {
   }
 
   /**
-   * Yields the content with every change that was made before the call, and again after each
-   * change. A loop that lags behind gets the newest content and nothing in between.
+   * Yields the value with every change that was made before the call, and again after each change.
+   * A loop that lags behind gets the newest value and nothing in between.
+   *
+   * @param parse returns the value of a content, or undefined to leave it out.
    */
-  async *follow(options?: CallOptions): AsyncGenerator<Content, void, undefined> {
-    await this.#catchUp(options);
-    for (let seen: Content | undefined; ; ) {
-      const last = seen?.mzxid;
-      const read = (watch: Watcher): Promise<Content> => this.#readAndWatch({ ...options, watch });
-      seen = await this.#watchpost.until(this.path, read, ({ mzxid }) => mzxid !== last, options);
-      yield seen;
-    }
+  follow<T>(parse: (content: Content) => Promise<T | undefined>, options?: CallOptions): AsyncGenerator<T, void, undefined> {
+    const left = new AbortController();
+    const loop = this.#following(parse, left, options);
+    // `return` of a generator takes effect only when the generator goes on, so its wait is aborted.
+    const leave = loop.return.bind(loop);
+    loop.return = (value) => {
+      left.abort(LEFT);
+      return leave(value);
+    };
+    return loop;
   }
 
   /** Removes the receipt. */
   dispose(): Promise<void> {
     return this.#receipt.remove();
+  }
+
+  async *#following<T>(
+    parse: (content: Content) => Promise<T | undefined>,
+    left: AbortController,
+    options: CallOptions | undefined,
+  ): AsyncGenerator<T, void, undefined> {
+    const unfollow = follow(left, options?.signal);
+    const bounds = { ...options, signal: left.signal };
+    try {
+      await this.#catchUp(bounds);
+      for await (const found of this.#client.watchData(this.path, bounds)) {
+        const value = await parse(found === undefined ? NOTHING : contentOf(found));
+        if (value !== undefined) yield value;
+      }
+      throw endedError(this.#client, this.path);
+    } catch (error) {
+      if (error !== LEFT) throw error;
+    } finally {
+      unfollow();
+    }
   }
 
   async #updateNow(changer: Changer, options: CallOptions | undefined): Promise<number> {
@@ -140,22 +164,16 @@ export class Cell {
     return (await persevere(this.#client, () => this.#readIfThere(options), options)) ?? NOTHING;
   }
 
-  /** Returns the content and leaves a watch, even if the znode does not exist. */
-  async #readAndWatch(options: CallOptions & { readonly watch: Watcher }): Promise<Content> {
-    for (;;) {
-      const content = await this.#readIfThere(options);
-      if (content !== undefined) return content;
-      if ((await this.#client.exists(this.path, options)) === undefined) return NOTHING;
-    }
-  }
-
-  async #readIfThere(options: (CallOptions & { readonly watch?: Watcher }) | undefined): Promise<Content | undefined> {
+  async #readIfThere(options: CallOptions | undefined): Promise<Content | undefined> {
     try {
-      const { data, stat } = await this.#client.getData(this.path, options);
-      return { data, version: stat.version, mzxid: stat.mzxid };
+      return contentOf(await this.#client.getData(this.path, options));
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
       throw error;
     }
   }
+}
+
+function contentOf({ data, stat }: { readonly data: Uint8Array; readonly stat: Stat }): Content {
+  return { data, version: stat.version };
 }

@@ -1,8 +1,8 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 import type { CallOptions, Client } from '@quorate/client';
-import { allowManyListeners } from '@quorate/ports';
+import { allowManyListeners, bindContext } from '@quorate/ports';
 import { checkMs } from './arguments.js';
-import { RecipeError } from './recipe-error.js';
+import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
 export interface WaitOptions extends CallOptions {
@@ -36,12 +36,14 @@ function checkWaitOptions(options: WaitOptions): void {
  * Runs a task with a signal that aborts when the caller's signal does, or when the time has passed.
  *
  * @param what the beginning of the message of TIMEOUT, such as "waiting for the lock /a".
+ * @param findHolders finds the holders that TIMEOUT names.
  */
 export async function beforeDeadline<T>(
   client: Client,
   what: string,
   options: WaitOptions | undefined,
   task: (options: CallOptions) => Promise<T>,
+  findHolders?: FindHolders,
 ): Promise<T> {
   if (options !== undefined) checkWaitOptions(options);
   const { signal, timeoutMs } = options ?? {};
@@ -49,15 +51,24 @@ export async function beforeDeadline<T>(
   if (timeoutMs === undefined) return task({ signal });
   const controller = new AbortController();
   const unfollow = follow(controller, signal);
-  const timer = client.clock.setTimer(timeoutMs, () =>
-    controller.abort(new RecipeError('TIMEOUT', `${what}: ${timeoutMs} ms have passed`)),
-  );
+  const inquiry = new TimeoutInquiry(client, timeoutMs, findHolders);
+  const timer = client.clock.setTimer(timeoutMs, () => controller.abort(inquiry.error(what)));
   try {
     return await task({ signal: controller.signal });
   } finally {
     timer.cancel();
+    inquiry.end();
     unfollow();
   }
+}
+
+/**
+ * Returns a controller for a signal that the application gets. The listeners of the signal run in
+ * the context of this call, whichever request causes the abort.
+ */
+export function boundController(): AbortController {
+  const controller = new AbortController();
+  return { signal: controller.signal, abort: bindContext((reason?: unknown) => controller.abort(reason)) };
 }
 
 /**

@@ -1,7 +1,8 @@
 /** An item of an `AckQueue` that one consumer has. */
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { isZooKeeperError } from '@quorate/protocol';
-import { follow } from './deadline.js';
+import { quietly } from './clean-up.js';
+import { boundController, follow } from './deadline.js';
 import type { Receipts } from './receipts.js';
 import { RecipeError } from './recipe-error.js';
 
@@ -35,7 +36,7 @@ export class Delivery implements AsyncDisposable {
   readonly #client: Client;
   readonly #receipts: Receipts;
   readonly #claim: string;
-  readonly #controller = new AbortController();
+  readonly #controller = boundController();
   readonly #unfollow: () => void;
   #state: 'HELD' | 'ACKNOWLEDGED' | 'RELEASED' = 'HELD';
 
@@ -104,8 +105,9 @@ export class Delivery implements AsyncDisposable {
 
   /**
    * Releases the item and never rejects, so that it cannot mask an error from the `using` block.
+   * If no server answers, the release goes on in the background.
    */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.release().catch(() => {});
+    await quietly(this.#client, this.release());
   }
 }

@@ -7,6 +7,7 @@ import { Line, type LineNames } from './line.js';
 import { LineLock, LOCK_NAMES } from './line-lock.js';
 import type { ZnodeOptions } from './parents.js';
 import { catchUp, persevere, standAgain } from './persevere.js';
+import type { Holder } from './recipe-error.js';
 
 /** Options of a candidate. */
 export interface CandidateOptions extends ZnodeOptions {
@@ -43,6 +44,11 @@ export class Electorate {
    */
   acquire(options: CallOptions): Promise<Hold> {
     return standAgain(this.#client, () => this.#lock.acquire(options), options);
+  }
+
+  /** Returns the candidate that leads, for the error of a wait that times out. */
+  holders(options: CallOptions): Promise<readonly Holder[]> {
+    return this.#lock.holders(options);
   }
 
   /** Returns the id of the candidate that leads or is about to lead; undefined if there is none. */

@@ -2,6 +2,8 @@
 import { type CallOptions, type Client, EventStream, isFinal, type PersistentWatch, type WatchEvent } from '@quorate/client';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
 import { childrenOf } from './children.js';
+import { quietly } from './clean-up.js';
+import { boundController, unlessAborted } from './deadline.js';
 import { Listeners } from './listeners.js';
 import { persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
@@ -48,9 +50,15 @@ export class GroupView implements AsyncDisposable {
   readonly #dirty = new Set<string>();
   /** True if the directory must be read again, and every znode in it. */
   #allDirty = true;
-  #reading: Promise<void> | undefined;
+  /**
+   * True while `#readDirty` runs, and before the first read. It is cleared in the turn that finds
+   * nothing left to read. An event in a later turn would otherwise start no read.
+   */
+  #isReading = true;
+  /** True once `open` has read the group. */
+  #isOpen = false;
   #watch: PersistentWatch | undefined;
-  readonly #controller = new AbortController();
+  readonly #controller = boundController();
   #unsubscribe: () => void = () => {};
 
   private constructor(client: Client, path: string) {
@@ -78,15 +86,15 @@ export class GroupView implements AsyncDisposable {
 
   /**
    * The changes from the beginning of the loop on, until the view is disposed of or the session
-   * ends.
+   * ends. If the view fails, the loop throws the reason of `ended`.
    */
   get changes(): AsyncIterable<GroupChange> {
     return this.#changes;
   }
 
   /**
-   * A signal that aborts when the view is not kept up to date any more: it was disposed of, or the
-   * session has ended.
+   * A signal that aborts when the view is not kept up to date any more: it was disposed of, the
+   * session has ended, or it has failed.
    */
   get ended(): AbortSignal {
     return this.#controller.signal;
@@ -101,7 +109,7 @@ export class GroupView implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#endView(undefined);
     // If the server cannot be told, it forgets the watch together with the connection.
-    await this.#watch?.remove().catch(() => {});
+    if (this.#watch !== undefined) await quietly(this.#client, this.#watch.remove());
   }
 
   async #start(options: CallOptions | undefined): Promise<void> {
@@ -114,27 +122,23 @@ export class GroupView implements AsyncDisposable {
     this.#watch = await persevere(this.#client, add, options);
     // Every member that joined before the call must be in the view.
     await persevere(this.#client, () => this.#client.sync(this.path, options), options);
-    await this.#refresh();
-    options?.signal?.throwIfAborted();
+    await unlessAborted(this.#readDirty(), options);
+    this.#isOpen = true;
   }
 
-  #onEvent({ path }: WatchEvent): void {
+  #onEvent({ type, path }: WatchEvent): void {
+    if (type === 'PERSISTENT_WATCH_REMOVED')
+      return this.#fail(new RecipeError('LOST', `the watch of the view of ${this.path} was removed by removeWatches`));
     // The directory was created or deleted, or events were missed: EVENTS_MISSED has the path of
     // the watch.
     if (path === this.path) this.#allDirty = true;
     else if (parentOf(path) === this.path) this.#dirty.add(baseNameOf(path));
-    this.#refresh().catch((error) => this.#endView(error));
-  }
-
-  #refresh(): Promise<void> {
-    this.#reading ??= this.#readDirty().finally(() => {
-      this.#reading = undefined;
-    });
-    return this.#reading;
+    if (!this.#isReading) this.#readDirty().catch((error) => this.#fail(error));
   }
 
   async #readDirty(): Promise<void> {
     const options = { signal: this.ended };
+    this.#isReading = true;
     while (this.#allDirty || this.#dirty.size > 0) {
       if (this.#allDirty) {
         this.#allDirty = false;
@@ -151,16 +155,21 @@ export class GroupView implements AsyncDisposable {
       }
       this.#updateMembers();
     }
+    this.#isReading = false;
   }
 
   async #readMember(name: string, options: CallOptions): Promise<MemberInfo | undefined> {
     const path = joinPath(this.path, name);
     try {
       const { data, stat } = await persevere(this.#client, () => this.#client.getData(path, options), options);
+      // The directory of another group or recipe is no member.
+      if (stat.ephemeralOwner === 0n && data.length === 0 && !PREFIX.test(name)) return undefined;
       return { id: name.replace(PREFIX, ''), data, joined: stat.czxid, changed: stat.mzxid };
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
+      if (!this.#isOpen || !isZooKeeperError(error, 'NO_AUTH')) throw error;
+      this.#client.logger?.warn({ path, code: error.code }, `the view of ${this.path} leaves out ${path}, which its client may not read`);
+      return undefined;
     }
   }
 
@@ -173,6 +182,15 @@ export class GroupView implements AsyncDisposable {
     const changes = [...differences(before, this.#members)];
     for (const change of changes) this.#changes.push(change);
     if (changes.length > 0) this.#listeners.callAll();
+  }
+
+  /** Ends the view by an error that no caller may be waiting for. */
+  #fail(error: unknown): void {
+    if (this.ended.aborted || isZooKeeperError(error, 'SESSION_EXPIRED')) return this.#endView(error);
+    this.#changes.fail(error);
+    this.#endView(error);
+    void this.#watch?.remove();
+    this.#client.logger?.error({ path: this.path, err: error }, `the view of ${this.path} has stopped following`);
   }
 
   #endView(reason: unknown): void {

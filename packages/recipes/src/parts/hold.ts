@@ -2,7 +2,8 @@
 import type { CallOptions, Client } from '@quorate/client';
 import type { Zxid } from '@quorate/protocol';
 import { checkFunction } from './arguments.js';
-import { follow, unlessAborted } from './deadline.js';
+import { briefly, inBackground, quietly } from './clean-up.js';
+import { boundController, follow, unlessAborted } from './deadline.js';
 import { backOffMs, pause, persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
 import type { Watchpost } from './watchpost.js';
@@ -24,7 +25,10 @@ export class Hold implements AsyncDisposable {
   readonly fencingToken: Zxid;
   /** The znode that stands for the hold. */
   readonly path: string;
-  readonly #controller = new AbortController();
+  readonly #client: Client | undefined;
+  readonly #controller = boundController();
+  /** Ends the watch on the znode. */
+  readonly #watching = new AbortController();
   readonly #safe: () => AbortSignal;
   readonly #giveUp: () => Promise<void>;
   readonly #unfollow: () => void;
@@ -32,15 +36,18 @@ export class Hold implements AsyncDisposable {
 
   /** @internal */
   constructor(options: HoldOptions) {
-    const { path, fencingToken, safe, watchpost, giveUp } = options;
+    const { client, path, fencingToken, safe, watchpost, giveUp } = options;
+    this.#client = client;
     this.path = path;
     this.fencingToken = fencingToken;
     this.#safe = safe;
     this.#giveUp = giveUp;
     this.#unfollow = follow(this.#controller, safe());
-    watchpost?.untilGone(path, { signal: this.signal }).then(
-      () => this.#controller.abort(new RecipeError('LOST', `${path} was removed by somebody else`)),
-      // The wait fails if the hold is no longer safe, or if the client may not read the znode.
+    watchpost?.untilGone(path, { signal: this.#watching.signal }).then(
+      () => {
+        if (this.#released === undefined) this.#controller.abort(new RecipeError('LOST', `${path} was removed by somebody else`));
+      },
+      // The wait fails at the end of the hold or the session, or if the znode is unreadable.
       () => {},
     );
   }
@@ -75,8 +82,10 @@ export class Hold implements AsyncDisposable {
   async release(options?: CallOptions): Promise<void> {
     if (this.#released === undefined) {
       this.#unfollow();
-      this.#controller.abort(new RecipeError('RELEASED', `${this.path} was released`));
-      this.#released = this.#giveUp();
+      const reason = new RecipeError('RELEASED', `${this.path} was released`);
+      this.#controller.abort(reason);
+      // The deletion fires the watch, so ending the watch earlier would only cost a request.
+      this.#released = this.#giveUp().finally(() => this.#watching.abort(reason));
       // Callers hear of a failure by the promise that they are given below.
       this.#released.catch(() => {});
     }
@@ -85,15 +94,18 @@ export class Hold implements AsyncDisposable {
 
   /**
    * Releases the hold and never rejects, so that it cannot mask an error from the `using` block.
-   * Call `release` to see a failure.
+   * Call `release` to see a failure. If no server answers, the release goes on in the background.
    */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.release().catch(() => {});
+    const released = this.release();
+    await (this.#client === undefined ? released : quietly(this.#client, released));
   }
 }
 
 /** The parts of a hold. */
 export interface HoldOptions {
+  /** The client by which `giveUp` reaches the servers; absent if it cannot wait or fail. */
+  readonly client?: Client | undefined;
   readonly path: string;
   readonly fencingToken: Zxid;
   /**
@@ -110,11 +122,12 @@ export interface HoldOptions {
 
 /**
  * Runs a task with a hold, and releases the hold however the task ends. If the hold is not safe any
- * more by then, there may be no server to tell, so the release goes on in the background.
+ * more by then, or if no server answers, the release goes on in the background.
  *
  * @throws the error of the task, whatever else fails.
  */
 export async function runHolding<H extends Pick<Hold, 'signal' | 'release'>, T>(
+  client: Client,
   acquire: () => Promise<H>,
   task: (held: H) => T | Promise<T>,
 ): Promise<T> {
@@ -123,8 +136,8 @@ export async function runHolding<H extends Pick<Hold, 'signal' | 'release'>, T>(
   const release = async (): Promise<void> => {
     const isLost = held.signal.aborted;
     const released = held.release();
-    if (isLost) released.catch(() => {});
-    else await released;
+    if (isLost) inBackground(client, released);
+    else await briefly(client, released);
   };
   let result: T;
   try {

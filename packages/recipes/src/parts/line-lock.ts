@@ -5,7 +5,7 @@ import { ownData } from './arguments.js';
 import { beforeDeadline, type WaitOptions } from './deadline.js';
 import { Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, Member, Place } from './line.js';
-import { RecipeError } from './recipe-error.js';
+import { type Holder, RecipeError } from './recipe-error.js';
 import { Watchpost } from './watchpost.js';
 
 /** The names of Curator's `InterProcessMutex` and of kazoo's `Lock`. */
@@ -33,6 +33,8 @@ export interface LineLockOptions<Kind extends string> {
    * the way.
    */
   readonly inTheWay: (before: readonly Member<Kind>[]) => Member<Kind> | undefined;
+  /** The kind of the members that hold together; absent if there is none. */
+  readonly shared?: Kind | undefined;
   /** A lock whose holds cover calls of this one too, as `within`. */
   readonly wider?: LineLock<Kind> | undefined;
 }
@@ -57,7 +59,7 @@ export class LineLock<Kind extends string = string> {
   /**
    * Waits for the lock. If the call fails, it gives up its place in line.
    *
-   * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
+   * @throws RecipeError TIMEOUT if `timeoutMs` has passed. Its `reason` and `holders` say why.
    * @throws RecipeError LOST if somebody has removed the place, or if `within` is not safe any
    * more.
    * @throws the signal's reason.
@@ -65,7 +67,7 @@ export class LineLock<Kind extends string = string> {
    */
   async acquire(options: AcquireOptions = {}): Promise<Hold> {
     if (options?.within !== undefined) return this.#acquireWithin(options.within);
-    return beforeDeadline(this.client, `waiting for the lock ${this.path}`, options, (bounds) =>
+    const wait = (bounds: CallOptions): Promise<Hold> =>
       this.#standInLine(async (place) => {
         for (;;) {
           const other = await this.#findObstacle(place, bounds);
@@ -74,8 +76,8 @@ export class LineLock<Kind extends string = string> {
         }
         await untilLeaseIsGood(this.client, bounds);
         return this.#makeHold(place);
-      }, bounds),
-    );
+      }, bounds);
+    return beforeDeadline(this.client, `waiting for the lock ${this.path}`, options, wait, (bounds) => this.holders(bounds));
   }
 
   /**
@@ -98,7 +100,7 @@ export class LineLock<Kind extends string = string> {
    * @throws as `acquire` and `release`.
    */
   run<T>(task: (held: Hold) => T | Promise<T>, options?: AcquireOptions): Promise<T> {
-    return runHolding(() => this.acquire(options), task);
+    return runHolding(this.client, () => this.acquire(options), task);
   }
 
   #standInLine<T>(turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
@@ -114,7 +116,9 @@ export class LineLock<Kind extends string = string> {
   #makeHold(place: Place): Hold {
     const { path, czxid } = place;
     const giveUp = (): Promise<void> => this.#options.line.leave(place);
-    return this.#register(new Hold({ path, fencingToken: czxid, safe: () => this.client.leaseSignal, watchpost: this.#watchpost, giveUp }));
+    return this.#register(
+      new Hold({ client: this.client, path, fencingToken: czxid, safe: () => this.client.leaseSignal, watchpost: this.#watchpost, giveUp }),
+    );
   }
 
   /** Returns a hold within another one: the caller has the lock already. */
@@ -130,6 +134,16 @@ export class LineLock<Kind extends string = string> {
   #register(hold: Hold): Hold {
     this.#holds.add(hold);
     return hold;
+  }
+
+  /**
+   * Returns the clients that hold the lock.
+   *
+   * @internal
+   */
+  holders(options: CallOptions): Promise<readonly Holder[]> {
+    const { line, shared } = this.#options;
+    return line.holders((before, member) => before.length === 0 || [...before, member].every(({ kind }) => kind === shared), options);
   }
 
   /** @internal */

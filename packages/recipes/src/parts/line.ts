@@ -13,13 +13,20 @@
  * ensemble removes its directory, which is a container, and the next line begins at 0.
  */
 import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client';
-import { baseNameOf, CreateMode, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
+import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
+import { briefly, inBackground } from './clean-up.js';
 import { withParents, type ZnodeOptions } from './parents.js';
 import { persevere } from './persevere.js';
-import { RecipeError } from './recipe-error.js';
+import { type Holder, RecipeError } from './recipe-error.js';
 
 /** The first number that an Apache server may give twice. */
 const NUMBER_MAX = 2 ** 31 - 1;
+
+/** The number of holders that the error of a timeout names. */
+const HOLDERS_MAX = 10;
+
+/** The random id with which this package, Curator and kazoo begin the name of a member. */
+const MEMBER_ID = /^(?:_c_[\da-f-]{32,36}-|[\da-f]{32}__)/;
 
 /** A place of this client in the line. */
 export interface Place {
@@ -51,6 +58,8 @@ export class Line<Kind extends string> {
   readonly #names: LineNames<Kind>;
   readonly #patterns: readonly (readonly [kind: Kind, pattern: RegExp])[];
   readonly #options: ZnodeOptions;
+  /** The names of the places of this object that wait for their turn. */
+  readonly #waiting = new Set<string>();
 
   /**
    * @param names the names of the members. Other znodes in the directory do not stand in the line.
@@ -98,14 +107,16 @@ export class Line<Kind extends string> {
   async stand<T>(kind: Kind, data: Data | undefined, turn: (place: Place) => Promise<T>, options?: CallOptions): Promise<T> {
     const place = await this.join(kind, data, options);
     let result: T;
+    this.#waiting.add(place.name);
     try {
       result = await turn(place);
     } catch (error) {
-      // The caller need not wait for this. If it fails, the end of the session removes the place.
-      this.leave(place).catch(() => {});
+      inBackground(this.#client, this.leave(place));
       throw error;
+    } finally {
+      this.#waiting.delete(place.name);
     }
-    if (result === undefined) await this.leave(place);
+    if (result === undefined) await briefly(this.#client, this.leave(place));
     return result;
   }
 
@@ -115,21 +126,65 @@ export class Line<Kind extends string> {
    * @throws RecipeError LOST if the place does not exist any more.
    */
   async before(place: Place, options?: WatchOptions): Promise<Member<Kind>[]> {
-    const members = await this.members(options);
+    const members = await this.#membersUpTo(place.number, options);
     const index = members.findIndex(({ name }) => name === place.name);
     if (index < 0) throw new RecipeError('LOST', `${place.path} was removed by somebody else`);
     return members.slice(0, index);
   }
 
   /** Returns all members of the line, the first in line first. */
-  async members(options?: WatchOptions): Promise<Member<Kind>[]> {
+  members(options?: WatchOptions): Promise<Member<Kind>[]> {
+    return this.#membersUpTo(Number.POSITIVE_INFINITY, options);
+  }
+
+  /**
+   * Returns the members at the front of the line that hold something, except those that still wait
+   * in `stand` of this object.
+   *
+   * @param holds returns true if a member holds, although the given ones stand before it.
+   */
+  async holders(holds: (before: readonly Member<Kind>[], member: Member<Kind>) => boolean, options: CallOptions): Promise<Holder[]> {
+    const front = (await this.members(options)).slice(0, HOLDERS_MAX);
+    const holding = front.filter((member, index) => holds(front.slice(0, index), member) && !this.#waiting.has(member.name));
+    const reads = await Promise.allSettled(holding.map(({ name }) => this.#readHolder(joinPath(this.directory, name), options)));
+    return reads.flatMap((read) => (read.status === 'fulfilled' ? [read.value] : []));
+  }
+
+  async #readHolder(path: string, options: CallOptions): Promise<Holder> {
+    const { data, stat } = await this.#client.getData(path, options);
+    return { path, data: data.toString(), session: formatSessionId(stat.ephemeralOwner), joinedAtMs: stat.ctime };
+  }
+
+  async #membersUpTo(last: number, options: WatchOptions | undefined): Promise<Member<Kind>[]> {
     const children = await this.#listNames(options);
     const members: Member<Kind>[] = [];
+    const doubtful: Member<Kind>[] = [];
     for (const name of children) {
       const member = this.#parseMember(name);
-      if (member !== undefined) members.push(member);
+      if (member === undefined || member.number > last) continue;
+      if (MEMBER_ID.test(name)) members.push(member);
+      else doubtful.push(member);
+    }
+    if (doubtful.length > 0) {
+      const standing = await Promise.all(doubtful.map(({ name }) => this.#isStanding(name, { signal: options?.signal })));
+      for (const [index, member] of doubtful.entries()) if (standing[index]) members.push(member);
     }
     return members.sort((a, b) => a.number - b.number);
+  }
+
+  /**
+   * Returns true if a znode without an id stands in line. Another program may have named it so, but
+   * it may also be a directory like `block-0000000000`. Only ephemeral znodes stand in line.
+   */
+  async #isStanding(name: string, options: CallOptions): Promise<boolean> {
+    try {
+      const stat = await persevere(this.#client, () => this.#client.exists(joinPath(this.directory, name), options), options);
+      return stat !== undefined && stat.ephemeralOwner !== 0n;
+    } catch (error) {
+      // If the znode is unreadable, it is safer to take it for a member.
+      if (isZooKeeperError(error, 'NO_AUTH')) return true;
+      throw error;
+    }
   }
 
   async #listNames(options: WatchOptions | undefined): Promise<readonly string[]> {

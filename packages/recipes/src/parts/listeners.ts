@@ -1,5 +1,5 @@
 /** Functions of the application that a recipe calls at each change. */
-import type { Clock } from '@quorate/ports';
+import { bindContext, type Clock } from '@quorate/ports';
 import { checkFunction } from './arguments.js';
 
 /**
@@ -15,10 +15,10 @@ export class Listeners<Args extends readonly unknown[] = []> {
     this.#clock = clock;
   }
 
-  /** Adds a listener. Returns the function that removes it. */
+  /** Adds a listener, bound to the context of this call. Returns the function that removes it. */
   add(listener: (...args: Args) => void): () => void {
     checkFunction('listener', listener);
-    const registration = { listener };
+    const registration = { listener: bindContext(listener) };
     this.#registered.add(registration);
     return () => void this.#registered.delete(registration);
   }

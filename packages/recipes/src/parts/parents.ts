@@ -1,6 +1,8 @@
 /** Creation of znodes and of the missing znodes above them. */
 import type { CallOptions, Client } from '@quorate/client';
 import { type Acl, CreateMode, isZooKeeperError, parentOf } from '@quorate/protocol';
+import { unlessAborted } from './deadline.js';
+import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
 
 /** Options of the znodes that a recipe creates. */
@@ -34,7 +36,10 @@ export async function withParents<T>(
 
 /** Creates a znode without data, and the missing znodes above it. Does nothing if it exists. */
 export async function makeZnode(client: Client, path: string, mode: CreateMode, options?: CallOptions & ZnodeOptions): Promise<void> {
-  const create = (): Promise<unknown> => persevere(client, () => client.create(path, undefined, { mode, ...options }), options);
+  const create = (): Promise<unknown> =>
+    mode === CreateMode.CONTAINER
+      ? unlessAborted(makeDirectory(client, path, options?.acl), options)
+      : persevere(client, () => client.create(path, undefined, { mode, ...options }), options);
   try {
     await withParents(client, parentOf(path), create, options);
   } catch (error) {

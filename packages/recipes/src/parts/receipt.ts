@@ -12,6 +12,7 @@
  */
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
+import { briefly } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
 import { persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
@@ -56,12 +57,18 @@ export class Receipt {
     return commit;
   }
 
-  /** Removes the receipt once no txn is under way. The next txn creates a new one. */
+  /**
+   * Removes the receipt once no txn is under way. The next txn creates a new one. If no server
+   * answers, the removal goes on in the background.
+   */
   async remove(): Promise<void> {
     await this.#previous;
     const path = this.#path;
     this.#path = undefined;
-    if (path === undefined) return;
+    if (path !== undefined) await briefly(this.#client, this.#deleteReceipt(path));
+  }
+
+  async #deleteReceipt(path: string): Promise<void> {
     try {
       await persevere(this.#client, () => this.#client.delete(path));
     } catch (error) {

@@ -2,7 +2,7 @@ const brand: unique symbol = Symbol.for('@quorate/recipes/RecipeError') as never
 
 /** The reason why a recipe failed, besides ZooKeeper's own error codes. The names are stable. */
 export type RecipeErrorCode =
-  /** `timeoutMs` has passed. Nothing is held. */
+  /** `timeoutMs` has passed, and `reason` says why. The caller holds nothing. */
   | 'TIMEOUT'
   /** Somebody else deleted the znode that this client was holding or waiting with. */
   | 'LOST'
@@ -26,14 +26,47 @@ export type RecipeErrorCode =
   /** The znode's data are not in the recipe's format, or the schema rejects them. */
   | 'INVALID_DATA';
 
+/** The reason why a wait has timed out. The names are stable. */
+export type TimeoutReason =
+  /** Other clients hold the lock, the permits or the leadership. `holders` names them. */
+  | 'HELD'
+  /** The ensemble answers, but what the caller waits for has not happened. */
+  | 'WAITING'
+  /** No server that takes writes is connected. `cause` says why. */
+  | 'NO_CONNECTION'
+  /** A server is connected, but the ensemble has not answered shortly before the deadline. */
+  | 'NO_ANSWER';
+
+/** A client that holds a lock, a permit or a leadership. */
+export interface Holder {
+  /** The znode that stands for the hold. */
+  readonly path: string;
+  /** The option `data` of its lock, or the `id` of a candidate, as text. */
+  readonly data: string;
+  /** The id of its session, in hexadecimal digits as servers and logs show it. */
+  readonly session: string;
+  /** The time at which it joined the line, in milliseconds since 1970 by the ensemble's clock. */
+  readonly joinedAtMs: number;
+}
+
 /** An error of a recipe. Its `code` is stable; its message may change. */
 export class RecipeError extends Error {
   override readonly name = 'RecipeError';
   readonly code: RecipeErrorCode;
+  /** The reason of a TIMEOUT that has ended a wait. */
+  declare readonly reason?: TimeoutReason;
+  /** The first holders, at most ten, if `reason` is HELD. */
+  declare readonly holders?: readonly Holder[];
 
-  constructor(code: RecipeErrorCode, message: string, options: { readonly cause?: unknown } = {}) {
+  constructor(
+    code: RecipeErrorCode,
+    message: string,
+    options: { readonly cause?: unknown } & Pick<RecipeError, 'reason' | 'holders'> = {},
+  ) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = code;
+    if (options.reason !== undefined) this.reason = options.reason;
+    if (options.holders !== undefined) this.holders = options.holders;
   }
 
   get [brand](): true {

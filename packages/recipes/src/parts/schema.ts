@@ -4,17 +4,36 @@ import { decodeUtf8 } from '@quorate/protocol';
 import { RecipeError } from './recipe-error.js';
 
 /**
+ * A schema with the output `T`. If a caller names only `T`, `Input` is the same type, and the
+ * schema may accept more than that.
+ */
+export type ValueSchema<T, Input> = StandardSchema<Input, T> | StandardSchema<unknown, T>;
+
+/**
  * Returns the JSON text of a value, to be stored.
  *
  * @param path the path of the znode, for error messages.
  * @throws RecipeError INVALID_DATA if the schema rejects the value.
  * @throws TypeError if JSON cannot represent the value, or if the schema is not a Standard Schema.
  */
-export async function encodeValue<T>(path: string, value: T, schema: StandardSchema<unknown, T> | undefined): Promise<string> {
-  await validate(path, value, schema);
+export async function encodeValue(path: string, value: unknown, schema: StandardSchema | undefined): Promise<string> {
+  return (await encodeInput(path, value, schema)).text;
+}
+
+/**
+ * Returns the JSON text of an input of the schema, and the output for it.
+ *
+ * @throws as `encodeValue`.
+ */
+export async function encodeInput<T>(
+  path: string,
+  value: unknown,
+  schema: StandardSchema<unknown, T> | undefined,
+): Promise<{ readonly text: string; readonly output: T }> {
+  const output = await validate(path, value, schema);
   const text = jsonOf(path, value);
   if (text === undefined) throw new TypeError(`the value of ${path} must have a form in JSON, and ${typeof value} has none`);
-  return text;
+  return { text, output };
 }
 
 function jsonOf(path: string, value: unknown): string | undefined {
@@ -38,6 +57,30 @@ export async function decodeValue<T>(path: string, data: Uint8Array, schema: Sta
     throw new RecipeError('INVALID_DATA', `${path} must have JSON as its data: ${(error as Error).message}`, { cause: error });
   }
   return validate(path, value, schema);
+}
+
+/**
+ * Returns an input for which the schema gives the value of the stored JSON. That is the value
+ * itself if the schema leaves it as it is, so it has the defaults of the schema. Otherwise it is
+ * the stored input, because the schema would transform the value a second time.
+ *
+ * @throws as `decodeValue`.
+ */
+export async function decodeInput(path: string, data: Uint8Array, schema: StandardSchema | undefined): Promise<unknown> {
+  const output = await decodeValue(path, data, schema);
+  if (schema === undefined || (await isOwnInput(path, output, schema))) return output;
+  return decodeValue(path, data, undefined);
+}
+
+/** Returns true if writing a value and reading it again gives the same value. */
+async function isOwnInput(path: string, value: unknown, schema: StandardSchema): Promise<boolean> {
+  try {
+    const text = JSON.stringify(value);
+    const outputs = [await validate(path, JSON.parse(text), schema), await validate(path, value, schema)];
+    return outputs.every((output) => JSON.stringify(output) === text);
+  } catch {
+    return false;
+  }
 }
 
 async function validate<T>(path: string, value: unknown, schema: StandardSchema<unknown, T> | undefined): Promise<T> {

@@ -1,5 +1,6 @@
 /** The instances of a service, as one caller sees and uses them. */
 import type { Client, StandardSchema } from '@quorate/client';
+import { bindContext } from '@quorate/ports';
 import { joinPath, type Zxid } from '@quorate/protocol';
 import { checkFunction, checkOptions, checkWhole } from './arguments.js';
 import type { GroupView, MemberInfo } from './group-view.js';
@@ -85,8 +86,8 @@ export class ServiceView<T> implements AsyncDisposable {
   }
 
   /**
-   * A signal that aborts when the view is not kept up to date any more: it was disposed of, or the
-   * session has ended. The view then keeps the last instances that it knew.
+   * A signal that aborts when the view is not kept up to date any more: it was disposed of, the
+   * session has ended, or it has failed. The view then keeps the last instances that it knew.
    */
   get ended(): AbortSignal {
     return this.#group.ended;
@@ -178,7 +179,7 @@ export class ServiceView<T> implements AsyncDisposable {
     } catch (error) {
       // If `onInvalid` throws, it does so from a task of its own, and the platform reports the
       // error.
-      this.#client.clock.defer(() => this.#options.onInvalid?.(error as RecipeError, id));
+      this.#client.clock.defer(bindContext(() => this.#options.onInvalid?.(error as RecipeError, id)));
       return undefined;
     }
   }

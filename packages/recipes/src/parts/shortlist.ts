@@ -41,7 +41,8 @@ export class Shortlist {
   #items: Item[] = [];
   /** The names of the items that calls of this object are trying to get. */
   readonly #tried = new Set<string>();
-  #listing: Promise<void> | undefined;
+  /** The listing that is under way. It resolves to the number of items that it has found. */
+  #listing: Promise<number> | undefined;
 
   constructor(random: Random, source: ItemSource) {
     this.#random = random;
@@ -57,7 +58,10 @@ export class Shortlist {
   async take<T>(attempt: (item: Item) => Promise<T | undefined>, options: CallOptions): Promise<T | undefined> {
     for (let losses = 0; ; losses++) {
       if (!this.#source.isLasting) this.#setItems(await this.#source.list(options));
-      else if (this.#items.length === 0) await unlessAborted(this.#refill(), options);
+      // A listing that is under way may lack an item that was put before this call. And other calls
+      // may take all items of a listing. Only a new listing without items shows that there is none.
+      for (let isNew = this.#listing === undefined; this.#source.isLasting && this.#items.length === 0; isNew = true)
+        if ((await unlessAborted(this.#list(), options)) === 0 && isNew) break;
       const spread = Math.min(this.#items.length, losses <= LOSSES_BY_CHANCE ? 1 : 4 * (losses - LOSSES_BY_CHANCE));
       if (spread === 0) return undefined;
       const [item] = this.#items.splice(randomBelow(this.#random, spread), 1) as [Item];
@@ -77,7 +81,7 @@ export class Shortlist {
   }
 
   /** Lists the items, once for all calls that wait for the list. */
-  #refill(): Promise<void> {
+  #list(): Promise<number> {
     this.#listing ??= this.#source
       .list({})
       .then((items) => this.#setItems(items))
@@ -87,8 +91,10 @@ export class Shortlist {
     return this.#listing;
   }
 
-  #setItems(items: readonly Item[]): void {
+  /** Returns the number of candidates. */
+  #setItems(items: readonly Item[]): number {
     this.#items = items.filter(({ name }) => !this.#tried.has(name)).slice(0, TRIED_MAX);
+    return this.#items.length;
   }
 
   /** Drops the items that others have taken, up to the first one that is left. */

@@ -1,6 +1,7 @@
 /** A line of clients that wait for work. Only the first of them looks for it. */
 import type { CallOptions, Client } from '@quorate/client';
 import { joinPath } from '@quorate/protocol';
+import { inBackground } from './clean-up.js';
 import { Line, type Place } from './line.js';
 import type { ZnodeOptions } from './parents.js';
 import { standAgain } from './persevere.js';
@@ -41,8 +42,7 @@ export class WaitingLine {
         await source.untilWork(options);
       }
     } finally {
-      // The caller need not wait for this. If it fails, the end of the session removes the place.
-      this.#line.leave(place).catch(() => {});
+      inBackground(this.#client, this.#line.leave(place));
     }
   }
 

@@ -1,11 +1,8 @@
 /**
- * Waiting for changes of znodes, for one recipe on one client.
- *
- * A client cannot remove a single one-shot watch. So a caller that stops waiting leaves its watch
- * behind, on the server and in the client. Therefore all callers that wait for the same path share
- * one watcher. The client knows that it is the same one, and keeps it once.
+ * Waiting for changes of znodes. Each wait has a watcher of its own, and removes it at its end. So
+ * a caller that stops waiting leaves nothing behind, in the client or on the server.
  */
-import { type CallOptions, type Client, isFinal, type Watcher } from '@quorate/client';
+import { type CallOptions, type Client, isFinal, type WatchEvent, type Watcher } from '@quorate/client';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { firstOf } from './first-of.js';
 import { pause, persevere } from './persevere.js';
@@ -15,9 +12,6 @@ export type ReadOutcome = 'found' | 'wait' | { readonly waitMsMax: number };
 
 export class Watchpost {
   readonly #client: Client;
-  /** Invariant: for each path, a caller waits, or a watch has not fired yet. */
-  readonly #paths = new Map<string, WatchedPath>();
-  #unsubscribe: (() => void) | undefined;
 
   constructor(client: Client) {
     this.#client = client;
@@ -29,14 +23,10 @@ export class Watchpost {
    * @throws as `until`.
    */
   async untilGone(path: string, options?: CallOptions): Promise<void> {
+    // `exists` would set a watch that has to be removed again if there is no znode.
+    const read = (watch: Watcher): Promise<ReadOutcome> => this.#client.getData(path, { ...options, watch }).then(() => 'wait');
     try {
-      // `exists` would leave a watch for a znode that may never come.
-      await this.until(
-        path,
-        (watch) => this.#client.getData(path, { ...options, watch }),
-        () => false,
-        options,
-      );
+      for (;;) if ((await this.#readAndWait(path, read, options))?.type === 'NODE_DELETED') return;
     } catch (error) {
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
     }
@@ -73,85 +63,62 @@ export class Watchpost {
    * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED if the client ends.
    */
   async untilChanged(path: string, read: (watch: Watcher) => Promise<ReadOutcome>, options?: CallOptions): Promise<void> {
-    const watched = this.#watchedPath(path);
-    // The caller is added before the read, because the watch may fire in the turn in which the
-    // answer comes.
-    const waiter = new Waiter(options?.signal);
-    watched.waiters.add(waiter);
+    await this.#readAndWait(path, read, options);
+  }
+
+  /** Does the work of `untilChanged`. Returns the event, if that has ended the wait. */
+  async #readAndWait(
+    path: string,
+    read: (watch: Watcher) => Promise<ReadOutcome>,
+    options: CallOptions | undefined,
+  ): Promise<WatchEvent | undefined> {
+    const waiter = new Waiter(this.#client, path, options?.signal);
     try {
-      const outcome = await persevere(this.#client, () => read(watched.watcher), options);
-      watched.isArmed = true;
-      if (outcome === 'wait') {
-        await waiter.changed;
-      } else if (outcome !== 'found') {
-        await firstOf(options, [() => waiter.changed, (bounds) => pause(this.#client.clock, outcome.waitMsMax, bounds)]);
-      }
+      const outcome = await persevere(this.#client, () => read(waiter.watcher), options);
+      if (outcome === 'found') return undefined;
+      if (outcome === 'wait') return await waiter.changed;
+      await firstOf<unknown>(options, [() => waiter.changed, (bounds) => pause(this.#client.clock, outcome.waitMsMax, bounds)]);
+      return undefined;
     } finally {
-      waiter.ignoreSignal();
-      watched.waiters.delete(waiter);
-      if (watched.waiters.size === 0 && !watched.isArmed) this.#forget(path, watched);
+      waiter.leave();
     }
   }
-
-  #watchedPath(path: string): WatchedPath {
-    this.#unsubscribe ??= this.#client.onState((state) => {
-      if (isFinal(state)) this.#failAll(state === 'AUTH_FAILED' ? 'AUTH_FAILED' : 'SESSION_EXPIRED');
-    });
-    const known = this.#paths.get(path);
-    if (known !== undefined) return known;
-    const watched: WatchedPath = { waiters: new Set(), isArmed: false, watcher: () => this.#wakeWaiters(path, watched) };
-    this.#paths.set(path, watched);
-    return watched;
-  }
-
-  #wakeWaiters(path: string, watched: WatchedPath): void {
-    this.#forget(path, watched);
-    for (const waiter of watched.waiters) waiter.wake();
-  }
-
-  #forget(path: string, watched: WatchedPath): void {
-    if (this.#paths.get(path) === watched) this.#paths.delete(path);
-    if (this.#paths.size > 0) return;
-    this.#unsubscribe?.();
-    this.#unsubscribe = undefined;
-  }
-
-  /** Fails every caller that waits: the session has ended, and its watches with it. */
-  #failAll(code: 'SESSION_EXPIRED' | 'AUTH_FAILED'): void {
-    for (const [path, watched] of [...this.#paths]) {
-      this.#forget(path, watched);
-      for (const waiter of watched.waiters)
-        waiter.fail(new ZooKeeperError(code, `the client has ended: nothing more is heard of ${path}`, { path }));
-    }
-  }
-}
-
-interface WatchedPath {
-  readonly watcher: Watcher;
-  readonly waiters: Set<Waiter>;
-  /** True once a read has left the watch on the server. */
-  isArmed: boolean;
 }
 
 /** A caller that waits for a change. */
 class Waiter {
-  readonly changed: Promise<void>;
-  wake!: () => void;
-  fail!: (reason: unknown) => void;
-  /** Stops listening to the caller's signal. */
-  readonly ignoreSignal: () => void;
+  readonly changed: Promise<WatchEvent>;
+  readonly watcher: Watcher;
+  /** Removes the watcher and the listeners. */
+  readonly leave: () => void;
 
-  constructor(signal: AbortSignal | undefined) {
+  constructor(client: Client, path: string, signal: AbortSignal | undefined) {
+    let wake!: Watcher;
+    let fail!: (reason: unknown) => void;
     this.changed = new Promise((resolve, reject) => {
-      this.wake = resolve;
-      this.fail = reject;
+      wake = resolve;
+      fail = reject;
     });
     // It may reject while the read is under way. Then the read rejects too, and nobody waits for
     // this promise.
     this.changed.catch(() => {});
-    const abort = (): void => this.fail(signal?.reason);
+    this.watcher = wake;
+    const abort = (): void => fail(signal?.reason);
     if (signal?.aborted) abort();
     signal?.addEventListener('abort', abort, { once: true });
-    this.ignoreSignal = () => signal?.removeEventListener('abort', abort);
+    const unsubscribe = client.onState((state) => {
+      if (isFinal(state)) fail(endedError(client, path));
+    });
+    this.leave = () => {
+      signal?.removeEventListener('abort', abort);
+      unsubscribe();
+      client.unwatch(path, wake);
+    };
   }
+}
+
+/** Returns the error of a wait for a path whose client has ended. */
+export function endedError({ state }: Client, path: string): ZooKeeperError {
+  const code = state === 'AUTH_FAILED' ? 'AUTH_FAILED' : 'SESSION_EXPIRED';
+  return new ZooKeeperError(code, `the client has ended: nothing more is heard of ${path}`, { path });
 }

@@ -21,7 +21,7 @@ export type { ClientTls } from './clients/client-tls.js';
 export { type Acceptor, CLIENT_PORT, Listener, type ListenOptions, listen } from './clients/listen.js';
 export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
 export type { ListenerCounts } from './clients/listener-counts.js';
-export type { AdminConfig, HttpPort, JoinConfig, ServerAddress, ServerConfig } from './config/server-config.js';
+export type { AdminConfig, HttpPort, JoinConfig, OwnTransportConfig, ServerAddress, ServerConfig } from './config/server-config.js';
 export { readZooCfg, type ZooCfg, ZooCfgError } from './config/zoo-cfg.js';
 export { backupEnsemble, restoreEnsemble } from './join/ensemble-backup.js';
 export type { EnsembleMember, MemberInfo } from './join/ensemble-member.js';

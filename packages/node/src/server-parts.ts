@@ -20,7 +20,7 @@ import {
 } from '@quorate/server';
 import { nameOf } from '@quorate/zab';
 import { checkImported } from './apache/unimported-data.js';
-import { isStandalone, type ServerConfig } from './config/server-config.js';
+import { isStandalone, NO_ADDRESS, type ServerConfig } from './config/server-config.js';
 import type { Logger } from './monitoring/server-log.js';
 import { withoutRepeats } from './monitoring/without-repeats.js';
 import { peerTransport } from './peers/peer-transport.js';
@@ -161,7 +161,14 @@ export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Co
   const sidsOf = (observing: boolean): Sid[] =>
     servers.filter(({ observer = false }) => observer === observing).map((server) => server.sid);
   const addresses = new Map(servers.map(({ sid: member, observer: _observer, ...address }) => [member, address]));
-  return { version: 0, voters: sidsOf(false), observers: sidsOf(true), addresses, ...(groups !== undefined && { groups }) };
+  const hasAddresses = servers.some(({ host }) => host !== NO_ADDRESS.host);
+  return {
+    version: 0,
+    voters: sidsOf(false),
+    observers: sidsOf(true),
+    ...(hasAddresses && { addresses }),
+    ...(groups !== undefined && { groups }),
+  };
 }
 
 /**
@@ -180,7 +187,7 @@ export function foundingOf(config: ServerConfig, random: Random): FoundingOption
   };
 }
 
-/** Returns the members for `/zookeeper/config`, if their addresses are known. */
+/** Returns the members for `/zookeeper/config`, if the options list them. */
 export function membersZnodeOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
   return config.servers === undefined ? {} : { members: new TextEncoder().encode(formatConfig(ensembleConfigOf(config))) };
 }

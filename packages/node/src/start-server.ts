@@ -22,7 +22,7 @@ import type { Listener } from './clients/listen.js';
 import { listenWebSocket } from './clients/listen-websocket.js';
 import { sumOf } from './clients/listener-counts.js';
 import { MovingListener } from './clients/moving-listener.js';
-import { checkServerConfig, isStandalone, type ServerConfig } from './config/server-config.js';
+import { checkedServerConfig, isStandalone, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import { channels, type Logger, silent } from './monitoring/server-log.js';
@@ -73,13 +73,13 @@ const TICK_TIME_MS = 2_000;
  * await server.ready();
  * console.log(`zkCli.sh -server ${server.clientAddress}`);
  */
-export function startServer(config: ServerConfig): Promise<RunningServer> {
+export function startServer(config: ServerConfig | OwnTransportConfig): Promise<RunningServer> {
   return startWatchedServer(config, undefined);
 }
 
 /** Starts a server like `startServer`, and shows its core to `watch`. */
-export async function startWatchedServer(config: ServerConfig, watch: EarlyParts['watch']): Promise<RunningServer> {
-  checkServerConfig(config);
+export async function startWatchedServer(given: ServerConfig | OwnTransportConfig, watch: EarlyParts['watch']): Promise<RunningServer> {
+  const config = checkedServerConfig(given);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
   const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);

@@ -244,3 +244,25 @@ describe('options', () => {
     await expect(startServer(config as ServerConfig)).rejects.toThrow(message);
   });
 });
+
+describe('an own transport', () => {
+  test('needs no hosts and ports', async () => {
+    const network = new MemoryNetwork({ clock: realClock });
+    const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3, observer: true }];
+    const options = { servers, memory: true, client: false, tickTimeMs: 100, reconfigEnabled: true } as const;
+    const running = await Promise.all(servers.map(({ sid }) => startServer({ ...options, sid, transport: () => network.transport(sid) })));
+    try {
+      await Promise.all(running.map((server) => server.ready()));
+      await expect.poll(() => running.map(({ status }) => status.mode).sort()).toEqual(['follower', 'leader', 'observer']);
+      expect(running[0]?.config.addresses).toBeUndefined();
+    } finally {
+      await Promise.all(running.map((server) => server.close()));
+    }
+  });
+
+  test('takes the addresses of all servers or of none', async () => {
+    const servers = [{ sid: 1, host: 'a', quorumPort: 1, electionPort: 2 }, { sid: 2 }];
+    const transport = () => new MemoryNetwork({ clock: realClock }).transport(1);
+    await expect(startServer({ servers, memory: true, transport })).rejects.toThrow('host of server 2');
+  });
+});

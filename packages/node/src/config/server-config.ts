@@ -136,10 +136,39 @@ export interface ServerConfig extends ChosenOptions {
   readonly insecurePeers?: boolean | undefined;
   /** Called when a configuration is applied. A server that catches up may report old ones first. */
   readonly onConfig?: ((config: Config) => void) | undefined;
-  /** Creates a custom transport to the peers, instead of TCP. */
+  /** Creates a custom transport to the peers, instead of TCP. See `OwnTransportConfig`. */
   readonly transport?: (() => Transport) | undefined;
   /** Creates a custom store, instead of `dataDir` or `memory`. */
   readonly storage?: (() => Storage) | undefined;
+}
+
+/** The options of a server whose own transport needs no hosts and ports. */
+export interface OwnTransportConfig extends Omit<ServerConfig, 'servers' | 'join'> {
+  readonly transport: () => Transport;
+  /** Every server of the ensemble, including this one. */
+  readonly servers: readonly Pick<ServerAddress, 'sid' | 'observer'>[];
+}
+
+/** The address of a server that its transport reaches by the sid alone. */
+export const NO_ADDRESS: PeerAddress = { host: '', quorumPort: 0, electionPort: 0 };
+
+/**
+ * Returns the options with an address in each entry of `servers`, which may be `NO_ADDRESS`.
+ *
+ * @throws the errors of `checkServerConfig`.
+ */
+export function checkedServerConfig(given: ServerConfig | OwnTransportConfig): ServerConfig {
+  const config = given as ServerConfig;
+  checkServerConfig(config);
+  return needsAddresses(config) ? config : { ...config, servers: config.servers?.map((server) => ({ ...server, ...NO_ADDRESS })) };
+}
+
+/** Returns false for an own transport whose servers name no address. Either all do, or none. */
+function needsAddresses({ transport, servers, join }: ServerConfig): boolean {
+  if (transport === undefined || join !== undefined || !Array.isArray(servers)) return true;
+  return servers.some(
+    (server) => (server.host ?? server.quorumPort ?? server.electionPort ?? server.client ?? server.secureClient) !== undefined,
+  );
 }
 
 const booleans: ReadonlySet<string> = new Set(['memory', 'blockingFlush', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
@@ -161,13 +190,14 @@ export function checkServerConfig(config: ServerConfig): void {
     else if (name === 'peerHost') checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value);
     else if (name === 'join') checkJoin(config);
     else if (name === 'words') checkWords(value);
-    else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1);
+    else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1, needsAddresses(config));
     else throw new TypeError(`${name} is not an option of a server`);
   }
   checkStore(config);
   if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
     throw new TypeError('servers: at least one must vote');
-  if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config)) checkRecordable(config);
+  if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config) && needsAddresses(config))
+    checkRecordable(config);
   for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
     if (port !== undefined) checkWholeOption(`${name}.port`, port.port, [0, 65_535]);
   const { hosts = [] } = config.admin ?? {};
@@ -221,13 +251,14 @@ function checkWords(value: unknown): void {
   for (const word of value) checkOption(word === '*' || isWordName(word), 'words', `made of ${WORD_NAMES.join(', ')} or *`, word);
 }
 
-function checkServers(servers: readonly ServerAddress[], sid: Sid): void {
+function checkServers(servers: readonly ServerAddress[], sid: Sid, hasAddresses: boolean): void {
   checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'an array with every server of the ensemble', servers);
   const seen = new Set<Sid>();
   for (const server of servers) {
     checkWholeOption('servers: sid', server.sid, [1, SID_MAX]);
     if (seen.has(server.sid)) throw new TypeError(`servers: server ${server.sid} is named twice`);
     seen.add(server.sid);
+    if (!hasAddresses) continue;
     checkOption(
       typeof server.host === 'string' && server.host !== '',
       `servers: host of server ${server.sid}`,

@@ -8,6 +8,37 @@ const options = { seed: 3, knobs: { runMs: 1500, clients: 2, framed: true, spoil
 const run = simulate({ ...options, record: true });
 const record = run.record as RunRecord;
 
+describe('a run in which a program polls', () => {
+  const polls = Array.from({ length: 200 }, (_, i): RunEvent[] => [
+    { atMs: 10 + i, lane: 'a#1', topic: 'client', text: `#${i} exists /ready`, to: `S${1 + (i % 3)}` },
+    { atMs: 10 + i, lane: 'a#1', topic: 'client', text: `#${i} NO_NODE at 0x${i.toString(16)}`, from: 'S1' },
+    { atMs: 10 + i, lane: 'a#1', topic: 'note', text: `try ${i}` },
+    { atMs: 10 + i, lane: 'b#1', topic: 'client', text: `getData /${'x'.repeat(i)}`, to: 'S1' },
+  ]);
+  const events: RunEvent[] = [
+    { atMs: 1, lane: 'a#1', topic: 'note', text: 'takes the lock' },
+    { atMs: 2, lane: 'b#1', topic: 'note', text: 'takes it too' },
+    { atMs: 3, lane: 'b#1', topic: 'note', text: 'is paused' },
+    { atMs: 4, lane: 'b#1', topic: 'note', text: 'resumes' },
+    ...polls.flat(),
+  ];
+  const violation = { property: 'Exclusion', message: 'two holders' };
+  const polling: RunRecord = { title: 'polling', lanes: ['a#1', 'b#1'].map((name) => ({ name, kind: 'program' })), events, violation };
+
+  it('is told with its repetitions folded, and with the last notes', () => {
+    const text = story(polling, { last: 10, brief: true });
+    expect(text).toMatch(/takes the lock\n.*takes it too\n/);
+    expect(text).toContain('exists /ready (200 times)');
+    expect(text.split('\n').length).toBeLessThan(16);
+  });
+
+  it('is pictured with the last notes', () => {
+    const shown = [...focusOn(polling, violation).events].map((index) => events[index]?.text);
+    expect(shown).toEqual(expect.arrayContaining(['takes the lock', 'takes it too']));
+    expect(shown.filter((text) => text?.includes('exists'))).toHaveLength(1);
+  });
+});
+
 describe('the record of a simulation', () => {
   it('is made only on request, and does not change the run', () => {
     const plain = simulate(options);

@@ -1,4 +1,5 @@
 /** Selects the events that concern a violation. */
+import { foldRepetitions, lastNotes } from '../../src/picture/digest.js';
 import type { RecordedViolation, RunEvent, RunRecord } from '../../src/picture/run-record.js';
 
 /** The number of recent events that are shown of each program, of the faults, and of the writes. */
@@ -47,11 +48,15 @@ function eventsOfTxn({ txns }: RunRecord, past: readonly IndexedEvent[], zxid: n
 
 /** Returns the last events of each lane separately, so that a busy lane cannot hide a stuck one. */
 function recentEvents({ lanes, txns = [] }: RunRecord, past: readonly IndexedEvent[]): IndexedEvent[] {
-  const recent = (test: (event: RunEvent) => boolean): IndexedEvent[] => past.filter(test).slice(-RECENT_EVENTS);
+  const recent = (test: (event: RunEvent) => boolean): IndexedEvent[] =>
+    foldRepetitions(past.filter(test))
+      .slice(-RECENT_EVENTS)
+      .map(({ event }) => event);
   const writes = new Set(txns.filter(({ changes }) => changes.length > 0).map(({ zxid }) => zxid));
   const programs = lanes.filter(({ kind }) => kind === 'program');
   return [
     ...(programs.length > 0 ? programs : lanes).flatMap(({ name }) => recent(({ lane, topic }) => lane === name && topic !== 'heartbeat')),
+    ...lastNotes(past),
     ...recent(({ topic }) => topic === 'fault'),
     ...recent(({ topic, lane }) => topic === 'note' && lane === undefined),
     ...recent(({ state }) => state?.role === 'leader'),

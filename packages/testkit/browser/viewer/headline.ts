@@ -1,4 +1,5 @@
 /** The top of a picture, which says what went wrong. */
+import { lastNotes } from '../../src/picture/digest.js';
 import type { RunRecord } from '../../src/picture/run-record.js';
 import { html } from './dom.js';
 import type { Focus } from './focus.js';
@@ -15,7 +16,15 @@ export function headline(record: RunRecord, focus: Focus | undefined): HTMLEleme
     html('h1', {}, PROPERTY_MEANINGS.get(property) ?? `Violated: ${property}`, html('small', {}, record.title)),
     property === 'QuorumDurability' ? explainEarlyCommit(record, focus) : '',
     html('pre', {}, PROPERTY_MEANINGS.has(property) ? `${property}: ${message}` : message),
+    listLastNotes(record, focus),
   );
+}
+
+/** Repeats the last notes, because the diagram may have them above its first screen. */
+function listLastNotes({ events }: RunRecord, { after }: Focus): HTMLElement | string {
+  const notes = lastNotes(events.slice(0, after + 1).filter(({ lane = '' }) => !/^S\d+$/.test(lane)));
+  const texts = notes.map(({ atMs, lane, text }) => `${(atMs / 1000).toFixed(3)} s ${lane === undefined ? '' : `${lane} `}${text}`);
+  return texts.length === 0 ? '' : html('p', {}, html('b', {}, 'Last notes: '), texts.join(' · '));
 }
 
 function explainEarlyCommit(record: RunRecord, { after, unsafeZxid = 0 }: Focus): HTMLElement {

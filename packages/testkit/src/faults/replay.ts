@@ -11,7 +11,9 @@ export class ViolationError extends Error {
   constructor(run: FaultRun, origin = '') {
     const { violation, virtualMs, schedule } = run;
     const headline = `"${violation?.property}" was violated at ${Math.round(virtualMs)} ms: ${violation?.message}`;
-    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule), `The end of ${story(run, { last: 10 })}`].join('\n\n'));
+    const end = `The end of ${story(run, { last: 10, brief: true })}`;
+    const pictureHint = "A picture of the whole run is in error.run.html: writeFileSync('run.html', error.run.html)";
+    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule), end, pictureHint].join('\n\n'));
     this.#run = run;
   }
 

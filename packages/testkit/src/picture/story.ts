@@ -1,4 +1,5 @@
 /** A run as text. */
+import { foldRepetitions, lastNotes } from './digest.js';
 import { type Recorded, type RunEvent, recordOf, type Topic } from './run-record.js';
 
 export interface StoryOptions {
@@ -11,6 +12,11 @@ export interface StoryOptions {
   readonly heartbeats?: boolean | undefined;
   /** The number of events to include, counted back from the end; all if absent. */
   readonly last?: number | undefined;
+  /**
+   * True to fold what a lane repeats, as in polling, and to keep each program's last notes although
+   * `last` would omit them; false if absent.
+   */
+  readonly brief?: boolean | undefined;
 }
 
 const INTERNAL: readonly Topic[] = ['message', 'vote', 'disk'];
@@ -23,16 +29,19 @@ const INTERNAL: readonly Topic[] = ['message', 'vote', 'disk'];
 export function story(run: Recorded, options: StoryOptions = {}): string {
   const { title, lanes, events, txns, violation } = recordOf(run);
   const hasOnlyMessages = txns === undefined && lanes.every(({ kind }) => kind !== 'program');
-  const { messages = hasOnlyMessages, heartbeats = false, last = events.length } = options;
-  const wanted = events
+  const { messages = hasOnlyMessages, heartbeats = false, last = events.length, brief = false } = options;
+  const past = events
     .slice(0, (violation?.after ?? events.length) + 1)
     .filter(({ topic }) => (topic === 'heartbeat' ? heartbeats : messages || !INTERNAL.includes(topic)));
-  const omitted = Math.max(0, wanted.length - last);
+  const folded = brief ? foldRepetitions(past) : past.map((event) => ({ event, times: 1 }));
+  const notes = brief ? lastNotes(past) : [];
+  const shown = folded.filter(({ event }, index) => index >= folded.length - last || notes.includes(event));
+  const omitted = past.length - shown.reduce((sum, { times }) => sum + times, 0);
   const width = Math.max(2, ...lanes.map(({ name }) => name.length));
   return [
     title,
     ...(omitted > 0 ? [`(${omitted} earlier events)`] : []),
-    ...wanted.slice(omitted).map((event) => formatEvent(event, width)),
+    ...shown.map(({ event, times }) => formatEvent(event, width) + (times > 1 ? ` (${times} times)` : '')),
     ...(violation === undefined ? [] : [`Violated: ${violation.property}: ${violation.message}`]),
   ].join('\n');
 }

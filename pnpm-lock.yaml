@@ -117,6 +117,9 @@ importers:
 
   checks:
     dependencies:
+      '@nats-io/transport-node':
+        specifier: ^3.4.0
+        version: 3.4.0
       '@quorate/cli':
         specifier: workspace:*
         version: link:../packages/cli

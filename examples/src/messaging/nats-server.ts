@@ -38,7 +38,7 @@ export class NatsServer implements AsyncDisposable {
 
   /** Kills the server with SIGKILL, and starts it again with the same port and files. */
   async restart(): Promise<void> {
-    await this.#kill();
+    await this.kill();
     const [host, port] = this.#address.split(':') as [string, string];
     // Port -1 selects a free port.
     const args = ['--addr', host, '--port', port, '--jetstream', '--store_dir', this.#folder];
@@ -48,11 +48,12 @@ export class NatsServer implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     process.off('exit', this.#onExit);
-    await this.#kill();
+    await this.kill();
     await rm(this.#folder, { recursive: true });
   }
 
-  async #kill(): Promise<void> {
+  /** Kills the server with SIGKILL. */
+  async kill(): Promise<void> {
     const child = this.#process;
     this.#process = undefined;
     if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;

@@ -1,8 +1,8 @@
-import { VirtualClock } from '@quorate/ports';
-import { type ContractError, picture, story, transportSuite } from '@quorate/testkit';
-import { MemoryNetwork, type Message, type Sid } from '@quorate/zab';
+import { realClock, VirtualClock } from '@quorate/ports';
+import { type ContractError, picture, story, transportContract, transportSuite } from '@quorate/testkit';
+import { type Channel, MemoryNetwork, type Message, type Sid } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
-import { firstFailure } from './support/run-suite.js';
+import { firstFailure, override } from './support/run-suite.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, notifying, sending } from './support/sample-transports.js';
 
 // `npm run test:contracts` tries more seeds.
@@ -94,4 +94,18 @@ test('an exception from the transport is the cause of the failure, and the world
 test('refuses options with which nothing would be tested', () => {
   expect(() => sending(() => [])({ test, runs: 0 })).toThrow('runs must be an integer from 1, not 0');
   expect(() => transportSuite({ test } as never)).toThrow('needs "world"');
+});
+
+test('notices an awaitRoom that never waits, although the medium is faster than the event loop', async () => {
+  const world = () => {
+    const network = new MemoryNetwork({ clock: realClock });
+    const eager = (channel: Channel): Channel => override(channel, { awaitRoom: (ready) => void setImmediate(ready) });
+    const transport = (sid: Sid) => {
+      const inner = network.transport(sid);
+      return override(inner, { start: (to) => inner.start({ ...to, onChannel: (from, channel) => to.onChannel(from, eager(channel)) }) });
+    };
+    return { transport };
+  };
+  const clause = transportContract.find(({ name }) => name.includes('while nobody receives'));
+  await expect(clause?.check(world())).rejects.toThrow('of which nothing was received');
 });

@@ -105,6 +105,15 @@ export class Trial {
     throw this.error({ ...(typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited()), cause });
   }
 
+  /** Waits for a promise of the world, which may need virtual time to pass. */
+  async untilSettled(work: void | Promise<void>, awaited: string): Promise<void> {
+    let isSettled = false;
+    const settled = Promise.allSettled([work]).then(() => (isSettled = true));
+    await this.until(() => isSettled, awaited);
+    await settled;
+    return work;
+  }
+
   /** Calls a method that takes a callback, and returns what the callback is given. */
   async call<T>(name: string, start: (done: (result: T) => void) => void): Promise<T> {
     const results: T[] = [];

@@ -14,6 +14,7 @@ import {
   type Transport,
   zookeeperWire,
 } from '@quorate/zab';
+import { overBroker } from './broker-transport.js';
 import { type Broken, override, type Suite } from './run-suite.js';
 
 function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): Suite {
@@ -137,6 +138,7 @@ const withoutBackpressure = (clock: Clock): Changes => ({
 
 export const CORRECT_TRANSPORTS: Record<string, Suite> = {
   MemoryNetwork: changed(() => ({})),
+  'over a broker': overBroker(),
   'framed, with split chunks': inFrames((chunk) => [chunk.subarray(0, 7), chunk.subarray(7)]),
   zookeeperWire: suiteOf((clock) => {
     const network = new MemoryByteNetwork({ clock });
@@ -204,6 +206,16 @@ export const BROKEN_TRANSPORTS: Record<string, Broken> = {
   ],
   'never has room': [changed(() => ({ channel: () => ({ awaitRoom() {} }) })), /timed out waiting for room/],
   'has no backpressure': [changed(withoutBackpressure), /"awaitRoom waits until .* with 512 KiB in flight/],
+  'calls only its last waiter': [overBroker('last waiter'), /waiter 1 of 3 was never called/],
+  'never waits for room': [overBroker('never waits'), /"awaitRoom .*": it called back with \d+ KiB in flight/],
+  'counts its channels from 1 after a restart': [
+    overBroker('numbers begin again'),
+    /"a message arrives on the channel on which it was sent"/,
+  ],
+  'opens a channel for unknown data': [overBroker('unknown data opens'), /"a message arrives on the channel on which it was sent"/],
+  'ignores data for an unknown channel': [overBroker('unknown data is ignored'), /"a close is reported to the other end"/],
+  'goes on after its broker has lost messages': [overBroker('gaps are ignored'), /"no message is lost"/],
+  'is used before it is ready': [overBroker('no ready'), /FOLLOWERINFO\) never arrived/],
   'drops every notification': [changed(() => ({ transport: () => ({ notify() {} }) })), /timed out waiting for the newest notification/],
   'continues after stop': [
     changed(() => ({ transport: () => ({ stop() {} }) })),

@@ -65,10 +65,24 @@ interface SentNotification {
   hasArrived: boolean;
 }
 
+/** The part of a world that supplies the transports. */
+export interface TransportSource {
+  /** Creates a server's transport without starting it. It is called again for a restart. */
+  transport(sid: Sid): Transport | Promise<Transport>;
+  /**
+   * Resolves when a started transport can be reached, for example once a broker has confirmed its
+   * subscription. It is also called after `mendMedium`. If absent, a transport is ready at once.
+   */
+  ready?(sid: Sid, transport: Transport): void | Promise<void>;
+  /** True to test `Notification.configs`, which only reconfiguration needs; false if absent. */
+  readonly reconfigures?: boolean;
+}
+
 export class Monitor {
   readonly generate: MessageGenerator;
   readonly #trial: Trial;
-  readonly #create: (sid: Sid) => Transport | Promise<Transport>;
+  readonly #source: TransportSource;
+  readonly #servers: Server[] = [];
   readonly #traffic = new TrafficLog(() => this.#trial.now());
   readonly #ends: End[] = [];
   /** The ends that were made by `open`. */
@@ -77,9 +91,9 @@ export class Monitor {
   /** The method of a transport that the monitor is calling now. */
   #method: string | undefined;
 
-  constructor(create: (sid: Sid) => Transport | Promise<Transport>, trial: Trial, reconfigures = false) {
-    this.generate = new MessageGenerator(trial.random, reconfigures);
-    this.#create = create;
+  constructor(source: TransportSource, trial: Trial) {
+    this.generate = new MessageGenerator(trial.random, source.reconfigures ?? false);
+    this.#source = source;
     this.#trial = trial;
     trial.toRecord = (...violation) => this.#traffic.toRecord(...violation);
     trial.onFinish(() => this.#checkStillUnchanged());
@@ -88,7 +102,7 @@ export class Monitor {
   // Calls to the transports
 
   async start(sid: Sid): Promise<Server> {
-    const server: Server = { sid, transport: await this.#create(sid), isStopped: false };
+    const server: Server = { sid, transport: await this.#source.transport(sid), isStopped: false };
     this.#log({ sid, what: 'start()' });
     server.transport.start({
       onNotification: (from, notification) => this.#onNotification(server, from, notification),
@@ -100,7 +114,19 @@ export class Monitor {
       },
     });
     this.#trial.onCleanUp(() => this.stop(server));
+    this.#servers.push(server);
+    await this.#untilReady(server);
     return server;
+  }
+
+  /** Waits until every running transport can be reached. */
+  async untilAllReady(): Promise<void> {
+    for (const server of this.#servers) if (!server.isStopped) await this.#untilReady(server);
+  }
+
+  async #untilReady({ sid, transport }: Server): Promise<void> {
+    const ready = this.#source.ready?.(sid, transport);
+    if (ready !== undefined) await this.#trial.untilSettled(ready, `the world's ready(${sid})`);
   }
 
   stop(server: Server): void {

@@ -1,18 +1,23 @@
 /** The contract of `Transport`, as tests. The clauses cause traffic, and `Monitor` checks it. */
-import { oneIn } from '@quorate/ports';
+import { type Clock, oneIn, realClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
-import type { Sid, Transport } from '@quorate/zab';
+import type { Sid } from '@quorate/zab';
 import { between, pick, shuffled } from '../../world/random-streams.js';
 import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions } from '../suite.js';
-import type { ContractWorld, SuiteWorld } from '../trial.js';
+import type { ContractWorld, SuiteWorld, Trial } from '../trial.js';
 import { LEADER_TYPES, LEARNER_TYPES, type OpeningType } from './message-generator.js';
-import { type Link, Monitor, type Server } from './monitor.js';
+import { type End, type Link, Monitor, type Server, type TransportSource } from './monitor.js';
 
-/** A healthy network for servers 1, 2 and 3. A server runs only if a test starts it. */
-export interface TransportSuiteWorld extends SuiteWorld {
-  /** Creates a server's transport without starting it. It is called again for a restart. */
-  transport(sid: Sid): Transport | Promise<Transport>;
+/** A network for servers 1, 2 and 3. A server runs only if a test starts it. */
+export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
+  /**
+   * Breaks the medium, for example by killing the broker. Anything that is sent may be lost until
+   * `mendMedium`. If absent, the tests of a broken medium do nothing.
+   */
+  breakMedium?(): void | Promise<void>;
+  /** Repairs the medium. Required with `breakMedium`. */
+  mendMedium?(): void | Promise<void>;
   /**
    * The bytes that may be in flight without the transport's knowledge, such as in the kernel's
    * socket buffers. If absent, 0 in virtual time and 16 MiB in real time.
@@ -20,8 +25,6 @@ export interface TransportSuiteWorld extends SuiteWorld {
   readonly bufferedBytesMax?: number;
   /** The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. */
   readonly idleMs?: number;
-  /** True to test `Notification.configs`, which only reconfiguration needs; false if absent. */
-  readonly reconfigures?: boolean;
 }
 
 /** A network that does its own waiting and cleaning up. */
@@ -43,6 +46,7 @@ const ROOM_BYTES = 192 * KIB;
 const PIECE_BYTES = 64 * KIB;
 const PIECES_PER_BURST = 8;
 const BURSTS_MIN = 4;
+const BUSY_MS = 24;
 
 /** Starts servers 1 and 2, and opens a channel from 1 to 2. */
 async function connectTwo(monitor: Monitor, type?: OpeningType): Promise<Link> {
@@ -63,7 +67,58 @@ function exchange(monitor: Monitor, { learner, leader }: Link, count: number): P
   return monitor.untilDelivered(learner, leader);
 }
 
-const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>[] = [
+interface Fixture {
+  readonly monitor: Monitor;
+  readonly world: TransportSuiteWorld;
+}
+
+/** Returns the most bytes that may be in flight when `awaitRoom` calls back. */
+function roomLimit({ bufferedBytesMax }: TransportSuiteWorld, trial: Trial): number {
+  return ROOM_BYTES + (bufferedBytesMax ?? (trial.isVirtual ? 0 : 16 * MIB));
+}
+
+/** Delays the clock's next tasks as a busy process does, so that a fast medium falls behind too. */
+function occupy(clock: Clock): void {
+  const spin = (): void => {
+    for (const endMs = realClock.now() + 1; realClock.now() < endMs; );
+  };
+  for (let ms = 0; ms < BUSY_MS; ms++) clock.defer(spin);
+}
+
+/** Runs `meanwhile` while the medium is broken. The ends of `link` may close from now on. */
+async function duringBreak({ monitor, world }: Fixture, trial: Trial, link: Link, meanwhile: () => void): Promise<void> {
+  trial.check(world.mendMedium !== undefined, 'a world with breakMedium needs mendMedium');
+  link.learner.mayClose = link.leader.mayClose = true;
+  await trial.untilSettled(world.breakMedium?.(), "the world's breakMedium()");
+  try {
+    meanwhile();
+    await trial.settle();
+  } finally {
+    await trial.untilSettled(world.mendMedium?.(), "the world's mendMedium()");
+  }
+  await monitor.untilAllReady();
+}
+
+/** Restarts a server and opens a new channel from 1 to 2, while the old channel still sends. */
+async function reconnect(monitor: Monitor, trial: Trial, stopped: End, survivor: End): Promise<Link> {
+  const { sid } = stopped.server;
+  // The old transport may hold its address for a moment.
+  const restarted = await monitor.start(sid).catch(() => trial.settle().then(() => monitor.start(sid)));
+  const opened = monitor.open(sid === 1 ? restarted : survivor.server, 2);
+  monitor.send(survivor);
+  const link = await monitor.accept(opened);
+  monitor.send(survivor);
+  await monitor.untilClosed(survivor);
+  await exchange(monitor, link, 2);
+  return link;
+}
+
+const ROLES = [
+  ['learner', 'leader'],
+  ['leader', 'learner'],
+] as const;
+
+const clauses: readonly Clause<Fixture>[] = [
   {
     name: 'messages arrive once each, in order, in both directions',
     async check({ monitor }, trial) {
@@ -229,8 +284,7 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
     kind: 'expensive',
     async check({ monitor, world }, trial) {
       const { learner, leader } = await connectTwo(monitor);
-      const { bufferedBytesMax = trial.isVirtual ? 0 : 16 * MIB } = world;
-      const limit = ROOM_BYTES + bufferedBytesMax;
+      const limit = roomLimit(world, trial);
       let [bursts, peak, isDone] = [0, 0, false];
       const sendPiece = (last: boolean): void =>
         monitor.send(leader, { type: 'PIECE', bytes: randomBytes(trial.random, PIECE_BYTES), last });
@@ -249,10 +303,42 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
       await trial.until(() => isDone, `room for the pieces of a snapshot, ${leader.route}`);
       trial.check(
         peak <= limit,
-        `it called back with ${peak / KIB} KiB in flight (bufferedBytesMax is ${bufferedBytesMax}), ${leader.route}`,
+        `it called back with ${peak / KIB} KiB in flight (bufferedBytesMax is ${limit - ROOM_BYTES}), ${leader.route}`,
       );
       sendPiece(true);
       await monitor.untilDelivered(leader);
+    },
+  },
+  {
+    name: 'awaitRoom calls back each of several waiters',
+    async check({ monitor }, trial) {
+      const { learner, leader } = await connectTwo(monitor);
+      for (const pieces of [0, PIECES_PER_BURST]) {
+        const calls = [0, 0, 0];
+        for (let i = 0; i < pieces; i++) monitor.send(learner, { type: 'REQUEST', payload: randomBytes(trial.random, PIECE_BYTES) });
+        for (const index of calls.keys()) monitor.awaitRoom(learner, () => calls.splice(index, 1, (calls[index] as number) + 1));
+        const explain = () => ({ detail: `waiter ${calls.indexOf(0) + 1} of ${calls.length} was never called, ${learner.route}` });
+        await trial.until(() => !calls.includes(0), explain);
+        await exchange(monitor, { learner, leader }, 1);
+        trial.equal(calls, [1, 1, 1], 'the calls of each waiter');
+      }
+    },
+  },
+  {
+    name: 'awaitRoom does not call back while nobody receives',
+    kind: 'expensive',
+    async check({ monitor, world }, trial) {
+      const { learner, leader } = await connectTwo(monitor);
+      const bytes = randomBytes(trial.random, PIECE_BYTES);
+      let [sentBytes, hasRoom] = [0, false];
+      learner.onMessage = () => monitor.close(learner);
+      if (!trial.isVirtual) occupy(world.clock ?? realClock);
+      monitor.send(leader, monitor.generate.message('SNAP'));
+      for (; sentBytes <= roomLimit(world, trial); sentBytes += PIECE_BYTES) monitor.send(leader, { type: 'PIECE', bytes, last: false });
+      // After the close the sender may drop its queue, and then it has room.
+      monitor.awaitRoom(leader, () => (hasRoom = learner.isOpen));
+      await monitor.untilClosed(leader);
+      trial.check(!hasRoom, `it called back with ${sentBytes / KIB} KiB in flight, of which nothing was received, ${leader.route}`);
     },
   },
   {
@@ -288,6 +374,59 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
     },
   },
   {
+    name: 'data for a channel that one end has closed opens no channel',
+    async check({ monitor }, trial) {
+      const { learner, leader } = await connectTwo(monitor);
+      monitor.close(leader);
+      monitor.send(learner);
+      await monitor.untilClosed(learner);
+      await trial.settle();
+    },
+  },
+  ...ROLES.flatMap(([role, other]): Clause<Fixture>[] => [
+    {
+      name: `a ${role} that restarts at once gets nothing from its old channel`,
+      async check({ monitor }, trial) {
+        const old = await connectTwo(monitor);
+        monitor.stop(old[role].server);
+        monitor.send(old[other]);
+        await reconnect(monitor, trial, old[role], old[other]);
+      },
+    },
+    {
+      name: `if the world can break its medium: the channel of a ${role} that stopped unnoticed is closed, and not reused`,
+      kind: 'expensive',
+      async check(fixture, trial) {
+        const { monitor, world } = fixture;
+        if (world.breakMedium === undefined) return;
+        const old = await connectTwo(monitor);
+        await duringBreak(fixture, trial, old, () => monitor.stop(old[role].server));
+        await reconnect(monitor, trial, old[role], old[other]);
+      },
+    },
+  ]),
+  {
+    name: 'if the world can break its medium: a channel loses nothing or closes, and new traffic arrives',
+    kind: 'expensive',
+    async check(fixture, trial) {
+      const { monitor, world } = fixture;
+      if (world.breakMedium === undefined) return;
+      const link = await connectTwo(monitor);
+      const { learner, leader } = link;
+      let hasRoom = false;
+      await monitor.untilNotified(monitor.notify(learner.server, 2));
+      await duringBreak(fixture, trial, link, () => {
+        for (const end of [learner, leader]) monitor.send(end);
+        monitor.awaitRoom(leader, () => (hasRoom = true));
+        monitor.notify(learner.server, 2);
+      });
+      await exchange(monitor, link, 2);
+      await trial.until(() => hasRoom || !leader.isOpen, `room or onClose after the medium was mended, ${leader.route}`);
+      await monitor.untilNotified(monitor.notify(learner.server, 2), monitor.notify(leader.server, 1));
+      await exchange(monitor, await monitor.accept(monitor.open(learner.server, 2)), 2);
+    },
+  },
+  {
     name: 'a stopped transport sends and reports nothing, and its peers get onClose',
     async check({ monitor }, trial) {
       const { learner, leader } = await connectTwo(monitor);
@@ -306,6 +445,6 @@ const clauses: readonly Clause<{ monitor: Monitor; world: TransportSuiteWorld }>
 
 /** The tests of `transportSuite`, for use without a test runner. */
 export const transportContract: readonly TransportClause[] = defineContract(
-  (world: TransportSuiteWorld, trial) => ({ world, monitor: new Monitor((sid) => world.transport(sid), trial, world.reconfigures) }),
+  (world: TransportSuiteWorld, trial) => ({ world, monitor: new Monitor(world, trial) }),
   clauses,
 );

@@ -103,15 +103,17 @@ function importsOf(folder, { kind, imports, libraries = [] }, relative = String.
 }
 
 /**
- * Returns the rule for a core in a package of another kind. It imports only itself and cores.
+ * Returns the rule for a core in a package of another kind. It imports only itself, cores, and
+ * libraries that run everywhere.
  * @param {string} folder
  * @param {import('./.config/architecture.js').PackageRules} rules
  * @returns {import('eslint').Linter.Config[]}
  */
-function importsOfCore(folder, { core, imports }) {
+function importsOfCore(folder, { kind, core, imports, libraries = [] }) {
   if (core === undefined) return [];
   const cores = imports.filter((name) => packages[name]?.kind === 'core');
-  return [{ ...importsOf(folder, { kind: 'core', imports: cores }, String.raw`\./`), files: [`packages/${folder}/${core}/**/*.ts`] }];
+  const rules = { imports: cores, libraries: kind === 'node' ? [] : libraries };
+  return [{ ...importsOf(folder, { kind: 'core', ...rules }, String.raw`\./`), files: [`packages/${folder}/${core}/**/*.ts`] }];
 }
 
 export default defineConfig(

@@ -29,20 +29,21 @@ export const packages = {
   server: { kind: 'core', imports: ['protocol', 'ports', 'zab', 'tree', 'session'], libraries: ['@noble/hashes'] },
   client: { kind: 'web', imports: ['protocol', 'ports'] },
   recipes: { kind: 'web', imports: ['protocol', 'ports', 'client'] },
+  machine: { kind: 'web', imports: ['protocol', 'ports', 'zab', 'client', 'recipes'], libraries: ['msgpackr'], core: 'src/core' },
   quorate: { kind: 'web', imports: ['protocol', 'ports', 'server', 'client', 'recipes'] },
   testkit: {
     kind: 'web',
-    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'quorate'],
+    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'machine', 'quorate'],
     libraries: ['fast-check'],
   },
   connect: { kind: 'node', imports: ['protocol', 'ports', 'client'] },
   node: {
     kind: 'node',
-    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'quorate', 'connect'],
+    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect'],
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
     core: 'src/instance',
   },
-  service: { kind: 'node', imports: ['protocol', 'ports', 'client', 'recipes', 'quorate', 'connect', 'node'] },
+  service: { kind: 'node', imports: ['protocol', 'ports', 'client', 'recipes', 'machine', 'quorate', 'connect', 'node'] },
   // The command is bundled with the code of `node`, so it needs the same libraries.
   cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },
 };

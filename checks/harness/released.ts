@@ -22,7 +22,7 @@ export function releasedProgram(commit: string, program: string | URL, folder: s
     const { name, dependencies = {}, devDependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));
     symlinkSync(join(packages, directory), join(packages, 'node_modules', name));
     // A release has this library built in, so it is no dependency.
-    const builtIn = Object.entries<string>(devDependencies).filter(([library]) => library === '@noble/hashes');
+    const builtIn = Object.entries<string>(devDependencies).filter(([library]) => ['@noble/hashes', 'msgpackr'].includes(library));
     libraries.push(...builtIn, ...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
   }
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));

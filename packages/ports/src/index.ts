@@ -4,6 +4,7 @@ export { type DiskCall, type DiskFault, MemoryDisk, type MemoryDiskOptions, type
 export { bindContext, inRootContext } from './platform/async-context.js';
 export { type DiagnosticsChannel, diagnosticsChannel, type TracingChannel, tracingChannel } from './platform/diagnostics.js';
 export { allowManyListeners } from './platform/many-listeners.js';
+export { platformValues } from './platform/platform-values.js';
 export { macrotask, realClock } from './platform/real-clock.js';
 export { realRandom } from './platform/real-random.js';
 export { oneIn, type Random, randomBelow } from './random.js';

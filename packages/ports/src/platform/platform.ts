@@ -10,6 +10,8 @@ interface Platform {
   setImmediate?(task: () => void): unknown;
   /** Exists in Node, Bun and Deno, not in browsers. */
   readonly process?: { getBuiltinModule?(name: string): unknown };
+  /** Exists in Node, Bun and Deno, not in browsers. */
+  readonly Buffer?: { from(buffer: ArrayBuffer): Uint8Array };
 }
 
 /**

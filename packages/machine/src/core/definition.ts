@@ -1,0 +1,130 @@
+/** The definition of a machine: its state, its commands and its earlier versions. */
+
+/** The facts that a command may use besides its arguments. They are the same at every replica. */
+export interface CommandContext {
+  /** The time of the command, in milliseconds since the Unix epoch. It never goes back. */
+  readonly now: number;
+  /** Returns a number from 0 to below 1. It can be predicted, so it must not protect a secret. */
+  readonly random: () => number;
+  /** The number of this command among all commands of the machine, from 1. */
+  readonly index: number;
+}
+
+/** The commands of a machine, by name. Each changes the state in place and returns its result. */
+export type Commands<State> = Readonly<Record<string, (state: State, args: never, context: CommandContext) => unknown>>;
+
+/** Turns a state into bytes and back. Equal states must give equal pieces. */
+export interface StateCodec<State> {
+  /** Yields the state in pieces. The state does not change until the last one is read. */
+  encode(state: State): Iterable<Uint8Array>;
+  /** Builds a state from exactly the pieces that `encode` has yielded. */
+  decode(pieces: Iterable<Uint8Array>): State;
+}
+
+/** The result of `defineMachine`. */
+export interface Machine<State = unknown, C = unknown> {
+  readonly name: string;
+  readonly version: number;
+  initial(): State;
+  readonly commands: C;
+  readonly codec?: StateCodec<State> | undefined;
+  readonly previous?: Machine | undefined;
+  migrate?(previous: unknown): State;
+}
+
+/** Turns an `async` command into a type that no function has. */
+type Synchronous<C> = {
+  readonly [Name in keyof C]: C[Name] extends (...args: never) => infer Result
+    ? 0 extends 1 & Result
+      ? unknown
+      : [Extract<Result, PromiseLike<unknown>>] extends [never]
+        ? unknown
+        : 'a command must not be async'
+    : unknown;
+};
+
+export interface MachineDefinition<State, C, Previous> {
+  /** The name under which replicas recognize each other and their stored data. */
+  readonly name: string;
+  /** A whole number from 1. Raise it whenever a command is added or changed. Default: 1. */
+  readonly version?: number;
+  /** Returns the state before the first command. */
+  readonly initial: () => State;
+  readonly commands: C & Commands<NoInfer<State>> & NoInfer<Synchronous<C>>;
+  /** The codec for a state that is more than plain data, `Map`, `Set`, `Date` and bytes. */
+  readonly codec?: StateCodec<NoInfer<State>>;
+  /** The version before this one. A replica runs it until all replicas have this one. */
+  readonly previous?: Machine<Previous>;
+  /** Converts the state of `previous`. It must be deterministic. Default: no change. */
+  readonly migrate?: (previous: NoInfer<Previous>) => NoInfer<State>;
+}
+
+/** The parameters of `submit` after the name of a command: its argument, if it has one. */
+export type ArgumentsOf<Command> = Command extends (state: never, ...rest: infer Rest) => unknown
+  ? Rest extends readonly []
+    ? undefined
+    : Rest[0]
+  : never;
+
+export type ResultOf<Command> = Command extends (...args: never) => infer Result ? Result : never;
+
+const NAME = /^\w[\w.-]{0,63}$/;
+const KEYS = ['name', 'version', 'initial', 'commands', 'codec', 'previous', 'migrate'];
+
+/**
+ * Defines a replicated state machine.
+ *
+ * @throws TypeError if a part of the definition is missing, unknown or `async`.
+ *
+ * @example
+ * const counter = defineMachine({
+ *   name: 'counter',
+ *   initial: () => ({ count: 0 }),
+ *   commands: { add: (state, amount: number) => (state.count += amount) },
+ * });
+ */
+export function defineMachine<State, C extends Commands<State>, Previous = never>(
+  definition: MachineDefinition<State, C, Previous>,
+): Machine<State, C> {
+  const { version = 1, commands } = Object(definition) as typeof definition;
+  const machine = { ...definition, version } as Machine<State, C>;
+  checkMachine(machine);
+  return Object.freeze({ ...machine, commands: Object.freeze({ ...commands }) });
+}
+
+/** @throws TypeError unless the value is what `defineMachine` returns. */
+export function checkMachine(machine: Machine): void {
+  const { name, version, commands, codec, previous } = Object(machine) as Machine;
+  demand(typeof name === 'string' && NAME.test(name), 'a machine needs a name of 1 to 64 letters, digits, _, . or -: see defineMachine');
+  for (const key of Object.keys(machine)) demand(KEYS.includes(key), `machine ${name} has an unknown part ${key}: use ${KEYS.join(', ')}`);
+  demand(Number.isSafeInteger(version) && version >= 1, `the version of machine ${name} must be a whole number from 1, not ${version}`);
+  checkFunction(Reflect.get(machine, 'initial'), `initial of machine ${name}`);
+  demand(typeof commands === 'object' && commands !== null, `machine ${name} needs commands: an object of functions`);
+  for (const [key, command] of Object.entries(commands as object)) checkFunction(command, `command ${key} of machine ${name}`);
+  if (codec !== undefined)
+    for (const key of ['encode', 'decode']) checkFunction(Reflect.get(Object(codec), key), `codec.${key} of machine ${name}`);
+  const migrate: unknown = Reflect.get(machine, 'migrate');
+  if (migrate !== undefined) checkFunction(migrate, `migrate of machine ${name}`);
+  if (previous === undefined) {
+    demand(migrate === undefined, `machine ${name} has migrate, so it also needs previous: the definition of the version before`);
+    return;
+  }
+  checkMachine(previous);
+  demand(previous.name === name, `previous of machine ${name} must have the same name, not ${previous.name}`);
+  demand(previous.version < version, `machine ${name} needs a version above that of previous, which is ${previous.version}`);
+}
+
+function checkFunction(value: unknown, what: string): void {
+  demand(typeof value === 'function', `${what} must be a function`);
+  const isAsync = Object.prototype.toString.call(value).startsWith('[object Async');
+  demand(!isAsync, `${what} must not be async: do the waiting before submit, and pass what it yields as an argument`);
+}
+
+function demand(holds: boolean, message: string): void {
+  if (!holds) throw new TypeError(message);
+}
+
+/** Returns a machine and its earlier versions, the oldest first. */
+export function versionsOf(machine: Machine): readonly Machine[] {
+  return machine.previous === undefined ? [machine] : [...versionsOf(machine.previous), machine];
+}

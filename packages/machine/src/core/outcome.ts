@@ -1,0 +1,71 @@
+/** The result or the error of a command, in a form that can be kept, compared and stored. */
+import { assemble } from './assembler.js';
+import { flatten } from './flattener.js';
+import { MachineError, type MachineErrorCode, messageOf } from './machine-error.js';
+import { digestOf, sizeOf, type Token } from './tokens.js';
+
+/** The tokens of a result, or a failure. */
+export type Outcome = Token[] | Failure;
+
+interface Failure {
+  readonly code: MachineErrorCode;
+  readonly message: string;
+  readonly mayHaveBeenApplied: boolean;
+  /** The tokens of what the command threw: a value, or the properties of an error. */
+  readonly thrown?: Token[];
+  readonly isError?: boolean;
+}
+
+export function refusal(code: MachineErrorCode, message: string, { mayHaveBeenApplied = false } = {}): Outcome {
+  return { code, message, mayHaveBeenApplied };
+}
+
+export function outcomeOfResult(name: string, result: unknown): Outcome {
+  try {
+    return flatten(result, 'result');
+  } catch (error) {
+    const { then } = Object(result) as Partial<PromiseLike<unknown>>;
+    if (typeof then !== 'function')
+      return refusal('BAD_VALUE', `command ${name} was applied, but its ${messageOf(error)}`, { mayHaveBeenApplied: true });
+    // An unhandled rejection would end the process of every replica.
+    then.call(result, undefined, () => {});
+    return refusal('BAD_VALUE', `command ${name} has returned a promise: a command must not be async`, { mayHaveBeenApplied: true });
+  }
+}
+
+export function outcomeOfThrow(name: string, thrown: unknown): Outcome {
+  const failure = { code: 'COMMAND_FAILED', message: `command ${name} threw: ${messageOf(thrown)}`, mayHaveBeenApplied: false } as const;
+  if (Object.prototype.toString.call(thrown) !== '[object Error]')
+    return { ...failure, thrown: flatten(isPlain(() => thrown) ? thrown : undefined, 'error') };
+  const error = thrown as Record<string, unknown>;
+  const keys = ['name', 'message', 'stack', ...Object.keys(error)].filter((key) => isPlain(() => error[key]));
+  return { ...failure, isError: true, thrown: flatten(Object.fromEntries(keys.map((key) => [key, error[key]])), 'error') };
+}
+
+function isPlain(read: () => unknown): boolean {
+  try {
+    flatten(read(), 'error');
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export function errorOf({ code, message, mayHaveBeenApplied, thrown, isError }: Failure): MachineError {
+  if (thrown === undefined) return new MachineError(code, message, { mayHaveBeenApplied });
+  const value = assemble(thrown);
+  return new MachineError(code, message, { cause: isError === true ? Object.assign(new Error(), value) : value });
+}
+
+/** Extends a digest. The text of an error does not count, because engines differ in it. */
+export function digestOfOutcome(remainder: number, outcome: Outcome): number {
+  if (!Array.isArray(outcome)) return digestOf(digestOf(remainder, null), outcome.code);
+  let rest = remainder;
+  for (let at = 0; at < outcome.length; at++) rest = digestOf(rest, outcome[at]);
+  return rest;
+}
+
+export function sizeOfOutcome(outcome: Outcome): number {
+  const tokens = Array.isArray(outcome) ? outcome : [outcome.message, ...(outcome.thrown ?? [])];
+  return tokens.reduce<number>((sum, token) => sum + sizeOf(token), 0);
+}

@@ -1,0 +1,23 @@
+export {
+  type ArgumentsOf,
+  type CommandContext,
+  type Commands,
+  defineMachine,
+  type Machine,
+  type MachineDefinition,
+  type ResultOf,
+  type StateCodec,
+} from './core/definition.js';
+export { isMachineError, MachineError, type MachineErrorCode } from './core/machine-error.js';
+export type { MachineOptions } from './core/machine-options.js';
+export type { LogHandler, OrderedLog } from './core/ordered-log.js';
+export { codecOf } from './core/state-codec.js';
+export {
+  type ClosableLog,
+  MachineReplica,
+  type MachineReplicaOptions,
+  type MachineStatus,
+  type ReadOptions,
+  type SubmitOptions,
+  type WaitOptions,
+} from './machine-replica.js';

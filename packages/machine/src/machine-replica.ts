@@ -1,0 +1,267 @@
+/** The promises around the core. Every way to run a machine returns this class, or a subclass. */
+import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
+import { assemble } from './core/assembler.js';
+import type { Call } from './core/call.js';
+import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
+import { flatten } from './core/flattener.js';
+import { MachineCore } from './core/machine-core.js';
+import { isMachineError, MachineError, messageOf } from './core/machine-error.js';
+import type { MachineOptions } from './core/machine-options.js';
+import type { OrderedLog } from './core/ordered-log.js';
+import type { Submission } from './core/outbox.js';
+import { areSameTokens, type Token } from './core/tokens.js';
+
+/** A log whose resources the replica releases when it stops. */
+export interface ClosableLog extends OrderedLog {
+  /**
+   * Releases everything. Called once. The handler ignores further calls.
+   *
+   * @param failure the error that has stopped the replica; undefined if it was closed.
+   */
+  close(failure: MachineError | undefined): void | Promise<void>;
+}
+
+export interface MachineReplicaOptions extends MachineOptions {
+  /** Default: the real clock. */
+  readonly clock?: Clock | undefined;
+  /** A source that differs between two runs of a replica. Default: the platform's. */
+  readonly random?: Random | undefined;
+}
+
+export interface WaitOptions {
+  /** Ends the wait with the error ABORTED. */
+  readonly signal?: AbortSignal | undefined;
+  /** Replaces the replica's `timeoutMs`. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface SubmitOptions extends WaitOptions {
+  /** A name for this command, unique in the machine. A repetition gets the first outcome. */
+  readonly id?: string | undefined;
+  /** True if the command removes data, and is to be accepted even above `stateBytesMax`. */
+  readonly shrinks?: boolean | undefined;
+}
+
+export interface ReadOptions extends WaitOptions {
+  /** True to read this replica's state at once, although it may lag behind. */
+  readonly stale?: boolean | undefined;
+}
+
+export interface MachineStatus {
+  /** True if the replica can reach the log. */
+  readonly connected: boolean;
+  /** The version that is in force. It is below the definition's until all replicas have that. */
+  readonly version: number;
+  /** The number of commands that this replica has applied. */
+  readonly index: number;
+  /** The size that counts for `stateBytesMax`, when it was last measured. */
+  readonly stateBytes: number;
+}
+
+/** The parameters of `submit` after the name. The argument is optional if it may be undefined. */
+type SubmitParameters<Args> = undefined extends Args ? [args?: Args, options?: SubmitOptions] : [args: Args, options?: SubmitOptions];
+
+const NO_OPTIONS = {};
+
+/** A running replica of a machine. */
+export class MachineReplica<State = unknown, C = unknown> {
+  /** Resolves when the replica has stopped: with undefined after `close`, or with the reason. */
+  readonly ended: Promise<MachineError | undefined>;
+  readonly #core: MachineCore;
+  readonly #clock: Clock;
+  /** The calls that wait for the next change of the state, or only for the end. */
+  readonly #followers = new Set<Call>();
+  readonly #drains = new Set<Call>();
+  /** The calls of each signal. One listener serves them all. */
+  readonly #signals = new Map<AbortSignal, { readonly calls: Set<Call>; readonly listener: () => void }>();
+  #stopped: MachineError | undefined;
+
+  /**
+   * Starts a replica on a log.
+   *
+   * @throws TypeError if the machine or an option is invalid.
+   * @throws MachineError BAD_VALUE if the initial state would not survive a snapshot.
+   */
+  constructor(machine: Machine<State, C>, log: ClosableLog, options: MachineReplicaOptions = {}) {
+    const { clock = realClock, random = realRandom } = options;
+    this.#clock = clock;
+    let end: (failure: MachineError | undefined) => void;
+    const stopped = new Promise<MachineError | undefined>((resolve) => {
+      end = resolve;
+    });
+    this.ended = stopped.then(async (failure) => {
+      try {
+        await log.close(failure);
+        return failure;
+      } catch (cause) {
+        return failure ?? new MachineError('FAILED', `the log could not be closed: ${messageOf(cause)}`, { cause });
+      }
+    });
+    this.#core = new MachineCore(
+      machine,
+      log,
+      { ...options, clock, random },
+      {
+        onChange: () => {
+          for (const call of [...this.#followers]) call.resolve(undefined);
+        },
+        onStopped: (error) => {
+          this.#stopped = error;
+          for (const call of [...this.#followers, ...this.#drains]) this.#core.cancel(call, error);
+          end(error.code === 'CLOSED' ? undefined : error);
+        },
+      },
+    );
+    log.start(this.#core);
+  }
+
+  get status(): MachineStatus {
+    const { isConnected: connected, version, index, stateBytes } = this.#core;
+    return { connected, version, index, stateBytes };
+  }
+
+  /**
+   * Applies a command at all replicas, exactly once, and resolves with a copy of its result. The
+   * argument is copied at the call. The commands of one replica are applied in the order of the
+   * calls.
+   *
+   * @throws MachineError, whose `mayHaveBeenApplied` says whether a retry needs the same `id`.
+   */
+  submit<Name extends keyof C & string>(name: Name, ...rest: SubmitParameters<ArgumentsOf<C[Name]>>): Promise<ResultOf<C[Name]>>;
+  submit(name: string, args?: unknown, options: SubmitOptions = NO_OPTIONS): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const deadlineMs = this.#deadlineOf(options);
+      const record = this.#core.encode(name, args, options.id, options.shrinks === true);
+      const submission: Submission = { resolve, reject, deadlineMs, isSettled: false, record, isSent: false };
+      this.#core.submit(this.#abortable(submission, options.signal));
+    });
+  }
+
+  /**
+   * Runs a query on the state, and resolves with a copy of what it returns. The state includes
+   * every command that had completed anywhere before the call. The query must not change it.
+   *
+   * @throws MachineError, or what the query throws.
+   */
+  async read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): Promise<Result> {
+    checkQuery(query);
+    this.#deadlineOf(options);
+    if (options.stale !== true) await this.ready(options);
+    return assemble(this.#run(query)) as Result;
+  }
+
+  /**
+   * Yields what a query returns: first like `read`, and then whenever it has changed. A slow loop
+   * skips values and gets the newest. The loop ends when the replica is closed.
+   *
+   * @throws MachineError if the signal aborts or the replica fails, or what the query throws.
+   */
+  async *follow<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): AsyncGenerator<Result, void, void> {
+    checkQuery(query);
+    try {
+      if (options.stale !== true) await this.ready(options);
+      for (let last: readonly Token[] | undefined; ; ) {
+        this.#deadlineOf(options);
+        const { revision } = this.#core;
+        const tokens = this.#run(query);
+        if (last === undefined || !areSameTokens(last, tokens)) yield assemble(tokens) as Result;
+        last = tokens;
+        if (revision === this.#core.revision) await this.#waitIn(this.#followers, options.signal);
+      }
+    } catch (error) {
+      if (!isMachineError(error, 'CLOSED')) throw error;
+    }
+  }
+
+  /**
+   * Waits until this replica reaches the log and has applied every command completed so far.
+   *
+   * @throws MachineError
+   */
+  ready(options: WaitOptions = NO_OPTIONS): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const call: Call = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
+      this.#core.checkRoom();
+      this.#core.sync(this.#abortable(call, options.signal));
+    });
+  }
+
+  /** Stops this replica. Calls that still wait fail with CLOSED. */
+  async close(): Promise<void> {
+    this.#core.stop(new MachineError('CLOSED', 'the replica was closed'));
+    await this.ended;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Waits until all that the log has delivered so far is applied. */
+  protected drained(): Promise<void> {
+    return this.#waitIn(this.#drains, undefined, (call) => this.#core.drain(call));
+  }
+
+  #run(query: (state: Readonly<State>) => unknown): Token[] {
+    return flatten(query(this.#core.view() as State), 'result');
+  }
+
+  #waitIn(calls: Set<Call>, signal: AbortSignal | undefined, begin?: (call: Call) => void): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (this.#stopped !== undefined) throw this.#stopped;
+      this.#deadlineOf({ signal });
+      const leave = (): boolean => calls.delete(call);
+      const call: Call = this.#abortable(
+        { resolve: () => leave() && resolve(), reject: (error) => leave() && reject(error), deadlineMs: 0, isSettled: false },
+        signal,
+      );
+      calls.add(call);
+      begin?.(call);
+    });
+  }
+
+  /** @throws MachineError if an option is invalid, or the signal has aborted. */
+  #deadlineOf(options: WaitOptions): number {
+    if (typeof options !== 'object' || options === null) throw new MachineError('BAD_CALL', 'the options must be an object, as in { id }');
+    const { signal, timeoutMs = this.#core.limits.timeoutMs } = options;
+    if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) throw new MachineError('BAD_CALL', 'timeoutMs must be a number above 0');
+    if (signal !== undefined && typeof signal?.addEventListener !== 'function')
+      throw new MachineError('BAD_CALL', 'signal must be an AbortSignal');
+    if (signal?.aborted === true) throw abortError(signal);
+    return this.#clock.now() + timeoutMs;
+  }
+
+  /** Returns a call that the signal cancels. */
+  #abortable<Kind extends Call>(plain: Kind, signal: AbortSignal | undefined): Kind {
+    if (signal === undefined) return plain;
+    const { calls, listener } = this.#signals.get(signal) ?? this.#listenTo(signal);
+    const then =
+      <Value>(settle: (value: Value) => void) =>
+      (value: Value): void => {
+        calls.delete(call);
+        if (calls.size === 0 && this.#signals.delete(signal)) signal.removeEventListener('abort', listener);
+        settle(value);
+      };
+    const call: Kind = { ...plain, resolve: then(plain.resolve), reject: then(plain.reject) };
+    calls.add(call);
+    return call;
+  }
+
+  #listenTo(signal: AbortSignal): { readonly calls: Set<Call>; readonly listener: () => void } {
+    const calls = new Set<Call>();
+    const listener = (): void => {
+      for (const call of [...calls]) this.#core.cancel(call, abortError(signal));
+    };
+    signal.addEventListener('abort', listener);
+    this.#signals.set(signal, { calls, listener });
+    return { calls, listener };
+  }
+}
+
+function checkQuery(query: unknown): void {
+  if (typeof query !== 'function')
+    throw new MachineError('BAD_CALL', 'a query must be a function of the state, as in (state) => state.size');
+}
+
+function abortError({ reason }: AbortSignal): MachineError {
+  return new MachineError('ABORTED', `the call was aborted: ${messageOf(reason)}`, { cause: reason });
+}

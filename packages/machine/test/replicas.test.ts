@@ -1,0 +1,218 @@
+import { describe, expect, expectTypeOf, test } from 'vitest';
+import { defineMachine, type Machine, type MachineOptions } from '../src/index.js';
+import { bank, ONE } from './support/bank.js';
+import { MemoryLog } from './support/memory-log.js';
+import { settled } from './support/virtual-time.js';
+
+function three<State, C>(
+  machine: Machine<State, C> | ((name: string) => Machine<State, C>),
+  options: MachineOptions = {},
+  log = new MemoryLog(),
+) {
+  const open = (name: string) => log.open(typeof machine === 'function' ? machine(name) : machine, name, options);
+  return { log, a: open('a'), b: open('b'), c: open('c'), run: <T>(promise: Promise<T>) => settled(log.clock, promise) };
+}
+
+describe('commands', () => {
+  test.each([1, 2, 3, 4, 5, 6])('are applied once and in order on a log that loses, repeats and reorders: seed %i', async (seed) => {
+    const { log, a, b, c, run } = three(bank, { timeoutMs: Number.POSITIVE_INFINITY }, new MemoryLog({ seed, isFaulty: true }));
+    const results = { a: [], b: [], c: [] } as Record<string, Promise<unknown>[]>;
+    for (let step = 0; step < 100; step++) {
+      for (const [to, replica] of Object.entries({ a, b, c })) results[to]?.push(replica.submit('deposit', { to, amount: 1 }));
+      if (step % 20 === 5) log.cutOff('c');
+      if (step % 20 === 15) log.reconnect('c', 'a');
+      log.clock.advance(100);
+    }
+    const expected = Array.from({ length: 100 }, (_, at) => at + 1);
+    for (const list of Object.values(results)) expect(await run(Promise.all(list))).toEqual(expected);
+    log.clock.advance(20_000);
+    for (const replica of [a, b, c]) expect(await run(replica.read((accounts) => [...accounts.values()]))).toEqual([100, 100, 100]);
+  });
+
+  test('are typed from the definition', async () => {
+    const { a, run } = three(bank);
+    const result = a.submit('deposit', ONE);
+    expectTypeOf(result).toEqualTypeOf<Promise<number | undefined>>();
+    expect(await run(result)).toBe(1);
+    expect(await run(a.submit('clear'))).toBeUndefined();
+    await expect(a.submit('toString' as 'clear')).rejects.toMatchObject({ code: 'BAD_CALL', mayHaveBeenApplied: false });
+  });
+
+  test('that throw reject their call, and stop nobody', async () => {
+    const { a, b, run } = three(bank);
+    const cause = { name: 'RangeError', code: 'NEGATIVE' };
+    await expect(run(a.submit('deposit', { to: 'ann', amount: -1 }))).rejects.toMatchObject({ code: 'COMMAND_FAILED', cause });
+    expect(await run(b.submit('deposit', ONE))).toBe(1);
+  });
+
+  test('get the same time and random numbers at each replica', async () => {
+    const { log, a, b, c, run } = three(bank);
+    const draws = await run(Promise.all([a.submit('draw'), a.submit('draw')]));
+    expect(new Set(draws.flatMap((draw) => draw.slice(1))).size).toBe(4);
+    expect(log.clock.wallNow() - (draws[0][0] as number)).toBeLessThan(10);
+    log.clock.advance(10_000);
+    expect([a, b, c].map(({ status }) => status.connected)).toEqual([true, true, true]);
+  });
+
+  test('must not be async', async () => {
+    const initial = () => ({});
+    expect(() => defineMachine({ name: 'm', initial, commands: { wait: (async () => {}) as () => unknown } })).toThrow('must not be async');
+    const { a, run } = three(defineMachine({ name: 'm', initial, commands: { wait: (): unknown => Promise.reject(new Error('late')) } }));
+    await expect(run(a.submit('wait'))).rejects.toMatchObject({ code: 'BAD_VALUE', mayHaveBeenApplied: true });
+  });
+
+  test('share no object with their callers', async () => {
+    const { a, run } = three(
+      defineMachine({
+        name: 'm',
+        initial: () => ({ bytes: [] as Uint8Array[] }),
+        commands: { add: (state, bytes: Uint8Array) => state.bytes.push(bytes) && state },
+      }),
+    );
+    const bytes = Uint8Array.of(1);
+    const added = a.submit('add', bytes);
+    bytes.fill(2);
+    ((await run(added)) as { bytes: Uint8Array[] }).bytes[0]?.fill(3);
+    (await run(a.read((state) => state))).bytes[0]?.fill(4);
+    expect(await a.read((state) => state.bytes, { stale: true })).toEqual([Uint8Array.of(1)]);
+  });
+});
+
+describe('an id', () => {
+  const uuidAt = (ms: number, last = 0) => `${ms.toString(16).padStart(12, '0').replace(/^.{8}/, '$&-')}-7000-8000-00000000000${last}`;
+
+  test('gets its first result at any replica, and is refused once that is forgotten', async () => {
+    const { log, a, b, run } = three(bank);
+    const ids = ['plain', uuidAt(log.clock.wallNow())];
+    for (const replica of [a, b]) expect(await run(Promise.all(ids.map((id) => replica.submit('deposit', ONE, { id }))))).toEqual([1, 2]);
+    await expect(run(a.submit('clear', undefined, { id: 'plain' }))).rejects.toMatchObject({ code: 'ID_REUSED' });
+    log.clock.advance(26 * 3_600_000);
+    await run(a.submit('draw'));
+    log.clock.advance(1_000);
+    for (const id of ids) await expect(run(b.submit('deposit', ONE, { id }))).rejects.toMatchObject({ code: 'ID_EXPIRED' });
+    expect(await run(b.submit('deposit', ONE, { id: uuidAt(log.clock.wallNow(), 1) }))).toBe(3);
+  });
+});
+
+describe('reads', () => {
+  test('wait for what others have completed, unless they may be stale', async () => {
+    const { log, a, c, run } = three(bank);
+    log.cutOff('c');
+    await run(a.submit('deposit', ONE));
+    expect(await c.read((accounts) => accounts.size, { stale: true })).toBe(0);
+    await expect(run(c.read((accounts) => accounts.size))).rejects.toMatchObject({ code: 'TIMEOUT', mayHaveBeenApplied: false });
+    const size = c.read((accounts) => accounts.size);
+    log.reconnect('c', 'a');
+    expect(await run(size)).toBe(1);
+  });
+
+  test('can follow the changes of a query', async () => {
+    const { a, b, run } = three(bank);
+    const changes = b.follow((accounts) => accounts.get('ann'));
+    expect(await run(changes.next())).toEqual({ done: false, value: undefined });
+    const next = changes.next();
+    await run(a.submit('deposit', { to: 'bob', amount: 1 }));
+    await run(a.submit('deposit', ONE));
+    expect((await run(next)).value).toBe(1);
+    const last = changes.next();
+    await b.close();
+    expect((await last).done).toBe(true);
+  });
+});
+
+describe('limits', () => {
+  test('refuse at once', async () => {
+    const { log, a, run } = three(bank, { commandBytesMax: 200, callsMax: 2, stateBytesMax: 100 });
+    await expect(a.submit('deposit', { to: 'x'.repeat(200), amount: 1 })).rejects.toMatchObject({ code: 'COMMAND_TOO_LARGE' });
+    const two = Promise.all([a.submit('deposit', { to: 'x'.repeat(100), amount: 1 }), a.ready()]);
+    await expect(a.submit('clear')).rejects.toMatchObject({ code: 'BUSY' });
+    await run(two);
+    log.clock.advance(100);
+    await expect(a.submit('deposit', ONE)).rejects.toMatchObject({ code: 'STATE_TOO_LARGE' });
+    await run(a.submit('clear', undefined, { shrinks: true }));
+    log.clock.advance(1_000);
+    expect(await run(a.submit('deposit', ONE))).toBe(1);
+  });
+
+  test('an aborted command says whether it may have been applied, and later ones go on', async () => {
+    const { log, a, run } = three(bank);
+    await run(a.submit('clear'));
+    const stop = new AbortController();
+    const sent = a.submit('deposit', ONE, { signal: stop.signal });
+    log.clock.advance(0);
+    const unsent = a.submit('deposit', ONE, { signal: stop.signal });
+    stop.abort();
+    await expect(sent).rejects.toMatchObject({ code: 'ABORTED', mayHaveBeenApplied: true });
+    await expect(unsent).rejects.toMatchObject({ code: 'ABORTED', mayHaveBeenApplied: false });
+    expect(await run(a.submit('deposit', ONE))).toBe(2);
+  });
+});
+
+describe('a replica that differs stops', () => {
+  const oddAt = (odd: string) => (name: string) =>
+    defineMachine({
+      name: 'm',
+      initial: () => ({ value: '' }),
+      commands: {
+        same: () => 1,
+        tell: () => name === odd,
+        keep(state) {
+          state.value = String(name === odd);
+        },
+      },
+    });
+
+  test.each(['a', 'c'] as const)('and names the command: %s', async (odd) => {
+    const { run, ...replicas } = three(oddAt(odd));
+    const { b } = replicas;
+    await run(Promise.all([b.submit('same'), b.submit('tell'), b.submit('same')]));
+    expect(await run(replicas[odd].ended)).toMatchObject({ code: 'DIVERGED', message: expect.stringContaining('command 2 (tell)') });
+    expect(await run(b.submit('same'))).toBe(1);
+  });
+
+  test('and names the snapshot', async () => {
+    const { a, b, run } = three(oddAt('a'));
+    await run(b.submit('keep'));
+    expect((await run(a.ended))?.message).toContain('the snapshot of its state after command 1');
+  });
+});
+
+describe('a new version', () => {
+  const second = (migrate = (accounts: Map<string, number>) => ({ accounts })) =>
+    defineMachine({
+      name: 'bank',
+      version: 2,
+      previous: bank,
+      migrate,
+      initial: () => ({ accounts: new Map<string, number>() }),
+      commands: {
+        deposit: ({ accounts }, args: typeof ONE) => bank.commands.deposit(accounts, args),
+        count: ({ accounts }) => accounts.size,
+      },
+    });
+
+  test('begins when all replicas have it, and then refuses old code', async () => {
+    const { log, run, ...old } = three(bank);
+    await run(old.a.submit('deposit', ONE));
+    const upgrade = async (name: 'a' | 'b' | 'c') => old[name].close().then(() => log.open(second(), name));
+    const a = await upgrade('a');
+    await upgrade('b');
+    expect(await run(a.submit('deposit', ONE))).toBe(2);
+    expect(await run(a.read(({ accounts }) => accounts.get('ann')))).toBe(2);
+    await expect(run(a.submit('count'))).rejects.toMatchObject({ code: 'VERSION_PENDING', mayHaveBeenApplied: false });
+    const c = await upgrade('c');
+    log.clock.advance(100);
+    expect([a.status.version, await run(c.submit('count'))]).toEqual([2, 1]);
+    await c.close();
+    expect(await run(log.open(bank, 'c').ended)).toMatchObject({ code: 'WRONG_VERSION', message: expect.stringContaining('too old') });
+  });
+
+  test('whose migration fails stops only the first replica that has it', async () => {
+    const { log, a, b, run } = three(bank);
+    await run(a.submit('deposit', ONE));
+    await a.close();
+    const faulty = second(() => JSON.parse('{'));
+    expect((await run(log.open(faulty, 'a').ended))?.message).toContain('migration of bank to version 2 failed');
+    expect(await run(b.submit('deposit', ONE))).toBe(2);
+  });
+});

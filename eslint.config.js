@@ -88,7 +88,7 @@ function importsOf(folder, { kind, imports, libraries = [] }, relative = String.
           patterns: [
             { regex: `^(?!${allowed.join('|')})`, message: `.config/architecture.js does not let ${npmName(folder)} import this.` },
             { regex: String.raw`^\.\.?/(.*/)?(src|test|packages)/`, message: 'Import another package by its npm name.' },
-            { regex: String.raw`^\.\.?/.*(?<!\.js)$`, message: 'A relative import ends in .js.' },
+            { regex: String.raw`^\.\.?/.*(?<!\.c?js)$`, message: 'A relative import ends in .js.' },
           ],
         },
       ],

@@ -18,6 +18,7 @@ export async function buildCommand(outdir) {
     target: 'es2022',
     bundle: true,
     banner,
+    loader: { '.cjs': 'copy' },
     splitting: true,
     alias: sources,
     external: Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).dependencies),

@@ -15,7 +15,10 @@ test('the command loads HTTP and third-party libraries only on demand', async ()
   });
   const loaded = new Set(['src/bin.ts']);
   for (const file of loaded)
-    for (const { path, kind } of metafile.inputs[file]?.imports ?? []) if (kind !== 'dynamic-import') loaded.add(path);
+    for (const { path, kind } of metafile.inputs[file]?.imports ?? [])
+      if (kind !== 'dynamic-import' && !file.endsWith('libraries.cjs')) loaded.add(path);
   expect(loaded).toContain('node:net');
-  expect([...loaded].filter((path) => /^node:https?$|\/(ws|prom-client|node-forge|jks-js)\/|admin-port/.test(path))).toEqual([]);
+  expect(
+    [...loaded].filter((path) => /^node:https?$|\/(ws|prom-client|node-forge|jks-js)\/|admin-port|prom-client|websocket-stream/.test(path)),
+  ).toEqual([]);
 });

@@ -3,11 +3,10 @@
  * from the content.
  */
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
-import { createRequire } from 'node:module';
 import { fileText } from '@quorate/connect';
-import type * as Jks from 'jks-js';
 import type * as Forge from 'node-forge';
 import { elements } from '../clients/der.js';
+import { loadForge, loadJks } from '../libraries.cjs';
 
 /** An unencrypted private key and its certificate chain, leaf first, as PEM. */
 export interface KeyAndCertificates {
@@ -16,9 +15,6 @@ export interface KeyAndCertificates {
 }
 
 const PEM = '-----BEGIN ';
-
-/** Loads the key store libraries on demand. Loading them takes longer than starting a server. */
-const load = createRequire(import.meta.url);
 
 /** @throws Error that says what is wrong with the file or its password. */
 export function readKeyStore(file: Uint8Array, password: string | undefined): KeyAndCertificates {
@@ -84,7 +80,7 @@ function entriesOf(file: Uint8Array, password: string | undefined): Entries {
 }
 
 function jksEntries(file: Uint8Array, password: string): Entries {
-  const { parseJks } = load('jks-js') as typeof Jks;
+  const { parseJks } = loadJks();
   const entries = parseJks(Buffer.from(file), password);
   return {
     keys: entries.flatMap((entry) => ('chain' in entry ? () => jksKey(entry.protectedPrivateKey, password) : [])),
@@ -120,7 +116,7 @@ function jksKey(encrypted: Uint8Array, password: string): string {
 const TRUSTED_KEY_USAGE = '2.16.840.1.113894.746875.1.1';
 
 function pkcs12Entries(file: Uint8Array, password: string): Entries {
-  const { asn1, pkcs12, pki } = load('node-forge') as typeof Forge;
+  const { asn1, pkcs12, pki } = loadForge();
   // The library drops the attributes that it has no name for.
   pki.oids[TRUSTED_KEY_USAGE] ??= 'trustedKeyUsage';
   const trustMark = pki.oids[TRUSTED_KEY_USAGE];

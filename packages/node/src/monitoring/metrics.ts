@@ -3,8 +3,8 @@
  * prom-client.
  */
 import type { FiredWatches } from '@quorate/server';
-import { Counter, collectDefaultMetrics, Gauge, Registry, Summary } from 'prom-client';
 import type { HttpAnswer } from '../sockets/http-port.js';
+import { Counter, collectDefaultMetrics, Gauge, Registry, Summary } from './prom-client.js';
 import { FIRED_WATCHES, SERVER_COUNTERS, type ServerCounter } from './server-counters.js';
 import { monitorValues, type ServerView } from './server-view.js';
 import { totalsOf } from './summaries.js';

@@ -4,7 +4,7 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import type { ServerOptions, Sid } from '@quorate/server';
-import { Counter, type Registry, type Summary } from 'prom-client';
+import { Counter, type Registry, type Summary } from './prom-client.js';
 import { observedSummary } from './summaries.js';
 
 export type ReplicaInput = Parameters<NonNullable<ServerOptions['onInput']>>[0];

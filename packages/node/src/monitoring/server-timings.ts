@@ -4,9 +4,9 @@
  */
 import type { Clock, Disk } from '@quorate/ports';
 import type { Server, ServerOptions, StoredImage } from '@quorate/server';
-import { Registry, type Summary } from 'prom-client';
 import type { StoreMeter } from '../store/server-store.js';
 import { meteredDisk } from './metered-disk.js';
+import { Registry, type Summary } from './prom-client.js';
 import { QuorumTimings } from './quorum-timings.js';
 import { StatusTimings } from './status-timings.js';
 import { CountedSummary, observedSummary } from './summaries.js';

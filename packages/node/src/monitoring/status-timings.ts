@@ -3,7 +3,7 @@
  * `ServerMetrics`, and times are in milliseconds.
  */
 import type { ServerState } from '@quorate/server';
-import { Counter, type Registry, type Summary } from 'prom-client';
+import { Counter, type Registry, type Summary } from './prom-client.js';
 import { observedSummary } from './summaries.js';
 
 export class StatusTimings {

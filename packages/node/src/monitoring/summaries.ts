@@ -4,7 +4,7 @@
  */
 import type { Clock } from '@quorate/ports';
 import { type LatencyReading, quantileMs } from '@quorate/server';
-import { type Registry, Summary } from 'prom-client';
+import { type Registry, Summary } from './prom-client.js';
 
 const PERCENTILES = [0.5, 0.9, 0.99];
 const WINDOW_SECONDS = 600;

@@ -3,20 +3,26 @@
  * that a server without such a port starts sooner.
  */
 import type { Duplex } from 'node:stream';
-import { createWebSocketStream, type WebSocket } from 'ws';
+import type * as Ws from 'ws';
+import { loadWs } from '../libraries.cjs';
 
 export { createServer } from 'node:http';
 export { createServer as createSecureServer } from 'node:https';
-export { WebSocket, WebSocketServer } from 'ws';
+
+const ws = loadWs();
+
+export const WebSocket: typeof Ws.WebSocket = ws.WebSocket;
+export const WebSocketServer: typeof Ws.WebSocketServer = ws.WebSocketServer;
+export type WebSocketServer = Ws.WebSocketServer;
 
 /** Wraps the binary messages of a WebSocket as a byte stream. */
-export function streamOf(webSocket: WebSocket): Duplex {
+export function streamOf(webSocket: Ws.WebSocket): Duplex {
   // The stream handles only the first error. A second would crash the process.
   webSocket.on('error', () => {});
   webSocket.on('message', (_, isBinary) => {
     if (!isBinary) webSocket.terminate();
   });
-  const stream = createWebSocketStream(webSocket, { allowHalfOpen: false });
+  const stream = ws.createWebSocketStream(webSocket, { allowHalfOpen: false });
   // If the peer vanished without a close frame, the stream would wait forever to send its own.
   webSocket.once('close', () => {
     if (stream.readableEnded) stream.destroy();

@@ -1,0 +1,9 @@
+import type * as Jks from 'jks-js';
+import type * as Forge from 'node-forge';
+import type * as PromClient from 'prom-client';
+import type * as Ws from 'ws' with { 'resolution-mode': 'import' };
+
+export function loadForge(): typeof Forge;
+export function loadJks(): typeof Jks;
+export function loadPromClient(): typeof PromClient;
+export function loadWs(): typeof Ws;

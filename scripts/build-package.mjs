@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
 import { filesIn, folders, run, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
+import { embedThread } from './embed-thread.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
@@ -36,6 +37,8 @@ async function buildCode() {
     target: 'es2022',
     bundle: true,
     banner,
+    loader: { '.cjs': 'copy' },
+    plugins: [embedThread],
     splitting: true,
     alias: sources,
     external: Object.keys({ ...dependencies, ...peerDependencies }),
@@ -49,7 +52,6 @@ async function buildCode() {
       target: 'es2022',
       // Jest cannot run `import()` in CommonJS.
       supported: { 'dynamic-import': false },
-      define: { 'import.meta.url': '__filename' },
     });
     writeFileSync(`dist/cjs/${file}`, code);
   }

@@ -6,6 +6,7 @@ import { build } from 'esbuild';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
 import { folders, subpaths, withImports, writeDeclarations } from './declarations.mjs';
+import { embedThread } from './embed-thread.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
@@ -24,6 +25,8 @@ async function buildPackage(folder) {
   const options = {
     bundle: true,
     banner,
+    loader: { '.cjs': 'copy' },
+    plugins: [embedThread],
     platform: 'node',
     target: 'es2022',
     // Development dependencies are bundled.
@@ -39,7 +42,6 @@ async function buildPackage(folder) {
     outExtension: { '.js': '.cjs' },
     // Jest cannot run `import()` in CommonJS.
     supported: { 'dynamic-import': false },
-    define: { 'import.meta.url': '__filename' },
   });
   copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'), imported);
 }

@@ -4,7 +4,7 @@ export { fileText } from './file-text.js';
 export { FrameWriter, type FrameWriterOptions } from './frame-writer.js';
 export { HostAddresses } from './host-addresses.js';
 export { HostResolver, type HostResolverOptions } from './host-resolver.js';
-export { type ConnectorTls, connect, connectBy, type TcpConnectorOptions, tcpConnector } from './tcp-connector.js';
+export { type ConnectorTls, connect, connectBy, type TcpConnectorOptions, tcpConnector, unixConnector } from './tcp-connector.js';
 export {
   identityOf,
   type RenewableTls,

@@ -335,3 +335,15 @@ class TcpConnection implements Connection {
     }
   }
 }
+
+/** Creates a connector to a server on this machine that listens on a Unix socket. */
+export function unixConnector(path: string): Connector {
+  return {
+    servers: 1,
+    connect(_index, handler) {
+      const connection = new TcpConnection(handler, RESPONSE_BYTES_MAX);
+      connection.carry(connectSocket({ path }), 'connect');
+      return connection;
+    },
+  };
+}

@@ -19,6 +19,7 @@ export { type Imported, type ImportOptions, importApache } from './apache/import
 export { hasUnimportedData } from './apache/unimported-data.js';
 export type { ClientTls } from './clients/client-tls.js';
 export { type Acceptor, CLIENT_PORT, Listener, type ListenOptions, listen } from './clients/listen.js';
+export { listenUnix } from './clients/listen-unix.js';
 export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
 export type { ListenerCounts } from './clients/listener-counts.js';
 export type { AdminConfig, HttpPort, JoinConfig, OwnTransportConfig, ServerAddress, ServerConfig } from './config/server-config.js';
@@ -28,6 +29,7 @@ export type { EnsembleMember, MemberInfo } from './join/ensemble-member.js';
 export { type RecoveredEnsemble, recoverEnsemble } from './join/ensemble-recovery.js';
 export { type JoinedEnsemble, joinEnsemble } from './join/join-ensemble.js';
 export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/join-options.js';
+export { onSignals as retireOnSignals } from './join/signals.js';
 export type { AuditEntry } from './monitoring/audit-log.js';
 export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';
 export type { Logger } from './monitoring/server-log.js';

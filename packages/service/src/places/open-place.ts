@@ -27,8 +27,10 @@ export async function openPlace(where: Where, options: PlaceOptions): Promise<Pl
       return new ServersPlace(parsed.servers);
     case 'source':
       return givenPlace(parsed.source);
+    // These two are loaded on demand, because they bring the code of the server's thread.
     case 'file':
+      return (await import('./machine-place.js')).openFile(parsed.directory, options);
     case 'join':
-      throw new TypeError(`${parsed.kind} is not available in this version`);
+      return (await import('./machine-place.js')).openJoin(parsed.options, options);
   }
 }

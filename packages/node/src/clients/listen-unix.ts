@@ -1,0 +1,29 @@
+/** ZooKeeper's client protocol on a Unix socket. */
+import { once } from 'node:events';
+import { createServer, type Socket } from 'node:net';
+import { type Acceptor, newLinks, newListenerShare } from './listen.js';
+import { originOf } from './stream-link.js';
+
+/**
+ * Serves the clients of `unixConnector` at a path that does not exist yet. The permissions of its
+ * directory decide who may connect. Disposal closes all connections and removes the socket.
+ *
+ * @throws the error of the operating system if the socket cannot be created.
+ */
+export async function listenUnix(acceptor: Acceptor, path: string): Promise<AsyncDisposable> {
+  const link = newLinks(acceptor, {}, newListenerShare({}));
+  const sockets = new Set<Socket>();
+  const server = createServer((socket) => {
+    sockets.add(socket.once('close', () => sockets.delete(socket)));
+    link(socket, originOf(socket));
+  });
+  // A failed accept must not end the process, and workers of node:cluster must not share the path.
+  await once(server.on('error', () => {}).listen({ path, exclusive: true }), 'listening');
+  return {
+    [Symbol.asyncDispose]: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        for (const socket of sockets) socket.destroy();
+      }),
+  };
+}

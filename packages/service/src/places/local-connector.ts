@@ -1,0 +1,64 @@
+/** Connects to the server of this machine, whichever process runs it. */
+import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
+import { unixConnector } from '@quorate/connect';
+import { SocketDirectory } from './socket-directory.js';
+
+/** The pause between two dials. The client's own pauses would make a take-over slower. */
+const REDIAL_MS = 5;
+const DIALS_MAX = 200;
+
+export function localConnector(directory: string): Connector {
+  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler) };
+}
+
+/** A connection that waits briefly for a server that is starting. */
+class PatientConnection implements Connection {
+  readonly #directory: string;
+  readonly #handler: ConnectionHandler;
+  #connection: Connection | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #dialsLeft = DIALS_MAX;
+
+  constructor(directory: string, handler: ConnectionHandler) {
+    this.#directory = directory;
+    this.#handler = handler;
+    this.#dial();
+  }
+
+  send(message: Parameters<Connection['send']>[0]): void {
+    this.#connection?.send(message);
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#connection?.close();
+  }
+
+  abort(): void {
+    clearTimeout(this.#timer);
+    this.#connection?.abort?.();
+  }
+
+  #dial(): void {
+    let sockets: SocketDirectory | undefined;
+    try {
+      sockets = new SocketDirectory(this.#directory);
+      this.#connection = unixConnector(sockets.clients).connect(0, {
+        onOpen: () => {
+          this.#dialsLeft = 0;
+          this.#handler.onOpen();
+        },
+        onMessage: (message) => this.#handler.onMessage(message),
+        onClose: (reason) => {
+          if (this.#dialsLeft-- > 0) this.#timer = setTimeout(() => this.#dial(), REDIAL_MS);
+          else this.#handler.onClose(reason);
+        },
+      });
+    } catch (error) {
+      this.#timer = setTimeout(() => this.#handler.onClose(error as Error));
+    } finally {
+      // Node has handed the path to the system by now.
+      sockets?.close();
+    }
+  }
+}

@@ -1,0 +1,42 @@
+/** The folder in which the processes of a machine meet. Only their user can enter it. */
+import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
+const PATH_BYTES_MAX = 90;
+
+export class SocketDirectory {
+  readonly path: string;
+  /** The socket for ZooKeeper clients. */
+  readonly clients: string;
+  /** The socket on which the host reports to the processes that stand by. */
+  readonly reports: string;
+  #descriptor: number | undefined;
+
+  /**
+   * Creates the folder if it is missing. The paths of the sockets are valid until `close`.
+   *
+   * @throws TypeError if this system or this user cannot use it; any error of the file system.
+   */
+  constructor(directory: string) {
+    if (process.platform === 'win32') throw new TypeError('file: and join need Unix sockets: on Windows, use WSL or a connect string');
+    this.path = join(directory, 'local');
+    const isLong = Buffer.byteLength(this.path) > PATH_BYTES_MAX;
+    if (isLong && process.platform !== 'linux')
+      throw new TypeError(`${this.path} is too long for a socket: choose a directory that keeps it within ${PATH_BYTES_MAX} bytes`);
+    mkdirSync(this.path, { recursive: true, mode: 0o700 });
+    const { uid, mode } = statSync(this.path);
+    if (uid !== process.geteuid?.())
+      throw new TypeError(`${this.path} belongs to user ${uid}: run all processes as that user, or choose another directory`);
+    if ((mode & 0o077) !== 0) chmodSync(this.path, 0o700);
+    this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
+    const short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
+    this.clients = join(short, 'clients');
+    this.reports = join(short, 'reports');
+  }
+
+  close(): void {
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+  }
+}

@@ -1,0 +1,198 @@
+/**
+ * One process's part in running the server of a machine.
+ *
+ * The process that holds the lock of the socket directory is the host. The others stand by on a
+ * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
+ * the lock from a living host, so there are never two servers on one store.
+ */
+import { once } from 'node:events';
+import { rmSync, statSync } from 'node:fs';
+import { connect, createServer, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FileDisk, type Logger, listenUnix } from '@quorate/node';
+import { SocketDirectory } from '../socket-directory.js';
+import { HostView, REPORT_MS, type Report, type Status } from './host-view.js';
+import type { Hosted } from './hosted.js';
+
+/** The longest pause after a lost race. It is random, because both racers may have backed off. */
+const RACE_PAUSE_MS_MAX = 10;
+const RESTART_PAUSE_MS = 1_000;
+
+/** The time for which a closing host serves on, so that the others can take what it has held. */
+const LINGER_MS = 100;
+
+export interface CandidateOptions {
+  readonly directory: string;
+  readonly purpose: Report['purpose'];
+  readonly log: Logger;
+  start(signal: AbortSignal): Promise<Hosted>;
+  onStatus(status: Status): void;
+  onFailure(error: Error): void;
+}
+
+export class Candidate {
+  readonly #options: CandidateOptions;
+  readonly #closing = new AbortController();
+  #view: HostView;
+  #hosted: Hosted | undefined;
+  #isHost = false;
+  #isRetired = false;
+  /** The last failure, until a server serves again. */
+  #failure: string | undefined;
+
+  constructor(options: CandidateOptions) {
+    this.#options = options;
+    this.#view = new HostView(options.purpose);
+  }
+
+  /** Hosts or stands by until `close`. Never rejects. */
+  async run(): Promise<void> {
+    const { signal } = this.#closing;
+    const looks = setInterval(() => this.#isHost || this.#look(), REPORT_MS);
+    while (!signal.aborted) {
+      try {
+        const sockets = new SocketDirectory(this.#options.directory);
+        await this.#takeTurn(sockets).finally(() => sockets.close());
+      } catch (error) {
+        if (signal.aborted) break;
+        this.#view = new HostView(this.#options.purpose);
+        this.#failure = `the server in ${this.#options.directory} has failed: ${(error as Error).message}`;
+        this.#options.onFailure(error as Error);
+        this.#publish({ isServing: false, problem: undefined });
+        await sleep(RESTART_PAUSE_MS, undefined, { signal }).catch(() => {});
+      }
+    }
+    clearInterval(looks);
+  }
+
+  retire(): void {
+    this.#isRetired = true;
+    void this.#hosted?.retire();
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #takeTurn(sockets: SocketDirectory): Promise<void> {
+    const lock = FileDisk.open(sockets.path);
+    try {
+      const refusal = await new Promise<(Error & { code?: string }) | undefined>((resolve) => lock.lock(resolve));
+      this.#isHost = refusal === undefined;
+      if (refusal === undefined) return await this.#host(sockets);
+      if (refusal.code !== 'LOCKED') throw refusal;
+    } finally {
+      this.#isHost = false;
+      lock.close();
+      await lock.released;
+    }
+    await this.#standBy(sockets);
+  }
+
+  async #standBy({ reports }: SocketDirectory): Promise<void> {
+    const { signal } = this.#closing;
+    if (signal.aborted) return;
+    const socket = connect({ path: reports });
+    const leave = (): void => void socket.destroy();
+    signal.addEventListener('abort', leave);
+    let wasHeard = false;
+    try {
+      await new Promise<void>((resolve, reject) => {
+        socket.on('error', () => {}).on('close', () => resolve());
+        const lines = createInterface({ input: socket }).on('error', () => {});
+        lines.on('line', (line) => {
+          try {
+            this.#view.hear(line);
+            wasHeard = true;
+            this.#publish(this.#view.status);
+          } catch (error) {
+            reject(error);
+          }
+        });
+      });
+    } finally {
+      signal.removeEventListener('abort', leave);
+      leave();
+    }
+    if (wasHeard) this.#view = new HostView(this.#options.purpose);
+    // The holder of the lock is starting or ending, or it was stopped just then.
+    else await sleep(this.#view.isSilent ? REPORT_MS : Math.random() * RACE_PAUSE_MS_MAX);
+  }
+
+  #look(): void {
+    const wasSilent = this.#view.isSilent;
+    this.#view.look();
+    const { status, isSilent } = this.#view;
+    if (isSilent && !wasSilent) this.#options.log.error({ directory: this.#options.directory }, String(status.problem));
+    this.#publish(status);
+  }
+
+  async #host(sockets: SocketDirectory): Promise<void> {
+    const { directory, purpose, log, start } = this.#options;
+    const { signal } = this.#closing;
+    // A host that was killed has left its sockets behind.
+    for (const path of [sockets.clients, sockets.reports]) rmSync(path, { force: true });
+    const others = new Set<Socket>();
+    let listener: AsyncDisposable | undefined;
+    let inode: number | undefined;
+    let end: ((error?: Error) => void) | undefined;
+    const report = (): void => {
+      const status = { isServing: end !== undefined, problem: end === undefined ? 'the server is starting' : this.#hosted?.problem };
+      const line = `${JSON.stringify({ ...status, pid: process.pid, purpose } satisfies Report)}\n`;
+      // A stopped process reads nothing, and needs only the newest report when it continues.
+      for (const socket of others) if (socket.writableLength === 0) socket.write(line);
+      this.#publish(status);
+      if (inodeOf(sockets.reports) !== inode) end?.(new Error('its directory was removed or replaced'));
+    };
+    const reporter = createServer((socket) => {
+      others.add(socket.on('error', () => {}).on('close', () => others.delete(socket)));
+      socket.resume();
+      report();
+    });
+    const timer = setInterval(report, REPORT_MS);
+    const onClosing = (): void => end?.();
+    signal.addEventListener('abort', onClosing);
+    try {
+      await once(reporter.on('error', () => {}).listen({ path: sockets.reports, exclusive: true }), 'listening');
+      inode = inodeOf(sockets.reports);
+      const hosted = await start(signal);
+      this.#hosted = hosted;
+      listener = await listenUnix(hosted, sockets.clients);
+      log.info({ directory }, 'this process runs the server');
+      if (this.#isRetired) void hosted.retire();
+      const failure = await new Promise<Error | undefined>((resolve) => {
+        end = resolve;
+        void hosted.ended.then((error) => resolve(error ?? new Error('it has stopped')));
+        if (signal.aborted) resolve(undefined);
+        report();
+      });
+      if (failure !== undefined) throw failure;
+      if (others.size > 0) await sleep(LINGER_MS);
+      // A member may take a while to leave, and serves the other processes until then.
+      await hosted.close();
+    } finally {
+      signal.removeEventListener('abort', onClosing);
+      clearInterval(timer);
+      await listener?.[Symbol.asyncDispose]();
+      await this.#hosted?.close();
+      this.#hosted = undefined;
+      this.#view = new HostView(purpose);
+      reporter.close();
+      for (const socket of others) socket.destroy();
+    }
+  }
+
+  #publish({ isServing, problem }: Status): void {
+    if (isServing) this.#failure = undefined;
+    this.#options.onStatus({ isServing, problem: this.#failure ?? problem });
+  }
+}
+
+function inodeOf(path: string): number | undefined {
+  try {
+    return statSync(path).ino;
+  } catch {
+    return undefined;
+  }
+}

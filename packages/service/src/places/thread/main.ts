@@ -1,0 +1,104 @@
+/** The program of the server's thread. Nothing in it waits for the service's thread. */
+import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import type { TlsIdentity } from '@quorate/connect';
+import type { JoinOptions, Logger } from '@quorate/node';
+import { Candidate } from './candidate.js';
+import type { Status } from './host-view.js';
+import { hostMember, hostServer } from './hosted.js';
+import type { FromThread, PortableJoin, ThreadData, ToThread } from './messages.js';
+
+/** The limit on log lines that wait for a blocked service. Further lines are dropped. */
+const UNREAD_LINES_MAX = 10_000;
+
+/** The wait for the service's resolver after which its last answer is used. */
+const RESOLVER_WAIT_MS = 200;
+
+const port = parentPort as MessagePort;
+const { directory, join, unreadLines } = workerData as ThreadData;
+const post = (message: FromThread): void => port.postMessage(message);
+const listen = (listener: (message: ToThread) => void): void => void port.on('message', listener);
+
+const log = forwardingLogger();
+const options = join && restored(join);
+const candidate = new Candidate({
+  directory,
+  purpose: options === undefined ? 'file:' : `the member of "${options.name}" at ${options.listen}`,
+  log,
+  start: (signal) => (options === undefined ? hostServer(directory, log, signal) : hostMember(options, log, signal)),
+  onStatus: statusPoster(),
+  onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
+});
+listen(({ type }) => {
+  if (type === 'retire') candidate.retire();
+  if (type === 'close') candidate.close();
+});
+void candidate.run().then(() => post({ type: 'closed' }));
+
+/** Returns a function that posts a status if it differs from the last one. */
+function statusPoster(): (status: Status) => void {
+  let last: Status | undefined;
+  return (status) => {
+    if (status.isServing !== last?.isServing || status.problem !== last.problem) post({ type: 'status', ...status });
+    last = status;
+  };
+}
+
+function forwardingLogger(): Logger {
+  let dropped = 0;
+  const forward = (level: keyof Logger) => (fields: object, message: string) => {
+    if (Atomics.load(unreadLines, 0) >= UNREAD_LINES_MAX) return void dropped++;
+    Atomics.add(unreadLines, 0, 1);
+    const line = { type: 'log', level, message } as const;
+    try {
+      post({ ...line, fields: dropped === 0 ? fields : { ...fields, droppedLines: dropped } });
+    } catch {
+      // A field cannot be cloned.
+      post({ ...line, fields: {} });
+    }
+    dropped = 0;
+  };
+  return { info: forward('info'), warn: forward('warn'), error: forward('error') };
+}
+
+/** Gives the options stand-ins for the functions that have stayed in the service's thread. */
+function restored({ options: given, hasResolver, renewable }: PortableJoin): JoinOptions {
+  for (const [index, path] of renewable.entries()) {
+    const tls = path.reduce<object>((object, key) => Reflect.get(object, key), given);
+    let identity: TlsIdentity = { ...tls };
+    Object.assign(tls, { current: () => identity });
+    listen((message) => {
+      if (message.type === 'renewed' && message.index === index) identity = message.identity;
+    });
+  }
+  return hasResolver ? { ...given, resolve: remoteResolver() } : given;
+}
+
+function remoteResolver(): () => Promise<readonly string[]> {
+  let last: readonly string[] | Error | undefined;
+  let isAsking = false;
+  const waiting = new Set<() => void>();
+  const ask = (): void => {
+    if (!isAsking) post({ type: 'resolve' });
+    isAsking = true;
+  };
+  listen((message) => {
+    if (message.type !== 'resolved') return;
+    last = message.result;
+    isAsking = false;
+    for (const answer of waiting) answer();
+  });
+  // A process that stands by needs an answer too, because it may take over while it is blocked.
+  ask();
+  return () =>
+    new Promise((resolve, reject) => {
+      const answer = (): void => {
+        waiting.delete(answer);
+        clearTimeout(timer);
+        if (last === undefined || last instanceof Error) reject(last ?? new Error('resolve has not answered yet'));
+        else resolve(last);
+      };
+      const timer = setTimeout(answer, RESOLVER_WAIT_MS);
+      waiting.add(answer);
+      ask();
+    });
+}

@@ -1,0 +1,35 @@
+/** The messages between the service's thread and the server's thread. */
+import type { ClientLogger } from '@quorate/client';
+import type { TlsIdentity } from '@quorate/connect';
+import type { JoinOptions } from '@quorate/node';
+
+/** The data with which a thread starts. */
+export interface ThreadData {
+  /** The absolute path of the directory that the processes share. */
+  readonly directory: string;
+  /** Undefined for `file:`. */
+  readonly join: PortableJoin | undefined;
+  /** One shared counter: the log lines that the service's thread has not read yet. */
+  readonly unreadLines: Int32Array;
+}
+
+/** The options of `joinEnsemble` without their functions. */
+export interface PortableJoin {
+  readonly options: JoinOptions;
+  readonly hasResolver: boolean;
+  /** The paths of the TLS settings that can be renewed, such as `['tls']`. */
+  readonly renewable: readonly (readonly string[])[];
+}
+
+export type ToThread =
+  | { readonly type: 'retire' | 'close' }
+  | { readonly type: 'resolved'; readonly result: readonly string[] | Error }
+  /** `index` refers to `PortableJoin.renewable`. */
+  | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };
+
+export type FromThread =
+  | { readonly type: 'status'; readonly isServing: boolean; readonly problem: string | undefined }
+  | { readonly type: 'log'; readonly level: keyof ClientLogger; readonly fields: object; readonly message: string }
+  /** The server could not start or has failed. A cloned error lacks its `code` and `name`. */
+  | { readonly type: 'failed'; readonly error: Error; readonly properties: object }
+  | { readonly type: 'resolve' | 'closed' };

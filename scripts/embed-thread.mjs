@@ -1,0 +1,32 @@
+import { fileURLToPath } from 'node:url';
+import { banner } from './banner.mjs';
+import { sources } from './declarations.mjs';
+
+/**
+ * Replaces packages/service/src/places/thread-code.ts by the whole program of the server's thread,
+ * as a string. A separate file would be left behind by a user's bundler.
+ * @type {import('esbuild').Plugin}
+ */
+export const embedThread = {
+  name: 'embed-thread',
+  setup(outer) {
+    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => {
+      const { outputFiles } = await outer.esbuild.build({
+        entryPoints: ['packages/service/src/places/thread/main.ts'],
+        absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
+        format: 'cjs',
+        platform: 'node',
+        target: 'es2022',
+        bundle: true,
+        banner,
+        alias: sources,
+        // Names and lines stay, so that a stack trace can be read.
+        minifySyntax: true,
+        // Key stores are read by the service's thread.
+        external: ['jks-js', 'node-forge'],
+        write: false,
+      });
+      return { contents: `export const code = ${JSON.stringify(outputFiles[0]?.text)};`, loader: 'js' };
+    });
+  },
+};

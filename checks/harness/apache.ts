@@ -50,6 +50,7 @@ const SETTINGS = [
   `minSessionTimeout=${SESSION_TIMEOUT_MIN_MS}`,
   `maxSessionTimeout=${SESSION_TIMEOUT_MAX_MS}`,
   'preAllocSize=1024',
+  '4lw.commands.whitelist=srvr,mntr',
 ];
 
 interface Member {

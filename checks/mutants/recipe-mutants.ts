@@ -673,6 +673,20 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    id: 'flag-cleared-late',
+    title: 'a view starts no read for an event that comes a promise turn after its last read',
+    origin: 'an earlier version of this code',
+    level: 'recipe group',
+    edits: [
+      {
+        file: GROUP_VIEW,
+        find: '    this.#isReading = false;\n',
+        replace: '    await Promise.resolve();\n    this.#isReading = false;\n',
+      },
+    ],
+    expects: 'Convergence',
+  },
+  {
     id: 'instances-kept',
     title: 'a view of a service keeps instances that have gone',
     origin: 'this code',

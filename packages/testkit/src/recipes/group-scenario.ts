@@ -6,6 +6,9 @@ import { judgeNothingLeft } from './nothing-left.js';
 
 const PATH = '/groups/one';
 
+/** The number of pairs of changes that one member makes at the end. */
+const PAIRS = 40;
+
 /**
  * Members come, go and die, and others watch the group. In the end every viewer sees the same
  * members, and exactly those that exist.
@@ -19,6 +22,7 @@ export const groupScenario: Scenario = {
       // If this process could lose its session, the group might be empty just when a viewer looks.
       stage.cast('last', (actor) => comeToStay(stage, actor), { unharmed: true }),
     ]);
+    await stage.cast('restless', (actor) => changeInPairs(stage, actor), { unharmed: true });
     await judgeNothingLeft(stage, PATH);
   },
 };
@@ -41,6 +45,26 @@ async function comeToStay(stage: Stage, { name, client, over, pause }: Actor): P
   const joined = await new Membership(client, PATH).join(name, { data: 'to stay' });
   await pause(stage.sessionTimeoutMs * 6);
   await joined.release();
+}
+
+/**
+ * Makes two changes in quick succession, and waits until a view shows the second. If the view loses
+ * it while it reads the first, no later event hides that.
+ */
+async function changeInPairs(stage: Stage, { name, client, pause }: Actor): Promise<void> {
+  const group = new Membership(client, PATH);
+  await using view = await group.view();
+  await using joined = await group.join(name);
+  for (let pair = 0; pair < PAIRS; pair++) {
+    await joined.update('changing');
+    await joined.update(`pair ${pair}`);
+    const deadlineMs = stage.now() + 2 * stage.sessionTimeoutMs;
+    while (!view.members.some(({ data }) => decodeUtf8(data) === `pair ${pair}`)) {
+      view.ended.throwIfAborted();
+      if (stage.now() > deadlineMs) return stage.fail('Convergence', `a view has lost the second change of pair ${pair}`);
+      await pause(5);
+    }
+  }
 }
 
 async function lookOn(stage: Stage, { id, client, over, pause }: Actor): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import type { ClientMessage, ServerMessage } from '@quorate/protocol';
 import type { ActorProcess } from './actor-process.js';
+import type { MessageBatches } from './message-batches.js';
 
 /** The fate of a request. */
 export type Fate =
@@ -16,6 +17,8 @@ export interface ActorConnectorOptions {
   /** The connector to the servers. */
   readonly inner: Connector;
   readonly process: ActorProcess;
+  /** Batches the incoming messages; absent if each one is delivered alone. */
+  readonly batches?: MessageBatches | undefined;
   /** Returns the fate of the next request. Called for each request with a positive xid. */
   readonly fateOf: () => Fate;
   /** Called when a request or a reply is lost, and its connection with it. */
@@ -97,8 +100,11 @@ class ActorConnection implements Connection {
   }
 
   dial(index: number): void {
-    const { inner, process } = this.#options;
-    const receive = (task: () => void): void => this.#transmit(() => process.enter(() => this.#ifOpen(task)));
+    const { inner, process, batches } = this.#options;
+    const receive = (task: () => void): void => {
+      const delivery = (): void => process.enter(() => this.#ifOpen(task));
+      this.#transmit(() => (batches === undefined ? delivery() : batches.deliver(delivery)));
+    };
     this.#transmit(() => {
       this.#inner = inner.connect(index, {
         onOpen: () => receive(() => this.#handler.onOpen()),

@@ -5,6 +5,7 @@ import { isZooKeeperError } from '@quorate/protocol';
 import { millis } from '../world/random-streams.js';
 import { ActorConnector, type Fate } from './actor-connector.js';
 import { ActorProcess } from './actor-process.js';
+import { MessageBatches } from './message-batches.js';
 import type { Actor, CastOptions, Part } from './scenario.js';
 import type { RunEnvironment, ScenarioRun } from './scenario-run.js';
 
@@ -188,6 +189,7 @@ export class PartRunner {
     const connector = new ActorConnector({
       inner: this.#environment.connector(id),
       process,
+      batches: this.#run.batchesMessages ? new MessageBatches(process, streams.stream(`batches ${id}`)) : undefined,
       fateOf: () => this.#nextFate(),
       onLoss: () => {
         this.#run.note(`${id} is interrupted`);

@@ -54,6 +54,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
   const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => weather.onEffect(sid, effect) });
   const { clock, streams, network, ensemble, trace, stage } = world;
   stage.interruption = options.interruption;
+  stage.batchesMessages = options.calm !== true;
   const clientFaults = new ClientFaults({ clock, random: streams.stream('misfortune'), run: stage });
   const weather: Weather = new Weather({
     ...{ clock, streams, network, ensemble, trace, sometimes: new Sometimes() },

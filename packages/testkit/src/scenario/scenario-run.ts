@@ -45,6 +45,8 @@ export class ScenarioRun implements Stage {
   readonly #seen = new Map<string, number>();
   readonly #rules: { readonly rule: string; readonly check: () => unknown }[] = [];
   interruption: Interruption | undefined;
+  /** True if processes get some messages only a few promise turns apart. */
+  batchesMessages = false;
   /** Called when an actor has called `tempt`. */
   onTempted: ((runner: PartRunner) => void) | undefined;
   /** Called at each failure. */

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client';
 import { type JoinOptions, retireOnSignals } from '@quorate/node';
+import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { localConnector } from './local-connector.js';
 import { type SplitJoin, splitJoin } from './portable-join.js';
@@ -43,6 +44,7 @@ class MachinePlace implements Place {
   /** The last warning of the server, which says why it waits. */
   #lastWarning: string | undefined;
   readonly #hasLogger: boolean;
+  #isClosing = false;
 
   constructor(directory: string, logger: ClientLogger | undefined, join: (SplitJoin & { readonly options: JoinOptions }) | undefined) {
     this.#directory = directory;
@@ -94,6 +96,11 @@ class MachinePlace implements Place {
       connector: localConnector(this.#directory),
       signal,
     });
+    // After a signal, the process would exit with this session open, and with all that it holds.
+    if (this.#isClosing) {
+      await client.close({ signal: AbortSignal.timeout(GOODBYE_MS) }).catch(() => {});
+      throw new ZooKeeperError('CONNECTION_LOSS', 'this instance is stopping');
+    }
     this.#clients.add(client);
     client.onState((state) => {
       if (isFinal(state)) this.#clients.delete(client);
@@ -102,6 +109,7 @@ class MachinePlace implements Place {
   }
 
   async close(): Promise<void> {
+    this.#isClosing = true;
     if (this.#clients.size > 0) {
       const signal = AbortSignal.timeout(GOODBYE_MS);
       await Promise.allSettled([...this.#clients].map((client) => client.close({ signal })));

@@ -52,6 +52,15 @@ test('a session survives the death of the hosting thread, and the close of the n
   await expect(open({ join: options })).rejects.toThrow(/uses this directory for file:/);
 });
 
+test('a place that is closing opens no session, although another process serves', async () => {
+  const where = `file:${newDirectory()}`;
+  await open(where);
+  const { place } = await open(where);
+  const connecting = place.connect(SESSION);
+  void place.close();
+  await expect(connecting).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
+});
+
 test('a directory that cannot be used fails the opening', async () => {
   const file = join(newDirectory(), 'file');
   writeFileSync(file, '');

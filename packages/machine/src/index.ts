@@ -21,3 +21,6 @@ export {
   type SubmitOptions,
   type WaitOptions,
 } from './machine-replica.js';
+export { MachineMember, type MemberStatus } from './zab/machine-member.js';
+export type { MemberChange } from './zab/member-changes.js';
+export type { MachineMemberOptions, MemberHost, MemberSettings } from './zab/member-options.js';

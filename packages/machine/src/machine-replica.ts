@@ -1,11 +1,11 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
 import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
 import { assemble } from './core/assembler.js';
-import type { Call } from './core/call.js';
+import { type Call, resolveCall } from './core/call.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
 import { flatten } from './core/flattener.js';
 import { MachineCore } from './core/machine-core.js';
-import { isMachineError, MachineError, messageOf } from './core/machine-error.js';
+import { badCall, isMachineError, MachineError, messageOf } from './core/machine-error.js';
 import type { MachineOptions } from './core/machine-options.js';
 import type { OrderedLog } from './core/ordered-log.js';
 import type { Submission } from './core/outbox.js';
@@ -71,7 +71,7 @@ export class MachineReplica<State = unknown, C = unknown> {
   readonly #clock: Clock;
   /** The calls that wait for the next change of the state, or only for the end. */
   readonly #followers = new Set<Call>();
-  readonly #drains = new Set<Call>();
+  readonly #waits = new Set<Call>();
   /** The calls of each signal. One listener serves them all. */
   readonly #signals = new Map<AbortSignal, { readonly calls: Set<Call>; readonly listener: () => void }>();
   #stopped: MachineError | undefined;
@@ -107,7 +107,7 @@ export class MachineReplica<State = unknown, C = unknown> {
         },
         onStopped: (error) => {
           this.#stopped = error;
-          for (const call of [...this.#followers, ...this.#drains]) this.#core.cancel(call, error);
+          for (const call of [...this.#followers, ...this.#waits]) this.#core.cancel(call, error);
           end(error.code === 'CLOSED' ? undefined : error);
         },
       },
@@ -146,7 +146,7 @@ export class MachineReplica<State = unknown, C = unknown> {
   async read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): Promise<Result> {
     checkQuery(query);
     this.#deadlineOf(options);
-    if (options.stale !== true) await this.ready(options);
+    if (options.stale !== true) await this.synced(options);
     return assemble(this.#run(query)) as Result;
   }
 
@@ -159,14 +159,14 @@ export class MachineReplica<State = unknown, C = unknown> {
   async *follow<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): AsyncGenerator<Result, void, void> {
     checkQuery(query);
     try {
-      if (options.stale !== true) await this.ready(options);
+      if (options.stale !== true) await this.synced(options);
       for (let last: readonly Token[] | undefined; ; ) {
         this.#deadlineOf(options);
         const { revision } = this.#core;
         const tokens = this.#run(query);
         if (last === undefined || !areSameTokens(last, tokens)) yield assemble(tokens) as Result;
         last = tokens;
-        if (revision === this.#core.revision) await this.#waitIn(this.#followers, options.signal);
+        if (revision === this.#core.revision) await this.#waitIn(this.#followers, options);
       }
     } catch (error) {
       if (!isMachineError(error, 'CLOSED')) throw error;
@@ -179,11 +179,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    * @throws MachineError
    */
   ready(options: WaitOptions = NO_OPTIONS): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const call: Call = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
-      this.#core.checkRoom();
-      this.#core.sync(this.#abortable(call, options.signal));
-    });
+    return this.synced(options);
   }
 
   /** Stops this replica. Calls that still wait fail with CLOSED. */
@@ -198,21 +194,55 @@ export class MachineReplica<State = unknown, C = unknown> {
 
   /** Waits until all that the log has delivered so far is applied. */
   protected drained(): Promise<void> {
-    return this.#waitIn(this.#drains, undefined, (call) => this.#core.drain(call));
+    return this.waitFor(NO_OPTIONS, (call) => this.#core.afterBacklog(() => resolveCall(call, undefined)));
+  }
+
+  protected get isStopped(): boolean {
+    return this.#stopped !== undefined;
+  }
+
+  /** Waits until this replica has applied every command completed so far. */
+  protected synced(options: WaitOptions): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const call: Call = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
+      this.#core.checkRoom();
+      this.#core.sync(this.#abortable(call, options.signal));
+    });
+  }
+
+  /**
+   * Waits for a call that `begin` settles, by its deadline at the latest. The signal and the end of
+   * the replica reject it.
+   *
+   * @param changes true if the call may have an effect even then.
+   */
+  protected async waitFor<Value = void>(options: WaitOptions, begin: (call: Call) => void, { changes = false } = {}): Promise<Value> {
+    try {
+      return (await this.#waitIn(this.#waits, options, begin)) as Value;
+    } catch (error) {
+      if (!changes || !isMachineError(error) || error.code === 'TIMEOUT' || error.code === 'BAD_CALL') throw error;
+      throw new MachineError(error.code, error.message, { cause: error.cause, mayHaveBeenApplied: true });
+    }
+  }
+
+  /** Returns a function that gives the options for a later step of the same call. */
+  protected remainderOf(options: WaitOptions): () => WaitOptions {
+    const deadlineMs = this.#deadlineOf(options);
+    return () => ({ signal: options.signal, timeoutMs: Math.max(1, deadlineMs - this.#clock.now()) });
   }
 
   #run(query: (state: Readonly<State>) => unknown): Token[] {
     return flatten(query(this.#core.view() as State), 'result');
   }
 
-  #waitIn(calls: Set<Call>, signal: AbortSignal | undefined, begin?: (call: Call) => void): Promise<void> {
+  #waitIn(calls: Set<Call>, options: WaitOptions, begin?: (call: Call) => void): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (this.#stopped !== undefined) throw this.#stopped;
-      this.#deadlineOf({ signal });
+      const deadlineMs = this.#deadlineOf(options);
       const leave = (): boolean => calls.delete(call);
       const call: Call = this.#abortable(
-        { resolve: () => leave() && resolve(), reject: (error) => leave() && reject(error), deadlineMs: 0, isSettled: false },
-        signal,
+        { resolve: (value) => leave() && resolve(value), reject: (error) => leave() && reject(error), deadlineMs, isSettled: false },
+        options.signal,
       );
       calls.add(call);
       begin?.(call);
@@ -221,11 +251,10 @@ export class MachineReplica<State = unknown, C = unknown> {
 
   /** @throws MachineError if an option is invalid, or the signal has aborted. */
   #deadlineOf(options: WaitOptions): number {
-    if (typeof options !== 'object' || options === null) throw new MachineError('BAD_CALL', 'the options must be an object, as in { id }');
+    if (typeof options !== 'object' || options === null) throw badCall('the options must be an object, as in { id }');
     const { signal, timeoutMs = this.#core.limits.timeoutMs } = options;
-    if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) throw new MachineError('BAD_CALL', 'timeoutMs must be a number above 0');
-    if (signal !== undefined && typeof signal?.addEventListener !== 'function')
-      throw new MachineError('BAD_CALL', 'signal must be an AbortSignal');
+    if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) throw badCall('timeoutMs must be a number above 0');
+    if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw badCall('signal must be an AbortSignal');
     if (signal?.aborted === true) throw abortError(signal);
     return this.#clock.now() + timeoutMs;
   }
@@ -258,8 +287,7 @@ export class MachineReplica<State = unknown, C = unknown> {
 }
 
 function checkQuery(query: unknown): void {
-  if (typeof query !== 'function')
-    throw new MachineError('BAD_CALL', 'a query must be a function of the state, as in (state) => state.size');
+  if (typeof query !== 'function') throw badCall('a query must be a function of the state, as in (state) => state.size');
 }
 
 function abortError({ reason }: AbortSignal): MachineError {

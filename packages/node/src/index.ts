@@ -30,6 +30,8 @@ export { type RecoveredEnsemble, recoverEnsemble } from './join/ensemble-recover
 export { type JoinedEnsemble, joinEnsemble } from './join/join-ensemble.js';
 export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/join-options.js';
 export { onSignals as retireOnSignals } from './join/signals.js';
+export { startMachine } from './machines/start-machine.js';
+export type { StartMachineOptions } from './machines/start-machine-options.js';
 export type { AuditEntry } from './monitoring/audit-log.js';
 export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';
 export type { Logger } from './monitoring/server-log.js';

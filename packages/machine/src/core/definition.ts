@@ -47,16 +47,16 @@ export interface MachineDefinition<State, C, Previous> {
   /** The name under which replicas recognize each other and their stored data. */
   readonly name: string;
   /** A whole number from 1. Raise it whenever a command is added or changed. Default: 1. */
-  readonly version?: number;
+  readonly version?: number | undefined;
   /** Returns the state before the first command. */
   readonly initial: () => State;
   readonly commands: C & Commands<NoInfer<State>> & NoInfer<Synchronous<C>>;
   /** The codec for a state that is more than plain data, `Map`, `Set`, `Date` and bytes. */
-  readonly codec?: StateCodec<NoInfer<State>>;
+  readonly codec?: StateCodec<NoInfer<State>> | undefined;
   /** The version before this one. A replica runs it until all replicas have this one. */
-  readonly previous?: Machine<Previous>;
+  readonly previous?: Machine<Previous> | undefined;
   /** Converts the state of `previous`. It must be deterministic. Default: no change. */
-  readonly migrate?: (previous: NoInfer<Previous>) => NoInfer<State>;
+  readonly migrate?: ((previous: NoInfer<Previous>) => NoInfer<State>) | undefined;
 }
 
 /** The parameters of `submit` after the name of a command: its argument, if it has one. */

@@ -8,7 +8,7 @@ import { type Call, rejectCall, resolveCall } from './call.js';
 import { Comparison } from './comparison.js';
 import { checkMachine, type Machine } from './definition.js';
 import { Flattener } from './flattener.js';
-import { isMachineError, MachineError, messageOf } from './machine-error.js';
+import { badCall, isMachineError, MachineError, messageOf } from './machine-error.js';
 import { type Limits, limitsOf, type MachineOptions } from './machine-options.js';
 import type { LogHandler, OrderedLog } from './ordered-log.js';
 import { Outbox, type Submission } from './outbox.js';
@@ -142,12 +142,9 @@ export class MachineCore implements LogHandler {
     const commands = this.#machine.commands as object;
     this.checkRoom();
     if (typeof name !== 'string' || !Object.hasOwn(commands, name))
-      throw new MachineError(
-        'BAD_CALL',
-        `${this.#machine.name} has no command ${String(name)}: it has ${Object.keys(commands).join(', ')}`,
-      );
+      throw badCall(`${this.#machine.name} has no command ${String(name)}: it has ${Object.keys(commands).join(', ')}`);
     if (id !== undefined && (typeof id !== 'string' || id === '' || id.length > ID_LENGTH_MAX || /^\ufeff|\p{Surrogate}/u.test(id)))
-      throw new MachineError('BAD_CALL', `an id must be a well-formed string of 1 to ${ID_LENGTH_MAX} characters`);
+      throw badCall(`an id must be a well-formed string of 1 to ${ID_LENGTH_MAX} characters`);
     if (this.stateBytes > stateBytesMax && !shrinks) {
       const advice = 'raise the limit, or submit commands that remove data with { shrinks: true }';
       throw new MachineError('STATE_TOO_LARGE', `the state has ${this.stateBytes} bytes, and stateBytesMax is ${stateBytesMax}: ${advice}`);
@@ -173,9 +170,8 @@ export class MachineCore implements LogHandler {
     this.#queue.schedule();
   }
 
-  /** Resolves a call once everything that was delivered so far is applied. */
-  drain(call: Call): void {
-    this.#queue.add(once(() => resolveCall(call, undefined)));
+  afterBacklog(task: () => void): void {
+    this.#queue.add(once(task));
   }
 
   /** Ends the wait of a call. */

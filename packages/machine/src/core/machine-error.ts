@@ -2,7 +2,7 @@
 export type MachineErrorCode =
   /** The command threw. `cause` is a copy of its error. */
   | 'COMMAND_FAILED'
-  /** The machine has no command of this name, or an option of the call is invalid. */
+  /** The machine has no command of this name, or an option is invalid. It is a `TypeError`. */
   | 'BAD_CALL'
   /** An argument, a result or the state cannot be copied or stored. The message has the path. */
   | 'BAD_VALUE'
@@ -59,6 +59,12 @@ export class MachineError extends Error {
     this.mayHaveBeenApplied = options.mayHaveBeenApplied ?? false;
     Object.defineProperty(this, BRAND, { value: true });
   }
+}
+
+/** Returns the error for a wrong argument: a `TypeError` that also counts as a `MachineError`. */
+export function badCall(message: string): MachineError {
+  const error = Object.assign(new TypeError(message), { code: 'BAD_CALL', mayHaveBeenApplied: false });
+  return Object.defineProperty(error, BRAND, { value: true }) as MachineError;
 }
 
 /** Returns true for a `MachineError`, and with `code` only for one with that code. */

@@ -58,6 +58,11 @@ export interface LogHandler {
   readonly wantsSnapshot: boolean;
   /** The size of the entries that wait to be applied. Read no further while it is large. */
   readonly backlogBytes: number;
+  /**
+   * Calls a task once the entries so far are applied, and the snapshots so far are made. It never
+   * does if the replica stops first.
+   */
+  afterBacklog(task: () => void): void;
   onSynced(tag: number): void;
   /** Reports that `append` and `sync` work, and that earlier ones may be lost. It may repeat. */
   onConnected(): void;

@@ -8,19 +8,19 @@ import { PeerSocket, tuned } from '../peers/peer-socket.js';
 import { listenAt } from '../sockets/listen-port.js';
 import { parseAddress } from './instance-address.js';
 import { type InstanceSockets, instanceSockets } from './instance-sockets.js';
-import type { JoinOptions } from './join-options.js';
+import type { PortOptions } from './join-options.js';
 
 const CONNECTIONS_MAX = 2_048;
 const SAME_PROTECTION = 'is secret or tls the same on all instances?';
 
 export class InstancePort {
-  readonly #options: JoinOptions;
+  readonly #options: PortOptions;
   readonly #factory: InstanceSockets;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
 
   /** @param accept returns the handler of an authenticated connection. */
-  constructor(options: JoinOptions, accept: (channel: ByteChannel) => SocketHandler) {
+  constructor(options: PortOptions, accept: (channel: ByteChannel) => SocketHandler) {
     this.#options = options;
     this.#factory = instanceSockets(options);
     this.#server = this.#factory.createServer((socket) => {

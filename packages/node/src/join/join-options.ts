@@ -179,7 +179,16 @@ export function checkAccess(access: InstanceAccess): void {
     if (value !== undefined) RULES[option as keyof JoinOptions](option, value);
 }
 
-function checkProtection({ listen, bindHost = parseAddress(listen).host, secret, tls, insecurePeers }: JoinOptions): void {
+/** @throws TypeError that names the option and its rule. */
+export function checkSharedOption(name: keyof JoinOptions, value: unknown): void {
+  RULES[name](name, value);
+}
+
+/** The options of a port between instances. */
+export type PortOptions = Pick<JoinOptions, 'listen' | 'bindHost' | 'secret' | 'tls' | 'insecurePeers'>;
+
+/** @throws TypeError if the port would be open to strangers. */
+export function checkProtection({ listen, bindHost = parseAddress(listen).host, secret, tls, insecurePeers }: PortOptions): void {
   if (secret !== undefined && tls !== undefined) throw new TypeError('secret and tls exclude each other: give one of them');
   if (secret === undefined && tls === undefined && insecurePeers !== true && !isLoopback(bindHost))
     throw new TypeError(

@@ -115,14 +115,28 @@ export class ServerStore {
   ): readonly [Storage, Promise<void>] {
     if (storage !== undefined) return [storage(), Promise.resolve()];
     if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
-    const disk = FileDisk.open(dataDir, { blockingFlush });
-    const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
-    const onNotice = (notice: Notice): void => {
-      if (notice.type === 'snapshotSkipped') this.#skipped = notice.zxid;
-      limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
+    const onSkipped = (zxid: Zxid): void => {
+      this.#skipped = zxid;
     };
-    return [new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, roomWaitMs: ROOM_WAIT_MS, onNotice }), disk.released];
+    const opened = openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped });
+    return [opened.storage, opened.released];
   }
+}
+
+/** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
+export function openDirectoryStore(
+  { sid, dataDir, blockingFlush }: { readonly sid: number; readonly dataDir: string; readonly blockingFlush?: boolean | undefined },
+  log: Logger,
+  { meter, onSkipped }: { readonly meter?: StoreMeter | undefined; readonly onSkipped?: (zxid: Zxid) => void } = {},
+): Pick<ServerStore, 'storage' | 'released'> {
+  const disk = FileDisk.open(dataDir, { blockingFlush });
+  const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
+  const onNotice = (notice: Notice): void => {
+    if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);
+    limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
+  };
+  const storage = new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, roomWaitMs: ROOM_WAIT_MS, onNotice });
+  return { storage, released: disk.released };
 }
 
 function noticeFields(notice: Notice): object {

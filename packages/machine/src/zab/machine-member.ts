@@ -1,0 +1,115 @@
+import type { Sid } from '@quorate/zab';
+import { type Call, rejectCall, resolveCall } from '../core/call.js';
+import { checkMachine, type Machine } from '../core/definition.js';
+import { MachineError } from '../core/machine-error.js';
+import { MachineReplica, type MachineStatus, type WaitOptions } from '../machine-replica.js';
+import { checkedChange, type MemberChange } from './member-changes.js';
+import { checkMemberOptions, type MachineMemberOptions } from './member-options.js';
+import { ZabLog } from './zab-log.js';
+
+export interface MemberStatus extends MachineStatus {
+  readonly sid: Sid;
+  /** The leader, while this replica is connected. */
+  readonly leader: Sid | undefined;
+  /** The voters, as far as this replica knows. */
+  readonly voters: readonly Sid[];
+  /** True if this replica is a voter, and its store is complete. */
+  readonly votes: boolean;
+  /** The reason why this replica is not connected; undefined if it is, or has stopped. */
+  readonly waitingFor: string | undefined;
+}
+
+/**
+ * A replica that is itself a member of a Zab ensemble, on any `Transport`, `Storage` and `Clock`.
+ * It starts when it is constructed. With a virtual clock and a seeded `random` it is deterministic.
+ */
+export class MachineMember<State = unknown, C = unknown> extends MachineReplica<State, C> {
+  readonly #log: ZabLog;
+
+  /**
+   * @throws TypeError if the machine or an option is invalid.
+   * @throws MachineError BAD_VALUE if the initial state would not survive a snapshot.
+   */
+  constructor(machine: Machine<State, C>, options: MachineMemberOptions) {
+    checkMachine(machine);
+    checkMemberOptions(options);
+    const log = new ZabLog(machine.name, options);
+    super(machine, log, options);
+    this.#log = log;
+  }
+
+  override get status(): MemberStatus {
+    const { zab, obstacle } = this.#log;
+    const { connected, version, index, stateBytes } = super.status;
+    return {
+      ...{ sid: zab.sid, connected, leader: connected ? zab.status.leader : undefined },
+      ...{ voters: [...zab.config.voters], votes: zab.status.votes, version, index, stateBytes },
+      waitingFor: this.isStopped ? undefined : obstacle,
+    };
+  }
+
+  /**
+   * Waits until this replica has read its store. It needs no other replica for that.
+   *
+   * @throws MachineError if the store cannot be used.
+   */
+  async started(): Promise<void> {
+    await this.#until(() => this.#log.isRecovered, { timeoutMs: Number.POSITIVE_INFINITY });
+    await this.drained();
+  }
+
+  /**
+   * Waits until this replica has applied every command completed so far and, if it is a voter, has
+   * its vote. It is then safe to stop the next replica.
+   *
+   * @throws MachineError
+   */
+  override async ready(options: WaitOptions = {}): Promise<void> {
+    const { zab } = this.#log;
+    const remaining = this.remainderOf(options);
+    await this.synced(options);
+    await this.#until(() => zab.status.votes || !zab.config.voters.includes(zab.sid), remaining());
+  }
+
+  /**
+   * Adds and removes voters in one step, and resolves with the new voters. A removed replica may
+   * then be stopped. Call it at any replica; a repetition changes nothing.
+   *
+   * @throws MachineError TIMEOUT, which says what the leader waits for.
+   */
+  async changeMembers(change: MemberChange, options: WaitOptions = {}): Promise<readonly Sid[]> {
+    const own = checkedChange(change);
+    const remaining = this.remainderOf(options);
+    await this.synced(options);
+    return await this.waitFor<readonly Sid[]>(remaining(), (call) => this.#log.changes.add(own, call), { changes: true });
+  }
+
+  /**
+   * Starts to hand the leadership to `to`, or to any voter. `close` does this by itself.
+   *
+   * @returns false if this replica does not lead, or no voter can take over.
+   */
+  handOver(to?: Sid): boolean {
+    return this.#log.zab.handOver(to);
+  }
+
+  async #until(condition: () => boolean, options: WaitOptions): Promise<void> {
+    if (condition()) return;
+    const cleanups: (() => void)[] = [];
+    const begin = (call: Call): void => {
+      cleanups.push(this.#log.watch(() => condition() && resolveCall(call, undefined)));
+      if (call.deadlineMs === Number.POSITIVE_INFINITY) return;
+      const { clock } = this.#log;
+      const reason = (): string => this.#log.obstacle ?? 'the leader has not restored its vote';
+      const timer = clock.setTimer(call.deadlineMs - clock.now(), () =>
+        rejectCall(call, new MachineError('TIMEOUT', `replica ${this.#log.replica} has waited for timeoutMs: ${reason()}`)),
+      );
+      cleanups.push(() => timer.cancel());
+    };
+    try {
+      await this.waitFor(options, begin);
+    } finally {
+      for (const cleanup of cleanups) cleanup();
+    }
+  }
+}

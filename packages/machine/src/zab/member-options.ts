@@ -1,0 +1,59 @@
+import { type MemberAddress, SID_MAX } from '@quorate/protocol';
+import type { Rejection, Sid, Storage, Transport } from '@quorate/zab';
+import type { MachineReplicaOptions } from '../machine-replica.js';
+import { isSids } from './member-changes.js';
+
+/** The options of Zab that every way to start a member has. */
+export interface MemberSettings {
+  /** This replica's number, from 1 to 254. */
+  readonly sid: Sid;
+  /** False to forbid an empty store to take part in founding the machine. Default: true. */
+  readonly autocreate?: boolean | undefined;
+  /** The unit of Zab's timeouts, in milliseconds. Default: 500. */
+  readonly tickTimeMs?: number | undefined;
+  /** Ticks that catching up with a leader may go without progress. Default: 10. */
+  readonly initLimit?: number | undefined;
+  /** Ticks of silence after which a replica counts as gone. Default: 5. */
+  readonly syncLimit?: number | undefined;
+  /** The most entries of the log between two snapshots. By default their size decides. */
+  readonly snapshotEvery?: number | undefined;
+}
+
+export interface MachineMemberOptions extends MachineReplicaOptions, MemberSettings {
+  /** The voters of the first start. After that, the store knows them. */
+  readonly voters: readonly Sid[];
+  /** The connection to the other replicas. The member starts and stops it. */
+  readonly transport: Transport;
+  /** This replica's store, empty at first. The member recovers and closes it. */
+  readonly storage: Storage;
+  readonly host?: MemberHost | undefined;
+}
+
+/** The additions of a platform to a member. No method may throw. */
+export interface MemberHost {
+  /** Returns the address to record for a voter. `Transport.setConfigs` receives it. */
+  addressOf?(sid: Sid): MemberAddress | undefined;
+  /** Returns the reason why a replica cannot be reached, for messages. */
+  whyUnreached?(sid: Sid): string | undefined;
+  /** Called if the leader, the voters, or this replica's vote may have changed. */
+  onStatus?(): void;
+  /** Called if a message of another replica is rejected. */
+  onRejection?(rejection: Rejection): void;
+  /** Called after the transport and the store were closed. `ended` waits for it. */
+  release?(): Promise<void>;
+}
+
+/** @throws TypeError that names an invalid option. */
+export function checkMemberOptions(options: MachineMemberOptions): void {
+  const { sid, voters, transport, storage, autocreate = true } = Object(options) as MachineMemberOptions;
+  if (!isSids([sid])) throw new TypeError(`sid must be a whole number from 1 to ${SID_MAX}, not ${String(sid)}`);
+  if (!isSids(voters) || voters.length === 0 || new Set(voters).size < voters.length)
+    throw new TypeError(`voters must list different sids from 1 to ${SID_MAX}, as in [1, 2, 3]`);
+  if (typeof transport?.notify !== 'function') throw new TypeError('transport must be a Transport of quorate/zab');
+  if (typeof storage?.recover !== 'function') throw new TypeError('storage must be a Storage of quorate/zab');
+  if (typeof autocreate !== 'boolean') throw new TypeError(`autocreate must be true or false, not ${String(autocreate)}`);
+  for (const name of ['tickTimeMs', 'initLimit', 'syncLimit', 'snapshotEvery'] as const) {
+    const { [name]: value = 1 } = options;
+    if (!Number.isSafeInteger(value) || value < 1) throw new TypeError(`${name} must be a whole number from 1, not ${String(value)}`);
+  }
+}

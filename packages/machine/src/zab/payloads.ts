@@ -1,0 +1,80 @@
+/** The txns and the snapshots of a machine on Zab (docs/data-formats.md). */
+import { concatBytes, formatConfig } from '@quorate/protocol';
+import { type Config, readConfig, type Snapshot } from '@quorate/zab';
+import { MachineError } from '../core/machine-error.js';
+import { decodeFormatted, FORMAT } from '../core/records.js';
+import { SectionReader, writeSections } from '../core/snapshot-format.js';
+import { pack } from '../core/tokens.js';
+
+/** The first byte of a txn. No txn of the znode tree begins with one of these. */
+const ENTRY = 0xe1;
+const CONFIG = 0xe2;
+const NO_OP = 0xe3;
+
+/** The size of the first byte and the time, which precede an entry. */
+export const ENTRY_AT = 9;
+
+export const NO_OP_TXN = Uint8Array.of(NO_OP);
+
+export type Txn =
+  | { readonly type: 'entry'; readonly entry: Uint8Array; readonly timeMs: number }
+  | { readonly type: 'config'; readonly config: Config }
+  | { readonly type: 'noOp' };
+
+export function entryTxn(entry: Uint8Array, timeMs: number): Uint8Array {
+  const payload = new Uint8Array(ENTRY_AT + entry.length);
+  payload[0] = ENTRY;
+  new DataView(payload.buffer).setFloat64(1, timeMs);
+  payload.set(entry, ENTRY_AT);
+  return payload;
+}
+
+export function configTxn(config: Config): Uint8Array {
+  return concatBytes([Uint8Array.of(CONFIG), packConfig(config)]);
+}
+
+/** @throws MachineError if no machine has written the bytes. */
+export function decodeTxn(payload: Uint8Array): Txn {
+  if (payload[0] === ENTRY && payload.length > ENTRY_AT) {
+    const timeMs = new DataView(payload.buffer, payload.byteOffset).getFloat64(1);
+    return { type: 'entry', entry: payload.subarray(ENTRY_AT), timeMs };
+  }
+  if (payload[0] === NO_OP) return { type: 'noOp' };
+  const config = configInTxn(payload);
+  if (config === undefined) throw new MachineError('WRONG_MACHINE', 'the log was not written by a machine');
+  return { type: 'config', config };
+}
+
+export function configInTxn(payload: Uint8Array): Config | undefined {
+  return payload[0] === CONFIG ? unpackConfig(payload.subarray(1), 'a configuration') : undefined;
+}
+
+/** Puts the members before the pieces of a machine. An abandoned result abandons these too. */
+export function encodeSnapshot(config: Config | undefined, machine: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  const head = writeSections([[packConfig(config)]]);
+  const rest = machine[Symbol.iterator]();
+  const iterator: IterableIterator<Uint8Array> = {
+    next: () => {
+      const piece = head.next();
+      return piece.done === true ? rest.next() : piece;
+    },
+    return: () => rest.return?.() ?? { done: true, value: undefined },
+    [Symbol.iterator]: () => iterator,
+  };
+  return iterator;
+}
+
+/** @throws MachineError if no machine has written the bytes. */
+export function decodeSnapshot({ pieces }: Pick<Snapshot, 'pieces'>): { config: Config | undefined; machine: readonly Uint8Array[] } {
+  const reader = new SectionReader(pieces);
+  const config = unpackConfig(concatBytes([...reader.section()]), 'the snapshot');
+  return { config, machine: reader.rest() };
+}
+
+function packConfig(config: Config | undefined): Uint8Array {
+  return pack([FORMAT, config === undefined ? '' : formatConfig(config)]);
+}
+
+function unpackConfig(bytes: Uint8Array, what: string): Config | undefined {
+  return readConfig(String(decodeFormatted(bytes, what)[0]?.[1]));
+}

@@ -1,0 +1,58 @@
+/** Runs a replica of a machine in this process, over TCP and files. */
+import { type Machine, MachineMember, type MemberHost } from '@quorate/machine';
+import { realClock, realRandom } from '@quorate/ports';
+import { framed } from '@quorate/zab';
+import { silent } from '../monitoring/server-log.js';
+import { withoutRepeats } from '../monitoring/without-repeats.js';
+import { parseEndpoint } from '../peers/peer-address.js';
+import { openDirectoryStore } from '../store/server-store.js';
+import { MachineLog } from './machine-log.js';
+import { MachinePeers } from './machine-peers.js';
+import { checkedPeers, type StartMachineOptions } from './start-machine-options.js';
+
+/**
+ * Starts a replica, and resolves when its port is open and its directory is read. It may still be
+ * waiting for the others then. Calls wait with it, and so does `ready`.
+ *
+ * @throws TypeError if the machine or an option is invalid.
+ * @throws ListenError if the port cannot be opened.
+ * @throws MachineError if the directory is in use, holds other data, or needs another version.
+ *
+ * @example
+ * const peers = { 1: '127.0.0.1:7001', 2: '127.0.0.1:7002', 3: '127.0.0.1:7003' };
+ * await using replica = await startMachine(bank, { sid: 1, dataDir: 'data/1', peers });
+ * const balance = await replica.submit('deposit', { to: 'ann', amount: 5 });
+ */
+export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
+  const addresses = checkedPeers(options);
+  const { sid, log = silent } = options;
+  const name = String(Object(machine).name).slice(0, 64);
+  const limited = withoutRepeats(log);
+  const peers = new MachinePeers(options, addresses, limited);
+  const machineLog = new MachineLog(name, options.log);
+  const { storage, released } = openDirectoryStore(options, log);
+  const host: MemberHost = {
+    addressOf(voter) {
+      const endpoint = parseEndpoint(peers.addresses.addressOf(voter) ?? '');
+      return endpoint && { host: endpoint.host, quorumPort: endpoint.port, electionPort: endpoint.port };
+    },
+    whyUnreached: (voter) => peers.whyUnreached(voter),
+    onStatus: () => machineLog.onStatus(),
+    onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
+    release: async () => void (await Promise.all([peers.close(), released])),
+  };
+  let member: MachineMember<State, C> | undefined;
+  try {
+    const onViolation = (violation: object): void => limited.warn({ sid, violation }, 'a peer was cut off');
+    const transport = framed(peers, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
+    await peers.listen();
+    member = new MachineMember(machine, { ...options, voters: [...addresses.keys()], transport, storage, host });
+    await member.started();
+    machineLog.watch(member);
+    return member;
+  } catch (error) {
+    if (member === undefined) storage.close();
+    await (member?.close() ?? host.release?.());
+    throw error;
+  }
+}

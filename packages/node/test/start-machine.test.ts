@@ -1,0 +1,155 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { defineMachine, type MachineMember } from '@quorate/machine';
+import { describe, expect, test, vi } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { type StartMachineOptions, startMachine, startServer } from '../src/index.js';
+import { AddressBook } from '../src/machines/address-book.js';
+import { checkedPeers } from '../src/machines/start-machine-options.js';
+
+const SECRET = '0123456789abcdef'.repeat(2);
+const WAIT = { timeout: 60_000 };
+
+const counter = defineMachine({
+  name: 'counter',
+  initial: () => ({ count: 0 }),
+  commands: { add: (state) => ++state.count },
+});
+
+/** Ports and directories for five replicas, of which the first three are the founders. */
+async function site(shared: Partial<StartMachineOptions> = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-machine-'));
+  const ports = await freePorts(5);
+  const lines: string[] = [];
+  const note = (fields: object, message: string) => void lines.push(`${message} ${JSON.stringify(fields)}`);
+  const started: Pick<MachineMember, 'close'>[] = [];
+  const address = (sid: number) => `127.0.0.1:${ports[sid - 1]}`;
+  const peersOf = (...sids: number[]) => Object.fromEntries(sids.map((sid) => [sid, address(sid)]));
+  const dataDir = (sid: number) => join(folder, String(sid));
+  async function start(sid: number, options: Partial<StartMachineOptions> = {}) {
+    const own = { sid, dataDir: dataDir(sid), peers: peersOf(1, 2, 3), log: { info: note, warn: note, error: note } };
+    const member = await startMachine(counter, { ...own, ...shared, ...options });
+    started.push(member);
+    return member;
+  }
+  async function found() {
+    const members = await Promise.all([start(1), start(2), start(3)]);
+    await Promise.all(members.map((member) => member.ready()));
+    return members;
+  }
+  const close = () => Promise.all(started.map((member) => member.close()));
+  const dispose = () => close().then(() => rmSync(folder, { recursive: true }));
+  return { start, found, close, address, peersOf, dataDir, lines, ports, [Symbol.asyncDispose]: dispose };
+}
+
+describe.concurrent('three replicas', () => {
+  const protections = {
+    plain: async () => ({}),
+    secret: async () => ({ secret: SECRET }),
+    tls: async () => {
+      const authority = await Authority.found('machines');
+      return { tls: await authority.issue('replica') };
+    },
+  };
+
+  test.each(Object.entries(protections))('keep their state and their ids through a restart: %s', async (_, protection) => {
+    await using place = await site(await protection());
+    const before = await place.found();
+    expect(await before[0].submit('add', undefined, { id: 'first' })).toBe(1);
+    expect(await before[1].submit('add')).toBe(2);
+    await place.close();
+    const after = await place.found();
+    expect(await after[2].submit('add', undefined, { id: 'first' })).toBe(1);
+    expect(await after[0].read(({ count }) => count)).toBe(2);
+  });
+
+  test('reach a new member that their peers do not name, also after a restart', async () => {
+    await using place = await site();
+    const [one] = await place.found();
+    await place.start(4, { peers: place.peersOf(1, 2, 3, 4) });
+    expect(await one.changeMembers({ add: [4], remove: [2, 3] })).toEqual([1, 4]);
+    await place.close();
+    await place.start(4, { peers: place.peersOf(4) });
+    expect(await (await place.start(1)).submit('add')).toBe(1);
+  });
+
+  test('may all move to other addresses', async () => {
+    await using place = await site();
+    await (await place.found())[0].submit('add');
+    await place.close();
+    const peers = { 1: place.address(4), 2: place.address(5), 3: place.address(1) };
+    const [one] = await Promise.all([place.start(1, { peers }), place.start(2, { peers })]);
+    expect(await one.submit('add')).toBe(2);
+  });
+
+  test('say that another secret may be why they wait', async () => {
+    await using place = await site({ secret: SECRET, tickTimeMs: 50 });
+    const [one] = await Promise.all([place.start(1), place.start(2), place.start(3, { secret: SECRET.toUpperCase() })]);
+    await vi.waitFor(() => expect(one.status.waitingFor).toMatch(/replica 3 is out of reach at 127.0.0.1:\d+ .*secret/), WAIT);
+  });
+
+  test('cut off a caller that is no replica, and go on', async () => {
+    await using place = await site();
+    const [one] = await place.found();
+    const socket = connect(place.ports[0] as number, '127.0.0.1');
+    socket.resume().write('GET / HTTP/1.1\r\n\r\n');
+    await once(socket, 'close');
+    expect(place.lines.join('\n')).toContain('a caller was cut off');
+    expect(await one.submit('add')).toBe(1);
+  });
+});
+
+describe.concurrent('a start is refused, and leaves nothing open,', () => {
+  test('if the port or the directory is in use', async () => {
+    await using place = await site();
+    await place.start(1);
+    await expect(place.start(1, { dataDir: place.dataDir(2) })).rejects.toMatchObject({ name: 'ListenError' });
+    await expect(place.start(2, { dataDir: place.dataDir(1) })).rejects.toMatchObject({ code: 'FAILED', cause: { code: 'LOCKED' } });
+    expect((await place.start(2)).status.sid).toBe(2);
+  });
+
+  test('if the directory belongs to a server', async () => {
+    await using place = await site();
+    const server = await startServer({ dataDir: place.dataDir(1), autocreate: true, client: false });
+    await server.ready();
+    await server.close();
+    await expect(place.start(1)).rejects.toMatchObject({ code: 'WRONG_MACHINE' });
+  });
+
+  test.each<[object, string]>([
+    [{ sid: '1' }, 'sid must be a whole number from 1 to 254, not "1"'],
+    [{ sid: 4 }, 'peers must have the address of this replica, 4'],
+    [{ dataDir: undefined }, 'dataDir must be a string'],
+    [{ peers: ['127.0.0.1:1'] }, 'peers must be an object'],
+    [{ peers: { 1: 7001 } }, 'peers[1] must be the host:port'],
+    [{ peers: { 1: '0.0.0.0:1' } }, 'peers[1] must be the host:port'],
+    [{ peers: { a: '127.0.0.1:1' } }, 'each key of peers'],
+    [{ peers: { 1: '127.0.0.1:1', 2: '127.0.0.1:1' } }, 'twice'],
+    [{ secret: 'short' }, 'at least 32 characters'],
+    [{ tickTime: 5 }, 'tickTime is not an option'],
+    [{ tickTimeMs: 0 }, 'tickTimeMs must be a whole number'],
+    [{ callsMax: -1 }, 'callsMax must be a number above 0'],
+  ])('for the option %j', async (options, message) => {
+    await using place = await site();
+    await expect(place.start(1, options)).rejects.toMatchObject({ name: 'TypeError', message: expect.stringContaining(message) });
+    expect((await place.start(1)).status.connected).toBe(false);
+  });
+});
+
+test('addresses beyond loopback need protection', () => {
+  const options = { sid: 1, dataDir: 'unused', peers: { 1: '127.0.0.1:7001' } };
+  for (const open of [{ bindHost: '*' }, { peers: { 1: 'a.test:1' } }, { peers: { ...options.peers, 2: 'b.test:1' } }]) {
+    expect(() => checkedPeers({ ...options, ...open })).toThrow('give secret or tls');
+    expect(checkedPeers({ ...options, ...open, secret: SECRET }).has(1)).toBe(true);
+  }
+});
+
+test("a voter's address does not change by a caller's word", () => {
+  const book = new AddressBook(new Map([[1, '127.0.0.1:1']]));
+  expect([book.onAnnounced(1, '127.0.0.1:9'), book.addressOf(1)]).toEqual([false, '127.0.0.1:1']);
+  expect([book.onAnnounced(2, '127.0.0.1:2'), book.addressOf(2)]).toEqual([true, '127.0.0.1:2']);
+});

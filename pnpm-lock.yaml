@@ -304,12 +304,18 @@ importers:
 
   packages/machine:
     dependencies:
+      '@quorate/client':
+        specifier: workspace:*
+        version: link:../client
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@quorate/recipes':
+        specifier: workspace:*
+        version: link:../recipes
       '@quorate/zab':
         specifier: workspace:*
         version: link:../zab
@@ -317,6 +323,9 @@ importers:
       msgpackr:
         specifier: ^2.1.4
         version: 2.1.4
+      quorate:
+        specifier: workspace:*
+        version: link:../quorate
 
   packages/node:
     dependencies:

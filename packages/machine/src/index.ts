@@ -24,3 +24,5 @@ export {
 export { MachineMember, type MemberStatus } from './zab/machine-member.js';
 export type { MemberChange } from './zab/member-changes.js';
 export type { MachineMemberOptions, MemberHost, MemberSettings } from './zab/member-options.js';
+export { type OpenMachineOptions, openMachine } from './znodes/open-machine.js';
+export type { CurrentClient } from './znodes/znode-log.js';

@@ -1,0 +1,145 @@
+/**
+ * The znodes that hold the log of a machine (docs/data-formats.md).
+ *
+ * The log is a row of segments, of which only the last takes entries. The version of the znode
+ * `head` is the number of that segment, and is called the generation. One txn publishes a snapshot
+ * and begins the next segment. So a check of this version keeps entries out of older segments.
+ */
+import { baseNameOf, decodeUtf8, joinPath, type Stat } from '@quorate/protocol';
+import { MachineError } from './machine-error.js';
+
+/** The format of these znodes. */
+const FORMAT = 1;
+
+const ENTRY_PREFIX = 'entry-';
+/** The number of digits that a server appends to the name of a sequential znode. */
+const SEQUENCE_DIGITS = 10;
+
+/** A place between two entries: before the entry with this number. */
+export interface Position {
+  readonly segment: number;
+  readonly entry: number;
+}
+
+export interface StoredSnapshot {
+  /** The beginning of the names of its pieces. */
+  readonly name: string;
+  readonly pieces: number;
+  readonly bytes: number;
+  /** The number of entries that it covers in the segment before the open one. */
+  readonly entries: number;
+  /** The version of the machine. */
+  readonly version: number;
+}
+
+export interface Head {
+  /** The name of this log. A machine that is deleted and created again has another. */
+  readonly id: string;
+  /** The number of the open segment. */
+  readonly generation: number;
+  /** The newest snapshot; undefined in generation 0. */
+  readonly snapshot: StoredSnapshot | undefined;
+}
+
+/** The parts of the name of a piece. */
+export interface Piece {
+  readonly generation: number;
+  readonly replica: string;
+  readonly snapshot: string;
+}
+
+/** The paths of one machine. */
+export class ZnodeLayout {
+  readonly root: string;
+  readonly head: string;
+  readonly log: string;
+  readonly snapshots: string;
+  readonly replicas: string;
+
+  constructor(root: string) {
+    this.root = root;
+    this.head = joinPath(root, 'head');
+    this.log = joinPath(root, 'log');
+    this.snapshots = joinPath(root, 'snapshots');
+    this.replicas = joinPath(root, 'replicas');
+  }
+
+  segment(id: string, segment: number): string {
+    return `${this.log}/${id}-${segment}`;
+  }
+
+  /** Returns the path at which a sequential create appends to a segment. */
+  nextEntry(id: string, segment: number): string {
+    return `${this.segment(id, segment)}/${ENTRY_PREFIX}`;
+  }
+
+  entry(id: string, { segment, entry }: Position): string {
+    return this.nextEntry(id, segment) + String(entry).padStart(SEQUENCE_DIGITS, '0');
+  }
+
+  piece(snapshot: string, index: number): string {
+    return `${this.snapshots}/${snapshot}+${index}`;
+  }
+
+  /** Returns the number of the entry at a path; undefined if it is no entry of this segment. */
+  entryAt(path: string, id: string, segment: number): number | undefined {
+    const prefix = this.nextEntry(id, segment);
+    return path.startsWith(prefix) && /^entry-\d{10}$/.test(baseNameOf(path)) ? Number(path.slice(prefix.length)) : undefined;
+  }
+
+  /** @throws MachineError if no machine has written the data, or a newer release has. */
+  decodeHead(data: Uint8Array, { version: generation }: Stat): Head {
+    const { format, id, snapshot } = parseObject(data);
+    if (typeof format === 'number' && format > FORMAT) {
+      const message = `${this.root} has format ${format}, and this release of Quorate reads ${FORMAT}: upgrade Quorate`;
+      throw new MachineError('WRONG_VERSION', message);
+    }
+    if (format === FORMAT && typeof id === 'string') {
+      if (generation === 0) return { id, generation, snapshot: undefined };
+      if (isSnapshot(snapshot)) return { id, generation, snapshot };
+    }
+    throw new MachineError('WRONG_MACHINE', `${this.head} was not written by a machine: give the machine a path of its own`);
+  }
+}
+
+export function encodeHead(id: string, snapshot?: StoredSnapshot): string {
+  return JSON.stringify({ format: FORMAT, id, snapshot });
+}
+
+/**
+ * Returns the number of entries that a segment has ever had. `cversion` counts the creations and
+ * the deletions of children.
+ */
+export function entriesOf({ cversion, numChildren }: Stat): number {
+  return (cversion + numChildren) / 2;
+}
+
+/** Returns the number of a segment; undefined if the name is not that of a segment of this log. */
+export function segmentNamed(name: string, id: string): number | undefined {
+  const [, owner, number] = /^(.*)-(\d+)$/.exec(name) ?? [];
+  return owner === id ? Number(number) : undefined;
+}
+
+/** @param generation the generation that the snapshot is to begin. */
+export function snapshotName(generation: number, replica: string, attempt: number): string {
+  return `${generation}+${replica}+${attempt}`;
+}
+
+/** Returns the parts of a name; undefined if it is not that of a piece. */
+export function pieceNamed(name: string): Piece | undefined {
+  const [, snapshot, generation, replica] = /^((\d+)\+([^+]+)\+\d+)\+\d+$/.exec(name) ?? [];
+  return snapshot === undefined || replica === undefined ? undefined : { generation: Number(generation), replica, snapshot };
+}
+
+function parseObject(data: Uint8Array): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(decodeUtf8(data)));
+  } catch {
+    return {};
+  }
+}
+
+function isSnapshot(value: unknown): value is StoredSnapshot {
+  const { name, pieces, bytes, entries, version } = Object(value) as Record<string, unknown>;
+  return typeof name === 'string' && [pieces, bytes, entries, version].every((number) => Number.isSafeInteger(number));
+}

@@ -1,0 +1,77 @@
+/**
+ * The decisions about a log in znodes: when a replica restores or writes a snapshot, and which
+ * znodes may go. None of them needs a lock, because each write checks the generation.
+ */
+import { type Head, type Position, pieceNamed, segmentNamed } from './znode-layout.js';
+
+/** The weight of a segment that is worth a snapshot, unless the last snapshot was larger. */
+const SEGMENT_BYTES = 4 * 1024 * 1024;
+
+/** The memory that a server needs for a znode besides its data. */
+const ZNODE_BYTES = 512;
+
+/** The rank from which on all replicas wait equally long before they write a snapshot. */
+const RANK_MAX = 3;
+
+/** Returns the share of an entry in the weight of its segment. */
+export function weightOf(entry: Uint8Array): number {
+  return entry.length + ZNODE_BYTES;
+}
+
+/**
+ * Returns true if a replica needs the snapshot. The segment before the open one is kept, so a
+ * replica that lags only a little does not.
+ *
+ * @param position undefined if the replica has read nothing.
+ */
+export function mustRestore({ generation }: Head, position: Position | undefined): boolean {
+  return position === undefined ? generation > 0 : position.segment < generation - 1;
+}
+
+/** A replica that has reached the open segment. */
+export interface Standing {
+  /** The weight of the segment so far. */
+  readonly weight: number;
+  /** The index of the replica among all. */
+  readonly rank: number;
+  /** The version of the machine that is in force. */
+  readonly version: number;
+}
+
+/**
+ * Returns true if a replica is to write a snapshot. The first replica does that. The others wait
+ * for longer, and step in if it is frozen or slow.
+ */
+export function isSnapshotDue(head: Head, { weight, rank, version }: Standing): boolean {
+  // After this snapshot a new replica no longer needs the definitions of earlier versions.
+  if (rank === 0 && weight > 0 && version > (head.snapshot?.version ?? 1)) return true;
+  return weight > (1 + Math.min(rank, RANK_MAX)) * usualWeight(head);
+}
+
+/** Returns true if entries must wait for a snapshot. Every replica is writing one by then. */
+export function isSegmentFull(head: Head, weight: number): boolean {
+  return weight > (2 + RANK_MAX) * usualWeight(head);
+}
+
+/** Returns the segments among `names` that no replica needs. */
+export function obsoleteSegments({ id, generation }: Head, names: readonly string[]): string[] {
+  return names.filter((name) => (segmentNamed(name, id) ?? generation) < generation - 1);
+}
+
+/**
+ * Returns the pieces among `names` that no replica needs. A wrong guess about a writer costs only
+ * its attempt, because the txn that publishes a snapshot checks every piece.
+ *
+ * @param writers the replicas that may be writing a snapshot.
+ */
+export function obsoletePieces({ generation, snapshot }: Head, names: readonly string[], writers: readonly string[]): string[] {
+  return names.filter((name) => {
+    const piece = pieceNamed(name);
+    if (piece === undefined || piece.snapshot === snapshot?.name) return false;
+    return piece.generation <= generation || !writers.includes(piece.replica);
+  });
+}
+
+function usualWeight({ snapshot }: Head): number {
+  return Math.max(SEGMENT_BYTES, snapshot?.bytes ?? 0);
+}

@@ -1,0 +1,102 @@
+/** Replaces the older part of a log with a snapshot. Several replicas may try that at once. */
+import type { Operation } from '@quorate/client';
+import { concatBytes, joinPath } from '@quorate/protocol';
+import { versionOfSnapshot } from '../core/snapshot-format.js';
+import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
+import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';
+import { type Access, childrenOf, inGeneration, isOutdated, ONCE } from './requests.js';
+
+/** The size at which a znode takes no further part of a snapshot. */
+const PIECE_BYTES = 448 * 1024;
+
+/** The number of znodes that one txn deletes. */
+const DELETES_MAX = 200;
+
+/** A snapshot that is to be published. */
+export interface Draft {
+  readonly name: string;
+  /** The number of entries that it covers in the open segment. */
+  readonly entries: number;
+  readonly parts: Iterator<Uint8Array>;
+}
+
+/**
+ * Publishes a snapshot, begins the next segment, and deletes what is no longer needed. Gives up
+ * quietly if another replica is faster.
+ *
+ * @throws any other error of a request, or the error that has stopped the replica.
+ */
+export async function compact(access: Access, head: Head, draft: Draft): Promise<void> {
+  const { client, layout, acl } = access;
+  try {
+    // An earlier attempt may have ended before it could clean up.
+    await trim(access, head);
+    const snapshot = await writePieces(access, head, draft);
+    const { id, generation } = head;
+    const pieces = Array.from({ length: snapshot.pieces }, (_, index) => layout.piece(snapshot.name, index));
+    const publication: Operation[] = [
+      { op: 'setData', path: layout.head, data: encodeHead(id, snapshot), version: generation },
+      ...[layout.segment(id, generation), ...pieces].map((path) => ({ op: 'check', path }) as const),
+      { op: 'create', path: layout.segment(id, generation + 1), acl },
+    ];
+    await client.multi(publication, ONCE);
+    await trim(access, { id, generation: generation + 1, snapshot });
+  } catch (error) {
+    if (!isOutdated(error)) throw error;
+  } finally {
+    draft.parts.return?.();
+  }
+}
+
+async function writePieces({ client, layout, acl, signal }: Access, head: Head, { name, entries, parts }: Draft): Promise<StoredSnapshot> {
+  let [pieces, bytes, version] = [0, 0, 0];
+  for (let data = nextPiece(parts); data.length > 0; data = nextPiece(parts)) {
+    if (pieces === 0) version = versionOfSnapshot(data);
+    await client.multi([inGeneration(layout, head.generation), { op: 'create', path: layout.piece(name, pieces++), data, acl }], ONCE);
+    signal.throwIfAborted();
+    bytes += data.length;
+  }
+  return { name, pieces, bytes, entries, version };
+}
+
+/** Returns the data of the next znode; none at the end. */
+function nextPiece(parts: Iterator<Uint8Array>): Uint8Array {
+  const taken: Uint8Array[] = [];
+  for (let bytes = 0; bytes < PIECE_BYTES; ) {
+    const next = parts.next();
+    if (next.done === true) break;
+    taken.push(next.value);
+    bytes += next.value.length;
+  }
+  return concatBytes(taken);
+}
+
+/** Deletes the obsolete znodes, unless another replica is doing that. */
+async function trim(access: Access, head: Head): Promise<void> {
+  const { client, layout, replica } = access;
+  // A writer has registered before its first piece, so the replicas are listed last.
+  const [segments, pieces, replicas] = await Promise.all([
+    childrenOf(client, layout.log),
+    childrenOf(client, layout.snapshots),
+    childrenOf(client, layout.replicas),
+  ]);
+  const writers = replicas.filter((name) => name !== replica);
+  try {
+    await deleteChildren(access, head, layout.snapshots, obsoletePieces(head, pieces, writers));
+    for (const name of obsoleteSegments(head, segments)) {
+      const segment = joinPath(layout.log, name);
+      await deleteChildren(access, head, segment, await childrenOf(client, segment));
+      await deleteChildren(access, head, layout.log, [name]);
+    }
+  } catch (error) {
+    if (!isOutdated(error)) throw error;
+  }
+}
+
+async function deleteChildren({ client, layout, signal }: Access, head: Head, parent: string, names: readonly string[]): Promise<void> {
+  for (let at = 0; at < names.length; at += DELETES_MAX) {
+    signal.throwIfAborted();
+    const deletes = names.slice(at, at + DELETES_MAX).map((name) => ({ op: 'delete', path: joinPath(parent, name) }) as const);
+    await client.multi([inGeneration(layout, head.generation), ...deletes], ONCE);
+  }
+}

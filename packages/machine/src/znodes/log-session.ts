@@ -1,0 +1,265 @@
+/**
+ * The work of a replica during one session of a client: it registers, watches, reads, appends and
+ * compacts. One loop does all the reading. Events only note what is due, and wake it.
+ */
+import { isFinal, MultiError, type Operation, type PersistentWatch, type WatchEvent } from '@quorate/client';
+import { CreateMode, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
+import { pause, persevere } from '@quorate/recipes';
+import { messageOf } from '../core/machine-error.js';
+import type { LogHandler } from '../core/ordered-log.js';
+import { encodeHead, type Head, snapshotName } from '../core/znode-layout.js';
+import { isSegmentFull, isSnapshotDue } from '../core/znode-rules.js';
+import { compact } from './compaction.js';
+import type { LogReader } from './log-reader.js';
+import { type Access, childrenOf, inGeneration, isOutdated, isPassing, ONCE } from './requests.js';
+
+/** The pause after a request has failed, in milliseconds. */
+const RETRY_MS = 100;
+
+/** The size of unanswered appends above which more are dropped. The machine repeats them. */
+const UNANSWERED_BYTES_MAX = 8 * 1024 * 1024;
+
+/** The things that a replica keeps from one session to the next. */
+export interface Lasting {
+  readonly handler: LogHandler;
+  readonly reader: LogReader;
+  /** The names of all replicas, sorted. */
+  replicas: readonly string[];
+  /** The number of snapshots that this replica has begun. */
+  attempts: number;
+}
+
+export class LogSession {
+  readonly #access: Access;
+  readonly #lasting: Lasting;
+  readonly #reader: LogReader;
+  readonly #handler: LogHandler;
+  #watch: PersistentWatch | undefined;
+  #hasJoined = false;
+  /** The segment for which the machine was last told `onConnected`; undefined while it is not. */
+  #connectedIn: number | undefined;
+  #mustLook = true;
+  #mustList = true;
+  /** The tag of the newest `sync` that is not yet served. */
+  #tag: number | undefined;
+  #unansweredBytes = 0;
+  #compaction: Promise<void> | undefined;
+  /** The error of the last request, if that has failed. */
+  #trouble: unknown;
+  #wake = (): void => {};
+
+  constructor(access: Access, lasting: Lasting) {
+    this.#access = access;
+    this.#lasting = lasting;
+    this.#reader = lasting.reader;
+    this.#handler = lasting.handler;
+  }
+
+  get obstacle(): string | undefined {
+    const { client, layout } = this.#access;
+    const { state, disconnectReason } = client;
+    if (state === 'CONNECTED_READ_ONLY') return 'the connected server has lost its ensemble';
+    if (state !== 'CONNECTED') return `no server can be reached${disconnectReason ? `: ${disconnectReason.message}` : ''}`;
+    if (this.#trouble !== undefined) return messageOf(this.#trouble);
+    if (this.#connectedIn === undefined) return `the log at ${layout.root} is still being read`;
+    return this.#isFull ? `the log at ${layout.root} is full until a snapshot is written` : undefined;
+  }
+
+  /** Resolves once no snapshot is being written. Never rejects. */
+  get compacted(): Promise<void> | undefined {
+    return this.#compaction;
+  }
+
+  /** Works until the signal aborts, and then leaves. A failure goes to the machine. */
+  async run(): Promise<void> {
+    const { client, signal } = this.#access;
+    const unsubscribe = client.onState(() => this.#startOver());
+    signal.addEventListener('abort', () => this.#wake());
+    while (!signal.aborted) {
+      if (client.state === 'CONNECTED' && this.#hasWork) await this.#work().catch((error) => this.#recover(error));
+      else await new Promise<void>((resolve) => (this.#wake = resolve));
+    }
+    unsubscribe();
+    this.#startOver();
+    await this.#leave();
+  }
+
+  /** Appends to the segment that is being read. If that has ended, the machine repeats. */
+  append(data: Uint8Array): void {
+    const { client, layout, acl } = this.#access;
+    if (!this.#reader.isInOpenSegment || this.#isFull || this.#unansweredBytes > UNANSWERED_BYTES_MAX) return;
+    const { id, generation } = this.#reader.head as Head;
+    const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
+    this.#unansweredBytes += data.length;
+    const settle = (error?: unknown): void => {
+      this.#unansweredBytes -= data.length;
+      if (error === undefined) return;
+      if (!isOutdated(error)) this.#onError(error);
+      this.#mustLook = true;
+      this.#wake();
+    };
+    client.multi([inGeneration(layout, generation), create], ONCE).then(() => settle(), settle);
+  }
+
+  sync(tag: number): void {
+    this.#tag = tag;
+    this.#wake();
+  }
+
+  get #isFull(): boolean {
+    const { head, weight } = this.#reader;
+    return head !== undefined && isSegmentFull(head, weight);
+  }
+
+  get #hasWork(): boolean {
+    return this.#mustLook || this.#mustList || this.#tag !== undefined || this.#reader.hasUnread;
+  }
+
+  async #work(): Promise<void> {
+    const [access, reader] = [this.#access, this.#reader];
+    if (!this.#hasJoined) await this.#join();
+    if (this.#mustList) await this.#listReplicas();
+    const tag = this.#tag;
+    if (tag === undefined && !this.#mustLook) {
+      if ((await reader.readKnown(access)) !== undefined) this.#mustLook = true;
+    } else {
+      this.#tag = undefined;
+      this.#mustLook = false;
+      // The server answers in order, so the reads need not wait for the reply to the barrier.
+      const results = await Promise.allSettled([tag === undefined ? undefined : this.#barrier(), reader.catchUp(access)]);
+      for (const result of results) if (result.status === 'rejected') throw result.reason;
+      if (tag !== undefined) this.#handler.onSynced(tag);
+      this.#announce();
+    }
+    this.#trouble = undefined;
+    this.#compactIfDue();
+  }
+
+  /**
+   * Makes the server catch up, by a txn that changes nothing. `sync` would not do: a deposed leader
+   * of Apache ZooKeeper may answer it (ZOOKEEPER-1675).
+   */
+  async #barrier(): Promise<void> {
+    const { client, layout } = this.#access;
+    await client.multi([{ op: 'check', path: layout.head }], ONCE).catch(unless('NO_NODE'));
+  }
+
+  async #join(): Promise<void> {
+    const { client, layout } = this.#access;
+    await this.#barrier();
+    if (this.#reader.head === undefined) await this.#found();
+    await this.#reader.checkHistory(this.#access);
+    this.#watch ??= await client.addWatch(layout.root, { ...ONCE, recursive: true, watch: (event) => this.#onEvent(event) });
+    this.#hasJoined = true;
+  }
+
+  /** Creates the znodes of the machine, unless they exist. */
+  async #found(): Promise<void> {
+    const { client, layout, acl } = this.#access;
+    const isFounded = (): Promise<unknown> => client.getData(layout.head, ONCE).then(({ data, stat }) => layout.decodeHead(data, stat));
+    if ((await isFounded().catch(unless('NO_NODE'))) !== undefined) return;
+    await client.ensurePath(layout.root, { ...ONCE, acl });
+    const id = client.sessionId.toString(16).replace('-', '') + client.random.uint32().toString(16);
+    const directories = [layout.log, layout.segment(id, 0), layout.snapshots, layout.replicas];
+    const head: Operation = { op: 'create', path: layout.head, data: encodeHead(id), acl };
+    try {
+      await client.multi([head, ...directories.map((path) => ({ op: 'create', path, acl }) as const)], ONCE);
+    } catch (error) {
+      if (!(error instanceof MultiError) || error.index > 0 || error.code !== 'NODE_EXISTS') throw error;
+    }
+  }
+
+  /** Reads the names of the replicas, and registers this one if it is missing. */
+  async #listReplicas(): Promise<void> {
+    const { client, layout, acl, replica } = this.#access;
+    this.#mustList = false;
+    const names = await childrenOf(client, layout.replicas);
+    // The znode of an earlier session stays until that has expired, and is then created again.
+    if (!names.includes(replica)) {
+      const create = client.create(joinPath(layout.replicas, replica), undefined, { ...ONCE, mode: CreateMode.EPHEMERAL, acl });
+      // If the machine was deleted, the reader says so.
+      await create.catch(unless('NODE_EXISTS')).catch(unless('NO_NODE'));
+      names.push(replica);
+    }
+    this.#lasting.replicas = names.sort();
+    this.#handler.onReplicas();
+  }
+
+  /** Tells the machine to send, and to repeat what an earlier connection or segment has lost. */
+  #announce(): void {
+    const { segment } = this.#reader.position;
+    if (this.#connectedIn === segment || this.#access.client.state !== 'CONNECTED') return;
+    this.#connectedIn = segment;
+    this.#handler.onConnected();
+  }
+
+  #compactIfDue(): void {
+    const { client, replica, signal } = this.#access;
+    const { head, weight, position, isInOpenSegment } = this.#reader;
+    if (this.#compaction !== undefined || head === undefined || !isInOpenSegment || signal.aborted) return;
+    if (!isSnapshotDue(head, { weight, rank: this.#lasting.replicas.indexOf(replica), version: this.#handler.version })) return;
+    const name = snapshotName(head.generation + 1, replica, ++this.#lasting.attempts);
+    const parts = this.#handler.snapshot()[Symbol.iterator]();
+    this.#compaction = compact(this.#access, head, { name, entries: position.entry, parts })
+      .catch((error) => this.#onError(error))
+      .then(() => pause(client.clock, this.#reader.head?.generation === head.generation ? RETRY_MS : 0, { signal }).catch(() => {}))
+      .then(() => {
+        this.#compaction = undefined;
+        this.#mustLook = true;
+        this.#wake();
+      });
+  }
+
+  #onEvent({ type, path }: WatchEvent): void {
+    const { layout } = this.#access;
+    if (type === 'PERSISTENT_WATCH_REMOVED') {
+      this.#watch = undefined;
+      this.#hasJoined = false;
+      this.#mustLook = this.#mustList = true;
+    } else if (type === 'EVENTS_MISSED') this.#mustLook = this.#mustList = true;
+    else if (path === layout.head) this.#mustLook = true;
+    else if (path !== '/' && parentOf(path) === layout.replicas) this.#mustList = true;
+    else if (type !== 'NODE_CREATED' || !this.#reader.onCreated(this.#access, path)) return;
+    this.#wake();
+  }
+
+  /** Treats everything that was under way as lost. */
+  #startOver(): void {
+    this.#mustLook = this.#mustList = true;
+    this.#connectedIn = undefined;
+    this.#handler.onDisconnected();
+    this.#wake();
+  }
+
+  async #recover(error: unknown): Promise<void> {
+    const { client, signal } = this.#access;
+    this.#onError(error);
+    this.#startOver();
+    if (client.state === 'CONNECTED') await pause(client.clock, RETRY_MS, { signal }).catch(() => {});
+  }
+
+  #onError(error: unknown): void {
+    if (isPassing(error)) this.#trouble = error;
+    else if (!this.#access.signal.aborted) this.#handler.onFailure(error as Error);
+  }
+
+  /** Removes what this replica has in a session that goes on without it. */
+  async #leave(): Promise<void> {
+    const { client, layout, replica } = this.#access;
+    if (isFinal(client.state)) return;
+    const path = joinPath(layout.replicas, replica);
+    try {
+      await Promise.all([this.#watch?.remove(), persevere(client, () => client.delete(path)).catch(unless('NO_NODE'))]);
+    } catch (err) {
+      if (!isFinal(client.state)) client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
+    }
+  }
+}
+
+/** Returns a handler that turns one error into undefined, and throws the others. */
+function unless(code: 'NO_NODE' | 'NODE_EXISTS'): (error: unknown) => undefined {
+  return (error) => {
+    if (!isZooKeeperError(error, code)) throw error;
+    return undefined;
+  };
+}

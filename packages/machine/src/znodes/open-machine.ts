@@ -1,0 +1,97 @@
+/** Opens a replica of a machine whose log is kept in znodes. */
+import type { Client } from '@quorate/client';
+import { type Acl, formatSessionId, pathFault } from '@quorate/protocol';
+import { checkMachine, type Machine } from '../core/definition.js';
+import { MachineError, messageOf } from '../core/machine-error.js';
+import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
+import { MachineReplica } from '../machine-replica.js';
+import { type CurrentClient, ZnodeLog } from './znode-log.js';
+
+export interface OpenMachineOptions extends MachineOptions {
+  /** The ACL of the znodes that this replica creates. Default: `OPEN_ACL_UNSAFE`. */
+  readonly acl?: readonly Acl[] | undefined;
+  /** The beginning of this replica's name in errors and in its znode, such as the host's name. */
+  readonly label?: string | undefined;
+  /** Ends the wait for the replica to open. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const OPTIONS: readonly string[] = [...MACHINE_OPTIONS, 'acl', 'label', 'signal'];
+
+/** The servers keep several times the state in their memory. */
+const STATE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** Every replica appends a vote for each comparison, and every replica reads them all. */
+const COMPARE_EVERY_MS = 1_000;
+
+/** The length of the longest path of a machine. Hundreds of paths must fit into one request. */
+const PATH_LENGTH_MAX = 500;
+
+const LABEL_LENGTH_MAX = 64;
+
+/**
+ * Opens a replica of the machine at a path, and creates the machine if there is none. Resolves once
+ * the replica has applied every command that had completed before.
+ *
+ * With a client, the replica stops when the session ends. With a function that returns the current
+ * client, it goes on in the next session. It closes no client.
+ *
+ * @throws TypeError if an argument is invalid.
+ * @throws MachineError TIMEOUT, ABORTED, WRONG_MACHINE, WRONG_VERSION or FAILED.
+ * @example
+ * await using replica = await openMachine(client, '/bank', bank);
+ * await replica.submit('deposit', { to: 'ann', amount: 5 });
+ */
+export async function openMachine<State, C>(
+  source: Client | CurrentClient,
+  path: string,
+  machine: Machine<State, C>,
+  options: OpenMachineOptions = {},
+): Promise<MachineReplica<State, C>> {
+  checkArguments(path, machine, options);
+  const { acl, label = 'replica', signal, stateBytesMax = STATE_BYTES_MAX, compareEveryMs = COMPARE_EVERY_MS, ...limits } = options;
+  const next = typeof source === 'function' ? source : undefined;
+  const client = next === undefined ? (source as Client) : await firstClient(next, signal);
+  if (typeof client?.multi !== 'function')
+    throw new TypeError('the first argument of openMachine must be a connected Client, or a function that returns one');
+  const { clock, random } = client;
+  const log = new ZnodeLog({ client, next, path, acl, replica: nameOf(label, client) });
+  const replica = new MachineReplica(machine, log, { ...limits, stateBytesMax, compareEveryMs, clock, random });
+  try {
+    await replica.ready({ signal });
+    return replica;
+  } catch (error) {
+    await replica.close();
+    throw error;
+  }
+}
+
+function checkArguments(path: string, machine: Machine, options: OpenMachineOptions): void {
+  const fault = typeof path === 'string' ? pathFault(path) : `it is ${typeof path}`;
+  if (fault !== undefined) throw new TypeError(`the path of a machine must be that of a znode, such as '/bank': ${fault}`);
+  if (path.length > PATH_LENGTH_MAX) throw new TypeError(`the path of a machine must have at most ${PATH_LENGTH_MAX} characters`);
+  checkMachine(machine);
+  if (typeof options !== 'object' || options === null) throw new TypeError('the options of openMachine must be an object');
+  const other = Object.keys(options).find((name) => !OPTIONS.includes(name));
+  if (other !== undefined) throw new TypeError(`${other} is not an option of openMachine: these are ${OPTIONS.join(', ')}`);
+  limitsOf(options);
+  const { acl, label, signal } = options;
+  if (acl !== undefined && !Array.isArray(acl)) throw new TypeError('acl must be an array, such as CREATOR_ALL_ACL');
+  if (label !== undefined && typeof label !== 'string') throw new TypeError('label must be a string');
+  if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');
+}
+
+async function firstClient(current: CurrentClient, signal = new AbortController().signal): Promise<Client> {
+  try {
+    signal.throwIfAborted();
+    return await current({ signal });
+  } catch (cause) {
+    throw signal.aborted ? new MachineError('ABORTED', `the call was aborted: ${messageOf(cause)}`, { cause }) : cause;
+  }
+}
+
+/** Returns a name that no other replica has, not even one over the same client. */
+function nameOf(label: string, { sessionId, random }: Client): string {
+  const safe = label.slice(0, LABEL_LENGTH_MAX).replace(/[^\w.:@-]/g, '_');
+  return `${safe}-${formatSessionId(sessionId)}-${random.uint32().toString(36)}`;
+}

@@ -1,0 +1,140 @@
+/** An ordered log in znodes, for one replica, over one session after another. */
+import { type Client, isFinal } from '@quorate/client';
+import { allowManyListeners } from '@quorate/ports';
+import { type Acl, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
+import { pause } from '@quorate/recipes';
+import { type MachineError, messageOf } from '../core/machine-error.js';
+import type { LogHandler } from '../core/ordered-log.js';
+import { ZnodeLayout } from '../core/znode-layout.js';
+import type { ClosableLog } from '../machine-replica.js';
+import { LogReader } from './log-reader.js';
+import { type Lasting, LogSession } from './log-session.js';
+
+/**
+ * Returns the client that the application uses now. It is called again after that client has ended.
+ * The application closes its clients.
+ *
+ * @param options its signal aborts when the client is no longer needed.
+ */
+export type CurrentClient = (options: { readonly signal: AbortSignal }) => Client | Promise<Client>;
+
+/** The pause before the application is asked again for a client, in milliseconds. */
+const ASK_AGAIN_MS = 100;
+
+/** The longest time that each step of closing waits for the servers, in milliseconds. */
+const CLOSE_MS_MAX = 1_000;
+
+interface ZnodeLogOptions {
+  readonly client: Client;
+  /** The source of later clients; undefined if the log ends with the first. */
+  readonly next: CurrentClient | undefined;
+  readonly path: string;
+  readonly acl: readonly Acl[] | undefined;
+  readonly replica: string;
+}
+
+export class ZnodeLog implements ClosableLog {
+  readonly replica: string;
+  /** Servers take requests of up to 1 MiB, unless `jute.maxbuffer` says otherwise. */
+  readonly entryBytesMax = 1_000_000;
+  readonly appendsMax = 2;
+  readonly #options: ZnodeLogOptions;
+  readonly #closing = new AbortController();
+  #client: Client;
+  #lasting: Lasting | undefined;
+  /** Undefined between two sessions. */
+  #session: LogSession | undefined;
+  /** The reason why the application has given no client. */
+  #refusal: unknown;
+  #running: Promise<void> | undefined;
+
+  constructor(options: ZnodeLogOptions) {
+    this.#options = options;
+    this.#client = options.client;
+    this.replica = options.replica;
+  }
+
+  get replicas(): readonly string[] {
+    return this.#lasting?.replicas ?? [];
+  }
+
+  get obstacle(): string | undefined {
+    if (this.#session !== undefined) return this.#session.obstacle;
+    return `its session has ended, and there is no new one${this.#refusal === undefined ? '' : `: ${messageOf(this.#refusal)}`}`;
+  }
+
+  start(handler: LogHandler): void {
+    this.#lasting = { handler, reader: new LogReader(handler), replicas: [], attempts: 0 };
+    this.#running = this.#run(this.#lasting).catch((error) => handler.onFailure(error));
+  }
+
+  append(entry: Uint8Array): void {
+    this.#session?.append(entry);
+  }
+
+  sync(tag: number): void {
+    this.#session?.sync(tag);
+  }
+
+  /** Stops reading. If no server answers, this replica's znode is removed in the background. */
+  async close(failure: MachineError | undefined): Promise<void> {
+    const { path } = this.#options;
+    if (failure !== undefined && this.#client.state !== 'CLOSED') this.#client.logger?.error({ err: failure, path }, failure.message);
+    // Otherwise a log that only short programs use would never be trimmed.
+    if (failure === undefined) await this.#briefly(this.#session?.compacted);
+    this.#closing.abort();
+    await this.#briefly(this.#running);
+  }
+
+  async #run(lasting: Lasting): Promise<void> {
+    const { next } = this.#options;
+    for (;;) {
+      await this.#serve(this.#client, lasting);
+      this.#closing.signal.throwIfAborted();
+      if (next === undefined) throw endOf(this.#client);
+      this.#client = await this.#nextClient(next);
+    }
+  }
+
+  async #serve(client: Client, lasting: Lasting): Promise<void> {
+    const { path, acl, replica } = this.#options;
+    const ending = new AbortController();
+    const end = (): void => ending.abort();
+    const unsubscribe = client.onState((state) => isFinal(state) && end());
+    this.#closing.signal.addEventListener('abort', end);
+    if (isFinal(client.state) || this.#closing.signal.aborted) end();
+    allowManyListeners(ending.signal);
+    this.#session = new LogSession({ client, layout: new ZnodeLayout(path), acl, replica, signal: ending.signal }, lasting);
+    await this.#session.run();
+    this.#session = this.#refusal = undefined;
+    this.#closing.signal.removeEventListener('abort', end);
+    unsubscribe();
+  }
+
+  async #nextClient(next: CurrentClient): Promise<Client> {
+    const { signal } = this.#closing;
+    for (;;) {
+      try {
+        const client = await next({ signal });
+        if (!isFinal(client.state)) return client;
+      } catch (error) {
+        if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
+        this.#refusal = error;
+      }
+      await pause(this.#client.clock, ASK_AGAIN_MS, { signal });
+    }
+  }
+
+  /** Waits for a task while a server is connected, and for `CLOSE_MS_MAX` at most. */
+  async #briefly(task: Promise<void> | undefined): Promise<void> {
+    if (task === undefined || this.#client.state !== 'CONNECTED') return;
+    const done = new AbortController();
+    void task.then(() => done.abort());
+    await pause(this.#client.clock, CLOSE_MS_MAX, { signal: done.signal }).catch(() => {});
+  }
+}
+
+function endOf({ state, disconnectReason: cause }: Client): ZooKeeperError {
+  const advice = 'open the machine again over a new client, or give openMachine a function that returns the current client';
+  return new ZooKeeperError(state === 'AUTH_FAILED' ? state : 'SESSION_EXPIRED', `its client is ${state}: ${advice}`, { cause });
+}

@@ -1,0 +1,299 @@
+/** Tests of replicas whose log is in znodes, on three servers in virtual time. */
+import { type Client, CREATOR_ALL_ACL, Ensemble, SeededRandom, VirtualClock } from 'quorate';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { defineMachine, type MachineReplica, openMachine } from '../src/index.js';
+import { bank, ONE } from './support/bank.js';
+import { settled } from './support/virtual-time.js';
+
+const MIB = 1024 * 1024;
+
+/** A machine whose commands make the log heavy, and the state as heavy as the caller wants. */
+const shelf = defineMachine({
+  name: 'shelf',
+  initial: () => ({ count: 0, boxes: new Map<number, Uint8Array>() }),
+  commands: {
+    put(state, { box, bytes }: { box: number; bytes: Uint8Array }) {
+      state.boxes.set(box, bytes);
+      return ++state.count;
+    },
+  },
+});
+type Shelf = Awaited<ReturnType<typeof openShelf>>;
+
+let clock: VirtualClock;
+let ensemble: Ensemble;
+let client: Client;
+
+beforeEach(async () => {
+  clock = new VirtualClock();
+  ensemble = await settled(clock, Ensemble.start({ servers: 3, clock, random: new SeededRandom(1) }));
+  client = await settled(clock, ensemble.connect());
+});
+afterEach(() => ensemble.close());
+
+const virtually = (test: () => Promise<void>) => (): Promise<void> => settled(clock, test());
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => clock.setTimer(ms, resolve));
+const failure = (promise: Promise<unknown>): Promise<unknown> => promise.catch((error) => error);
+const childrenOf = async (path: string): Promise<string[]> => (await client.getChildren(path)).children;
+const generation = async (path: string): Promise<number | undefined> => (await client.exists(`${path}/head`))?.version;
+const balanceAt = (replica: MachineReplica<Map<string, number>>): Promise<unknown> => replica.read((accounts) => accounts.get('ann'));
+const openShelf = (source: Parameters<typeof openMachine>[0]) => openMachine(source, '/shelf', shelf);
+
+/** Appends that many MiB to the log, and spreads them over `boxes` quarters of a MiB. */
+async function fill(replica: Shelf, mib: number, boxes = 1): Promise<void> {
+  for (let at = 0; at < 4 * mib; at++) await replica.submit('put', { box: at % boxes, bytes: new Uint8Array(MIB / 4).fill(at) });
+}
+
+/** Returns a source of clients that gives none while it is shut. */
+function gate(): { current(): Promise<Client>; expire(): void; open(): void } {
+  let last: Client;
+  let opened: Promise<void> | undefined;
+  let open = (): void => {};
+  return {
+    current: async () => {
+      await opened;
+      last = await ensemble.connect();
+      return last;
+    },
+    expire: () => {
+      opened = new Promise((resolve) => (open = resolve));
+      ensemble.expireSession(last);
+    },
+    open: () => open(),
+  };
+}
+
+describe('commands', () => {
+  it(
+    'are applied once and in order while leaders crash',
+    virtually(async () => {
+      const replicas = await Promise.all([1, 2, 3].map(async () => openMachine(await ensemble.connect(), '/a/bank', bank)));
+      const deposits = replicas.map(async (replica) => {
+        const results: Promise<unknown>[] = [];
+        for (let at = 0; at < 200; at++, await sleep(7)) results.push(replica.submit('deposit', ONE));
+        return (await Promise.all(results)) as number[];
+      });
+      for (let crash = 0; crash < 3; crash++) {
+        await sleep(49);
+        const sid = ensemble.crash();
+        await ensemble.ready();
+        ensemble.restart(sid);
+      }
+      const results = await Promise.all(deposits);
+      for (const own of results) expect(own).toEqual(own.toSorted((a, b) => a - b));
+      expect(new Set(results.flat()).size).toBe(600);
+      expect(await Promise.all(replicas.map(balanceAt))).toEqual([600, 600, 600]);
+    }),
+  );
+
+  it(
+    'get the same time at every replica, and the first result for a known id',
+    virtually(async () => {
+      const first = await openMachine(client, '/bank', bank);
+      const drawn = await first.submit('draw', undefined, { id: 'once' });
+      await first.close();
+      await sleep(5_000);
+      expect(await (await openMachine(client, '/bank', bank)).submit('draw', undefined, { id: 'once' })).toEqual(drawn);
+    }),
+  );
+
+  it(
+    'time out with the reason if no server can be reached',
+    virtually(async () => {
+      const replica = await openMachine(client, '/bank', bank, { timeoutMs: 500 });
+      for (const { sid } of ensemble.servers) ensemble.crash(sid);
+      await sleep(1);
+      expect(await failure(replica.submit('deposit', ONE))).toMatchObject({
+        code: 'TIMEOUT',
+        message: expect.stringMatching(/no server can be reached/),
+      });
+      const began = clock.now();
+      await replica.close();
+      expect(clock.now()).toBe(began);
+    }),
+  );
+});
+
+describe('the log', () => {
+  it(
+    'stays bounded by the state, and a new replica starts from the snapshot',
+    virtually(async () => {
+      const [writer] = (await Promise.all([openShelf(client), openShelf(await ensemble.connect())])) as [Shelf, Shelf];
+      await fill(writer, 30, 10);
+      await sleep(5_000);
+      expect(await generation('/shelf')).toBeGreaterThan(2);
+      expect(await childrenOf('/shelf/log')).toHaveLength(2);
+      expect(await childrenOf('/shelf/snapshots')).toHaveLength(6);
+      const look = ({ count, boxes }: ReturnType<typeof shelf.initial>): unknown => [count, [...boxes.values()].map((box) => box.at(-1))];
+      expect(await (await openShelf(client)).read(look)).toEqual([120, [110, 111, 112, 113, 114, 115, 116, 117, 118, 119]]);
+    }),
+  );
+
+  it(
+    'is trimmed by another replica if the first does not, and loses the pieces of dead writers',
+    virtually(async () => {
+      const writer = await openShelf(client);
+      await client.create('/shelf/replicas/a-frozen-one');
+      await client.create('/shelf/snapshots/9+dead+1+0');
+      await fill(writer, 6);
+      expect(await generation('/shelf')).toBe(0);
+      await fill(writer, 4);
+      expect(await generation('/shelf')).toBe(1);
+      expect(await childrenOf('/shelf/snapshots')).toEqual([expect.stringMatching(/^1\+replica-/)]);
+    }),
+  );
+
+  it(
+    'takes no entries while it is full',
+    virtually(async () => {
+      const writer = await openShelf(client);
+      await client.delete('/shelf/snapshots');
+      expect(await failure(fill(writer, 30))).toMatchObject({
+        code: 'TIMEOUT',
+        message: expect.stringMatching(/is full until a snapshot is written/),
+      });
+      await client.create('/shelf/snapshots');
+      await fill(writer, 1);
+      expect(await generation('/shelf')).toBe(1);
+    }),
+  );
+
+  it(
+    'needs no earlier definition after an upgrade',
+    virtually(async () => {
+      const second = { name: 'bank', version: 2, initial: () => ({ total: 0 }), commands: {} };
+      const old = await openMachine(client, '/bank', bank);
+      await old.submit('deposit', ONE);
+      const upgrading = defineMachine({ ...second, previous: bank, migrate: (accounts) => ({ total: accounts.get('ann') ?? 0 }) });
+      const upgraded = await openMachine(client, '/bank', upgrading);
+      await sleep(5_000);
+      expect([upgraded.status.version, await old.submit('deposit', ONE)]).toEqual([1, 2]);
+      await old.close();
+      await sleep(5_000);
+      expect(await (await openMachine(client, '/bank', defineMachine(second))).read((state) => state.total)).toBe(2);
+      expect(await failure(openMachine(client, '/bank', bank))).toMatchObject({ code: 'WRONG_VERSION' });
+    }),
+  );
+});
+
+describe('sessions', () => {
+  it(
+    'end a replica that was given a client',
+    virtually(async () => {
+      const replica = await openMachine(client, '/bank', bank);
+      ensemble.expireSession(client);
+      expect(await replica.ended).toMatchObject({ code: 'FAILED', cause: { code: 'SESSION_EXPIRED' } });
+    }),
+  );
+
+  it.each([1, 14])('are outlived by a replica that was given a function, while %i MiB are appended', (mib) =>
+    virtually(async () => {
+      const source = gate();
+      const [away, writer] = await Promise.all([openShelf(source.current), openShelf(client)]);
+      await fill(away, 1);
+      const waiting = away.submit('put', { box: 0, bytes: new Uint8Array(1) });
+      source.expire();
+      await fill(writer, mib);
+      source.open();
+      await waiting;
+      expect(await away.read(({ count }) => count)).toBe(4 * mib + 5);
+      expect(await childrenOf('/shelf/replicas')).toHaveLength(2);
+    })(),
+  );
+
+  it(
+    'keep nothing of a closed replica, and another replica of the client goes on',
+    virtually(async () => {
+      const [closed, other] = await Promise.all([openMachine(client, '/bank', bank), openMachine(client, '/bank', bank)]);
+      await closed.close();
+      expect(await other.submit('deposit', ONE)).toBe(1);
+      await other.close();
+      expect([await childrenOf('/bank/replicas'), await client.checkWatches('/bank')]).toEqual([[], false]);
+    }),
+  );
+});
+
+describe('znodes that others have touched', () => {
+  it(
+    'do not stop a replica if only its watch or its name has gone',
+    virtually(async () => {
+      const replica = await openMachine(client, '/bank', bank, { label: 'web/1' });
+      await client.removeWatches('/bank');
+      await client.delete(`/bank/replicas/${(await childrenOf('/bank/replicas'))[0]}`);
+      expect(await replica.submit('deposit', ONE)).toBe(1);
+      expect(await childrenOf('/bank/replicas')).toEqual([expect.stringMatching(/^web_1-/)]);
+    }),
+  );
+
+  it(
+    'stop a replica that misses an entry',
+    virtually(async () => {
+      await (await openMachine(client, '/bank', bank)).submit('deposit', ONE);
+      const entry = `/bank/log/${(await childrenOf('/bank/log'))[0]}/entry-0000000001`;
+      await client.delete(entry);
+      expect(await failure(openMachine(client, '/bank', bank))).toMatchObject({
+        code: 'FAILED',
+        message: expect.stringMatching(/0001 is missing/),
+      });
+    }),
+  );
+
+  it(
+    'stop a replica whose machine was created again',
+    virtually(async () => {
+      const source = gate();
+      const away = await openMachine(source.current, '/bank', bank);
+      source.expire();
+      await client.deleteSubtree('/bank');
+      await openMachine(client, '/bank', bank);
+      source.open();
+      expect(await away.ended).toMatchObject({ code: 'FAILED', message: expect.stringMatching(/deleted and created again/) });
+    }),
+  );
+
+  it(
+    'stop a replica whose last entry is now another',
+    virtually(async () => {
+      const source = gate();
+      const away = await openMachine(source.current, '/bank', bank);
+      await sleep(100);
+      source.expire();
+      const entry = `/bank/log/${(await childrenOf('/bank/log'))[0]}/entry-0000000000`;
+      await client.transaction().delete(entry).create(entry).commit();
+      source.open();
+      expect(await away.ended).toMatchObject({ code: 'FAILED', message: expect.stringMatching(/another history/) });
+    }),
+  );
+
+  it.each([
+    ['some text', 'WRONG_MACHINE'],
+    ['{"format":2}', 'WRONG_VERSION'],
+  ])('are refused if the head is %s', (data, code) =>
+    virtually(async () => {
+      await client.create('/bank/head', data, { parents: true });
+      expect(await failure(openMachine(client, '/bank', bank))).toMatchObject({ code });
+      expect(await childrenOf('/bank')).toEqual(['head']);
+    })(),
+  );
+
+  it(
+    'are refused if they belong to another machine or another user',
+    virtually(async () => {
+      await client.addAuth('digest', 'owner:word');
+      await (await openMachine(client, '/bank', bank, { acl: CREATOR_ALL_ACL })).submit('deposit', ONE);
+      expect(await failure(openMachine(client, '/bank', shelf))).toMatchObject({ code: 'WRONG_MACHINE' });
+      expect(await failure(openMachine(await ensemble.connect(), '/bank', bank))).toMatchObject({ cause: { code: 'NO_AUTH' } });
+    }),
+  );
+});
+
+it.each<[string, unknown[]]>([
+  ['connected Client', [{}, '/bank', bank]],
+  ['path of a machine', [undefined, 'bank', bank]],
+  ['timeout is not an option', [undefined, '/bank', bank, { timeout: 1 }]],
+  ['callsMax', [undefined, '/bank', bank, { callsMax: 0 }]],
+])('refuses a wrong argument: %s', async (message, [source = client, ...rest]) => {
+  const error = await failure(Reflect.apply(openMachine, undefined, [source, ...rest]));
+  expect(error).toBeInstanceOf(TypeError);
+  expect(String(error)).toContain(message);
+});

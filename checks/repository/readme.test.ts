@@ -29,7 +29,9 @@ afterAll(() => rmSync(place, { recursive: true, force: true }));
 /** Runs the programs in sequence in one child process, and returns the output of each. */
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
-  for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
+  // In the workspace, each entry point of the installed package is a package of its own.
+  for (const { name, code } of programs)
+    writeFileSync(join(place, folder, name), `${code.replaceAll("from 'quorate/", "from '@quorate/")}\nexport {};\n`);
   const flags = ['--import', './scripts/from-source.mjs', join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
   const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 170_000 });
   expect(stderr).toBe('');

@@ -25,7 +25,7 @@ const STATE_BYTES_MAX = 64 * 1024 * 1024;
 const COMPARE_EVERY_MS = 1_000;
 
 /** The length of the longest path of a machine. Hundreds of paths must fit into one request. */
-const PATH_LENGTH_MAX = 500;
+const PATH_LENGTH_MAX = 1_000;
 
 const LABEL_LENGTH_MAX = 64;
 

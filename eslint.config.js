@@ -65,6 +65,10 @@ const platformFolders = Object.entries(packages).flatMap(([folder, { platform }]
   platform ? [`packages/${folder}/${platform}/**`] : [],
 );
 
+const deterministicFolders = Object.entries(packages).flatMap(([folder, { deterministic }]) =>
+  deterministic ? [`packages/${folder}/${deterministic}/**`] : [],
+);
+
 /**
  * Returns the rule that restricts the imports of one package.
  * @param {string} folder
@@ -141,7 +145,7 @@ export default defineConfig(
   ...Object.entries(packages).flatMap(([folder, rules]) => [importsOf(folder, rules), ...importsOfCore(folder, rules)]),
   // The determinism rule.
   {
-    files: sources('core', 'web'),
+    files: [...sources('core', 'web'), ...deterministicFolders],
     ignores: platformFolders,
     rules: {
       'no-restricted-globals': ['error', ...platformGlobals],

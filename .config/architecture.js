@@ -8,7 +8,8 @@
  * - `node` uses the operating system.
  *
  * `platform` names the one folder that wraps the platform for all other packages. `core` names a
- * folder that obeys the rules of a core, in a package of another kind.
+ * folder that obeys the rules of a core, in a package of another kind. `deterministic` names a
+ * folder of a Node package that takes time and randomness from ports, as a web package does.
  *
  * @typedef {{
  *   readonly kind: 'core' | 'web' | 'node',
@@ -16,6 +17,7 @@
  *   readonly libraries?: readonly string[],
  *   readonly platform?: string,
  *   readonly core?: string,
+ *   readonly deterministic?: string,
  * }} PackageRules
  * @type {Readonly<Record<string, PackageRules>>}
  */
@@ -43,7 +45,12 @@ export const packages = {
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
     core: 'src/instance',
   },
-  service: { kind: 'node', imports: ['protocol', 'ports', 'client', 'recipes', 'machine', 'quorate', 'connect', 'node'] },
+  service: {
+    kind: 'node',
+    imports: ['protocol', 'ports', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect', 'node'],
+    libraries: ['@opentelemetry/api', 'croner', 'prom-client'],
+    deterministic: 'src/coordinator',
+  },
   // The command is bundled with the code of `node`, so it needs the same libraries.
   cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },
 };

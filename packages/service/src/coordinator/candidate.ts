@@ -1,0 +1,105 @@
+/** A candidate for a leadership, which is an exclusive lock that is requested again and again. */
+import { pause, RecipeError } from '@quorate/recipes';
+import { onAbort } from './aborts.js';
+import { type AbortOptions, signalOf } from './arguments.js';
+import type { Context, Instance } from './context.js';
+import type { Grant, LockTable } from './locks/lock-table.js';
+import { readHolders } from './locks/query.js';
+import { quoted } from './names.js';
+import { isCausedBy, type Task } from './tasks.js';
+
+/** The least time between the beginnings of two terms of one instance, in milliseconds. */
+const TERM_INTERVAL_MS = 1_000;
+
+/** A time during which this instance leads. It ends when the task does. */
+export interface Term {
+  /** A signal that aborts before another instance can lead. */
+  readonly signal: AbortSignal;
+  /** A number greater than that of every earlier term. */
+  readonly fencingToken: number;
+}
+
+export interface Leadership {
+  /** True while the task runs in this instance and its signal has not aborted. */
+  readonly isLeader: boolean;
+  /** Returns the instance that leads, or undefined if none does. */
+  leader(options?: AbortOptions): Promise<Instance | undefined>;
+  /** Withdraws this instance: aborts its task, and resolves when the task has ended. */
+  stop(): Promise<void>;
+}
+
+export class Candidate implements Leadership {
+  /** Resolves when the candidate has withdrawn. */
+  readonly stopped: Promise<void>;
+  readonly #context: Context;
+  readonly #table: LockTable;
+  readonly #name: string;
+  readonly #stopping = new AbortController();
+  #task: Task | undefined;
+
+  constructor(context: Context, table: LockTable, name: string, lead: (term: Term) => unknown) {
+    this.#context = context;
+    this.#table = table;
+    this.#name = name;
+    this.stopped = context.telemetry.detached(() => this.#stand(lead));
+  }
+
+  get isLeader(): boolean {
+    return this.#task?.signal.aborted === false;
+  }
+
+  async leader(options?: AbortOptions): Promise<Instance | undefined> {
+    const { sessions } = this.#context;
+    const [holder] = await sessions.run(
+      (client, signal) => readHolders(client, this.#table.path, this.#name, signal),
+      signalOf('leader', options),
+    );
+    return holder && { host: holder.info.host, pid: holder.info.pid };
+  }
+
+  stop(): Promise<void> {
+    this.#stopping.abort(new RecipeError('DISPOSED', `this instance no longer stands for ${quoted(this.#name)}`));
+    return this.stopped;
+  }
+
+  async #stand(lead: (term: Term) => unknown): Promise<void> {
+    const { sessions, logger, telemetry } = this.#context;
+    const { signal } = this.#stopping;
+    telemetry.leading(this.#name, false);
+    while (!signal.aborted && !sessions.ended.aborted) {
+      let beganAtMs = sessions.clock.now();
+      try {
+        const grant = (await this.#table.acquire(this.#name, { mode: 'exclusive', ifAvailable: false, signal })) as Grant;
+        beganAtMs = sessions.clock.now();
+        await this.#serve(grant, lead);
+      } catch (err) {
+        if (signal.aborted || sessions.ended.aborted) return;
+        logger.error({ err, leadership: this.#name }, `this instance cannot stand for ${quoted(this.#name)}, and will try again`);
+      }
+      await pause(sessions.clock, Math.max(0, beganAtMs + TERM_INTERVAL_MS - sessions.clock.now()), { signal }).catch(() => {});
+    }
+  }
+
+  async #serve({ task, fencingToken, release }: Grant, lead: (term: Term) => unknown): Promise<void> {
+    const { logger, telemetry } = this.#context;
+    const name = this.#name;
+    const term: Term = {
+      fencingToken,
+      get signal() {
+        return task.signal;
+      },
+    };
+    this.#task = task;
+    telemetry.leading(name, true);
+    onAbort(task.signal, () => telemetry.leading(name, false));
+    const stopFollowing = onAbort(this.#stopping.signal, task.abort);
+    try {
+      if (!task.signal.aborted) await lead(term);
+    } catch (err) {
+      if (!isCausedBy(task.signal, err)) logger.error({ err, leadership: name }, `the task of the leader ${quoted(name)} has failed`);
+    } finally {
+      stopFollowing();
+      release();
+    }
+  }
+}

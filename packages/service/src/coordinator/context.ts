@@ -1,0 +1,35 @@
+/** The things that all parts of one coordinator use. */
+import type { ClientLogger } from '@quorate/client';
+import type { Acl } from '@quorate/protocol';
+import type { Sessions } from './sessions.js';
+import type { Tasks } from './tasks.js';
+
+/** A process of the service. */
+export interface Instance {
+  readonly host: string;
+  readonly pid: number;
+}
+
+export type Activity = 'lock.wait' | 'lock.hold' | 'lock.query' | 'job' | 'value.get' | 'value.set' | 'value.update';
+
+/** The port for traces and metrics. `src/telemetry` has the adapters. */
+export interface Telemetry {
+  /** Runs work as an activity, below the activity of the caller. */
+  observe<T>(activity: Activity, name: string | undefined, work: () => Promise<T>): Promise<T>;
+  /** Runs background work, which belongs to no activity of the caller. */
+  detached<T>(work: () => T): T;
+  skipped(job: string, times: number): void;
+  leading(name: string, isLeader: boolean): void;
+}
+
+export interface Context {
+  readonly sessions: Sessions;
+  readonly tasks: Tasks;
+  /** The path below which the coordinator has its znodes. */
+  readonly root: string;
+  readonly acl: readonly Acl[] | undefined;
+  readonly instance: Instance;
+  /** A logger that does not throw. */
+  readonly logger: ClientLogger;
+  readonly telemetry: Telemetry;
+}

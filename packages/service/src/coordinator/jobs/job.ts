@@ -1,0 +1,185 @@
+/** The loop by which one instance takes part in a job. */
+import type { Client } from '@quorate/client';
+import { joinPath } from '@quorate/protocol';
+import { pause, RecipeError } from '@quorate/recipes';
+import { dateOf } from '../../dates.js';
+import { type AbortOptions, signalOf } from '../arguments.js';
+import type { Context, Instance } from '../context.js';
+import { quoted, znodeName } from '../names.js';
+import { untilLeaseIsGood } from '../sessions.js';
+import { isCausedBy, type Task } from '../tasks.js';
+import { type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
+import type { JobOutcome, JobRecord, RunRecord } from './job-record.js';
+import { type Claim, JobStore } from './job-store.js';
+
+/** The longest sleep, in milliseconds. The wall clock may jump, and the record may be deleted. */
+const SLEEP_MS_MAX = 30_000;
+
+/** The number of characters of an error that the record keeps. */
+const ERROR_LENGTH_MAX = 1_000;
+
+/** The argument of a job's task. */
+export interface JobRun {
+  /** The time for which this run is. */
+  readonly scheduledAt: Date;
+  /** A signal that aborts before another run can begin. */
+  readonly signal: AbortSignal;
+  /** A number greater than that of every earlier run. */
+  readonly fencingToken: number;
+  /** 1, or more if the run is repeated because of `rerun`. */
+  readonly attempt: number;
+}
+
+/** The last run of a job, in any instance. */
+export interface LastRun {
+  readonly scheduledAt: Date;
+  readonly startedAt: Date;
+  /** The end of the task; undefined while it runs, or if its instance has died. */
+  readonly endedAt: Date | undefined;
+  readonly instance: Instance;
+  readonly attempt: number;
+  readonly outcome: JobOutcome;
+  /** The error of the task, as text. */
+  readonly error: string | undefined;
+  /** The number of scheduled times that were skipped since the job was first scheduled. */
+  readonly skipped: number;
+}
+
+export interface Job {
+  /** Returns the last run, or undefined if there was none. */
+  lastRun(options?: AbortOptions): Promise<LastRun | undefined>;
+  /** Stops scheduling the job in this instance, and resolves when its run here has ended. */
+  stop(): Promise<void>;
+}
+
+export class ScheduledJob implements Job {
+  /** Resolves when the loop has ended. */
+  readonly stopped: Promise<void>;
+  readonly #context: Context;
+  readonly #name: string;
+  readonly #rules: JobRules;
+  readonly #work: (run: JobRun) => unknown;
+  readonly #store: JobStore;
+  readonly #stopping = new AbortController();
+  /** True until this instance has seen the record. A record that was deleted begins anew. */
+  #isNew = true;
+  #hasWarnedOfClock = false;
+
+  constructor(context: Context, name: string, rules: JobRules, work: (run: JobRun) => unknown) {
+    this.#context = context;
+    this.#name = name;
+    this.#rules = rules;
+    this.#work = work;
+    this.#store = new JobStore(joinPath(joinPath(context.root, 'jobs'), znodeName(name)), context.acl);
+    this.stopped = context.telemetry.detached(() => this.#loop(context.sessions.clock.wallNow()));
+  }
+
+  async lastRun(options?: AbortOptions): Promise<LastRun | undefined> {
+    const read = async (client: Client, signal: AbortSignal): Promise<JobRecord | undefined> => {
+      await client.sync('/', { signal });
+      return (await this.#store.read(client, signal))?.record;
+    };
+    const record = await this.#context.sessions.run(read, signalOf('lastRun', options));
+    if (record?.run === undefined) return undefined;
+    const { scheduledAtMs, startedAtMs, endedAtMs, host, pid, attempt, outcome, error } = record.run;
+    const times = { scheduledAt: dateOf(scheduledAtMs), startedAt: dateOf(startedAtMs) };
+    const endedAt = endedAtMs === undefined ? undefined : dateOf(endedAtMs);
+    return { ...times, endedAt, instance: { host, pid }, attempt, outcome, error, skipped: record.skipped };
+  }
+
+  stop(): Promise<void> {
+    this.#stopping.abort(new RecipeError('DISPOSED', `the job ${quoted(this.#name)} was stopped`));
+    return this.stopped;
+  }
+
+  async #loop(sinceMs: number): Promise<void> {
+    const { sessions, logger } = this.#context;
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      try {
+        await sessions.run((client, either) => this.#step(client, sinceMs, either), signal);
+      } catch (err) {
+        if (signal.aborted || sessions.ended.aborted) return;
+        logger.error({ err, job: this.#name }, `the job ${quoted(this.#name)} cannot be scheduled, and will be tried again`);
+        await pause(sessions.clock, SLEEP_MS_MAX, { signal }).catch(() => {});
+      }
+    }
+  }
+
+  async #step(client: Client, sinceMs: number, signal: AbortSignal): Promise<void> {
+    const stored = await this.#store.read(client, signal);
+    const nowMs = client.clock.wallNow();
+    if (stored === undefined) return this.#store.create(client, { throughMs: this.#isNew ? sinceMs : nowMs, skipped: 0 }, signal);
+    this.#isNew = false;
+    if (stored.isRunning) return this.#store.untilIdle(client, signal);
+    const { record, version } = stored;
+    this.#checkClock(record, nowMs);
+    const step = nextStep(record, this.#rules, nowMs);
+    if (step.type === 'wait') return pause(client.clock, Math.min(step.untilMs - nowMs, SLEEP_MS_MAX), { signal });
+    signal.throwIfAborted();
+    const next = { ...record, throughMs: step.throughMs, skipped: record.skipped + step.skipped };
+    if (step.type === 'skip') {
+      if (await this.#store.write(client, next, version)) this.#report(step);
+      return;
+    }
+    const { scheduledAtMs, attempt } = step;
+    const run: RunRecord = { scheduledAtMs, startedAtMs: nowMs, attempt, outcome: 'running', ...this.#context.instance };
+    const claim = await this.#store.claim(client, { ...next, run }, version);
+    if (claim === undefined) return;
+    this.#report(step);
+    await untilLeaseIsGood(client);
+    const task = this.#context.tasks.begin(client);
+    const ended = await this.#run(run, claim, task);
+    task.end();
+    await this.#context.sessions.run((current) => this.#store.finish(current, claim, { ...next, run: ended }));
+  }
+
+  /** Runs the task, and returns the record of its end. */
+  async #run(run: RunRecord, { zxid }: Claim, task: Task): Promise<RunRecord> {
+    const { sessions, logger, telemetry } = this.#context;
+    const given: JobRun = {
+      scheduledAt: dateOf(run.scheduledAtMs),
+      attempt: run.attempt,
+      fencingToken: zxid,
+      get signal() {
+        return task.signal;
+      },
+    };
+    const fields = { job: this.#name, scheduledAt: given.scheduledAt.toISOString() };
+    let failure: { readonly error: string } | undefined;
+    try {
+      await telemetry.observe('job', this.#name, async () => this.#work(given));
+    } catch (err) {
+      failure = { error: textOf(err).slice(0, ERROR_LENGTH_MAX) };
+      if (!isCausedBy(task.signal, err)) logger.error({ err, ...fields }, `the job ${quoted(this.#name)} has failed`);
+    }
+    const { aborted, reason } = task.signal;
+    if (aborted) logger.warn({ ...fields, reason: textOf(reason) }, `the job ${quoted(this.#name)} was interrupted`);
+    const outcome = aborted ? 'interrupted' : failure ? 'failed' : 'succeeded';
+    return { ...run, ...failure, outcome, endedAtMs: sessions.clock.wallNow() };
+  }
+
+  #report({ skipped }: Extract<Step, { skipped: number }>): void {
+    if (skipped === 0) return;
+    this.#context.telemetry.skipped(this.#name, skipped);
+    this.#context.logger.warn({ job: this.#name, skipped }, `the job ${quoted(this.#name)} has skipped ${skipped} of its times`);
+  }
+
+  #checkClock({ throughMs }: JobRecord, nowMs: number): void {
+    const isAhead = throughMs > nowMs + LATE_MS_MAX;
+    if (isAhead && !this.#hasWarnedOfClock) {
+      const advice = `set the clocks right, and delete ${this.#store.path} if it has a wrong time`;
+      const message = `the job ${quoted(this.#name)} is done up to ${dateOf(throughMs).toISOString()}, which is in the future here`;
+      this.#context.logger.warn({ job: this.#name }, `${message}: ${advice}`);
+    }
+    this.#hasWarnedOfClock = isAhead;
+  }
+}
+
+function textOf(error: unknown): string {
+  try {
+    return String(error);
+  } catch {
+    return 'a value that has no text';
+  }
+}

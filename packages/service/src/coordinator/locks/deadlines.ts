@@ -1,0 +1,70 @@
+/** Ends the wait for a lock after `timeoutMs`, with an error that says why it took so long. */
+import { RecipeError } from '@quorate/recipes';
+import { onAbort } from '../aborts.js';
+import { quoted } from '../names.js';
+import type { Sessions } from '../sessions.js';
+import { readHolders, type Sighting } from './query.js';
+
+/** The time before a deadline at which the servers are asked; at most half of the timeout. */
+const ANSWER_MS = 500;
+
+export class Deadlines {
+  readonly #sessions: Sessions;
+  readonly #parent: string;
+  /** The unanswered questions by the name of the lock. Requests for one lock share them. */
+  readonly #questions = new Map<string, Promise<Sighting[] | undefined>>();
+
+  constructor(sessions: Sessions, parent: string) {
+    this.#sessions = sessions;
+    this.#parent = parent;
+  }
+
+  /** Runs a wait with a signal that aborts at the deadline, or with the caller's signal. */
+  async within<T>(name: string, timeoutMs: number, signal: AbortSignal | undefined, wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { clock } = this.#sessions;
+    const controller = new AbortController();
+    let holders: Sighting[] | undefined;
+    const askAtMs = timeoutMs - Math.min(ANSWER_MS, timeoutMs / 2);
+    const asking = clock.setTimer(askAtMs, () => void this.#ask(name).then((answer) => (holders = answer)));
+    const ending = clock.setTimer(timeoutMs, () => controller.abort(this.#error(name, timeoutMs, holders)));
+    const stopFollowing = onAbort(signal, (reason) => controller.abort(reason));
+    try {
+      return await wait(controller.signal);
+    } finally {
+      asking.cancel();
+      ending.cancel();
+      stopFollowing();
+    }
+  }
+
+  /** Returns the holders, or undefined if the servers do not tell. */
+  async #ask(name: string): Promise<Sighting[] | undefined> {
+    if (!this.#sessions.isConnected) return undefined;
+    const question =
+      this.#questions.get(name) ??
+      readHolders(this.#sessions.client, this.#parent, name)
+        .catch(() => undefined)
+        .finally(() => this.#questions.delete(name));
+    this.#questions.set(name, question);
+    return question;
+  }
+
+  #error(name: string, timeoutMs: number, sightings: readonly Sighting[] | undefined): RecipeError {
+    const { isConnected, problem, client } = this.#sessions;
+    const passed = `waiting for the lock ${quoted(name)}: ${timeoutMs} ms have passed`;
+    if (!isConnected)
+      return new RecipeError('TIMEOUT', `${passed}, and ${problem}`, { reason: 'NO_CONNECTION', cause: client.disconnectReason });
+    if (sightings === undefined) return new RecipeError('TIMEOUT', `${passed}, and the ensemble has not answered`, { reason: 'NO_ANSWER' });
+    if (sightings.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
+    const holders = sightings.map(({ info, path, stat }) => ({
+      path,
+      data: `pid ${info.pid} on ${info.host}`,
+      session: info.clientId,
+      joinedAtMs: stat.ctime,
+    }));
+    return new RecipeError('TIMEOUT', `${passed}, and it is held by ${holders.map(({ data }) => data).join(', ')}`, {
+      reason: 'HELD',
+      holders,
+    });
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * The znodes of a lock, and who is granted it (docs/data-formats.md).
+ *
+ * A lock is a directory. Each request has an entry in it: an ephemeral, sequential znode.
+ */
+import type { Instance } from '../context.js';
+
+/** Any number of `shared` requests hold a lock together. An `exclusive` one holds it alone. */
+export type LockMode = 'exclusive' | 'shared';
+
+export interface Entry extends Instance {
+  /** The name of the znode. */
+  readonly znode: string;
+  readonly mode: LockMode;
+  readonly sequence: number;
+}
+
+/**
+ * The greatest number that keeps its place in the line. The counter of a directory has 31 bits.
+ * Requests with a greater number leave, so that the directory empties and is made anew.
+ */
+export const SEQUENCE_MAX = 2_000_000_000;
+
+const ENTRY = /(exclusive|shared)@([^@]*)@(\d+)@(-?\d+)$/;
+
+/** Returns the name of an entry without its number. */
+export function entryPrefix(mode: LockMode, { host, pid }: Instance): string {
+  return `${mode}@${host.replace(/[^\w.-]/g, '_')}@${pid}@`;
+}
+
+/** Returns undefined for a znode that is no entry. */
+export function parseEntry(znode: string): Entry | undefined {
+  const [, mode, host = '', pid, number = ''] = ENTRY.exec(znode) ?? [];
+  if (mode === undefined) return undefined;
+  return { znode, mode: mode as LockMode, host, pid: Number(pid), sequence: Number(number) >>> 0 };
+}
+
+/** Returns the entries among the children of a directory, the oldest first. */
+export function lineOf(children: readonly string[]): Entry[] {
+  return children.flatMap((child) => parseEntry(child) ?? []).sort((a, b) => a.sequence - b.sequence);
+}
+
+/** Returns how many entries at the head of a line hold the lock. */
+export function countHolders(line: readonly Entry[]): number {
+  const exclusive = line.findIndex(({ mode }) => mode === 'exclusive');
+  return exclusive === -1 ? line.length : Math.max(1, exclusive);
+}
+
+/** Returns the nearest entry that must go before the entry at `index` holds the lock. */
+export function obstacleOf(line: readonly Entry[], index: number): Entry | undefined {
+  const isExclusive = line[index]?.mode === 'exclusive';
+  return line.findLast(({ mode }, other) => other < index && (isExclusive || mode === 'exclusive'));
+}

@@ -1,0 +1,261 @@
+/**
+ * The requests of this instance for one lock.
+ *
+ * They advance in rounds. A round sends its calls together, so it takes one round trip: it makes
+ * the directory, creates the missing entries, and lists the line. A request is granted only if a
+ * listing shows its entry among the holders, and the lease of the session is good afterwards.
+ */
+import type { Client } from '@quorate/client';
+import { randomBelow, type Timer } from '@quorate/ports';
+import { isZooKeeperError, joinPath } from '@quorate/protocol';
+import { pause, RecipeError } from '@quorate/recipes';
+import { untilLeaseIsGood } from '../sessions.js';
+import type { Task } from '../tasks.js';
+import type { Directory, OwnEntry } from './directory.js';
+import { countHolders, type Entry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
+import { Watches } from './watches.js';
+
+/** The number of waiting requests that have an entry. Later ones wait in this process. */
+const WAITING_ENTRIES_MAX = 100;
+
+/** The number of entries of this instance in one line, with those of shared holders. */
+const ENTRIES_MAX = 1_000;
+
+/** The time after which a holder watches its own entry, in milliseconds. Short holds save that. */
+const SETTLE_MS = 50;
+
+/** The longest pause after a round that has failed, in milliseconds. */
+const PAUSE_MS_MAX = 100;
+
+export interface Request {
+  readonly mode: LockMode;
+  readonly ifAvailable: boolean;
+  /** The wall time of the request. */
+  readonly madeAtMs: number;
+  /** Runs a call in the asynchronous context of the request, so that traces show it there. */
+  readonly inContext: <T>(call: () => T) => T;
+  /** Starts the request's task. */
+  readonly grant: (entry: OwnEntry) => Task;
+  /** Tells an `ifAvailable` request that it would have to wait. */
+  readonly decline: () => void;
+  readonly fail: (error: unknown) => void;
+  entry?: OwnEntry | undefined;
+  hasWaited?: boolean;
+}
+
+interface Holder {
+  readonly entry: OwnEntry;
+  readonly task: Task;
+  /** The timer of `SETTLE_MS`; undefined when it has fired. */
+  settling: Timer | undefined;
+}
+
+export interface LineOwner {
+  /** Asks for a call of `round`. */
+  needsRound(): void;
+  /** Reports that the line has no request any more. It is not used again. */
+  onEmpty(): void;
+}
+
+export class Line {
+  /** The waiting requests, the oldest first. Their entries have the same order. */
+  readonly waiting = new Set<Request>();
+  readonly #holders = new Map<Request, Holder>();
+  readonly #directory: Directory;
+  readonly #owner: LineOwner;
+  readonly #watches: Watches;
+  /** The client of the last round. */
+  #client: Client | undefined;
+  #isInRound = false;
+  #needsRound = false;
+
+  constructor(directory: Directory, owner: LineOwner) {
+    this.#directory = directory;
+    this.#owner = owner;
+    this.#watches = new Watches(
+      () => this.poke(),
+      (error) => this.failWaiting(error),
+    );
+  }
+
+  add(request: Request): void {
+    if (request.ifAvailable && this.#isTakenHere(request.mode)) return request.decline();
+    this.waiting.add(request);
+    if (this.waiting.size <= WAITING_ENTRIES_MAX) this.poke();
+  }
+
+  /** Takes a request out, whether it waits or holds. Nobody has to wait for the servers. */
+  remove(request: Request): void {
+    this.#holders.get(request)?.settling?.cancel();
+    if (!this.#holders.delete(request) && !this.waiting.delete(request)) return;
+    this.#leave(request);
+    if (this.waiting.size > 0) this.poke();
+    else this.#endIfEmpty();
+  }
+
+  failWaiting(error: unknown): void {
+    const requests = [...this.waiting];
+    this.waiting.clear();
+    for (const request of requests) {
+      this.#leave(request);
+      request.fail(error);
+    }
+    if (requests.length > 0) this.#endIfEmpty();
+  }
+
+  /** Asks for another round. */
+  poke(): void {
+    this.#needsRound = true;
+    if (!this.#isInRound) this.#owner.needsRound();
+  }
+
+  /** Never rejects. */
+  async round(client: Client): Promise<void> {
+    this.#isInRound = true;
+    this.#needsRound = false;
+    if (client !== this.#client) this.#watches.clear();
+    this.#client = client;
+    try {
+      const line = await this.#enterAndList(client);
+      if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.poke());
+      else this.#advance(client, line);
+      if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
+        this.#directory.remove(client);
+        await pause(client.clock, backOffMs(client));
+      }
+    } catch (error) {
+      if (!isPassing(error)) this.failWaiting(error);
+      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client));
+      this.#needsRound = isPassing(error);
+    }
+    this.#isInRound = false;
+    if (!this.#endIfEmpty() && this.#needsRound) this.#owner.needsRound();
+  }
+
+  async #enterAndList(client: Client): Promise<Entry[]> {
+    const front = this.#front();
+    for (const request of front) if (request.entry?.client !== client) request.entry = undefined;
+    const newcomers = front.filter(({ entry }) => entry === undefined);
+    const inContext = (newcomers[0] ?? front[0])?.inContext ?? ((call) => call());
+    const calls: Promise<void>[] = [];
+    const hasNoEntries = newcomers.length === front.length && ![...this.#holders.values()].some(({ entry }) => entry.client === client);
+    if (hasNoEntries && newcomers.length > 0) calls.push(inContext(() => this.#directory.make(client)));
+    for (const request of newcomers) calls.push(request.inContext(() => this.#enter(client, request)));
+    const listing = inContext(() => this.#directory.list(client));
+    // The round lasts until each entry is known, also if another call has failed.
+    for (const outcome of await Promise.allSettled([...calls, listing])) if (outcome.status === 'rejected') throw outcome.reason;
+    return listing;
+  }
+
+  async #enter(client: Client, request: Request): Promise<void> {
+    request.entry = await this.#directory.enter(client, request.mode);
+    if (request.entry === undefined) this.poke();
+    if (!this.waiting.has(request)) this.#leave(request);
+  }
+
+  /** Acts on a listing: aborts holders that it lacks, grants, and watches what is in the way. */
+  #advance(client: Client, line: readonly Entry[]): void {
+    const indexes = new Map(line.map(({ znode }, index) => [znode, index]));
+    const watched = new Set<string>();
+    for (const [request, { entry, task, settling }] of this.#holders) {
+      if (!indexes.has(entry.znode)) {
+        this.#holders.delete(request);
+        settling?.cancel();
+        task.abort(new RecipeError('LOST', `${entry.path} was removed by somebody else`));
+      } else if (settling === undefined && entry.client === client) watched.add(entry.path);
+    }
+    const holders = countHolders(line);
+    let obstacle: Entry | undefined;
+    for (const [request, index] of this.#inOrder(indexes)) {
+      if (index < holders) this.#grant(request);
+      else if (request.ifAvailable) {
+        this.remove(request);
+        request.decline();
+      } else {
+        request.hasWaited = true;
+        obstacle ??= obstacleOf(line, index);
+      }
+    }
+    if (obstacle !== undefined && !this.#isHeldHere(obstacle)) watched.add(joinPath(this.#directory.path, obstacle.znode));
+    this.#watches.keep(client, watched);
+    if (this.#front().some(({ entry }) => entry === undefined)) this.poke();
+  }
+
+  /**
+   * Returns the waiting requests with their indexes in the line, as long as their order there is
+   * that of the calls. A lost connection can mix it up. The remaining requests enter again.
+   */
+  #inOrder(indexes: ReadonlyMap<string, number>): [Request, number][] {
+    const ordered: [Request, number][] = [];
+    let last = -1;
+    for (const request of this.#front()) {
+      const { entry } = request;
+      const index = entry === undefined || entry.sequence > SEQUENCE_MAX ? -1 : (indexes.get(entry.znode) ?? -1);
+      if (index > last) ordered.push([request, index]);
+      else this.#leave(request);
+      last = index > last ? index : Infinity;
+    }
+    return ordered;
+  }
+
+  #grant(request: Request): void {
+    const entry = request.entry as OwnEntry;
+    const settle = (): void => {
+      holder.settling = undefined;
+      if (request.hasWaited === true) this.#directory.stamp(entry);
+      this.#watches.add(entry.client, entry.path);
+    };
+    this.waiting.delete(request);
+    const holder: Holder = { entry, task: request.grant(entry), settling: entry.client.clock.setTimer(SETTLE_MS, settle) };
+    this.#holders.set(request, holder);
+  }
+
+  #leave(request: Request): void {
+    const { entry } = request;
+    if (entry === undefined) return;
+    request.entry = undefined;
+    request.inContext(() => this.#directory.leave(entry));
+    this.#watches.delete(entry.path);
+  }
+
+  /** Returns the waiting requests that have an entry, or should have one. */
+  #front(): Request[] {
+    const size = Math.min(WAITING_ENTRIES_MAX, ENTRIES_MAX - this.#holders.size);
+    const front: Request[] = [];
+    for (const request of this.waiting) {
+      if (front.length >= size) break;
+      front.push(request);
+    }
+    return front;
+  }
+
+  /** Returns true if a new request would have to wait for another one of this instance. */
+  #isTakenHere(mode: LockMode): boolean {
+    if (this.waiting.size >= WAITING_ENTRIES_MAX || this.#holders.size + this.waiting.size >= ENTRIES_MAX) return true;
+    const safeHolders = [...this.#holders].filter(([, { task }]) => !task.signal.aborted).map(([request]) => request);
+    return [...safeHolders, ...this.waiting].some((other) => mode === 'exclusive' || other.mode === 'exclusive');
+  }
+
+  #isHeldHere({ znode }: Entry): boolean {
+    return [...this.#holders.values()].some(({ entry }) => entry.znode === znode && entry.client === this.#client);
+  }
+
+  #endIfEmpty(): boolean {
+    if (this.#isInRound || this.waiting.size > 0 || this.#holders.size > 0) return false;
+    this.#watches.clear();
+    if (this.#client !== undefined) this.#directory.remove(this.#client);
+    this.#owner.onEmpty();
+    return true;
+  }
+}
+
+function backOffMs({ random }: Client): number {
+  return 1 + randomBelow(random, PAUSE_MS_MAX);
+}
+
+/** Returns true for an error after which a later round may succeed. */
+function isPassing(error: unknown): boolean {
+  return (
+    isZooKeeperError(error, 'CONNECTION_LOSS') || isZooKeeperError(error, 'THROTTLED_OP') || isZooKeeperError(error, 'SESSION_EXPIRED')
+  );
+}

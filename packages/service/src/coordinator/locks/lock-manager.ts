@@ -1,0 +1,123 @@
+/** Locks among all instances, in the shape of the Web Locks API of the W3C. */
+import { formatSessionId } from '@quorate/protocol';
+import { checkOption } from '@quorate/server';
+import { dateOf } from '../../dates.js';
+import { type AbortOptions, checkFunction, checkName, checkOptionalBoolean, checkOptionalMs, checkOptions } from '../arguments.js';
+import type { Context } from '../context.js';
+import { Deadlines } from './deadlines.js';
+import type { LockMode } from './entries.js';
+import type { Grant, LockTable } from './lock-table.js';
+import { type LockInfo, readEntries } from './query.js';
+
+/** A lock that was granted. It is held until the callback has ended. */
+export interface HeldLock {
+  readonly name: string;
+  readonly mode: LockMode;
+  /** A signal that aborts before another instance can be granted the lock. */
+  readonly signal: AbortSignal;
+  /** A number greater than that of every earlier holder which this one had to exclude. */
+  readonly fencingToken: number;
+}
+
+export interface LockRequestOptions extends AbortOptions {
+  /** The default is `'exclusive'`. */
+  readonly mode?: LockMode | undefined;
+  /** If true and the request would have to wait for another one, the callback gets `null`. */
+  readonly ifAvailable?: boolean | undefined;
+  /** The longest wait, in milliseconds. After it the request rejects with RecipeError TIMEOUT. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface LockQueryOptions extends AbortOptions {
+  /** The only lock to report; all locks if absent. */
+  readonly name?: string | undefined;
+}
+
+export interface LockSnapshot {
+  readonly held: LockInfo[];
+  readonly pending: LockInfo[];
+}
+
+export interface LockManager {
+  /**
+   * Waits for a lock, runs the callback, and releases the lock when the callback has ended.
+   *
+   * @returns the result of the callback.
+   * @throws the error of the callback.
+   * @throws the signal's reason; RecipeError TIMEOUT, FULL or DISPOSED. The callback has not run.
+   */
+  request<T>(name: string, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;
+  request<T>(name: string, options: LockRequestOptions & { ifAvailable?: false }, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;
+  request<T>(name: string, options: LockRequestOptions, callback: (lock: HeldLock | null) => T): Promise<Awaited<T>>;
+  /** Returns who holds and who waits, in all instances. */
+  query(options?: LockQueryOptions): Promise<LockSnapshot>;
+}
+
+type Callback = (lock: HeldLock | null) => unknown;
+
+export function lockManager(context: Context, table: LockTable): LockManager {
+  const { sessions, telemetry, instance } = context;
+  const deadlines = new Deadlines(sessions, table.path);
+
+  async function request(name: string, ...rest: [Callback] | [LockRequestOptions | undefined, Callback]): Promise<unknown> {
+    const [options = {}, callback] = rest.length === 2 ? rest : [{}, rest[0]];
+    checkRequest(name, options, callback);
+    const { mode = 'exclusive', ifAvailable = false, signal, timeoutMs } = options as LockRequestOptions;
+    const acquire = (signal: AbortSignal | undefined): Promise<Grant | undefined> => table.acquire(name, { mode, ifAvailable, signal });
+    const wait = (): Promise<Grant | undefined> =>
+      timeoutMs === undefined ? acquire(signal) : deadlines.within(name, timeoutMs, signal, acquire);
+    const grant = await telemetry.observe('lock.wait', name, wait);
+    if (grant === undefined) return callback(null);
+    const { task, fencingToken } = grant;
+    const lock: HeldLock = {
+      name,
+      mode,
+      fencingToken,
+      get signal() {
+        return task.signal;
+      },
+    };
+    try {
+      return await telemetry.observe('lock.hold', name, async () => callback(lock));
+    } finally {
+      grant.release();
+    }
+  }
+
+  async function query(options: LockQueryOptions = {}): Promise<LockSnapshot> {
+    checkOptions('locks.query', options, ['name', 'signal']);
+    const { name } = options;
+    if (name !== undefined) checkName('a lock', name);
+    const sightings = await telemetry.observe('lock.query', name, () =>
+      sessions.run((client, signal) => readEntries(client, table.path, name, signal), options.signal),
+    );
+    const snapshot: LockSnapshot = { held: [], pending: [] };
+    for (const { info, isHolder } of sightings) snapshot[isHolder ? 'held' : 'pending'].push(info);
+    const seen = new Set(sightings.map(({ path }) => path));
+    const clientId = formatSessionId(sessions.client.sessionId);
+    for (const [lock, { mode, entry, madeAtMs }] of table.waiting())
+      if ((name ?? lock) === lock && !seen.has(entry?.path ?? ''))
+        snapshot.pending.push({ name: lock, mode, clientId, ...instance, since: dateOf(madeAtMs) });
+    return snapshot;
+  }
+
+  return { request: request as LockManager['request'], query };
+}
+
+function checkRequest(name: string, options: LockRequestOptions & { readonly steal?: unknown }, callback: unknown): void {
+  checkName('a lock', name);
+  checkFunction('the last argument of locks.request', callback);
+  if (options?.steal)
+    throw new TypeError('steal cannot be safe, because the holder may still be writing: wait for the lock, with timeoutMs or a signal');
+  checkOptions('locks.request', options, [
+    'mode',
+    'ifAvailable',
+    'signal',
+    'timeoutMs',
+    ...(options && 'steal' in Object(options) ? ['steal'] : []),
+  ]);
+  const { mode = 'exclusive' } = options;
+  checkOption(mode === 'exclusive' || mode === 'shared', 'mode', "'exclusive' or 'shared'", mode);
+  checkOptionalBoolean('ifAvailable', options.ifAvailable);
+  checkOptionalMs('timeoutMs', options.timeoutMs);
+}

@@ -1,0 +1,145 @@
+/** The lines of this instance below one parent znode. They outlive sessions. */
+import { bindContext, inRootContext } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import { RecipeError } from '@quorate/recipes';
+import { onAbort } from '../aborts.js';
+import type { Context } from '../context.js';
+import { quoted } from '../names.js';
+import type { Task } from '../tasks.js';
+import { Directory, type OwnEntry } from './directory.js';
+import type { LockMode } from './entries.js';
+import { Line, type Request } from './line.js';
+
+/** The number of requests that may wait in one instance. */
+const WAITING_MAX = 1_000_000;
+
+/** The number of rounds at a time. It keeps the calls of the client below its limit. */
+const ROUNDS_MAX = 256;
+
+export interface Wish {
+  readonly mode: LockMode;
+  readonly ifAvailable: boolean;
+  readonly signal: AbortSignal | undefined;
+}
+
+export interface Grant {
+  readonly task: Task;
+  readonly fencingToken: Zxid;
+  /** Aborts the task's signal, and then gives the lock back. */
+  release(): void;
+}
+
+export class LockTable {
+  readonly path: string;
+  readonly #context: Context;
+  readonly #lines = new Map<string, Line>();
+  /** The lines that need a round. */
+  readonly #due = new Set<Line>();
+  #rounds = 0;
+  #waiting = 0;
+  #held = 0;
+  #closedBy: Error | undefined;
+
+  constructor(context: Context, path: string) {
+    this.path = path;
+    this.#context = context;
+    const { sessions } = context;
+    sessions.onConnected(() => {
+      for (const line of this.#lines.values()) line.poke();
+    });
+    onAbort(sessions.ended, (reason) => this.close(reason as Error));
+  }
+
+  get counts(): { readonly held: number; readonly waiting: number } {
+    return { held: this.#held, waiting: this.#waiting };
+  }
+
+  /** Returns the waiting requests of this instance, each with the name of its lock. */
+  *waiting(): Generator<[string, Request]> {
+    for (const [name, line] of this.#lines) for (const request of line.waiting) yield [name, request];
+  }
+
+  /**
+   * Waits for a lock. Returns undefined if it is wished `ifAvailable`, and is not.
+   *
+   * @throws the signal's reason; RecipeError FULL or DISPOSED; a refusal of the servers.
+   */
+  async acquire(name: string, wish: Wish): Promise<Grant | undefined> {
+    wish.signal?.throwIfAborted();
+    if (this.#closedBy !== undefined) throw this.#closedBy;
+    if (this.#waiting >= WAITING_MAX)
+      throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
+    const line = this.#lines.get(name) ?? this.#open(name);
+    let stopListening = (): void => {};
+    this.#waiting++;
+    try {
+      return await new Promise((resolve, reject) => {
+        const inContext = bindContext((call: () => unknown) => call()) as Request['inContext'];
+        const grant = (entry: OwnEntry): Task => {
+          stopListening();
+          const granted = inContext(() => this.#grant(line, request, entry));
+          resolve(granted);
+          return granted.task;
+        };
+        const { mode, ifAvailable, signal } = wish;
+        const madeAtMs = this.#context.sessions.clock.wallNow();
+        const request: Request = { mode, ifAvailable, madeAtMs, inContext, grant, decline: () => resolve(undefined), fail: reject };
+        stopListening = onAbort(signal, (reason) => {
+          line.remove(request);
+          reject(reason);
+        });
+        line.add(request);
+      });
+    } finally {
+      this.#waiting--;
+      stopListening();
+    }
+  }
+
+  /** Rejects the waiting requests and all later ones. Holders keep their locks. */
+  close(reason: Error): void {
+    this.#closedBy ??= reason;
+    for (const line of this.#lines.values()) line.failWaiting(reason);
+  }
+
+  #grant(line: Line, request: Request, entry: OwnEntry): Grant {
+    const task = this.#context.tasks.begin(entry.client);
+    const release = (): void => {
+      this.#held--;
+      task.end();
+      line.remove(request);
+    };
+    this.#held++;
+    return { task, fencingToken: entry.czxid, release };
+  }
+
+  #open(name: string): Line {
+    const line: Line = new Line(new Directory(this.#context, this.path, name), {
+      needsRound: () => {
+        this.#due.add(line);
+        this.#startRounds();
+      },
+      onEmpty: () => {
+        this.#lines.delete(name);
+        this.#due.delete(line);
+      },
+    });
+    this.#lines.set(name, line);
+    return line;
+  }
+
+  #startRounds(): void {
+    const { sessions } = this.#context;
+    while (this.#due.size > 0 && this.#rounds < ROUNDS_MAX && sessions.isConnected && !sessions.ended.aborted) {
+      const line = this.#due.values().next().value as Line;
+      this.#due.delete(line);
+      this.#rounds++;
+      inRootContext(() => {
+        void line.round(sessions.client).then(() => {
+          this.#rounds--;
+          this.#startRounds();
+        });
+      });
+    }
+  }
+}

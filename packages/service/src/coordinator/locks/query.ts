@@ -1,0 +1,82 @@
+/** Reads who holds a lock, and who waits for it. */
+import type { Client } from '@quorate/client';
+import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
+import { dateOf } from '../../dates.js';
+import type { Instance } from '../context.js';
+import { speltName, znodeName } from '../names.js';
+import { unless } from '../unless.js';
+import { countHolders, type Entry, type LockMode, lineOf } from './entries.js';
+
+/** The number of locks that are read at a time. */
+const BATCH_SIZE = 32;
+
+/** The number of holders that `readHolders` returns. */
+const HOLDERS_MAX = 10;
+
+/** A request that holds a lock or waits for it. */
+export interface LockInfo extends Instance {
+  readonly name: string;
+  readonly mode: LockMode;
+  /** The id of its session, as the servers show it. */
+  readonly clientId: string;
+  /** The time at which it was granted, or began to wait. */
+  readonly since: Date;
+}
+
+/** An entry with the facts of its znode. */
+export interface Sighting {
+  readonly info: LockInfo;
+  readonly isHolder: boolean;
+  readonly path: string;
+  readonly stat: Stat;
+}
+
+/** Returns the entries of one lock, or of all, each lock's in the order of its line. */
+export async function readEntries(client: Client, parent: string, name: string | undefined, signal: AbortSignal): Promise<Sighting[]> {
+  await client.sync('/', { signal });
+  if (name !== undefined) return readLine(client, joinPath(parent, znodeName(name)), name, (line) => line, signal);
+  const znodes = (await unless('NO_NODE', client.getChildren(parent, { signal })))?.children.sort() ?? [];
+  const read = async (znode: string): Promise<Sighting[]> => {
+    const path = joinPath(parent, znode);
+    return readLine(client, path, speltName(znode) ?? (await storedName(client, path, signal)) ?? znode, (line) => line, signal);
+  };
+  const lines: Sighting[][] = [];
+  for (let from = 0; from < znodes.length; from += BATCH_SIZE)
+    lines.push(...(await Promise.all(znodes.slice(from, from + BATCH_SIZE).map(read))));
+  return lines.flat();
+}
+
+/** Returns the first holders of a lock. */
+export async function readHolders(client: Client, parent: string, name: string, signal?: AbortSignal): Promise<Sighting[]> {
+  const holders = (line: Entry[]): Entry[] => line.slice(0, Math.min(HOLDERS_MAX, countHolders(line)));
+  await client.sync('/', { signal });
+  return readLine(client, joinPath(parent, znodeName(name)), name, holders, signal);
+}
+
+async function readLine(
+  client: Client,
+  directory: string,
+  name: string,
+  head: (line: Entry[]) => Entry[],
+  signal: AbortSignal | undefined,
+): Promise<Sighting[]> {
+  const line = lineOf((await unless('NO_NODE', client.getChildren(directory, { signal })))?.children ?? []);
+  const holders = countHolders(line);
+  const read = async ({ znode, mode, host, pid }: Entry, index: number): Promise<Sighting[]> => {
+    const path = joinPath(directory, znode);
+    const stat = await client.exists(path);
+    if (stat === undefined) return [];
+    const info = { name, mode, clientId: formatSessionId(stat.ephemeralOwner), host, pid, since: dateOf(stat.mtime) };
+    return [{ info, isHolder: index < holders, path, stat }];
+  };
+  return (await Promise.all(head(line).map(read))).flat();
+}
+
+async function storedName(client: Client, path: string, signal: AbortSignal): Promise<string | undefined> {
+  const found = await unless('NO_NODE', client.getData(path, { signal }));
+  try {
+    return String(JSON.parse(String(found?.data)));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,31 @@
+/** The znode for a name, which may be any string. */
+import { createHash } from 'node:crypto';
+
+/** The length of the longest name of a znode that spells its name out. */
+const SPELT_LENGTH_MAX = 512;
+
+/** The number of characters of a name that a message shows. */
+const SHOWN_LENGTH_MAX = 200;
+
+/** Returns a name percent-encoded. If that is impossible or too long, returns `#` and its hash. */
+export function znodeName(name: string): string {
+  if (name.length <= SPELT_LENGTH_MAX && !/^\.{0,2}$|\p{Surrogate}/u.test(name)) {
+    const spelt = encodeURIComponent(name);
+    if (spelt.length <= SPELT_LENGTH_MAX) return spelt;
+  }
+  return `#${createHash('sha256').update(name, 'utf16le').digest('hex')}`;
+}
+
+/** Returns the name that a znode spells out, or undefined if it spells none. */
+export function speltName(znode: string): string | undefined {
+  try {
+    return znode.startsWith('#') ? undefined : decodeURIComponent(znode);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a name as a message shows it: in quotes, on one line, and not too long. */
+export function quoted(name: string): string {
+  return JSON.stringify(name.length > SHOWN_LENGTH_MAX ? `${name.slice(0, SHOWN_LENGTH_MAX)}…` : name);
+}

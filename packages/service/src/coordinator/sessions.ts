@@ -1,0 +1,167 @@
+/** The sessions of a coordinator, one after the other. */
+import { type Client, forEachSession, isFinal } from '@quorate/client';
+import { type Clock, inRootContext } from '@quorate/ports';
+import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
+import { pause, persevere, RecipeError } from '@quorate/recipes';
+import { onAbort, unlessAborted, withSignals } from './aborts.js';
+import type { Place, SessionOptions } from './place.js';
+
+/** The time that the servers get to confirm the end of the session, in milliseconds. */
+const CLOSE_MS = 1_000;
+
+/** The pause between two looks at a lease that is over, in milliseconds. */
+const LEASE_PAUSE_MS = 20;
+
+export class Sessions {
+  readonly #ending = new AbortController();
+  readonly #listeners = new Set<(client: Client) => void>();
+  #client: Client;
+  /** The error of the last attempt to open the next session. */
+  #refusal: Error | undefined;
+
+  private constructor(first: Client, place: Place, { sessionTimeoutMs, logger }: SessionOptions) {
+    this.#client = first;
+    const signal = this.ended;
+    const next = async (): Promise<Client> =>
+      this.#client.state === 'EXPIRED' ? this.#connectAgain(place, { sessionTimeoutMs, logger, signal }) : first;
+    inRootContext(() => {
+      forEachSession(next, (client) => this.#live(client), { signal }).catch((cause) => {
+        if (signal.aborted) return;
+        const error = new RecipeError('DISPOSED', `the coordinator has stopped for good: ${(cause as Error)?.message}`, { cause });
+        logger?.error({ err: cause }, error.message);
+        this.#ending.abort(error);
+      });
+    });
+  }
+
+  /** @throws the error of the first attempt to connect. */
+  static async open(place: Place, options: SessionOptions): Promise<Sessions> {
+    return new Sessions(await place.connect(options), place, options);
+  }
+
+  /** The client of the newest session, which may have ended. */
+  get client(): Client {
+    return this.#client;
+  }
+
+  get clock(): Clock {
+    return this.#client.clock;
+  }
+
+  /** A signal that aborts with RecipeError DISPOSED when there will be no further session. */
+  get ended(): AbortSignal {
+    return this.#ending.signal;
+  }
+
+  get isConnected(): boolean {
+    return this.#client.state === 'CONNECTED';
+  }
+
+  /** The reason why nothing can be held now; undefined if something can. */
+  get problem(): string | undefined {
+    if (this.ended.aborted) return this.ended.reason.message;
+    if (this.isConnected) return this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined;
+    const cause = this.#refusal ?? this.#client.disconnectReason;
+    return `no server can be reached${cause === undefined ? '' : `: ${cause.message}`}`;
+  }
+
+  /** Calls `listener` after each new connection, until the returned function is called. */
+  onConnected(listener: (client: Client) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /**
+   * Waits for a connected client.
+   *
+   * @throws the reason of the signal, or that of `ended`.
+   */
+  async connected(signal?: AbortSignal): Promise<Client> {
+    signal?.throwIfAborted();
+    this.ended.throwIfAborted();
+    if (this.isConnected) return this.#client;
+    const stops: (() => void)[] = [];
+    try {
+      return await new Promise((resolve, reject) => {
+        stops.push(this.onConnected(resolve), onAbort(signal, reject), onAbort(this.ended, reject));
+      });
+    } finally {
+      for (const stop of stops) stop();
+    }
+  }
+
+  /**
+   * Runs work that is safe to repeat. It is repeated after a lost connection or session.
+   *
+   * @throws any other error of the work; the reason of the signal, or that of `ended`.
+   */
+  run<T>(work: (client: Client, signal: AbortSignal) => Promise<T>, callersSignal?: AbortSignal): Promise<T> {
+    return withSignals([callersSignal, this.ended], async (signal) => {
+      for (;;) {
+        const client = await this.connected(signal);
+        try {
+          return await persevere(client, () => work(client, signal), { signal });
+        } catch (error) {
+          if (!isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
+          await untilFinal(client);
+        }
+      }
+    });
+  }
+
+  /** Ends the session, and with it everything that it holds. Never rejects. */
+  async close(reason: RecipeError): Promise<void> {
+    const impatience = new AbortController();
+    const timer = this.clock.setTimer(CLOSE_MS, () => impatience.abort());
+    this.#ending.abort(reason);
+    // If the servers do not confirm it, the session expires.
+    await this.#client.close({ signal: impatience.signal }).catch(() => {});
+    timer.cancel();
+  }
+
+  async #live(client: Client): Promise<void> {
+    this.#client = client;
+    this.#refusal = undefined;
+    // The first read makes the client keep its lease, so that no lock has to wait for one.
+    void client.leaseSignal;
+    const announce = (): void => {
+      if (client.state === 'CONNECTED') for (const listener of [...this.#listeners]) listener(client);
+    };
+    client.onState(announce);
+    announce();
+    await unlessAborted(untilFinal(client), this.ended);
+    if (client.state === 'AUTH_FAILED') throw client.disconnectReason ?? new ZooKeeperError('AUTH_FAILED', 'its credentials were refused');
+    if (client.state === 'CLOSED') throw new Error('its client was closed, for example with its ensemble');
+  }
+
+  async #connectAgain(place: Place, options: SessionOptions): Promise<Client> {
+    try {
+      return await place.connect(options);
+    } catch (cause) {
+      this.#refusal = cause as Error;
+      // A session can expire while the place prepares it. `forEachSession` retries only this code.
+      if (isZooKeeperError(cause, 'SESSION_EXPIRED')) throw new ZooKeeperError('CONNECTION_LOSS', cause.message, { cause });
+      throw cause;
+    }
+  }
+}
+
+/**
+ * Waits until the lease of a client is good. A reply does not prove that: a server that has lost
+ * its leader answers reads too.
+ *
+ * @throws ZooKeeperError SESSION_EXPIRED if the session ends.
+ */
+export async function untilLeaseIsGood(client: Client): Promise<void> {
+  while (client.leaseSignal.aborted) {
+    await persevere(client, () => client.sync());
+    if (client.leaseSignal.aborted) await pause(client.clock, LEASE_PAUSE_MS);
+  }
+}
+
+function untilFinal(client: Client): Promise<void> {
+  return new Promise((resolve) => {
+    if (isFinal(client.state)) return resolve();
+    client.onState((state) => isFinal(state) && resolve());
+  });
+}

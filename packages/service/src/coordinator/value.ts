@@ -1,0 +1,229 @@
+/** A `SharedValue` with a local copy, which outlives sessions. */
+import { type Client, EventStream, type StandardSchema } from '@quorate/client';
+import { bindContext } from '@quorate/ports';
+import { joinPath, type Zxid } from '@quorate/protocol';
+import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue } from '@quorate/recipes';
+import { withSignals } from './aborts.js';
+import { type AbortOptions, checkFunction, signalOf } from './arguments.js';
+import type { Context } from './context.js';
+import { quoted, znodeName } from './names.js';
+
+/** The pause after the servers have refused to show the value, in milliseconds. */
+const PAUSE_MS = 5_000;
+
+/** The version of a missing value, and of a copy whose znode was deleted. */
+const NO_VERSION = -1;
+
+/** The argument of an update: the value, or the stored input if the schema transforms. */
+type Previous<T, Input> = [Exclude<T, undefined>] extends [Input] ? T : Input | Extract<T, undefined>;
+
+/**
+ * A value that all instances share. Callers write inputs of the schema, and read its outputs. A
+ * loop over it gets the current value and each later one.
+ */
+export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
+  /** The newest value that this instance knows. It stays during an outage. */
+  readonly current: T;
+  /** Returns the value with every change that any instance has made before the call. */
+  get(options?: AbortOptions): Promise<T>;
+  /**
+   * Replaces the value.
+   *
+   * @throws RecipeError INVALID_DATA, or the signal's reason: nothing was done.
+   * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the outcome is unknown.
+   */
+  set(value: Input, options?: AbortOptions): Promise<void>;
+  /**
+   * Replaces the value by the result of a function, and returns the new value. The function is
+   * called again whenever another instance was faster.
+   *
+   * @throws the error of the function, or as `set`.
+   */
+  update(change: (value: Previous<T, Input>) => Input | Promise<Input>, options?: AbortOptions): Promise<T>;
+  /** Calls `listener` after each change of `current`, until the returned function is called. */
+  onChange(listener: (value: T) => unknown): () => void;
+  /** Stops following the value, and ends the loops over it. */
+  close(): Promise<void>;
+}
+
+export interface ValueParts<T, Input> {
+  readonly name: string;
+  readonly schema: StandardSchema<Input, T>;
+  readonly initial: Input | undefined;
+  readonly onClose: () => void;
+}
+
+export class LiveValue<T, Input> implements Value<T, Input> {
+  readonly #context: Context;
+  readonly #parts: ValueParts<T, Input>;
+  readonly #path: string;
+  readonly #closing = new AbortController();
+  readonly #shared = new WeakMap<Client, SharedValue<T, Input>>();
+  readonly #changes = new EventStream<T>();
+  readonly #listeners = new Set<(value: T) => void>();
+  #copy: VersionedValue<T> = { value: undefined as T, version: NO_VERSION };
+  #czxid: Zxid | undefined;
+
+  constructor(context: Context, parts: ValueParts<T, Input>) {
+    this.#context = context;
+    this.#parts = parts;
+    this.#path = joinPath(joinPath(context.root, 'values'), znodeName(parts.name));
+  }
+
+  /** Reads the value, and begins to follow it. */
+  async open(): Promise<this> {
+    const { initial } = this.#parts;
+    if (initial !== undefined) await this.#outputOf(initial);
+    await this.get();
+    this.#context.telemetry.detached(() => void this.#follow());
+    return this;
+  }
+
+  get current(): T {
+    return this.#copy.value;
+  }
+
+  async get(options?: AbortOptions): Promise<T> {
+    const { sessions, telemetry } = this.#context;
+    const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, signal), either);
+    await telemetry.observe('value.get', this.#parts.name, () => withSignals([signalOf('get', options), this.#closing.signal], read));
+    return this.current;
+  }
+
+  async set(input: Input, options?: AbortOptions): Promise<void> {
+    await this.#write('value.set', signalOf('set', options), async (shared, signal) => {
+      const value = await this.#outputOf(input);
+      return { value, version: await shared.set(input, { signal }) };
+    });
+  }
+
+  async update(change: (value: Previous<T, Input>) => Input | Promise<Input>, options?: AbortOptions): Promise<T> {
+    checkFunction('the first argument of update', change);
+    return this.#write('value.update', signalOf('update', options), async (shared, signal) => {
+      let value!: T;
+      const next = async (previous: unknown): Promise<Input> => {
+        const input = await change((previous === undefined ? this.#parts.initial : previous) as Previous<T, Input>);
+        value = await this.#outputOf(input);
+        return input;
+      };
+      const { version } = await shared.update(next, { signal });
+      return { value, version };
+    });
+  }
+
+  onChange(listener: (value: T) => unknown): () => void {
+    checkFunction('the listener of onChange', listener);
+    const { name } = this.#parts;
+    const call = async (value: T): Promise<unknown> => listener(value);
+    const report = (err: unknown): void => this.#context.logger.error({ err, value: name }, `a listener of ${quoted(name)} has failed`);
+    const bound = bindContext((value: T) => void call(value).catch(report));
+    this.#listeners.add(bound);
+    return () => void this.#listeners.delete(bound);
+  }
+
+  [Symbol.asyncIterator](): AsyncIterator<T> {
+    return this.#changes.from(() => this.current)[Symbol.asyncIterator]();
+  }
+
+  async close(): Promise<void> {
+    if (this.#closing.signal.aborted) return;
+    this.#closing.abort(new RecipeError('DISPOSED', `the value ${quoted(this.#parts.name)} was closed`));
+    this.#parts.onClose();
+    this.#changes.end();
+    await this.#shared.get(this.#context.sessions.client)?.[Symbol.asyncDispose]();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #follow(): Promise<void> {
+    const { sessions, logger } = this.#context;
+    const { name } = this.#parts;
+    const { signal } = this.#closing;
+    const report = (err: unknown): void =>
+      logger.error({ err, value: name }, `the value ${quoted(name)} cannot be read, and stays as it was`);
+    const followSession = async (client: Client, either: AbortSignal): Promise<void> => {
+      for await (const stat of client.watchExists(this.#path, { signal: either })) {
+        if (this.#czxid !== undefined && this.#czxid !== stat?.czxid) this.#copy = { ...this.#copy, version: NO_VERSION };
+        this.#czxid = stat?.czxid;
+        await this.#read(client, either).catch((error) => (isRecipeError(error, 'INVALID_DATA') ? report(error) : Promise.reject(error)));
+      }
+    };
+    while (!signal.aborted && !sessions.ended.aborted) {
+      try {
+        await sessions.run(followSession, signal);
+      } catch (error) {
+        if (signal.aborted || sessions.ended.aborted) break;
+        report(error);
+        await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
+      }
+    }
+    this.#changes.end();
+  }
+
+  /** Brings the local copy up to date. If there is no value, it writes the initial one. */
+  async #read(client: Client, signal: AbortSignal): Promise<void> {
+    const { initial } = this.#parts;
+    const shared = this.#sharedOf(client);
+    const before = this.#copy;
+    let found = await shared.get({ signal });
+    if (found === undefined && initial !== undefined) {
+      await shared.compareAndSet(0, initial, { signal });
+      found = await shared.get({ signal });
+      if (found === undefined) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
+    }
+    found ??= { value: undefined as T, version: NO_VERSION };
+    // The read shows every earlier change, so a lower version means that the znode was deleted.
+    const isAnew =
+      this.#copy === before && (found.version < before.version || (before.version === NO_VERSION && found.value !== before.value));
+    if (isAnew) this.#take(found);
+    else this.#learn(found);
+  }
+
+  #write(
+    activity: 'value.set' | 'value.update',
+    callersSignal: AbortSignal | undefined,
+    write: (shared: SharedValue<T, Input>, signal: AbortSignal) => Promise<VersionedValue<T>>,
+  ): Promise<T> {
+    const { sessions, telemetry } = this.#context;
+    return telemetry.observe(activity, this.#parts.name, () =>
+      withSignals([callersSignal, this.#closing.signal], async (signal) => {
+        const written = await write(this.#sharedOf(await sessions.connected(signal)), signal);
+        this.#learn(written);
+        return written.value;
+      }),
+    );
+  }
+
+  #learn(found: VersionedValue<T>): void {
+    if (found.version > this.#copy.version) this.#take(found);
+  }
+
+  #take(found: VersionedValue<T>): void {
+    this.#copy = found;
+    this.#changes.push(found.value);
+    for (const listener of [...this.#listeners]) listener(found.value);
+  }
+
+  /** Returns what every instance will read if an input is stored. JSON may change the input. */
+  async #outputOf(input: Input): Promise<T> {
+    const { name, schema } = this.#parts;
+    const text = JSON.stringify(input);
+    if (text === undefined) throw new TypeError(`the value ${quoted(name)} must have a form in JSON, and ${typeof input} has none`);
+    const result = await schema['~standard'].validate(JSON.parse(text));
+    if (result.issues === undefined) return result.value;
+    const issues = result.issues.map(({ message, path = [] }) =>
+      [...path.map((step) => String(typeof step === 'object' ? step.key : step)), message].join(': '),
+    );
+    throw new RecipeError('INVALID_DATA', `the value ${quoted(name)}, as JSON, does not match its schema: ${issues.join('; ')}`, {
+      cause: result.issues,
+    });
+  }
+
+  #sharedOf(client: Client): SharedValue<T, Input> {
+    const shared = this.#shared.get(client) ?? new SharedValue(client, this.#path, { schema: this.#parts.schema, acl: this.#context.acl });
+    this.#shared.set(client, shared);
+    return shared;
+  }
+}

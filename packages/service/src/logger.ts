@@ -1,0 +1,24 @@
+/** The logger of a coordinator. */
+import type { ClientLogger } from '@quorate/client';
+
+type Level = keyof ClientLogger;
+
+const toConsole =
+  (level: Level) =>
+  ({ err }: { readonly err?: unknown }, message: string): void =>
+    console[level]('Quorate: %s', message, ...(err === undefined ? [] : [err]));
+
+/** The default, so that a failing job is never silent. */
+const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: toConsole('error') };
+
+/** Returns a logger that never throws. If the given one does, the console gets the line. */
+export function safeLogger(logger: ClientLogger = CONSOLE): ClientLogger {
+  const at = (level: Level) => (fields: object, message: string) => {
+    try {
+      logger[level](fields, message);
+    } catch {
+      CONSOLE[level](fields, message);
+    }
+  };
+  return { info: at('info'), warn: at('warn'), error: at('error') };
+}

@@ -1,0 +1,103 @@
+/** Puts a coordinator together from a place, the operating system and the service's tools. */
+import { hostname } from 'node:os';
+import type { ClientLogger } from '@quorate/client';
+import { type Acl, joinPath, validatePath } from '@quorate/protocol';
+import { RecipeError } from '@quorate/recipes';
+import { checkOption, checkWholeOption } from '@quorate/server';
+import type { Registry } from 'prom-client';
+import { onAbort } from './coordinator/aborts.js';
+import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';
+import type { Context } from './coordinator/context.js';
+import { Coordinator } from './coordinator/coordinator.js';
+import { LockTable } from './coordinator/locks/lock-table.js';
+import { Sessions } from './coordinator/sessions.js';
+import { Tasks } from './coordinator/tasks.js';
+import { safeLogger } from './logger.js';
+import { openPlace, type Where } from './places/open-place.js';
+import type { Metrics } from './telemetry/metrics.js';
+import { telemetryOf } from './telemetry/telemetry.js';
+
+const CLOSE_TIMEOUT_MS = 5_000;
+
+export interface CoordinatorOptions extends AbortOptions {
+  /** The path below which the coordinator has its znodes. The default is `/quorate`. */
+  readonly root?: string | undefined;
+  /** The ACL of the znodes that it creates. By default they are open to every client. */
+  readonly acl?: readonly Acl[] | undefined;
+  /** A logger like pino. By default, warnings and errors go to the console. */
+  readonly logger?: ClientLogger | undefined;
+  /** A registry of prom-client that gets the metrics. */
+  readonly registry?: { registerMetric(metric: never): void; getSingleMetric(name: string): unknown } | undefined;
+  /** The time after which the holds of an instance that is silent pass to others. */
+  readonly sessionTimeoutMs?: number | undefined;
+  /** The time that `close` gives running tasks to finish. The default is 5,000. */
+  readonly closeTimeoutMs?: number | undefined;
+}
+
+/**
+ * Opens a coordinator, and resolves when it is connected. From then on it outlives outages.
+ *
+ * @throws TypeError if an argument is wrong.
+ * @throws ZooKeeperError CONNECTION_LOSS if no server can be reached; the signal's reason.
+ *
+ * @example
+ * await using coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./coordination');
+ * coordinator.job('report', '0 3 * * *', async ({ signal }) => sendReport({ signal }));
+ */
+export async function openCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
+  checkCoordinatorOptions(options);
+  const { root = '/quorate', acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, signal } = options;
+  const logger = safeLogger(options.logger);
+  const metricsModule = registry && (await import('./telemetry/metrics.js'));
+  const place = await openPlace(where, { logger, signal });
+  let sessions: Sessions | undefined;
+  try {
+    sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
+    await sessions.run(async (client, either) => {
+      for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(joinPath(root, folder), { acl, signal: either });
+    }, signal);
+    let metrics: Metrics | undefined;
+    const telemetry = telemetryOf(sessions, () => metrics);
+    const context: Context = {
+      sessions,
+      tasks: new Tasks(),
+      root,
+      acl,
+      instance: { host: hostname(), pid: process.pid },
+      logger,
+      telemetry,
+    };
+    const locks = new LockTable(context, joinPath(root, 'locks'));
+    const coordinator = new Coordinator(context, place, locks, closeTimeoutMs);
+    if (metricsModule)
+      metrics = new metricsModule.Metrics(registry as Registry, () => ({ ...locks.counts, isReady: coordinator.health.isReady }));
+    onAbort(sessions.ended, telemetry.close);
+    return coordinator;
+  } catch (error) {
+    await sessions?.close(new RecipeError('DISPOSED', 'the coordinator could not be opened', { cause: error }));
+    await place.close();
+    throw error;
+  }
+}
+
+function checkCoordinatorOptions(options: CoordinatorOptions): void {
+  checkOptions('openCoordinator', options, ['root', 'acl', 'logger', 'registry', 'sessionTimeoutMs', 'closeTimeoutMs', 'signal']);
+  const { root, acl, logger, registry, sessionTimeoutMs } = options;
+  checkOption(root === undefined || isPath(root), 'root', "a path like '/shop'", root);
+  checkOption(acl === undefined || (Array.isArray(acl) && acl.length > 0), 'acl', 'a list like CREATOR_ALL_ACL', acl);
+  const hasMethods = (value: unknown, ...names: string[]): boolean =>
+    value === undefined || names.every((name) => typeof Object(value)[name] === 'function');
+  checkOption(hasMethods(logger, 'info', 'warn', 'error'), 'logger', 'an object with info, warn and error, like pino or console', logger);
+  checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
+  if (sessionTimeoutMs !== undefined) checkWholeOption('sessionTimeoutMs', sessionTimeoutMs, [1, 2 ** 31 - 1]);
+  checkOptionalMs('closeTimeoutMs', options.closeTimeoutMs);
+}
+
+function isPath(path: string): boolean {
+  try {
+    validatePath(path);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,291 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { hostname } from 'node:os';
+import fc from 'fast-check';
+import { type Connector, CreateMode, READ_ACL_UNSAFE } from 'quorate';
+import { expect, test } from 'vitest';
+import type { HeldLock, LockRequestOptions } from '../src/index.js';
+import { type Member, World } from './support/world.js';
+
+/** Requests a lock, and keeps it until `release` is called. */
+function hold({ coordinator }: Member, name: string, options: LockRequestOptions = {}) {
+  const state = { lock: undefined as HeldLock | null | undefined, release: () => {}, done: Promise.resolve() };
+  const released = new Promise<void>((resolve) => (state.release = resolve));
+  state.done = coordinator.locks.request(name, options, (lock) => {
+    state.lock = lock;
+    return released;
+  });
+  state.done.catch(() => {});
+  return state;
+}
+
+/** Returns a connector whose requests take 10 ms to reach the server. */
+function distant(world: World): Connector {
+  const inner = world.ensemble.connector();
+  return {
+    servers: inner.servers,
+    connect(index, handler) {
+      const connection = inner.connect(index, handler);
+      return new Proxy(connection, {
+        get: (target, key) => {
+          const member = Reflect.get(target, key, target);
+          if (typeof member !== 'function') return member;
+          return (...args: unknown[]) =>
+            key === 'close' ? member.apply(target, args) : void world.clock.setTimer(10, () => member.apply(target, args));
+        },
+      });
+    },
+  };
+}
+
+test('grants in the order of the requests, shared ones together, with growing tokens', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const requests: ReturnType<typeof hold>[] = [];
+  for (const [member, mode] of [
+    [a, 'exclusive'],
+    [b, 'shared'],
+    [a, 'shared'],
+    [b, 'exclusive'],
+    [a, 'shared'],
+  ] as const) {
+    requests.push(hold(member, 'x', { mode }));
+    await world.pass(1);
+  }
+  const holding: number[][] = [];
+  for (const request of requests) {
+    holding.push(requests.flatMap(({ lock }, index) => (lock?.signal.aborted === false ? [index] : [])));
+    request.release();
+    await world.pass(1);
+  }
+  expect(holding).toEqual([[0], [1, 2], [2], [3], [4]]);
+  const tokens = requests.map(({ lock }) => lock?.fencingToken as number);
+  expect(tokens).toEqual([...new Set(tokens)].sort((x, y) => x - y));
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('takes one round trip to acquire, and none to release', async () => {
+  const world = await World.start();
+  const { coordinator } = await world.join({ client: { connector: distant(world) } });
+  const beganAtMs = world.clock.now();
+  for (const name of ['new', 'new', 'other']) await world.settled(coordinator.locks.request(name, () => {}));
+  expect(world.clock.now() - beganAtMs).toBe(30);
+});
+
+test('returns the result or the error of the callback, and releases', async () => {
+  const world = await World.start();
+  const { locks } = (await world.join()).coordinator;
+  const error = new Error('mine');
+  expect(await world.failure(locks.request('x', () => Promise.reject(error)))).toBe(error);
+  expect(await world.settled(locks.request('x', ({ name, mode }) => [name, mode]))).toEqual(['x', 'exclusive']);
+});
+
+test('gives null to ifAvailable if another instance or this one is in the way', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const reader = hold(a, 'x', { mode: 'shared' });
+  await world.pass(1);
+  const modeOf = ({ coordinator }: Member, mode: 'shared' | 'exclusive') =>
+    world.settled(coordinator.locks.request('x', { mode, ifAvailable: true }, (lock) => lock?.mode));
+  for (const member of [a, b]) expect([await modeOf(member, 'exclusive'), await modeOf(member, 'shared')]).toEqual([undefined, 'shared']);
+  reader.release();
+  await world.pass(1);
+  expect(await modeOf(b, 'exclusive')).toBe('exclusive');
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('any string is a name of its own, which query returns', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const odd = [
+    '',
+    '.',
+    '..',
+    '/',
+    'a',
+    'a/',
+    'a/b',
+    'a%2Fb',
+    '\0',
+    '\ud800',
+    '\ud801',
+    '\ufffd',
+    '😀',
+    '-x',
+    '#',
+    'zookeeper',
+    'é'.repeat(5_000),
+  ];
+  const names = [...new Set([...odd, ...fc.sample(fc.string({ unit: 'binary', size: 'large' }), { seed: 1, numRuns: 100 })])];
+  const held = names.map((name) => hold(member, name));
+  await world.pass(1);
+  expect(held.every(({ lock }) => lock)).toBe(true);
+  expect((await world.settled(member.coordinator.locks.query())).held.map(({ name }) => name).sort()).toEqual(names.sort());
+  for (const each of held) each.release();
+  expect(await world.settled(member.coordinator.locks.request('x'.repeat(5_000_000), () => 'held'))).toBe('held');
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('tells who holds and who waits, and since when', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const fromMs = world.nowMs;
+  const first = hold(a, 'x');
+  await world.pass(1_000);
+  const second = hold(b, 'x', { mode: 'shared' });
+  await world.pass(1_000);
+  const me = { name: 'x', host: hostname(), pid: process.pid, clientId: expect.stringMatching(/^0x/) };
+  expect(await world.settled(b.coordinator.locks.query())).toEqual({
+    held: [{ ...me, mode: 'exclusive', since: new Date(fromMs) }],
+    pending: [{ ...me, mode: 'shared', since: new Date(fromMs + 1_000) }],
+  });
+  first.release();
+  await world.pass(1_000);
+  expect(await world.settled(a.coordinator.locks.query({ name: 'x' }))).toMatchObject({
+    held: [{ since: new Date(fromMs + 2_050) }],
+    pending: [],
+  });
+  second.release();
+});
+
+test('serves many more waiters than have znodes, in order', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const first = hold(member, 'x');
+  const order: number[] = [];
+  const all = Array.from({ length: 350 }, (_, index) => member.coordinator.locks.request('x', () => order.push(index)));
+  await world.pass(1);
+  expect(await world.children('/quorate/locks/x')).toHaveLength(101);
+  expect((await world.settled(member.coordinator.locks.query())).pending).toHaveLength(350);
+  first.release();
+  await world.settled(Promise.all(all));
+  expect(order).toEqual(all.map((_, index) => index));
+});
+
+test('an abandoned wait leaves no znode and no watch, at whatever moment it ends', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join({ client: { connector: distant(world) } })];
+  const holder = hold(a, 'taken');
+  for (const name of ['taken', 'free']) {
+    for (const ms of [0, 5, 15, 25, 100]) {
+      const controller = new AbortController();
+      const waiter = hold(b, name, { signal: controller.signal });
+      await world.pass(ms);
+      controller.abort('enough');
+      waiter.release();
+      expect(await world.failure(waiter.done)).toBe(waiter.lock ? 'no failure' : 'enough');
+      await world.pass(100);
+      const entries = await world.children('/quorate/locks/taken');
+      expect([await world.children('/quorate/locks'), entries.length]).toEqual([['taken'], 1]);
+      expect(await world.settled(b.client().checkWatches(`/quorate/locks/taken/${entries[0]}`))).toBe(false);
+    }
+  }
+  holder.release();
+});
+
+test('a timeout says who holds the lock, or that no server can be reached', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const holder = hold(a, 'x');
+  await world.pass(1);
+  expect(await world.failure(hold(b, 'x', { timeoutMs: 100 }).done)).toMatchObject({
+    code: 'TIMEOUT',
+    reason: 'HELD',
+    message: expect.stringContaining(`pid ${process.pid} on ${hostname()}`),
+  });
+  world.ensemble.crash(1);
+  expect(await world.failure(hold(b, 'x', { timeoutMs: 100 }).done)).toMatchObject({ code: 'TIMEOUT', reason: 'NO_CONNECTION' });
+  holder.release();
+  const atMs = world.clock.now();
+  await world.settled(holder.done);
+  expect(world.clock.now()).toBe(atMs);
+});
+
+test('an expiry aborts the holder, and waiters go on in the next session', async () => {
+  const world = await World.start();
+  const a = await world.join();
+  const [holder, waiter] = [hold(a, 'x'), hold(a, 'x')];
+  await world.pass(1);
+  const signal = holder.lock?.signal;
+  a.expire();
+  await world.pass(2_000);
+  expect(signal?.reason).toMatchObject({ code: 'SESSION_EXPIRED' });
+  expect(waiter.lock?.signal.aborted).toBe(false);
+  holder.release();
+  await world.pass(1);
+  expect(await world.children('/quorate/locks/x')).toHaveLength(1);
+  waiter.release();
+});
+
+test('an operator who deletes the znodes aborts the holder, and the waiter enters again', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const [holder, waiter] = [hold(a, 'x'), hold(b, 'x')];
+  await world.pass(100);
+  const entries = (await world.children('/quorate/locks/x')).map((name) => ({ op: 'delete' as const, path: `/quorate/locks/x/${name}` }));
+  await world.settled(
+    world.operator.multi([...entries, { op: 'delete', path: '/quorate/locks/x' }, { op: 'delete', path: '/quorate/locks' }]),
+  );
+  await world.pass(500);
+  expect(holder.lock?.signal.reason).toMatchObject({ code: 'LOST' });
+  expect(waiter.lock?.signal.aborted).toBe(false);
+  holder.release();
+  waiter.release();
+});
+
+test('waits for an entry of another process, and not for other znodes', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  await world.settled(world.operator.create('/quorate/locks/x/block-0000000000', '', { parents: true }));
+  const { path } = await world.settled(
+    world.operator.create('/quorate/locks/x/exclusive@far@7@', '', { mode: CreateMode.EPHEMERAL_SEQUENTIAL }),
+  );
+  const waiter = hold(member, 'x');
+  await world.pass(100);
+  expect(waiter.lock).toBeUndefined();
+  await world.settled(world.operator.delete(path));
+  waiter.release();
+  await world.settled(waiter.done);
+  expect(waiter.lock?.name).toBe('x');
+});
+
+test('a refusal of the servers rejects the request', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  await world.settled(world.operator.setACL('/quorate/locks', READ_ACL_UNSAFE));
+  expect(await world.failure(hold(member, 'x').done)).toMatchObject({ code: 'NO_AUTH' });
+});
+
+test('a callback and the listeners of its signal run in the context of the request', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const tenants = new AsyncLocalStorage<string>();
+  const seen: unknown[] = [];
+  const work = async ({ signal }: HeldLock): Promise<void> => {
+    seen.push(tenants.getStore());
+    signal.addEventListener('abort', () => seen.push(tenants.getStore()));
+    await world.sleep(100, signal);
+  };
+  const all = ['a', 'b'].map((tenant) => tenants.run(tenant, () => member.coordinator.locks.request('x', work)));
+  await world.pass(1);
+  tenants.run('operator', member.expire);
+  await world.settled(Promise.all(all));
+  expect(seen).toEqual(['a', 'a', 'b', 'b']);
+});
+
+test.each<[unknown[], RegExp]>([
+  [[7, () => {}], /name of a lock must be a string/],
+  [['x'], /must be a function/],
+  [['x', () => {}, {}], /last argument/],
+  [['x', null, () => {}], /must be an object/],
+  [['x', { steal: true }, () => {}], /steal cannot be safe/],
+  [['x', { mode: 'read' }, () => {}], /'exclusive' or 'shared'/],
+  [['x', { timeout: 5 }, () => {}], /timeout is not an option.*timeoutMs/],
+  [['x', { timeoutMs: Number.NaN }, () => {}], /timeoutMs must be/],
+  [['x', { signal: new AbortController() }, () => {}], /must be an AbortSignal/],
+])('refuses the arguments %o', async (args, message) => {
+  const world = await World.start();
+  const request = (await world.join()).coordinator.locks.request as (...args: unknown[]) => Promise<unknown>;
+  expect(await world.failure(request(...args))).toMatchObject({ name: 'TypeError', message: expect.stringMatching(message) });
+});

@@ -1,0 +1,115 @@
+/** An ensemble in virtual time, and coordinators that use it. */
+import { type Client, type ClientOptions, Client as Clients, type Clock, Ensemble, SeededRandom, VirtualClock } from 'quorate';
+import { onTestFinished } from 'vitest';
+import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
+
+/** Midnight UTC at the beginning of a Sunday on which Europe changes to summer time. */
+export const START_MS = Date.UTC(2026, 2, 29);
+
+/** One instance of a service. */
+export interface Member {
+  readonly coordinator: Coordinator;
+  /** The warnings and errors of its logger. */
+  readonly log: string[];
+  /** Ends its session, as the ensemble does if the instance is silent. */
+  expire(): void;
+  /** Returns the client of its newest session. */
+  client(): Client;
+}
+
+export interface MemberOptions extends CoordinatorOptions {
+  /** The time by which its wall clock is ahead. */
+  readonly skewMs?: number;
+  readonly client?: Partial<ClientOptions>;
+}
+
+export class World {
+  readonly clock = new VirtualClock();
+  readonly #random = new SeededRandom(1);
+  readonly #members: Member[] = [];
+  ensemble!: Ensemble;
+  /** A client that belongs to no coordinator. */
+  operator!: Client;
+
+  static async start(servers = 1): Promise<World> {
+    const world = new World();
+    world.ensemble = await world.settled(Ensemble.start({ servers, clock: world.#clockOf(0), random: world.#random }));
+    world.operator = await world.settled(world.ensemble.connect());
+    onTestFinished(async () => {
+      await world.settled(Promise.all(world.#members.map(({ coordinator }) => coordinator.close())));
+      await world.ensemble.close();
+    });
+    return world;
+  }
+
+  /** The wall time of an instance whose clock is right. */
+  get nowMs(): number {
+    return START_MS + Math.floor(this.clock.now());
+  }
+
+  async join({ skewMs = 0, client: given, ...options }: MemberOptions = {}): Promise<Member> {
+    const log: string[] = [];
+    const note = (_: object, message: string): void => void log.push(message);
+    let client!: Client;
+    const connect = async (): Promise<Client> => {
+      const settings = {
+        connector: this.ensemble.connector(),
+        clock: this.#clockOf(skewMs),
+        random: this.#random,
+        sessionTimeoutMs: 4_000,
+      };
+      client = await Clients.connect({ ...settings, ...given });
+      return client;
+    };
+    const coordinator = await this.settled(openCoordinator({ connect }, { logger: { info() {}, warn: note, error: note }, ...options }));
+    const member = { coordinator, log, client: () => client, expire: () => void this.ensemble.expireSession(client) };
+    this.#members.push(member);
+    return member;
+  }
+
+  /** Waits for a promise. The clock moves on whenever no task is left to run. */
+  async settled<T>(promise: Promise<T>): Promise<T> {
+    let isDone = false;
+    const end = (): void => {
+      isDone = true;
+    };
+    promise.then(end, end);
+    while (!isDone) {
+      await new Promise((resolve) => setImmediate(resolve));
+      if (!isDone) this.clock.step();
+    }
+    return promise;
+  }
+
+  /** Returns the error with which a promise rejects. */
+  failure(promise: Promise<unknown>): Promise<unknown> {
+    return this.settled(promise.then(() => 'no failure').catch((error) => error));
+  }
+
+  /** Lets time pass. */
+  pass(ms: number): Promise<void> {
+    return this.settled(this.sleep(ms));
+  }
+
+  /** Resolves after a time, or when the signal aborts. Somebody else moves the clock. */
+  sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      if (ms !== Infinity) this.clock.setTimer(ms, resolve);
+      signal?.addEventListener('abort', () => resolve());
+    });
+  }
+
+  children(path: string): Promise<string[]> {
+    return this.settled(this.operator.getChildren(path).then(({ children }) => children));
+  }
+
+  #clockOf(skewMs: number): Clock {
+    const { clock } = this;
+    return {
+      now: () => clock.now(),
+      wallNow: () => this.nowMs + skewMs,
+      setTimer: (delayMs, task) => clock.setTimer(delayMs, task),
+      defer: (task) => clock.defer(task),
+    };
+  }
+}

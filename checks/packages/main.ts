@@ -11,6 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
+import { tryMachineGuide } from './machine-guide.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
@@ -74,6 +75,7 @@ async function tryRepository(): Promise<void> {
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
   console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
+  await tryMachineGuide(folder);
   if (!values.all) return;
   const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
   for (const name of ['node22', 'node24']) {

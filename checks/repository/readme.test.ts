@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../..');
 const pages = ['README.md', ...pagesIn('docs'), ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`)];
-pages.push(...pagesIn('packages/recipes/docs'));
+pages.push(...pagesIn('packages/recipes/docs'), ...pagesIn('docs/machines'));
 
 function pagesIn(folder: string): string[] {
   return readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));
@@ -53,7 +53,8 @@ test('other examples are valid, and import what exists', () => {
       const compilerOptions = { module: ModuleKind.ESNext, target: ScriptTarget.ES2022, verbatimModuleSyntax: true };
       const { diagnostics, outputText } = transpileModule(code, { compilerOptions, reportDiagnostics: true });
       expect(diagnostics, name).toEqual([]);
-      const imports = outputText.match(/^import .*$/gm) ?? [];
+      // A relative import names a file that the reader has saved.
+      const imports = outputText.match(/^import (?!.*'\.\/).*$/gm) ?? [];
       expect(imports, name).not.toEqual([]);
       return { name, code: imports.join('\n') };
     });

@@ -62,6 +62,8 @@ export interface MachineStatus {
 type SubmitParameters<Args> = undefined extends Args ? [args?: Args, options?: SubmitOptions] : [args: Args, options?: SubmitOptions];
 
 const NO_OPTIONS = {};
+const SUBMIT_OPTIONS: readonly (keyof SubmitOptions)[] = ['id', 'shrinks', 'signal', 'timeoutMs'];
+const READ_OPTIONS: readonly (keyof ReadOptions)[] = ['stale', 'signal', 'timeoutMs'];
 
 /** A running replica of a machine. */
 export class MachineReplica<State = unknown, C = unknown> {
@@ -130,6 +132,7 @@ export class MachineReplica<State = unknown, C = unknown> {
   submit<Name extends keyof C & string>(name: Name, ...rest: SubmitParameters<ArgumentsOf<C[Name]>>): Promise<ResultOf<C[Name]>>;
   submit(name: string, args?: unknown, options: SubmitOptions = NO_OPTIONS): Promise<unknown> {
     return new Promise((resolve, reject) => {
+      checkOptions(options, SUBMIT_OPTIONS);
       const deadlineMs = this.#deadlineOf(options);
       const record = this.#core.encode(name, args, options.id, options.shrinks === true);
       const submission: Submission = { resolve, reject, deadlineMs, isSettled: false, record, isSent: false };
@@ -145,8 +148,10 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   async read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): Promise<Result> {
     checkQuery(query);
+    checkOptions(options, READ_OPTIONS);
     this.#deadlineOf(options);
     if (options.stale !== true) await this.synced(options);
+    if (this.#core.needsPreview) await this.waitFor(options, (call) => this.#core.preview(call));
     return assemble(this.#run(query)) as Result;
   }
 
@@ -158,11 +163,13 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   async *follow<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): AsyncGenerator<Result, void, void> {
     checkQuery(query);
+    checkOptions(options, READ_OPTIONS);
     try {
       if (options.stale !== true) await this.synced(options);
       for (let last: readonly Token[] | undefined; ; ) {
         this.#deadlineOf(options);
         const { revision } = this.#core;
+        if (this.#core.needsPreview) await this.waitFor(options, (call) => this.#core.preview(call));
         const tokens = this.#run(query);
         if (last === undefined || !areSameTokens(last, tokens)) yield assemble(tokens) as Result;
         last = tokens;
@@ -284,6 +291,12 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#signals.set(signal, { calls, listener });
     return { calls, listener };
   }
+}
+
+/** Refuses an unknown option. A misspelt `id` would let a retry be applied twice. */
+function checkOptions(options: object, names: readonly string[]): void {
+  if (typeof options !== 'object') return;
+  for (const name in options) if (!names.includes(name)) throw badCall(`${name} is not an option of this call: use ${names.join(', ')}`);
 }
 
 function checkQuery(query: unknown): void {

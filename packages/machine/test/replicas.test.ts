@@ -1,4 +1,4 @@
-import { describe, expect, expectTypeOf, test } from 'vitest';
+import { describe, expect, expectTypeOf, test, vi } from 'vitest';
 import { defineMachine, type Machine, type MachineOptions } from '../src/index.js';
 import { bank, ONE } from './support/bank.js';
 import { MemoryLog } from './support/memory-log.js';
@@ -36,6 +36,12 @@ describe('commands', () => {
     expect(await run(result)).toBe(1);
     expect(await run(a.submit('clear'))).toBeUndefined();
     await expect(a.submit('toString' as 'clear')).rejects.toMatchObject({ code: 'BAD_CALL', mayHaveBeenApplied: false });
+  });
+
+  test('refuse an unknown option', async () => {
+    const { a } = three(bank);
+    await expect(a.submit('deposit', ONE, { ID: 'x' } as object)).rejects.toThrow(TypeError);
+    await expect(a.read(() => 1, { fresh: true } as object)).rejects.toMatchObject({ code: 'BAD_CALL', mayHaveBeenApplied: false });
   });
 
   test('that throw reject their call, and stop nobody', async () => {
@@ -205,6 +211,23 @@ describe('a new version', () => {
     expect([a.status.version, await run(c.submit('count'))]).toEqual([2, 1]);
     await c.close();
     expect(await run(log.open(bank, 'c').ended)).toMatchObject({ code: 'WRONG_VERSION', message: expect.stringContaining('too old') });
+  });
+
+  test('is shown to reads before it begins, by one migration for all that wait together', async () => {
+    const { log, a, b, run } = three(bank);
+    await run(a.submit('deposit', ONE));
+    await a.close();
+    const migrate = vi.fn((accounts: Map<string, number>) => ({ accounts }));
+    const upgraded = log.open(second(migrate), 'a');
+    const changes = upgraded.follow(({ accounts }) => accounts.get('ann'));
+    expect((await run(changes.next())).value).toBe(1);
+    await run(b.submit('deposit', ONE));
+    migrate.mockClear();
+    const reads = [1, 2, 3].map(() => upgraded.read(({ accounts }) => accounts.get('ann')));
+    expect([await run(Promise.all(reads)), migrate.mock.calls.length]).toEqual([[2, 2, 2], 1]);
+    await run(b.submit('deposit', ONE));
+    log.clock.advance(10);
+    expect((await run(changes.next())).value).toBe(3);
   });
 
   test('whose migration fails stops only the first replica that has it', async () => {

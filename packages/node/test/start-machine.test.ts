@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -84,6 +84,18 @@ describe.concurrent('three replicas', () => {
     const peers = { 1: place.address(4), 2: place.address(5), 3: place.address(1) };
     const [one] = await Promise.all([place.start(1, { peers }), place.start(2, { peers })]);
     expect(await one.submit('add')).toBe(2);
+  });
+
+  test('go on from copies of the only directory that is left', async () => {
+    await using place = await site();
+    const [one] = await place.found();
+    await one.submit('add');
+    await place.close();
+    for (const sid of [2, 3]) {
+      rmSync(place.dataDir(sid), { recursive: true });
+      cpSync(place.dataDir(1), place.dataDir(sid), { recursive: true });
+    }
+    expect(await (await place.found())[2].submit('add')).toBe(2);
   });
 
   test('say that another secret may be why they wait', async () => {

@@ -8,6 +8,7 @@ import { type Call, rejectCall, resolveCall } from './call.js';
 import { Comparison } from './comparison.js';
 import { checkMachine, type Machine } from './definition.js';
 import { Flattener } from './flattener.js';
+import type { Ledger } from './ledger.js';
 import { badCall, isMachineError, MachineError, messageOf } from './machine-error.js';
 import { type Limits, limitsOf, type MachineOptions } from './machine-options.js';
 import type { LogHandler, OrderedLog } from './ordered-log.js';
@@ -18,6 +19,7 @@ import { ReplicatedState } from './replicated-state.js';
 import { HEADER_BYTES_MAX, Sender } from './sender.js';
 import { finish, type Steps } from './state-codec.js';
 import { pack, type Token } from './tokens.js';
+import { sizeOfIds } from './used-ids.js';
 import { WorkQueue } from './work-queue.js';
 
 /** The interval at which waiting calls are looked after. */
@@ -121,6 +123,7 @@ export class MachineCore implements LogHandler {
 
   /**
    * Returns the state in the form of the newest version. The caller must not change or keep it.
+   * While an older version is in force, it is the copy that `preview` has made last.
    *
    * @throws MachineError if the replica has stopped.
    */
@@ -128,8 +131,18 @@ export class MachineCore implements LogHandler {
     if (this.#stopped !== undefined) throw this.#stopped;
     const { machine, state, revision } = this.#replicated;
     if (machine === this.#machine) return state;
-    if (this.#preview?.revision !== revision) this.#preview = { revision, state: finish(this.#replicated.migrated(this.#machine.version)) };
+    this.#preview ??= { revision, state: finish(this.#replicated.migrated(this.#machine.version)) };
     return this.#preview.state;
+  }
+
+  /** True if `view` would return an outdated copy. */
+  get needsPreview(): boolean {
+    return this.#replicated.machine !== this.#machine && this.#preview?.revision !== this.revision;
+  }
+
+  /** Resolves a call once `view` shows the present state or a later one. */
+  preview(call: Call): void {
+    this.#queue.add(this.#makePreview(call, this.revision));
   }
 
   /**
@@ -146,8 +159,9 @@ export class MachineCore implements LogHandler {
     if (id !== undefined && (typeof id !== 'string' || id === '' || id.length > ID_LENGTH_MAX || /^\ufeff|\p{Surrogate}/u.test(id)))
       throw badCall(`an id must be a well-formed string of 1 to ${ID_LENGTH_MAX} characters`);
     if (this.stateBytes > stateBytesMax && !shrinks) {
+      const size = `${this.stateBytes} bytes, about ${sizeOfIds((this.#replicated.ledger as Ledger).ids)} of them for used ids`;
       const advice = 'raise the limit, or submit commands that remove data with { shrinks: true }';
-      throw new MachineError('STATE_TOO_LARGE', `the state has ${this.stateBytes} bytes, and stateBytesMax is ${stateBytesMax}: ${advice}`);
+      throw new MachineError('STATE_TOO_LARGE', `the state has ${size}, and stateBytesMax is ${stateBytesMax}: ${advice}`);
     }
     const tokens: Token[] = [Type.COMMAND, name, id ?? null];
     // The flattener's estimate of a size is at most three times too high.
@@ -292,6 +306,19 @@ export class MachineCore implements LogHandler {
     }
     job.isComplete = true;
     this.#snapshotBytes = bytes;
+  }
+
+  /** Migrates a copy in steps, unless an earlier call has done so since this one began. */
+  *#makePreview(call: Call, sinceRevision: number): Steps {
+    const { revision } = this;
+    try {
+      if (!call.isSettled && this.needsPreview && (this.#preview?.revision ?? -1) < sinceRevision)
+        this.#preview = { revision, state: yield* this.#replicated.migrated(this.#machine.version) };
+      resolveCall(call, undefined);
+    } catch (error) {
+      if (!isMachineError(error)) throw error;
+      rejectCall(call, error);
+    }
   }
 
   /** Migrates a copy, so that a faulty migration stops this replica before it can stop all. */

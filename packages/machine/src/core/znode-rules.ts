@@ -4,9 +4,6 @@
  */
 import { type Head, type Position, pieceNamed, segmentNamed } from './znode-layout.js';
 
-/** The weight of a segment that is worth a snapshot, unless the last snapshot was larger. */
-const SEGMENT_BYTES = 4 * 1024 * 1024;
-
 /** The memory that a server needs for a znode besides its data. */
 const ZNODE_BYTES = 512;
 
@@ -32,6 +29,8 @@ export function mustRestore({ generation }: Head, position: Position | undefined
 export interface Standing {
   /** The weight of the segment so far. */
   readonly weight: number;
+  /** The weight that is worth a snapshot, unless the last snapshot was larger. */
+  readonly segmentBytes: number;
   /** The index of the replica among all. */
   readonly rank: number;
   /** The version of the machine that is in force. */
@@ -42,15 +41,15 @@ export interface Standing {
  * Returns true if a replica is to write a snapshot. The first replica does that. The others wait
  * for longer, and step in if it is frozen or slow.
  */
-export function isSnapshotDue(head: Head, { weight, rank, version }: Standing): boolean {
+export function isSnapshotDue(head: Head, { weight, segmentBytes, rank, version }: Standing): boolean {
   // After this snapshot a new replica no longer needs the definitions of earlier versions.
   if (rank === 0 && weight > 0 && version > (head.snapshot?.version ?? 1)) return true;
-  return weight > (1 + Math.min(rank, RANK_MAX)) * usualWeight(head);
+  return weight > (1 + Math.min(rank, RANK_MAX)) * usualWeight(head, segmentBytes);
 }
 
 /** Returns true if entries must wait for a snapshot. Every replica is writing one by then. */
-export function isSegmentFull(head: Head, weight: number): boolean {
-  return weight > (2 + RANK_MAX) * usualWeight(head);
+export function isSegmentFull(head: Head, { weight, segmentBytes }: Pick<Standing, 'weight' | 'segmentBytes'>): boolean {
+  return weight > (2 + RANK_MAX) * usualWeight(head, segmentBytes);
 }
 
 /** Returns the segments among `names` that no replica needs. */
@@ -72,6 +71,6 @@ export function obsoletePieces({ generation, snapshot }: Head, names: readonly s
   });
 }
 
-function usualWeight({ snapshot }: Head): number {
-  return Math.max(SEGMENT_BYTES, snapshot?.bytes ?? 0);
+function usualWeight({ snapshot }: Head, segmentBytes: number): number {
+  return Math.max(segmentBytes, snapshot?.bytes ?? 0);
 }

@@ -93,6 +93,12 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
     return this.#log.zab.handOver(to);
   }
 
+  /** Stops at once, like a crash: a leader does not hand over. Waiting calls fail with CLOSED. */
+  stop(): void {
+    this.#log.zab.stop();
+    void this.close();
+  }
+
   async #until(condition: () => boolean, options: WaitOptions): Promise<void> {
     if (condition()) return;
     const cleanups: (() => void)[] = [];

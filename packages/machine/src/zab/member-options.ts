@@ -1,5 +1,5 @@
 import { type MemberAddress, SID_MAX } from '@quorate/protocol';
-import type { Rejection, Sid, Storage, Transport } from '@quorate/zab';
+import type { Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import type { MachineReplicaOptions } from '../machine-replica.js';
 import { isSids } from './member-changes.js';
 
@@ -27,6 +27,8 @@ export interface MachineMemberOptions extends MachineReplicaOptions, MemberSetti
   /** This replica's store, empty at first. The member recovers and closes it. */
   readonly storage: Storage;
   readonly host?: MemberHost | undefined;
+  /** Options of the `Replica` below, for tests and traces. */
+  readonly zab?: Pick<ReplicaOptions, 'limits' | 'onInput' | 'onEffect'> | undefined;
 }
 
 /** The additions of a platform to a member. No method may throw. */

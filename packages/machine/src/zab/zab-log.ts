@@ -63,6 +63,7 @@ export class ZabLog implements ClosableLog {
     const onRecovered = (image: StoredImage): void => this.#onRecovered(image);
     this.#handler = handler;
     this.zab = new Replica({
+      ...this.#options.zab,
       ...{ sid, transport, tickTimeMs, initLimit, syncLimit, clock: this.clock, config: this.#initial, copyBytes: false },
       ...(snapshotEvery !== undefined && { snapshotEvery }),
       storage: new MachineStorage(storage, { name: this.#name, mayFound: autocreate, handler, onRecovered }),

@@ -108,7 +108,7 @@ export class LogSession {
 
   get #isFull(): boolean {
     const { head, weight } = this.#reader;
-    return head !== undefined && isSegmentFull(head, weight);
+    return head !== undefined && isSegmentFull(head, { weight, segmentBytes: this.#access.segmentBytes });
   }
 
   get #hasWork(): boolean {
@@ -194,10 +194,11 @@ export class LogSession {
   }
 
   #compactIfDue(): void {
-    const { client, replica, signal } = this.#access;
+    const { client, replica, segmentBytes, signal } = this.#access;
     const { head, weight, position, isInOpenSegment } = this.#reader;
     if (this.#compaction !== undefined || head === undefined || !isInOpenSegment || signal.aborted) return;
-    if (!isSnapshotDue(head, { weight, rank: this.#lasting.replicas.indexOf(replica), version: this.#handler.version })) return;
+    const rank = this.#lasting.replicas.indexOf(replica);
+    if (!isSnapshotDue(head, { weight, segmentBytes, rank, version: this.#handler.version })) return;
     const name = snapshotName(head.generation + 1, replica, ++this.#lasting.attempts);
     const parts = this.#handler.snapshot()[Symbol.iterator]();
     this.#compaction = compact(this.#access, head, { name, entries: position.entry, parts })

@@ -12,17 +12,21 @@ export interface OpenMachineOptions extends MachineOptions {
   readonly acl?: readonly Acl[] | undefined;
   /** The beginning of this replica's name in errors and in its znode, such as the host's name. */
   readonly label?: string | undefined;
+  /** The least growth of the log between two snapshots. Default: 4 MiB. */
+  readonly segmentBytes?: number | undefined;
   /** Ends the wait for the replica to open. */
   readonly signal?: AbortSignal | undefined;
 }
 
-const OPTIONS: readonly string[] = [...MACHINE_OPTIONS, 'acl', 'label', 'signal'];
+const OPTIONS: readonly string[] = [...MACHINE_OPTIONS, 'acl', 'label', 'segmentBytes', 'signal'];
 
 /** The servers keep several times the state in their memory. */
 const STATE_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Every replica appends a vote for each comparison, and every replica reads them all. */
 const COMPARE_EVERY_MS = 1_000;
+
+const SEGMENT_BYTES = 4 * 1024 * 1024;
 
 /** The length of the longest path of a machine. Hundreds of paths must fit into one request. */
 const PATH_LENGTH_MAX = 1_000;
@@ -49,13 +53,14 @@ export async function openMachine<State, C>(
   options: OpenMachineOptions = {},
 ): Promise<MachineReplica<State, C>> {
   checkArguments(path, machine, options);
-  const { acl, label = 'replica', signal, stateBytesMax = STATE_BYTES_MAX, compareEveryMs = COMPARE_EVERY_MS, ...limits } = options;
+  const { acl, label = 'replica', segmentBytes = SEGMENT_BYTES, signal, ...rest } = options;
+  const { stateBytesMax = STATE_BYTES_MAX, compareEveryMs = COMPARE_EVERY_MS, ...limits } = rest;
   const next = typeof source === 'function' ? source : undefined;
   const client = next === undefined ? (source as Client) : await firstClient(next, signal);
   if (typeof client?.multi !== 'function')
     throw new TypeError('the first argument of openMachine must be a connected Client, or a function that returns one');
   const { clock, random } = client;
-  const log = new ZnodeLog({ client, next, path, acl, replica: nameOf(label, client) });
+  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, replica: nameOf(label, client) });
   const replica = new MachineReplica(machine, log, { ...limits, stateBytesMax, compareEveryMs, clock, random });
   try {
     await replica.ready({ signal });
@@ -75,7 +80,8 @@ function checkArguments(path: string, machine: Machine, options: OpenMachineOpti
   const other = Object.keys(options).find((name) => !OPTIONS.includes(name));
   if (other !== undefined) throw new TypeError(`${other} is not an option of openMachine: these are ${OPTIONS.join(', ')}`);
   limitsOf(options);
-  const { acl, label, signal } = options;
+  const { acl, label, segmentBytes = SEGMENT_BYTES, signal } = options;
+  if (!Number.isSafeInteger(segmentBytes) || segmentBytes < 1) throw new TypeError('segmentBytes must be a whole number from 1');
   if (acl !== undefined && !Array.isArray(acl)) throw new TypeError('acl must be an array, such as CREATOR_ALL_ACL');
   if (label !== undefined && typeof label !== 'string') throw new TypeError('label must be a string');
   if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');

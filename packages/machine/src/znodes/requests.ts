@@ -10,6 +10,7 @@ export interface Access {
   readonly acl: readonly Acl[] | undefined;
   /** The name of the replica. */
   readonly replica: string;
+  readonly segmentBytes: number;
   /** A signal that aborts when the replica stops, or the session has ended. */
   readonly signal: AbortSignal;
 }

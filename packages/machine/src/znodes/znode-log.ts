@@ -31,6 +31,7 @@ interface ZnodeLogOptions {
   readonly path: string;
   readonly acl: readonly Acl[] | undefined;
   readonly replica: string;
+  readonly segmentBytes: number;
 }
 
 export class ZnodeLog implements ClosableLog {
@@ -97,14 +98,14 @@ export class ZnodeLog implements ClosableLog {
   }
 
   async #serve(client: Client, lasting: Lasting): Promise<void> {
-    const { path, acl, replica } = this.#options;
+    const { path, acl, replica, segmentBytes } = this.#options;
     const ending = new AbortController();
     const end = (): void => ending.abort();
     const unsubscribe = client.onState((state) => isFinal(state) && end());
     this.#closing.signal.addEventListener('abort', end);
     if (isFinal(client.state) || this.#closing.signal.aborted) end();
     allowManyListeners(ending.signal);
-    this.#session = new LogSession({ client, layout: new ZnodeLayout(path), acl, replica, signal: ending.signal }, lasting);
+    this.#session = new LogSession({ client, layout: new ZnodeLayout(path), acl, replica, segmentBytes, signal: ending.signal }, lasting);
     await this.#session.run();
     this.#session = this.#refusal = undefined;
     this.#closing.signal.removeEventListener('abort', end);

@@ -7,7 +7,7 @@
  * - `web` runs wherever JavaScript does, and awaits only injected ports.
  * - `node` uses the operating system.
  *
- * `platform` names the one folder that wraps the platform for all other packages. `core` names a
+ * `platform` names the one folder of a package that may touch the platform itself. `core` names a
  * folder that obeys the rules of a core, in a package of another kind. `deterministic` names a
  * folder of a Node package that takes time and randomness from ports, as a web package does.
  *
@@ -37,6 +37,7 @@ export const packages = {
     kind: 'web',
     imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'machine', 'quorate'],
     libraries: ['fast-check'],
+    platform: 'src/platform',
   },
   connect: { kind: 'node', imports: ['protocol', 'ports', 'client'] },
   node: {

@@ -8,6 +8,13 @@ export {
   type ServerFault,
   type ServerTarget,
 } from './faults/schedule.js';
+export {
+  type TestReplicas,
+  type TestReplicasOptions,
+  testReplicas,
+  type VirtualReplicas,
+  virtualReplicas,
+} from './machines/test-replicas.js';
 export { type Exploration, type ExploreOptions, explore, type Progress, type Violated } from './model/explore.js';
 export type { Scope } from './model/scope.js';
 export { picture } from './picture/picture.js';

@@ -11,6 +11,8 @@ export interface FaultSchedulesOptions {
   readonly faultsMax?: number | undefined;
   /** The latest time at which a fault begins, in virtual milliseconds; 5,000 if absent. */
   readonly withinMs?: number | undefined;
+  /** True to draw `loseDisk` too, without naming it in `only`; false if absent. */
+  readonly losesDisks?: boolean | undefined;
   /** The types of faults to draw; all if absent. */
   readonly only?: readonly Fault['type'][] | undefined;
   /** The types of faults to leave out. */
@@ -23,15 +25,18 @@ export interface FaultSchedulesOptions {
  * @throws TypeError for an invalid option.
  */
 export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrary<FaultSchedule> {
-  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, only, except = [], ...rest } = options;
+  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, only, except = [], ...rest } = options;
   const [unknown] = Object.keys(rest);
-  if (unknown !== undefined) throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, only and except`);
+  if (unknown !== undefined)
+    throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, losesDisks, only and except`);
   checkWholeOption('servers', servers, [1, SERVERS_MAX]);
   checkWholeOption('faultsMax', faultsMax, [1, 1000]);
   checkWholeOption('withinMs', withinMs, [0, 1e9]);
+  checkOption(typeof losesDisks === 'boolean', 'losesDisks', 'true or false', losesDisks);
   for (const type of [...(only ?? []), ...except]) checkFaultType(type, 'each item of only and except');
   const fields = fieldsByType(servers);
-  const types = (only ?? (Object.keys(fields) as Fault['type'][])).filter((type) => !except.includes(type));
+  const all = (Object.keys(fields) as Fault['type'][]).filter((type) => losesDisks || type !== 'loseDisk');
+  const types = (only ?? all).filter((type) => !except.includes(type));
   checkOption(types.length > 0, 'the number of fault types that only and except leave', '1 or more', 0);
   const faults = types.map((type) => ({
     weight: WEIGHTS[type] ?? 1,
@@ -46,7 +51,7 @@ export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrar
 }
 
 /** The faults that leave a program with outdated beliefs are drawn more often than the others. */
-const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, pauseProgram: 4, isolateProgram: 4 };
+const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, loseDisk: 2, pauseProgram: 4, isolateProgram: 4 };
 
 type Fields<F> = { readonly [K in Exclude<keyof F, 'atMs' | 'type'>]: fc.Arbitrary<F[K]> };
 
@@ -67,6 +72,7 @@ function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fi
     cut: { from: server, to: server, forMs },
     slowDisk: { server, factor: fc.constantFrom(10, 100, 1000), forMs },
     fullDisk: { server, forMs },
+    loseDisk: { server, forMs },
     heal: {},
     crashProgram: { program },
     pauseProgram: { program, forMs },

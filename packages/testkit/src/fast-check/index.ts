@@ -1,9 +1,12 @@
-export { replay, ViolationError } from '../faults/replay.js';
+export { ViolationError } from '../faults/replay.js';
 export type { FaultOptions, FaultRun } from '../faults/run-schedule.js';
 export type { Fault, FaultSchedule } from '../faults/schedule.js';
+export type { CommandArbitraries, MachineCall } from '../machines/machine-calls.js';
+export type { MachineFaultOptions } from '../machines/machine-fault-options.js';
+export type { MachineRun } from '../machines/machine-run.js';
 export type { Actor, Stage } from '../scenario/scenario.js';
 export type { TransportContext, TransportFactory } from '../scenario/simulated-servers.js';
 export { acls, paths, requests } from './client-requests.js';
 export { type FaultSchedulesOptions, faultSchedules } from './fault-schedules.js';
 export { messages, notifications } from './peer-messages.js';
-export { underFaults } from './under-faults.js';
+export { replay, underFaults } from './under-faults.js';

@@ -3,15 +3,23 @@ import { checkProgramNames, ViolationError } from '../faults/replay.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../faults/run-schedule.js';
 import type { FaultSchedule } from '../faults/schedule.js';
 import { shrinkSchedule } from '../faults/shrink-schedule.js';
+import { checkMachineFaultOptions, isForMachine, type MachineFaultOptions } from '../machines/machine-fault-options.js';
+import type { MachineRun } from '../machines/machine-run.js';
+import { aimAtReplicas, explainMachineFailure, runWithSeed } from '../machines/machine-search.js';
+
+type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
 
 /**
- * Runs programs or a transport against a simulated ensemble, in virtual time, under one schedule or
- * under many that are drawn from an arbitrary. A schedule that violates a rule is shrunk.
+ * Runs programs, a transport or a machine in a simulated ensemble, in virtual time, under one
+ * schedule or under many that are drawn from an arbitrary. A run that violates a rule is shrunk.
  *
  * @returns the last run.
- * @throws ViolationError with the shrunk schedule as code; TypeError for invalid arguments.
+ * @throws ViolationError with the shrunk run as code; TypeError for invalid arguments.
  */
-export async function underFaults(schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>, options: FaultOptions): Promise<FaultRun> {
+export function underFaults<State, C>(schedules: Schedules, options: MachineFaultOptions<State, C>): Promise<MachineRun>;
+export function underFaults(schedules: Schedules, options: FaultOptions): Promise<FaultRun>;
+export async function underFaults(schedules: Schedules, options: FaultOptions | MachineFaultOptions): Promise<FaultRun> {
+  if (isForMachine(options)) return machineUnderFaults(schedules, options);
   checkFaultOptions(options);
   let run: FaultRun | undefined;
   for (const [index, schedule] of (await drawSchedules(schedules, options)).entries()) {
@@ -22,11 +30,38 @@ export async function underFaults(schedules: FaultSchedule | fc.Arbitrary<FaultS
   return run as FaultRun;
 }
 
+/**
+ * Runs exactly this schedule, once, in virtual time.
+ *
+ * @throws ViolationError if a rule is violated; TypeError for invalid arguments.
+ */
+export function replay<State, C>(schedule: FaultSchedule, options: MachineFaultOptions<State, C>): Promise<MachineRun>;
+export function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun>;
+export async function replay(schedule: FaultSchedule, options: FaultOptions | MachineFaultOptions): Promise<FaultRun> {
+  if (isForMachine(options)) checkMachineFaultOptions(options);
+  else checkFaultOptions(options);
+  const run = await (isForMachine(options) ? runWithSeed(schedule, options.seed ?? 1, options) : runSchedule(schedule, options));
+  if (run.violation !== undefined) throw new ViolationError(run);
+  checkProgramNames(run);
+  return run;
+}
+
+async function machineUnderFaults(schedules: Schedules, options: MachineFaultOptions): Promise<MachineRun> {
+  checkMachineFaultOptions(options);
+  const drawn = await drawSchedules(schedules, options);
+  const { seed } = options;
+  const seeds = await fc.sample(fc.noBias(fc.nat()), { numRuns: drawn.length, ...(seed !== undefined && { seed: seed + 1 }) });
+  let run: MachineRun | undefined;
+  for (const [index, schedule] of drawn.entries()) {
+    run = await runWithSeed(schedule === schedules ? schedule : aimAtReplicas(schedule, options), seeds[index] as number, options);
+    if (run.violation !== undefined) throw await explainMachineFailure(run, index + 1, options);
+    checkProgramNames(run);
+  }
+  return run as MachineRun;
+}
+
 /** Returns the schedules to run. It is async because `sample` is, in fast-check 5. */
-async function drawSchedules(
-  schedules: FaultSchedule | fc.Arbitrary<FaultSchedule>,
-  { runs = 100, seed }: FaultOptions,
-): Promise<FaultSchedule[]> {
+async function drawSchedules(schedules: Schedules, { runs = 100, seed }: FaultOptions): Promise<FaultSchedule[]> {
   // `instanceof` would fail if the test has loaded another copy of fast-check.
   if (!('generate' in Object(schedules))) return [schedules as FaultSchedule];
   // Bias favours times near 0, at which no leader has been elected yet.

@@ -10,6 +10,7 @@ const FIELDS = {
   cut: ['from', 'to', 'forMs?'],
   slowDisk: ['server', 'factor', 'forMs?'],
   fullDisk: ['server', 'forMs?'],
+  loseDisk: ['server', 'forMs?'],
   heal: [],
   crashProgram: ['program'],
   pauseProgram: ['program', 'forMs'],

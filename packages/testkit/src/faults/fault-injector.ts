@@ -78,6 +78,8 @@ export class FaultInjector implements FaultSource {
         return this.#slowDisk(sid, fault);
       case 'fullDisk':
         return this.#fillDisk(sid, fault.forMs);
+      case 'loseDisk':
+        return this.#loseDisk(sid, fault.forMs);
       default:
         return unreachable(fault);
     }
@@ -95,6 +97,14 @@ export class FaultInjector implements FaultSource {
       },
     });
     this.#crashed.set(sid, restart);
+  }
+
+  #loseDisk(sid: Sid, forMs: number | undefined): void {
+    const { ensemble, trace } = this.#world;
+    this.#crash(sid, forMs);
+    if (!ensemble.isQuorum((other) => other !== sid && ensemble.disk(other).counts)) return;
+    trace.noteText(`** the disk of S${sid} is lost`);
+    ensemble.disk(sid).wipe();
   }
 
   #pause(sid: Sid, forMs: number | undefined): void {

@@ -1,6 +1,6 @@
 import { story } from '../picture/story.js';
-import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from './run-schedule.js';
-import { type FaultSchedule, formatReplay, literal } from './schedule.js';
+import type { FaultRun } from './run-schedule.js';
+import { literal } from './schedule.js';
 
 /** A rule was violated. The message contains the code that reproduces the violation. */
 export class ViolationError extends Error {
@@ -9,11 +9,11 @@ export class ViolationError extends Error {
 
   /** @param origin a sentence that says how the schedule was found. */
   constructor(run: FaultRun, origin = '') {
-    const { violation, virtualMs, schedule } = run;
+    const { violation, virtualMs, record } = run;
     const headline = `"${violation?.property}" was violated at ${Math.round(virtualMs)} ms: ${violation?.message}`;
     const end = `The end of ${story(run, { last: 10, brief: true })}`;
     const pictureHint = "A picture of the whole run is in error.run.html: writeFileSync('run.html', error.run.html)";
-    super([headline, `${origin} To reproduce it:`.trim(), formatReplay(schedule), end, pictureHint].join('\n\n'));
+    super([headline, `${origin} To reproduce it:`.trim(), record.test, end, pictureHint].join('\n\n'));
     this.#run = run;
   }
 
@@ -21,19 +21,6 @@ export class ViolationError extends Error {
   get run(): FaultRun {
     return this.#run;
   }
-}
-
-/**
- * Runs exactly this schedule, once, in virtual time.
- *
- * @throws ViolationError if a rule is violated; TypeError for invalid arguments.
- */
-export async function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
-  checkFaultOptions(options);
-  const run = await runSchedule(schedule, options);
-  if (run.violation !== undefined) throw new ViolationError(run);
-  checkProgramNames(run);
-  return run;
 }
 
 /** Throws if a fault names an unknown program, so that a rename cannot disarm a test. */

@@ -63,11 +63,18 @@ export function checkFaultOptions(options: FaultOptions): void {
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined) continue;
     if (name === 'play' || name === 'transport') checkOption(typeof value === 'function', name, 'a function', value);
-    else if (name === 'servers') checkWholeOption(name, value, [1, SERVERS_MAX]);
-    else if (name === 'runMs' || name === 'runs') checkWholeOption(name, value, [1, 1e9]);
-    else if (name === 'seed') checkOption(Number.isFinite(value), name, 'a number', value);
-    else throw new TypeError(`${name} is not an option: there are play, transport, servers, runMs, runs and seed`);
+    else if (!checkRunOption(name, value))
+      throw new TypeError(`${name} is not an option: there are play, transport, servers, runMs, runs and seed`);
   }
+}
+
+/** Validates an option that every kind of run has. Returns false for any other name. */
+export function checkRunOption(name: string, value: unknown): boolean {
+  if (name === 'servers') checkWholeOption(name, value, [1, SERVERS_MAX]);
+  else if (name === 'runMs' || name === 'runs') checkWholeOption(name, value, [1, 1e9]);
+  else if (name === 'seed') checkOption(Number.isFinite(value), name, 'a number', value);
+  else return false;
+  return true;
 }
 
 /** Runs a schedule once. A violation is part of the result, not an exception. */
@@ -77,10 +84,19 @@ export async function runSchedule(schedule: FaultSchedule, options: FaultOptions
   const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 1, record: true });
   const injector = new FaultInjector(schedule, world);
   await world.run({ play }, injector);
+  return finishRun(world, injector.schedule, { title: 'a run under faults', test: formatReplay(injector.schedule) });
+}
+
+/** Lets the servers recover, and returns the outcome. */
+export async function finishRun(
+  world: ScenarioSimulator,
+  schedule: FaultSchedule,
+  about: Pick<RunRecord, 'title' | 'test'>,
+): Promise<FaultRun> {
   if (world.verdict.isClean) await awaitRecovery(world);
-  const record = world.trace.recorder?.record({ title: 'a run under faults', test: formatReplay(injector.schedule) }) as RunRecord;
+  const record = world.trace.recorder?.record(about) as RunRecord;
   return {
-    schedule: injector.schedule,
+    schedule,
     violation: world.verdict.violation,
     virtualMs: world.clock.now(),
     traceHash: world.trace.hash,

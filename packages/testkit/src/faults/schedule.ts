@@ -29,6 +29,11 @@ export type ServerFault =
   | { readonly type: 'slowDisk'; readonly server: ServerTarget; readonly factor: number; readonly forMs?: number }
   /** The server stops at its next write, and restarts when there is space again. */
   | { readonly type: 'fullDisk'; readonly server: ServerTarget; readonly forMs?: number }
+  /**
+   * The server crashes, and restarts after `forMs` with an empty disk. It keeps its disk if the
+   * others with their data would be no quorum.
+   */
+  | { readonly type: 'loseDisk'; readonly server: ServerTarget; readonly forMs?: number }
   /** All faults of the ensemble end. */
   | { readonly type: 'heal' };
 
@@ -65,8 +70,8 @@ export function formatSchedule(schedule: FaultSchedule): string {
 }
 
 /** Returns the statement that replays a schedule. `options` stands for the test's own options. */
-export function formatReplay(schedule: FaultSchedule): string {
-  return `await replay(${formatSchedule(schedule)}, options);`;
+export function formatReplay(schedule: FaultSchedule, options = 'options'): string {
+  return `await replay(${formatSchedule(schedule)}, ${options});`;
 }
 
 /** Returns a field of a fault as JavaScript. */

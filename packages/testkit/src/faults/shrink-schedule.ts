@@ -8,16 +8,28 @@ import type { Fault, FaultSchedule } from './schedule.js';
 
 const RUNS_MAX = 300;
 
-/** Returns the simplest run that violates the same rule as `failed`. */
-export async function shrinkSchedule(failed: FaultRun, run: (schedule: FaultSchedule) => Promise<FaultRun>): Promise<FaultRun> {
-  const tried = new Set([JSON.stringify(failed.schedule)]);
-  const simplify = async (best: FaultRun): Promise<FaultRun> => {
-    for (const schedule of simplerSchedules(best)) {
-      if (tried.size > RUNS_MAX) break;
-      const key = JSON.stringify(schedule);
+interface Shrinking<Run, Input> {
+  /** Yields the inputs that are simpler than that of a run, the boldest first. */
+  simpler(run: Run): Iterable<Input>;
+  keyOf(input: Input): string;
+  run(input: Input): Promise<Run>;
+}
+
+/** Returns the run with the simplest schedule that violates the same rule as `failed`. */
+export function shrinkSchedule<Run extends FaultRun>(failed: Run, run: (schedule: FaultSchedule) => Promise<Run>): Promise<Run> {
+  return shrink<Run, FaultSchedule>(failed, { simpler: simplerSchedules, keyOf: (schedule) => JSON.stringify(schedule), run });
+}
+
+/** Does the same for any input of a run. */
+export function shrink<Run extends FaultRun, Input>(failed: Run, { simpler, keyOf, run }: Shrinking<Run, Input>): Promise<Run> {
+  const tried = new Set<string>();
+  const simplify = async (best: Run): Promise<Run> => {
+    for (const input of simpler(best)) {
+      if (tried.size >= RUNS_MAX) break;
+      const key = keyOf(input);
       if (tried.has(key)) continue;
       tried.add(key);
-      const result = await run(schedule);
+      const result = await run(input);
       if (result.violation?.property === failed.violation?.property) return simplify(result);
     }
     return best;

@@ -4,14 +4,20 @@ import type { Effect, Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
 import { RunRecorder } from '../picture/run-recorder.js';
 import { climateOf, type Knobs } from '../simulation/knobs.js';
-import type { SimEnsemble } from '../simulation/sim-ensemble.js';
+import type { Machine, SimEnsemble } from '../simulation/sim-ensemble.js';
 import { Trace } from '../trace/trace.js';
 import { RandomStreams } from '../world/random-streams.js';
 import { SimNetwork } from '../world/sim-network.js';
 import { nextTurn } from './next-turn.js';
 import type { Scenario } from './scenario.js';
 import { ScenarioRun } from './scenario-run.js';
-import { type SimulatedServer, simulatedConnector, simulateServers, type TransportFactory } from './simulated-servers.js';
+import {
+  SimulatedServer,
+  type SimulatedServersOptions,
+  simulatedConnector,
+  simulateServers,
+  type TransportFactory,
+} from './simulated-servers.js';
 
 export interface ScenarioSimulatorOptions {
   readonly knobs: Knobs;
@@ -20,6 +26,10 @@ export interface ScenarioSimulatorOptions {
   readonly record: boolean;
   readonly turn?: (() => Promise<void>) | undefined;
   readonly transport?: TransportFactory | undefined;
+  /** Builds other servers than those of znodes. */
+  readonly simulateServers?: (options: SimulatedServersOptions) => SimEnsemble<Machine>;
+  /** True if any task may settle a promise, and not only a program's. Default: with `transport`. */
+  readonly usesPromises?: boolean;
   /** Called before a server performs an effect. */
   readonly onEffect?: (sid: Sid, effect: Effect) => void;
 }
@@ -43,7 +53,7 @@ export class ScenarioSimulator {
   readonly streams: RandomStreams;
   readonly trace: Trace;
   readonly network: SimNetwork;
-  readonly ensemble: SimEnsemble<SimulatedServer>;
+  readonly ensemble: SimEnsemble<Machine>;
   readonly stage: ScenarioRun;
   readonly #options: ScenarioSimulatorOptions;
   /** True if a program has run since promises last had their turn. */
@@ -57,7 +67,7 @@ export class ScenarioSimulator {
     const streams = new RandomStreams(knobs.seed);
     const trace = new Trace(() => clock.now(), options.eventsKept);
     const network = new SimNetwork({ clock, random: streams.stream('network'), climate: climateOf(knobs) });
-    const ensemble = simulateServers({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
+    const ensemble = (options.simulateServers ?? simulateServers)({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
     if (options.record) trace.recorder = new RunRecorder({ clock, ensemble, network, verdict });
     this.#options = options;
     this.streams = streams;
@@ -71,8 +81,10 @@ export class ScenarioSimulator {
         return trace.recorder?.tap(id, connector) ?? connector;
       },
       beginFault: (fault) => trace.recorder?.beginFault(fault),
-      expire: ({ sessionId }) =>
-        ensemble.leader !== undefined && ensemble.machine(ensemble.leader)?.server.expireSession(sessionId) === true,
+      expire: ({ sessionId }) => {
+        const leader = ensemble.leader === undefined ? undefined : ensemble.machine(ensemble.leader);
+        return leader instanceof SimulatedServer && leader.server.expireSession(sessionId);
+      },
       onTaskRun: () => {
         this.#hasRunProgram = true;
       },
@@ -105,11 +117,10 @@ export class ScenarioSimulator {
 
   /** Runs tasks until `isDone` returns true, a rule is violated, or the deadline is reached. */
   async runUntil(isDone: () => boolean, deadlineMs: number): Promise<void> {
-    const { turn = nextTurn, transport } = this.#options;
+    const { turn = nextTurn, transport, usesPromises = transport !== undefined } = this.#options;
     this.#hasRunProgram = true;
     do {
-      // A custom transport may use promises in any task. Otherwise only the programs do.
-      if (!this.#hasRunProgram && transport === undefined) continue;
+      if (!this.#hasRunProgram && !usesPromises) continue;
       this.#hasRunProgram = false;
       await turn();
       this.stage.checkRules();

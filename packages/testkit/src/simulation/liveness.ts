@@ -260,7 +260,7 @@ export class Liveness {
   }
 
   #compareStates(): void {
-    const states = this.#core.map((sid) => this.#ensemble.machine(sid)?.state() as Uint8Array);
+    const states = this.#core.map((sid) => this.#ensemble.machine(sid)?.state?.() as Uint8Array);
     for (let i = 1; i < states.length; i++) {
       if (sameBytes(states[0] as Uint8Array, states[i] as Uint8Array)) continue;
       const which = `${this.#core[0]} and ${this.#core[i]}`;

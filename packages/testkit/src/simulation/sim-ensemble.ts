@@ -34,8 +34,8 @@ export interface Machine {
   readonly reconfigurer?: { readonly config: Config; reconfigure(config: Config): number };
   start(): void;
   stop(): void;
-  /** Returns the whole replicated state as bytes. */
-  state(): Uint8Array;
+  /** Returns the whole replicated state as bytes. Absent if another checker compares it. */
+  state?(): Uint8Array;
   /** Asks a leader to hand over. */
   handOver(to: Sid | undefined): void;
 }

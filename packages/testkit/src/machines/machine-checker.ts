@@ -1,0 +1,227 @@
+/**
+ * Watches the replicas of a machine from outside. It wraps the definition, to see each run of a
+ * command, and the replica, to see each call. The number of a call travels with its argument.
+ */
+import {
+  type CommandContext,
+  defineMachine,
+  isMachineError,
+  type Machine,
+  type MachineReplica,
+  type ReadOptions,
+  type SubmitOptions,
+} from '@quorate/machine';
+import { checkOption } from '@quorate/server';
+import type { Verdict } from '../check/verdict.js';
+import { MachineHistory, type Submit } from './machine-history.js';
+import { describeError, type Effect, imageOfOutcome, restored, type Step, Trial } from './trials.js';
+import { differenceOf, type Image, imageOf, summaryOf } from './value-image.js';
+
+/** The number of values in a state for which one more command passes between two trials. */
+const VALUES_PER_SKIPPED_COMMAND = 1_000;
+
+type Command = (state: unknown, args: unknown, context: CommandContext) => unknown;
+type Envelope = readonly [call: number, args: unknown];
+
+/** A replica without the types of its machine. */
+export type AnyReplica = MachineReplica<unknown, Record<string, Command>>;
+
+interface Watched {
+  readonly name: string;
+  /** The version of the replica's definition, in whose form it shows the state. */
+  readonly version: number;
+}
+
+export interface MachineCheckerOptions {
+  readonly verdict: Verdict;
+  /** The definition to whose states `invariant` applies. */
+  readonly machine: Machine;
+  readonly invariant?: ((state: never) => unknown) | undefined;
+}
+
+export class MachineChecker {
+  readonly #options: MachineCheckerOptions;
+  readonly #verdict: Verdict;
+  readonly #history: MachineHistory;
+  readonly #submits: Submit[] = [];
+  readonly #watched = new WeakMap<AnyReplica, Watched>();
+  /** The index from which the next command is tried. */
+  #trialAt = 1;
+
+  constructor(options: MachineCheckerOptions) {
+    const { invariant } = options;
+    checkOption(invariant === undefined || typeof invariant === 'function', 'invariant', 'a function of the state', invariant);
+    this.#options = options;
+    this.#verdict = options.verdict;
+    this.#history = new MachineHistory(options.verdict);
+  }
+
+  /** The number of commands that any replica has run. */
+  get commands(): number {
+    return this.#history.length;
+  }
+
+  /** Returns the definition with which a replica is to be started. */
+  wrap(machine: Machine, replica: string): Machine {
+    // This refuses an invalid definition, which the wrapped one would hide.
+    defineMachine(machine as Parameters<typeof defineMachine>[0]);
+    const { previous, migrate, version } = machine;
+    const commands = Object.entries(machine.commands as Record<string, Command>).map(([key, command]) => [
+      key,
+      (state: unknown, envelope: Envelope, context: CommandContext) => this.#apply({ machine, replica, command }, state, envelope, context),
+    ]);
+    const build = (what: string, make: (state: unknown) => unknown, before?: Step['before']): unknown => {
+      const rehearse = (state: unknown): Effect => ({ state: make(state), returned: { value: undefined } });
+      return this.#try({ name: `${what} of version ${version}`, machine, before, rehearse }, () => rehearse(before?.state)).effect.state;
+    };
+    return {
+      ...machine,
+      initial: () => build('initial', () => machine.initial()),
+      commands: Object.fromEntries(commands),
+      ...(previous && { previous: this.wrap(previous, replica) }),
+      ...(previous && migrate && { migrate: (state) => build('migrate', migrate, { machine: previous, state }) }),
+    };
+  }
+
+  /** Records the calls on a replica that was started with a wrapped definition. */
+  watch(replica: AnyReplica, watched: Watched): void {
+    const { name } = watched;
+    this.#watched.set(replica, watched);
+    const submit = replica.submit.bind(replica);
+    const read = replica.read.bind(replica);
+    Object.assign(replica, {
+      submit: (command: string, args: unknown, options?: SubmitOptions) =>
+        // The replica refuses such an argument, and its message is to show the caller's own path.
+        survives(args) ? this.#submit(replica, command, args, options, submit) : submit(command, args, options),
+      read: (query: (state: unknown) => unknown, options?: ReadOptions) => {
+        if (typeof query !== 'function' || options?.stale === true) return read(query, options);
+        const after = this.#history.completed;
+        return read((state) => {
+          this.#history.onRead({ replica: name, index: replica.status.index, after });
+          return query(state);
+        }, options);
+      },
+    });
+  }
+
+  /** Notes the error with which a replica has stopped by itself. */
+  onStopped(name: string, error: Error): void {
+    this.#verdict.fail(
+      isMachineError(error, 'DIVERGED') ? 'Agreement' : 'UnexpectedException',
+      `replica ${name} stopped: ${error.message}`,
+    );
+  }
+
+  /** Compares the whole states of the running replicas that are at the same place of the log. */
+  async compare(replicas: readonly AnyReplica[]): Promise<void> {
+    const seen = new Map<string, { readonly name: string; readonly image: Image }>();
+    const compareOne = (replica: AnyReplica, state: unknown): void => {
+      const { name, version } = this.#watched.get(replica) as Watched;
+      const key = `${version} ${replica.status.version} ${replica.status.index}`;
+      const own = { name, image: imageOf(state, 'state') };
+      const first = seen.get(key) ?? own;
+      seen.set(key, first);
+      const difference = differenceOf(first.image, own.image);
+      if (difference === undefined) return;
+      const { path, one, other } = difference;
+      this.#verdict.fail('Agreement', `in the end, ${path} is ${one} at replica ${first.name}, but ${other} at replica ${name}`);
+    };
+    const connected = replicas.filter(({ status }) => status.connected);
+    await Promise.all(connected.map((replica) => replica.read((state) => compareOne(replica, state), { stale: true })));
+  }
+
+  async #submit(
+    caller: object,
+    command: string,
+    args: unknown,
+    options: SubmitOptions | undefined,
+    send: AnyReplica['submit'],
+  ): Promise<unknown> {
+    const name = `${String(command)}(${args === undefined ? '' : summaryOf(args)})`;
+    const submit = { name, id: options?.id, number: this.#submits.length, caller };
+    this.#submits.push(submit);
+    try {
+      const value = await send(command, [submit.number, args] satisfies Envelope, options);
+      this.#history.onAnswered(submit, imageOfOutcome({ returned: { value } }));
+      return value;
+    } catch (error) {
+      if (isMachineError(error, 'COMMAND_FAILED')) this.#history.onAnswered(submit, imageOfOutcome({}));
+      else if (isMachineError(error) && !error.mayHaveBeenApplied) this.#history.onRefused(submit, error.code);
+      throw error;
+    }
+  }
+
+  #apply(
+    { machine, replica, command }: { readonly machine: Machine; readonly replica: string; readonly command: Command },
+    state: unknown,
+    [call, args]: Envelope,
+    context: CommandContext,
+  ): unknown {
+    const { index } = context;
+    const submit = this.#submits[call] as Submit;
+    const newContext = repeatable(context);
+    const run = (own: unknown, ownArgs: unknown): Effect & { readonly thrown?: unknown } => {
+      try {
+        return { state: own, returned: { value: command(own, ownArgs, newContext()) } };
+      } catch (thrown) {
+        return { state: own, thrown };
+      }
+    };
+    const isTried = index > this.#history.length && index >= this.#trialAt;
+    const rehearse = (copy: unknown): Effect => run(copy, restored(PLAIN, args));
+    const step = { name: `${submit.name} as command ${index}`, machine, before: { machine, state }, rehearse };
+    const { effect, image } = isTried ? this.#try(step, () => run(state, args)) : { effect: run(state, args), image: undefined };
+    if (image !== undefined) this.#trialAt = index + 1 + Math.floor(image.size / VALUES_PER_SKIPPED_COMMAND);
+    const after = image ?? (this.#history.hasState(index) ? imageOf(state, 'state') : undefined);
+    this.#history.onApplied({ replica, index, submit, outcome: imageOfOutcome(effect) }, after);
+    if (effect.returned === undefined) throw effect.thrown;
+    return effect.returned.value;
+  }
+
+  /** Takes a step for real, between its rehearsals and its judgement. */
+  #try<Real extends Effect>(step: Step, take: () => Real): { readonly effect: Real; readonly image: Image } {
+    const trial = new Trial(step);
+    const effect = take();
+    const image = imageOf(effect.state, 'state');
+    const violation = trial.judge(effect, image);
+    if (violation !== undefined) this.#verdict.fail(violation.property, violation.message);
+    if (step.machine.version === this.#options.machine.version) this.#checkInvariant(step, effect.state);
+    return { effect, image };
+  }
+
+  #checkInvariant({ name }: Step, state: unknown): void {
+    const fail = (fault: string): void => this.#verdict.fail('Invariant', `after ${name}, the invariant ${fault}`);
+    try {
+      const result = this.#options.invariant?.(state as never);
+      if (result === false) fail('returned false');
+      else if (result instanceof Promise) fail('returned a promise, but must be synchronous');
+    } catch (error) {
+      fail(`threw: ${describeError(error)}`);
+    }
+  }
+}
+
+/** A definition without a codec. Arguments use the default one. */
+const PLAIN: Machine = { name: 'plain', version: 1, initial: () => ({}), commands: {} };
+
+function survives(args: unknown): boolean {
+  try {
+    restored(PLAIN, args);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns a source of contexts that all draw the same random numbers as the given one would. */
+function repeatable(context: CommandContext): () => CommandContext {
+  const draws: number[] = [];
+  return () => {
+    let taken = 0;
+    const random = (): number => {
+      if (taken === draws.length) draws.push(context.random());
+      return draws[taken++] as number;
+    };
+    return { ...context, random };
+  };
+}

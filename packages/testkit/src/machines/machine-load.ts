@@ -1,0 +1,143 @@
+/**
+ * Makes the calls of one run on whichever replicas are up. Each completed command is followed by a
+ * read at another replica, which must see it. In the end, all replicas must catch up and agree.
+ */
+import { isMachineError, type Machine, type MachineError, type MachineErrorCode } from '@quorate/machine';
+import { ENDING_MS, type ScenarioSimulator } from '../scenario/scenario-simulator.js';
+import type { MachineCall } from './machine-calls.js';
+import { type AnyReplica, MachineChecker } from './machine-checker.js';
+import { type MachineFaultOptions, replicasOf } from './machine-fault-options.js';
+import { summaryOf } from './value-image.js';
+
+const POLL_MS = 100;
+/** The time in which replicas that are up compare their digests. */
+const COMPARISON_MS = 600;
+/** The errors that no fault explains. */
+const MISTAKES: readonly MachineErrorCode[] = ['BAD_CALL', 'BAD_VALUE', 'COMMAND_TOO_LARGE', 'ID_EXPIRED', 'ID_REUSED'];
+
+/** The process in which a replica runs. */
+export interface ReplicaProcess {
+  readonly replica: AnyReplica;
+  /** Runs a task now, or when the process resumes. */
+  enter(task: () => void): void;
+  hasEnded(): boolean;
+  /** Crashes the process and starts another. */
+  restart(): void;
+  /** Adds a line to its lane of the picture. */
+  readonly note: (text: string) => void;
+}
+
+interface Launch {
+  /** The definition with which the replica is to start. */
+  readonly machine: Machine;
+  readonly onStarted: (process: ReplicaProcess) => void;
+  /** Reports an error with which the replica has stopped, and that no fault explains. */
+  readonly onStopped: (error: MachineError) => void;
+}
+
+interface Running extends ReplicaProcess {
+  readonly machine: Machine;
+  /** The number of calls that have not ended. */
+  waiting: number;
+}
+
+export class MachineLoad {
+  readonly checker: MachineChecker;
+  /** The numbers of the replicas. */
+  readonly numbers: readonly number[];
+  readonly #world: ScenarioSimulator;
+  readonly #options: MachineFaultOptions;
+  readonly #running = new Map<number, Running>();
+  readonly #launched = new Set<number>();
+  #completed = 0;
+
+  constructor(world: ScenarioSimulator, options: MachineFaultOptions) {
+    this.checker = new MachineChecker({ ...options, verdict: world.verdict });
+    this.#world = world;
+    this.#options = options;
+    this.numbers = Array.from({ length: replicasOf(options) }, (_, at) => at + 1);
+  }
+
+  /** Prepares the next process of a replica. */
+  prepare(number: number): Launch {
+    const { machine: newest, upgrade } = this.#options;
+    const machine = upgrade === true && !this.#launched.has(number) ? (newest.previous as Machine) : newest;
+    this.#launched.add(number);
+    return {
+      machine: this.checker.wrap(machine, String(number)),
+      onStopped: (error) => {
+        // The new version may begin without a replica that is away, or before it has first started.
+        if (machine === newest || error.code !== 'WRONG_VERSION') this.checker.onStopped(String(number), error);
+      },
+      onStarted: (process) => {
+        this.checker.watch(process.replica, { name: String(number), version: machine.version });
+        this.#running.set(number, { ...process, machine, waiting: 0 });
+      },
+    };
+  }
+
+  /** Resolves when the faults are over and the replicas have been compared. */
+  async play(calls: readonly MachineCall[]): Promise<void> {
+    const { clock, stage } = this.#world;
+    const { machine } = this.#options;
+    for (const call of calls) clock.setTimer(call.atMs, () => this.#submit(call));
+    while (!stage.isOver) await this.#sleep(POLL_MS);
+    const deadlineMs = clock.now() + ENDING_MS - 10 * COMPARISON_MS;
+    const untilAll = async (fault: string, holds: (running: Running) => boolean): Promise<void> => {
+      const lagging = (): number[] =>
+        this.numbers.filter((number) => this.#up(number) === undefined || !holds(this.#up(number) as Running));
+      while (lagging().length > 0) {
+        if (clock.now() > deadlineMs) stage.fail('Progress', `long after the last fault, replica ${lagging().join(' and ')} ${fault}`);
+        await this.#sleep(POLL_MS);
+      }
+    };
+    await untilAll('is down', () => true);
+    for (const running of this.#running.values()) if (running.machine !== machine) running.restart();
+    await untilAll('has calls without an answer', ({ waiting }) => waiting === 0);
+    await untilAll('has not begun the newest version', ({ replica }) => replica.status.version === machine.version);
+    await this.#sleep(COMPARISON_MS);
+    await untilAll('has not caught up', ({ replica: { status } }) => status.connected && status.index === this.checker.commands);
+    await this.checker.compare([...this.#running.values()].map(({ replica }) => replica));
+  }
+
+  #up(number: number): Running | undefined {
+    const running = this.#running.get(number);
+    return running?.hasEnded() === false ? running : undefined;
+  }
+
+  #submit({ replica: number, command, args, id, timeoutMs = Number.POSITIVE_INFINITY }: MachineCall): void {
+    this.#call(number, async ({ replica, machine, note }) => {
+      // The earlier version of an upgrade may lack the command.
+      if (!Object.hasOwn(machine.commands as object, command)) return;
+      note(`submits ${command}(${args === undefined ? '' : summaryOf(args)})${id === undefined ? '' : ` as ${id}`}`);
+      note(`${command} returns ${summaryOf(await replica.submit(command, args, { id, timeoutMs }))}`);
+      const { length } = this.numbers;
+      this.#read(1 + ((number + (this.#completed++ % Math.max(1, length - 1))) % length));
+    });
+  }
+
+  #read(number: number): void {
+    this.#call(number, async ({ replica, note }) => {
+      note(`reads the state after command ${await replica.read(() => replica.status.index, { timeoutMs: Number.POSITIVE_INFINITY })}`);
+    });
+  }
+
+  #call(number: number, call: (running: Running) => Promise<void>): void {
+    const running = this.#up(number);
+    running?.enter(() => {
+      running.waiting++;
+      void call(running)
+        .catch((error: unknown) => this.#onRejected(running, error))
+        .finally(() => running.waiting--);
+    });
+  }
+
+  #onRejected(running: Running, error: unknown): void {
+    if (!isMachineError(error) || MISTAKES.includes(error.code)) this.#world.stage.failWith(error);
+    else if (!running.hasEnded()) running.note(`gets ${error.code}${error.mayHaveBeenApplied ? ', in doubt' : ''}`);
+  }
+
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#world.clock.setTimer(ms, resolve));
+  }
+}

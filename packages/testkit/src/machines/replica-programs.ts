@@ -1,0 +1,57 @@
+/** The programs of a simulation as replicas of a machine whose log is kept in znodes. */
+import { type Client, isFinal } from '@quorate/client';
+import { isMachineError, type MachineError, openMachine } from '@quorate/machine';
+import { isZooKeeperError } from '@quorate/protocol';
+import type { Actor } from '../scenario/scenario.js';
+import type { ScenarioRun } from '../scenario/scenario-run.js';
+import type { AnyReplica } from './machine-checker.js';
+import type { MachineLoad } from './machine-load.js';
+
+/** Short segments make the replicas write snapshots, trim the log, and restore. */
+const OPTIONS = { segmentBytes: 16 * 1024, compareEveryMs: 400, timeoutMs: Number.POSITIVE_INFINITY };
+
+/** Starts the programs. They run until the world ends. */
+export function castReplicas(stage: ScenarioRun, load: MachineLoad): void {
+  for (const number of load.numbers) void stage.cast(`r${number}`, (actor) => runReplica(actor, { number, stage, load }));
+}
+
+interface Role {
+  readonly number: number;
+  readonly stage: ScenarioRun;
+  readonly load: MachineLoad;
+}
+
+async function runReplica(actor: Actor, { number, stage, load }: Role): Promise<void> {
+  const { machine, onStarted, onStopped } = load.prepare(number);
+  const restart = (): void => stage.vulnerable.find(({ name }) => name === actor.name)?.crash();
+  const failure = await (async (): Promise<unknown> => {
+    // The last replica ends with its session. The others go on in the next one.
+    const source = number === load.numbers.length ? actor.client : successiveClients(actor);
+    const replica = await openMachine(source, `/${machine.name}`, machine, { ...OPTIONS, label: actor.name });
+    onStarted({
+      replica: replica as AnyReplica,
+      enter: (task) => actor.client.clock.defer(task),
+      hasEnded: () => actor.diedAtMs !== undefined,
+      restart,
+      note: (text) => stage.note(`${actor.id} ${text}`),
+    });
+    return replica.ended;
+  })().catch((error: unknown) => error);
+  if (!isMachineError(failure)) throw failure;
+  if (actor.diedAtMs === undefined) {
+    if (!hasLostSession(failure)) onStopped(failure);
+    restart();
+  }
+}
+
+function hasLostSession({ cause }: MachineError): boolean {
+  return isZooKeeperError(cause, 'SESSION_EXPIRED');
+}
+
+function successiveClients(actor: Actor): () => Promise<Client> {
+  let current = actor.client;
+  return async () => {
+    if (isFinal(current.state)) current = await actor.connect();
+    return current;
+  };
+}

@@ -1,0 +1,100 @@
+/** The servers of a simulation as replicas of a machine on Zab alone. */
+import { MachineMember } from '@quorate/machine';
+import type { Zxid } from '@quorate/protocol';
+import { type Effect, lastZxidOf, type Status } from '@quorate/zab';
+import type { SimulatedServersOptions } from '../scenario/simulated-servers.js';
+import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../simulation/sim-ensemble.js';
+import type { Trace } from '../trace/trace.js';
+import { DiskError } from '../world/sim-disk.js';
+import type { AnyReplica } from './machine-checker.js';
+import type { MachineLoad } from './machine-load.js';
+
+/** Returns an ensemble whose members found the machine on empty disks. */
+export function simulateMembers(options: SimulatedServersOptions, load: () => MachineLoad): SimEnsemble<Server> {
+  const { trace, knobs } = options;
+  const ensemble: SimEnsemble<Server> = new SimEnsemble({
+    ...options,
+    knobs: { ...knobs, founds: true },
+    observer: tracing(trace),
+    createMachine: (context) => new SimulatedMember(context, { load: load(), ensemble, trace }),
+  });
+  return ensemble;
+}
+
+interface Surroundings {
+  readonly load: MachineLoad;
+  readonly ensemble: SimEnsemble<Server>;
+  readonly trace: Trace;
+}
+
+class SimulatedMember implements Server {
+  status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
+  lastZxid = 0 as Zxid;
+  readonly #context: MachineContext;
+  readonly #surroundings: Surroundings;
+  #member: MachineMember | undefined;
+
+  constructor(context: MachineContext, surroundings: Surroundings) {
+    this.#context = context;
+    this.#surroundings = surroundings;
+  }
+
+  start(): void {
+    const { sid, config, process, transport, storage, random, knobs, onInput, onFailure } = this.#context;
+    const { tickTimeMs, initLimit, syncLimit, snapshotEvery, limits } = knobs;
+    const { load, ensemble, trace } = this.#surroundings;
+    const { machine, onStarted, onStopped } = load.prepare(sid);
+    const member = new MachineMember(machine, {
+      ...{ sid, voters: config.voters, transport, storage, random, clock: process, tickTimeMs, initLimit, syncLimit, snapshotEvery },
+      zab: { limits, onInput, onEffect: (effect) => this.#onEffect(effect) },
+    });
+    this.#member = member;
+    onStarted({
+      replica: member as AnyReplica,
+      enter: (task) => process.enter(task),
+      hasEnded: () => process.hasEnded,
+      restart: () => {
+        ensemble.crash(sid);
+        ensemble.start(sid);
+      },
+      note: (text) => trace.recorder?.add({ lane: `S${sid}`, topic: 'note', text }),
+    });
+    void member.ended.then((error) => {
+      if (error === undefined || process.hasEnded) return;
+      onFailure(error);
+      // A server that its disk has stopped restarts when that fault ends.
+      if (error.cause instanceof DiskError) return;
+      onStopped(error);
+      if (error.code === 'WRONG_VERSION') ensemble.start(sid);
+    });
+  }
+
+  stop(): void {
+    this.#member?.stop();
+  }
+
+  handOver(to: number | undefined): void {
+    this.#member?.handOver(to);
+  }
+
+  #onEffect(effect: Effect): void {
+    if (effect.type === 'status') this.status = effect.status;
+    else if (effect.type === 'deliver') this.lastZxid = lastZxidOf(effect.run);
+    else if (effect.type === 'restore') this.lastZxid = effect.snapshot.zxid;
+    this.#context.onEffect(effect);
+  }
+}
+
+/** Returns an observer that only records. The checkers of Zab cannot read a machine's txns. */
+function tracing(trace: Trace): EnsembleObserver {
+  const ignore = (): void => {};
+  return {
+    onInput: (sid, input) => trace.onInput(sid, input),
+    onEffect: (sid, effect) => trace.onEffect(sid, effect),
+    onFailure: (sid, error) => trace.note(sid, sid, () => `stops: ${error.message}`),
+    onDown: (sid) => trace.recorder?.onDown(sid),
+    onFlushed: (sid, order) => trace.recorder?.onFlushed(sid, order),
+    onRecovered: (sid, image) => trace.recorder?.onRecovered(sid, image),
+    ...{ onStart: ignore, onSpoilt: ignore, onViolation: ignore, onSnapshotSaved: ignore, onStoreLost: ignore, onPowerLost: ignore },
+  };
+}

@@ -1,0 +1,223 @@
+/** The replicas of a machine in one process, for a user's tests. A checker watches them. */
+import { type Machine, MachineMember, type MachineOptions } from '@quorate/machine';
+import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports';
+import { checkOption, checkWholeOption } from '@quorate/server';
+import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
+import { Verdict } from '../check/verdict.js';
+import { EagerClock } from '../scenario/eager-clock.js';
+import { type AnyReplica, MachineChecker } from './machine-checker.js';
+
+const REPLICAS_MAX = 9;
+const START_MS_MAX = 30_000;
+/** A short tick keeps elections short in real time. */
+const TICK_TIME_MS = 50;
+/** A short log makes restarted replicas restore snapshots. */
+const SHORT_LOG = { snapshotEvery: 20, zab: { limits: { committedLogTxns: 10 } } };
+const LIMITS: Readonly<Record<keyof MachineOptions, true>> = {
+  ...{ commandBytesMax: true, callsMax: true, callBytesMax: true, stateBytesMax: true, timeoutMs: true, compareEveryMs: true },
+};
+
+export interface TestReplicasOptions<State = unknown> extends MachineOptions {
+  /** The number of replicas, 1 to 9; 3 if absent. */
+  readonly replicas?: number | undefined;
+  /** A rule for the state after each command. It is broken if this returns false or throws. */
+  readonly invariant?: ((state: Readonly<State>) => unknown) | undefined;
+}
+
+/** The running replicas of a machine. Their sids begin at 1. */
+export interface TestReplicas<State = unknown, C = unknown> extends AsyncDisposable {
+  /** The clock of the replicas. Code under test can set its timers on it too. */
+  readonly clock: Clock;
+  /** The replica that leads; undefined during an election. */
+  readonly leader: Sid | undefined;
+  /** Returns a replica that is up. A restart makes a new object. */
+  replica(sid: Sid): MachineMember<State, C>;
+  /** Stops a replica at once, by default the leader, and returns its sid. Its store stays. */
+  crash(sid?: Sid): Sid;
+  /** Starts a crashed replica with its store, and returns it. */
+  restart(sid: Sid): MachineMember<State, C>;
+  /** Starts a crashed replica with another version of the machine, as in a rolling upgrade. */
+  restart<NewState, NewC>(sid: Sid, machine: Machine<NewState, NewC>): MachineMember<NewState, NewC>;
+  /** Erases the store of a crashed replica. */
+  wipe(sid: Sid): void;
+  /** Splits the network. A replica reaches only its own group; an unlisted one is isolated. */
+  partition(...groups: readonly (readonly Sid[])[]): void;
+  heal(): void;
+  /**
+   * Stops all replicas.
+   *
+   * @throws Error if any check has failed since the start.
+   */
+  close(): Promise<void>;
+}
+
+export interface VirtualReplicas<State = unknown, C = unknown> extends TestReplicas<State, C> {
+  /** Moves time forward. */
+  advance(ms: number): Promise<void>;
+  /**
+   * Moves time forward until the promise settles, and returns its result.
+   *
+   * @throws the promise's reason; Error if it is still pending after one virtual hour.
+   */
+  settle<T>(promise: PromiseLike<T>): Promise<T>;
+}
+
+/**
+ * Starts the replicas of a machine in memory and in real time, and resolves when all are ready.
+ *
+ * @throws TypeError if the machine or an option is invalid.
+ */
+export async function testReplicas<State, C>(
+  machine: Machine<State, C>,
+  options: TestReplicasOptions<NoInfer<State>> = {},
+): Promise<TestReplicas<State, C>> {
+  const group = new ReplicaGroup(machine, options, { clock: realClock, random: realRandom });
+  await group.start();
+  return group;
+}
+
+/**
+ * Does the same in virtual time. Calls that need no time can simply be awaited. Elections and
+ * timeouts happen during `advance` and `settle`.
+ */
+export async function virtualReplicas<State, C>(
+  machine: Machine<State, C>,
+  options: TestReplicasOptions<NoInfer<State>> = {},
+): Promise<VirtualReplicas<State, C>> {
+  const clock = new EagerClock();
+  const group = new ReplicaGroup(machine, options, { clock, random: new SeededRandom(1) });
+  await clock.settle(group.start());
+  return Object.assign(group, {
+    advance: (ms: number) => clock.advance(ms),
+    settle: <T>(promise: PromiseLike<T>) => clock.settle(promise),
+  });
+}
+
+interface Seat {
+  readonly sid: Sid;
+  machine: Machine;
+  storage: MemoryStorage;
+  member: MachineMember | undefined;
+}
+
+class ReplicaGroup<State, C> implements TestReplicas<State, C> {
+  readonly clock: Clock;
+  readonly #random: Random;
+  readonly #limits: MachineOptions;
+  readonly #network: MemoryNetwork;
+  readonly #seats: readonly Seat[];
+  readonly #verdict = new Verdict();
+  readonly #checker: MachineChecker;
+  #closing: Promise<void> | undefined;
+
+  constructor(machine: Machine<State, C>, options: TestReplicasOptions<State>, ports: { readonly clock: Clock; readonly random: Random }) {
+    const { replicas = 3, invariant, ...limits } = options;
+    const { clock, random } = ports;
+    checkWholeOption('replicas', replicas, [1, REPLICAS_MAX]);
+    this.#checker = new MachineChecker({ verdict: this.#verdict, machine, invariant });
+    for (const name of Object.keys(limits))
+      checkOption(Object.hasOwn(LIMITS, name), 'each option', `one of replicas, invariant, ${Object.keys(LIMITS).join(', ')}`, name);
+    this.clock = clock;
+    this.#random = random;
+    this.#limits = limits;
+    this.#network = new MemoryNetwork({ clock });
+    this.#seats = Array.from({ length: replicas }, (_, at) => ({
+      sid: at + 1,
+      machine,
+      storage: new MemoryStorage({ clock }),
+      member: undefined,
+    }));
+  }
+
+  async start(): Promise<void> {
+    try {
+      const members = this.#seats.map(({ sid }) => this.restart(sid));
+      await Promise.all(members.map((member) => member.ready({ timeoutMs: START_MS_MAX })));
+    } catch (error) {
+      for (const { member } of this.#seats) member?.stop();
+      throw error;
+    }
+  }
+
+  get leader(): Sid | undefined {
+    const leaders = this.#seats.map(({ member }) => member?.status.leader);
+    return leaders.find(
+      (sid) => sid !== undefined && leaders[sid - 1] === sid && leaders.filter((other) => other === sid).length * 2 > leaders.length,
+    );
+  }
+
+  replica(sid: Sid): MachineMember<State, C> {
+    const { member } = this.#seat(sid);
+    if (member === undefined) throw new TypeError(`replica ${sid} is down: restart it first`);
+    return member as MachineMember<State, C>;
+  }
+
+  crash(sid = this.leader): Sid {
+    if (sid === undefined) throw new TypeError('no replica leads: name one, or await ready() of a replica first');
+    this.replica(sid).stop();
+    this.#seat(sid).member = undefined;
+    return sid;
+  }
+
+  restart<NewState = State, NewC = C>(sid: Sid, machine?: Machine<NewState, NewC>): MachineMember<NewState, NewC> {
+    const seat = this.#crashedSeat(sid);
+    const name = String(sid);
+    const member = new MachineMember(this.#checker.wrap(machine ?? seat.machine, name), {
+      ...{ ...this.#limits, ...SHORT_LOG, sid, voters: this.#seats.map((each) => each.sid), tickTimeMs: TICK_TIME_MS },
+      ...{ clock: this.clock, random: this.#random, storage: seat.storage, transport: this.#network.transport(sid) },
+    });
+    this.#checker.watch(member as AnyReplica, { name, version: (machine ?? seat.machine).version });
+    // A test may start a wrong definition on purpose, and finds the refusal in `ended`.
+    void member.ended.then((error) => error === undefined || error.code.startsWith('WRONG_') || this.#checker.onStopped(name, error));
+    seat.machine = machine ?? seat.machine;
+    seat.member = member;
+    return member as MachineMember<NewState, NewC>;
+  }
+
+  wipe(sid: Sid): void {
+    this.#crashedSeat(sid).storage = new MemoryStorage({ clock: this.clock });
+  }
+
+  partition(...groups: readonly (readonly Sid[])[]): void {
+    for (const group of groups) {
+      checkOption(Array.isArray(group), 'each group of a partition', 'an array of sids', group);
+      for (const sid of group) this.#seat(sid);
+    }
+    this.#network.partition(groups);
+  }
+
+  heal(): void {
+    this.#network.heal();
+  }
+
+  close(): Promise<void> {
+    if (this.#closing !== undefined) return this.#closing.catch(() => {});
+    this.#closing = this.#close();
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(): Promise<void> {
+    const members = this.#seats.flatMap(({ member }) => member ?? []);
+    await this.#checker.compare(members as AnyReplica[]);
+    for (const member of members) member.stop();
+    await Promise.all(members.map(({ ended }) => ended));
+    const { violation } = this.#verdict;
+    if (violation !== undefined) throw new Error(`"${violation.property}" was violated: ${violation.message}`);
+  }
+
+  #seat(sid: Sid): Seat {
+    if (this.#closing !== undefined) throw new TypeError('the replicas are closed');
+    checkWholeOption('sid', sid, [1, this.#seats.length]);
+    return this.#seats[sid - 1] as Seat;
+  }
+
+  #crashedSeat(sid: Sid): Seat {
+    const seat = this.#seat(sid);
+    if (seat.member !== undefined) throw new TypeError(`replica ${sid} is up: crash it first`);
+    return seat;
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * Checks one step of a machine: `initial`, a command or a migration. The step first runs twice on
+ * copies from a snapshot, under very different clocks and random numbers. So a fault shows at the
+ * step that has it, and not when some replica happens to differ.
+ */
+import { codecOf, type Machine } from '@quorate/machine';
+import { SeededRandom } from '@quorate/ports';
+import type { Violation } from '../check/verdict.js';
+import { pretending } from '../platform/pretence.js';
+import { type Difference, differenceOf, type Image, imageOf } from './value-image.js';
+
+/** A clock before and one after any deadline, and a draw below and one above any probability. */
+const EXTREMES = [
+  { nowMs: 0, firstDraw: 0 },
+  { nowMs: 7_000_123_456_789, firstDraw: 1 - 2 ** -53 },
+] as const;
+
+/** The outcome of a step. */
+export interface Effect {
+  readonly state: unknown;
+  /** The result of a command; absent if it threw. */
+  readonly returned?: { readonly value: unknown } | undefined;
+}
+
+export interface Step {
+  /** The step in a message. */
+  readonly name: string;
+  /** The definition to which the state belongs after the step. */
+  readonly machine: Machine;
+  /** The state before the step, and its definition; absent for `initial`. */
+  readonly before?: { readonly machine: Machine; readonly state: unknown } | undefined;
+  /** Takes the step on a copy of the state. */
+  rehearse(copy: unknown): Effect;
+}
+
+/** The runs of a step on copies. Create it before the real run, and then call `judge`. */
+export class Trial {
+  readonly #step: Step;
+  readonly #before: Image | undefined;
+  readonly #rehearsals: readonly [Image, Image] | undefined;
+  /** The global clocks and sources of randomness that the step has used. */
+  readonly #used = new Set<string>();
+  readonly #failure: Violation | undefined;
+
+  constructor(step: Step) {
+    this.#step = step;
+    this.#before = step.before && imageOf(step.before.state, 'state');
+    try {
+      this.#rehearsals = [this.#rehearse(EXTREMES[0]), this.#rehearse(EXTREMES[1])];
+    } catch (error) {
+      this.#failure = { property: 'UnexpectedException', message: `${step.name} failed on a copy of the state: ${describeError(error)}` };
+    }
+  }
+
+  /** Returns the first rule that the step breaks. `after` is the image of the effect's state. */
+  judge(effect: Effect, after: Image): Violation | undefined {
+    if (this.#rehearsals === undefined) return this.#failure;
+    const [early, late] = this.#rehearsals;
+    return (
+      this.#judgeDeterminism(differenceOf(early, late)) ??
+      this.#judgeThrow(effect, after) ??
+      this.#judgeSnapshot(effect, after) ??
+      this.#judgeCopy(differenceOf(new Map([...imageOfOutcome(effect), ...after]), early))
+    );
+  }
+
+  #rehearse({ nowMs, firstDraw }: (typeof EXTREMES)[number]): Image {
+    const { before, rehearse } = this.#step;
+    const copy = before && restored(before.machine, before.state);
+    const stream = new SeededRandom(nowMs % 2 ** 32);
+    let draws = 0;
+    const random = (): number => (draws++ === 0 ? firstDraw : stream.uint32() / 2 ** 32);
+    const effect = pretending({ nowMs, random, onUse: (code) => this.#used.add(code) }, () => rehearse(copy));
+    return new Map([...imageOfOutcome(effect), ...imageOf(effect.state, 'state')]);
+  }
+
+  #judgeDeterminism(difference: Difference | undefined): Violation | undefined {
+    if (difference === undefined) return undefined;
+    const { path, one, other } = difference;
+    const cause =
+      this.#used.size > 0
+        ? `It uses ${[...this.#used].join(' and ')}: only a command's context has a time and random numbers that all replicas share`
+        : 'It uses something outside the machine, such as a variable of its module: keep that in the state, or pass it as an argument';
+    return { property: 'Determinism', message: `${this.#step.name} ran twice alike, but ${path} was ${one} and then ${other}. ${cause}` };
+  }
+
+  #judgeThrow({ returned }: Effect, after: Image): Violation | undefined {
+    const difference = returned === undefined && this.#before !== undefined ? differenceOf(this.#before, after) : undefined;
+    if (difference === undefined) return undefined;
+    const change = `it had changed ${difference.path} from ${difference.one} to ${difference.other}`;
+    return { property: 'Atomicity', message: `${this.#step.name} threw after ${change}. Nothing is undone: check first, and then change` };
+  }
+
+  #judgeSnapshot({ state }: Effect, after: Image): Violation | undefined {
+    const fail = (fault: string): Violation => ({ property: 'Snapshot', message: `after ${this.#step.name}, ${fault}` });
+    try {
+      const difference = differenceOf(after, imageOf(restored(this.#step.machine, state), 'state'));
+      return difference && fail(`${difference.path} is ${difference.one}, but ${difference.other} in a restored snapshot`);
+    } catch (error) {
+      return fail(`the state cannot be saved and restored: ${describeError(error)}`);
+    }
+  }
+
+  #judgeCopy(difference: Difference | undefined): Violation | undefined {
+    if (difference === undefined) return undefined;
+    const { path, one, other } = difference;
+    const cause = 'A snapshot loses something that the step uses: a private field, the order of keys, or that an object is shared';
+    return {
+      property: 'Snapshot',
+      message: `after ${this.#step.name}, ${path} is ${one}, but ${other} from a restored snapshot. ${cause}`,
+    };
+  }
+}
+
+/** Returns the image of a result. The text of an error does not count, as among replicas. */
+export function imageOfOutcome({ returned }: Pick<Effect, 'returned'>): Image {
+  return returned === undefined ? new Map([['result', 'an error']]) : imageOf(returned.value, 'result');
+}
+
+/** Returns a value as it comes back from a snapshot. */
+export function restored(machine: Machine, state: unknown): unknown {
+  const codec = codecOf(machine);
+  return codec.decode([...codec.encode(state)]);
+}
+
+export function describeError(error: unknown): string {
+  return (error as Error | undefined)?.message ?? String(error);
+}

@@ -1,0 +1,73 @@
+import { type Clock, macrotask, type Timer, VirtualClock } from '@quorate/ports';
+import { checkOption } from '@quorate/server';
+import { nextTurn } from './next-turn.js';
+
+const SETTLE_MS_MAX = 3_600_000;
+
+/** A virtual clock that runs the tasks of the present instant by itself. */
+export class EagerClock implements Clock {
+  readonly #clock = new VirtualClock();
+  #isDrainPending = false;
+  #isMoving = false;
+
+  now(): number {
+    return this.#clock.now();
+  }
+
+  wallNow(): number {
+    return this.#clock.wallNow();
+  }
+
+  setTimer(delayMs: number, task: () => void): Timer {
+    if (delayMs <= 0) this.#drainSoon();
+    return this.#clock.setTimer(delayMs, task);
+  }
+
+  defer(task: () => void): void {
+    this.#drainSoon();
+    this.#clock.defer(task);
+  }
+
+  async advance(ms: number): Promise<void> {
+    checkOption(Number.isFinite(ms) && ms >= 0, 'ms', 'a finite number of 0 or more', ms);
+    await this.#moveTo(this.now() + ms, () => false);
+  }
+
+  async settle<T>(promise: PromiseLike<T>): Promise<T> {
+    let isSettled = false;
+    const result = Promise.resolve(promise);
+    const onSettled = (): void => {
+      isSettled = true;
+    };
+    result.then(onSettled, onSettled);
+    await this.#moveTo(this.now() + SETTLE_MS_MAX, () => isSettled);
+    if (!isSettled) throw new Error('the promise is still pending after one virtual hour: does it wait for a quorum, a lock or real I/O?');
+    return result;
+  }
+
+  /** Moves from instant to instant, and finishes the tasks and promises of each before the next. */
+  async #moveTo(endMs: number, isDone: () => boolean): Promise<void> {
+    if (this.#isMoving) throw new Error('time is already moving: await the previous advance() or settle() first');
+    this.#isMoving = true;
+    try {
+      for (;;) {
+        await nextTurn();
+        const dueMs = this.#clock.nextDue() ?? Number.POSITIVE_INFINITY;
+        if (dueMs > this.now() && isDone()) return;
+        if (dueMs > endMs) return this.#clock.advance(endMs - this.now());
+        while (this.#clock.step(dueMs));
+      }
+    } finally {
+      this.#isMoving = false;
+    }
+  }
+
+  #drainSoon(): void {
+    if (this.#isDrainPending || this.#isMoving) return;
+    this.#isDrainPending = true;
+    macrotask(() => {
+      this.#isDrainPending = false;
+      this.#clock.advance(0);
+    });
+  }
+}

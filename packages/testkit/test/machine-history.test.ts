@@ -1,0 +1,68 @@
+import { describe, expect, test } from 'vitest';
+import { Verdict } from '../src/check/verdict.js';
+import { MachineHistory, type Submit } from '../src/machines/machine-history.js';
+import { differenceOf, imageOf } from '../src/machines/value-image.js';
+
+const caller = {};
+const submit = (number: number, id?: string): Submit => ({ name: `call ${number}`, number, id, caller });
+const [first, second] = [submit(1), submit(2)];
+const result = (value: unknown) => imageOf(value, 'result');
+
+function apply(history: MachineHistory, index: number, call: Submit, { replica = '1', state = 0 } = {}): void {
+  history.onApplied({ replica, index, submit: call, outcome: result(index) }, imageOf(state, 'state'));
+}
+
+test.each<[string, (history: MachineHistory) => void]>([
+  ['ran as command 1, and again as 2', (history) => [1, 2].map((index) => apply(history, index, first))],
+  ['ran as command 1, and again as 2', (history) => [1, 2].map((index) => apply(history, index, submit(index, 'id')))],
+  ['which was submitted later', (history) => [second, first].map((call, at) => apply(history, at + 1, call))],
+  ['nobody has run 1', (history) => apply(history, 2, first)],
+  ['no replica has run it', (history) => history.onAnswered(first, result(1))],
+  ['got 7 as result, but the command gave 1', (history) => [apply(history, 1, first), history.onAnswered(first, result(7))]],
+  ['its TIMEOUT said that it never would', (history) => [history.onRefused(first, 'TIMEOUT'), apply(history, 1, first)]],
+  ['its TIMEOUT said that it never would', (history) => [apply(history, 1, first), history.onRefused(first, 'TIMEOUT')]],
+  ['command 1 is call 1 at replica 1, but call 2', (history) => [apply(history, 1, first), apply(history, 1, second, { replica: '2' })]],
+  ['state is 0 at replica 1, but 5', (history) => [apply(history, 1, first), apply(history, 1, first, { replica: '2', state: 5 })]],
+  [
+    'saw 0 commands, although command 1 had completed',
+    (history) => {
+      apply(history, 1, first);
+      history.onAnswered(first, result(1));
+      history.onRead({ replica: '2', index: 0, after: history.completed });
+    },
+  ],
+  [
+    'saw 2 commands, although command 3 had completed',
+    (history) => [3, 2].map((index) => history.onRead({ replica: '2', index, after: history.completed })),
+  ],
+])('notices a history in which: %s', (message, play) => {
+  const verdict = new Verdict();
+  play(new MachineHistory(verdict));
+  expect(verdict.violation?.message).toContain(message);
+});
+
+describe('images', () => {
+  const pathOf = (one: unknown, other: unknown) => differenceOf(imageOf(one, 'v'), imageOf(other, 'v'))?.path;
+  const ring = (value: number): object => {
+    const node = { value, next: {} };
+    return Object.assign(node, { next: { next: node } });
+  };
+
+  test.each<[unknown, unknown, string]>([
+    [new Map([['a', { n: 1 }]]), new Map([['a', { n: 1n }]]), 'v.get("a").n'],
+    [new Set([1]), new Set([1, 2]), 'v.has(2)'],
+    [new Set([{ a: 1 }]), new Set([{ a: 2 }]), 'v.keys()[0].a'],
+    [{ at: new Date(1) }, { at: new Date(2) }, 'v.at'],
+    [[Uint8Array.of(1)], [Uint8Array.of(2)], 'v[0]'],
+    [{ 'a b': undefined }, {}, 'v["a b"]'],
+    [new (class Account {})(), {}, 'v'],
+    [ring(1), ring(2), 'v.value'],
+  ])('differ at the right path: %#', (one, other, path) => {
+    expect(pathOf(one, other)).toBe(path);
+  });
+
+  test('ignore the order of keys, and whether an object is shared', () => {
+    const shared = { n: 1 };
+    expect(pathOf({ a: shared, b: shared, c: ring(1) }, { c: ring(1), b: { n: 1 }, a: { n: 1 } })).toBeUndefined();
+  });
+});

@@ -480,6 +480,9 @@ importers:
       '@quorate/connect':
         specifier: workspace:*
         version: link:../connect
+      '@quorate/machine':
+        specifier: workspace:*
+        version: link:../machine
       '@quorate/node':
         specifier: workspace:*
         version: link:../node

@@ -1,5 +1,6 @@
 /** The one object through which a service coordinates with its other instances. */
 import type { StandardSchema } from '@quorate/client';
+import type { Machine, MachineReplica } from '@quorate/machine';
 import { joinPath } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes';
 import { checkOption } from '@quorate/server';
@@ -11,6 +12,7 @@ import type { Context } from './context.js';
 import { type Job, type JobRun, ScheduledJob } from './jobs/job.js';
 import { type LockManager, lockManager } from './locks/lock-manager.js';
 import { LockTable } from './locks/lock-table.js';
+import { Machines, type ReplicaOptions } from './machines.js';
 import { quoted } from './names.js';
 import type { Place } from './place.js';
 import { LiveValue, type Value } from './value.js';
@@ -51,6 +53,7 @@ export class Coordinator implements AsyncDisposable {
   readonly #closeTimeoutMs: number;
   readonly #locks: LockTable;
   readonly #leaders: LockTable;
+  readonly #machines: Machines;
   readonly #jobs = new Map<string, ScheduledJob>();
   readonly #candidates = new Set<Candidate>();
   /** The open values by name and schema. */
@@ -65,12 +68,16 @@ export class Coordinator implements AsyncDisposable {
     this.#closeTimeoutMs = closeTimeoutMs;
     this.#locks = locks;
     this.#leaders = new LockTable(context, joinPath(context.root, 'leaders'));
+    this.#machines = new Machines(context);
     this.locks = lockManager(context, locks);
   }
 
   /** The readiness of this instance to be granted something. Reading it asks no server. */
   get health(): Health {
-    const reason = this.#closed === undefined ? (this.#context.sessions.problem ?? this.#place.problem) : 'the coordinator was closed';
+    const reason =
+      this.#closed === undefined
+        ? (this.#context.sessions.problem ?? this.#place.problem ?? this.#machines.problem)
+        : 'the coordinator was closed';
     return reason === undefined ? { isReady: true } : { isReady: false, reason };
   }
 
@@ -132,6 +139,16 @@ export class Coordinator implements AsyncDisposable {
   }
 
   /**
+   * Opens this instance's replica of a state machine, and resolves when it has caught up. Calls
+   * with the same definition get one replica, which has the limits of the first call.
+   *
+   * @throws MachineError TIMEOUT, WRONG_VERSION or FAILED.
+   */
+  machine<State, C>(machine: Machine<State, C>, options: ReplicaOptions = {}): Promise<MachineReplica<State, C>> {
+    return this.#machines.open(machine, options);
+  }
+
+  /**
    * Stops scheduling and leading, and lets jobs and lock holders finish. Those that are still
    * running after the timeout are aborted. Then it gives up everything that this instance holds.
    */
@@ -183,7 +200,7 @@ export class Coordinator implements AsyncDisposable {
       tasks.abort(reason);
       await this.#within(GRACE_MS, finished);
     }
-    await sessions.close(reason);
+    await Promise.all([this.#machines.close(reason), sessions.close(reason)]);
     const values = [...this.#values.values()].flatMap((bySchema) => [...bySchema.values()]);
     await Promise.allSettled(values.map(({ value }) => value[Symbol.asyncDispose]()));
     await this.#place.close();

@@ -1,0 +1,79 @@
+/** The replicas of a coordinator. They go on from one of its sessions to the next. */
+import type { Client } from '@quorate/client';
+import { type Machine, type MachineOptions, type MachineReplica, openMachine } from '@quorate/machine';
+import { joinPath } from '@quorate/protocol';
+import { RecipeError } from '@quorate/recipes';
+import { checkOption } from '@quorate/server';
+import { unlessAborted } from './aborts.js';
+import { type AbortOptions, checkOptions } from './arguments.js';
+import type { Context } from './context.js';
+import { quoted, znodeName } from './names.js';
+
+/** The number of replicas that one coordinator runs. */
+const REPLICAS_MAX = 1_000;
+
+const OPTIONS = ['commandBytesMax', 'callsMax', 'callBytesMax', 'stateBytesMax', 'timeoutMs', 'compareEveryMs', 'signal'];
+
+export interface ReplicaOptions extends MachineOptions, AbortOptions {}
+
+export class Machines {
+  readonly #context: Context;
+  /** The replicas that are open or opening, by their definition. */
+  readonly #replicas = new Map<object, Promise<MachineReplica>>();
+  /** The reasons why replicas have stopped, by name, until their machine is opened again. */
+  readonly #failures = new Map<string, string>();
+  readonly #closing = new AbortController();
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  /** The reason why a replica has stopped; undefined if none has. */
+  get problem(): string | undefined {
+    return this.#failures.values().next().value;
+  }
+
+  async open<State, C>(machine: Machine<State, C>, options: ReplicaOptions): Promise<MachineReplica<State, C>> {
+    checkOption(typeof machine?.name === 'string' && 'commands' in machine, 'the machine', 'a result of defineMachine', machine);
+    checkOptions('machine', options, OPTIONS);
+    const { signal, ...limits } = options;
+    signal?.throwIfAborted();
+    this.#closing.signal.throwIfAborted();
+    this.#context.sessions.ended.throwIfAborted();
+    const opened = this.#replicas.get(machine) ?? this.#start(machine, limits);
+    return (await unlessAborted(opened, signal)) as MachineReplica<State, C>;
+  }
+
+  /** Closes every replica. Never rejects. */
+  async close(reason: RecipeError): Promise<void> {
+    this.#closing.abort(reason);
+    await Promise.allSettled([...this.#replicas.values()].map(async (opened) => (await opened).close()));
+  }
+
+  #start(machine: Machine, limits: MachineOptions): Promise<MachineReplica> {
+    const { sessions, root, acl, instance, logger, telemetry } = this.#context;
+    const { name } = machine;
+    if (this.#replicas.size >= REPLICAS_MAX)
+      throw new RecipeError('FULL', `${REPLICAS_MAX} machines are open: define ${quoted(name)} only once, or close those that are unused`);
+    const path = joinPath(joinPath(root, 'machines'), znodeName(name));
+    const options = { ...limits, acl, label: `${instance.host}:${instance.pid}`, signal: this.#closing.signal };
+    // If this client has ended, the replica asks again. Its calls can time out meanwhile.
+    const current = (): Client => {
+      sessions.ended.throwIfAborted();
+      return sessions.client;
+    };
+    const opened = telemetry.detached(() => openMachine(current, path, machine, options));
+    this.#replicas.set(machine, opened);
+    const live = async (replica: MachineReplica): Promise<void> => {
+      this.#failures.delete(name);
+      const failure = await replica.ended;
+      if (failure === undefined) return;
+      this.#failures.set(name, failure.message);
+      // The replica has told the logger of its client.
+      if (sessions.client.logger !== logger) logger.error({ err: failure, path }, failure.message);
+    };
+    const forget = (): void => void this.#replicas.delete(machine);
+    opened.then((replica) => live(replica).then(forget), forget);
+    return opened;
+  }
+}

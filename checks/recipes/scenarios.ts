@@ -1,8 +1,9 @@
 /** All scenarios: those of the recipes, and those of programs that are built on recipes. */
 import { type InterruptOptions, recipeScenarios, type Scenario } from '@quorate/testkit';
+import { serviceScenario } from '../coordinator/service-scenario.ts';
 import { messagingScenario, smallMessagingScenario } from './messaging/messaging-scenario.ts';
 
-export const allScenarios: readonly Scenario[] = [...recipeScenarios, messagingScenario];
+export const allScenarios: readonly Scenario[] = [...recipeScenarios, messagingScenario, serviceScenario];
 
 /**
  * Returns what to run for a scenario when its requests are interrupted. Messaging sends ten times

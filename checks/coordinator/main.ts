@@ -1,0 +1,31 @@
+/**
+ * `npm run test:coordinator`: the coordinator of `quorate/service` under faults, and over time.
+ *
+ *     --schedules N   runs a service under N schedules of faults; 100 if absent
+ *     --seed N        the seed of the schedules; 1 if absent
+ *     --leaks N       takes N locks with new names and abandons N waits; 10,000 if absent
+ *
+ * With 0, a part is left out. `npm run test:recipes -- --only service` runs the same service under
+ * the simulator's faults, with each request interrupted, or against Apache ZooKeeper.
+ */
+import { parseArgs } from 'node:util';
+import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
+import { command, whole } from '../harness/command-line.ts';
+import { checkLeaks } from './leaks.ts';
+import { serviceScenario } from './service-scenario.ts';
+
+await command(async () => {
+  const { values } = parseArgs({
+    options: {
+      schedules: { type: 'string', default: '100' },
+      seed: { type: 'string', default: '1' },
+      leaks: { type: 'string', default: '10000' },
+    },
+  });
+  const [runs, seed, leaks] = [whole('schedules', values.schedules, 0), whole('seed', values.seed, 0), whole('leaks', values.leaks, 0)];
+  if (runs > 0) {
+    await underFaults(faultSchedules(), { play: serviceScenario.play, runs, seed });
+    console.log(`${runs} schedules: no job twice, no two holders, and everything runs again when the faults end`);
+  }
+  return leaks === 0 || checkLeaks(leaks);
+});

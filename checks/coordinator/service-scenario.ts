@@ -58,7 +58,7 @@ class Service {
     });
     const count = await coordinator.value('count', NUMBER, { initial: 0 });
     const repeat = async (work: () => Promise<void>): Promise<void> => {
-      while (!actor.over.aborted) await work().then(() => actor.pause(randomBelow(actor.random, 200)));
+      while (!actor.over.aborted) await work().then(() => actor.pause(randomBelow(actor.random, 1_000)));
     };
     const request = (): Promise<void> => this.#request(actor, coordinator);
     await Promise.all([repeat(request), repeat(request), repeat(request), repeat(() => this.#add(count))]);
@@ -87,7 +87,7 @@ class Service {
       timeoutMs: oneIn(random, 4) ? 150 : undefined,
     } as const;
     try {
-      await locks.request(name, options, (lock) => lock && this.#hold(actor, name, mode, lock, 120));
+      await locks.request(name, options, (lock) => lock && this.#hold(actor, name, mode, lock, 400));
     } catch (error) {
       if (error !== MINE && !isRecipeError(error, 'TIMEOUT')) this.#stage.fail('NoErrors', `a request has failed: ${error}`);
     }

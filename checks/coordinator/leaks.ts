@@ -27,7 +27,7 @@ interface Usage {
 /** Runs client and server in this process, so the heap is that of both. */
 export async function checkLeaks(count: number): Promise<boolean> {
   const [port] = (await freePorts(1)) as [number];
-  await using server = await startServer({ memory: true, snapCount: 1_000, client: { port }, words: ['mntr'] });
+  await using server = await startServer({ memory: true, snapshotEvery: 1_000, client: { port }, words: ['mntr'] });
   await server.ready();
   const address = `127.0.0.1:${port}`;
   await using coordinator = await openCoordinator(address, { sessionTimeoutMs: 40_000 });

@@ -1,9 +1,9 @@
 /** Runs a node-cron job every second on exactly one of three instances. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { openCoordinator, runCoordinator } from '@quorate/service';
 import cron from 'node-cron';
 import { Ensemble } from 'quorate';
-import { runCoordinator } from './cron/run-coordinator.js';
 
 const SECONDS = 3;
 
@@ -12,15 +12,15 @@ const runs: string[] = [];
 
 /**
  * Runs the job for a few seconds. In production each instance is a separate process that calls
- * `connect('zk1:2181,zk2:2181,zk3:2181')`.
+ * `openCoordinator('file:./coordination')`, or names its servers.
  */
 async function runInstance(instance: string): Promise<void> {
-  const client = await ensemble.connect();
+  await using coordinator = await openCoordinator(ensemble);
   const report = ({ date }: { date: Date }): void => {
     console.log(`${date.toISOString()}: instance ${instance} writes the report`);
     runs.push(date.toISOString());
   };
-  const options = { name: 'report', distributed: true, runCoordinator: runCoordinator(client) };
+  const options = { name: 'report', distributed: true, runCoordinator: runCoordinator(coordinator) };
   const task = cron.schedule('* * * * * *', report, options);
   const seconds = new EventTarget();
   for (const outcome of ['execution:finished', 'execution:skipped', 'execution:missed'] as const)

@@ -234,6 +234,9 @@ importers:
       '@quorate/server':
         specifier: workspace:*
         version: link:../packages/server
+      '@quorate/service':
+        specifier: workspace:*
+        version: link:../packages/service
       '@quorate/session':
         specifier: workspace:*
         version: link:../packages/session

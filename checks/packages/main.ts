@@ -15,6 +15,7 @@ import { tryMachineGuide } from './machine-guide.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
+import { tryServices } from './services.ts';
 import { trySuitesAndGuides } from './suites.ts';
 import { tryRepositoryTypes, tryTypes } from './types.ts';
 
@@ -76,6 +77,7 @@ async function tryRepository(): Promise<void> {
   await tryReadme(folder);
   console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
   await tryMachineGuide(folder);
+  await tryServices(folder);
   if (!values.all) return;
   const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
   for (const name of ['node22', 'node24']) {

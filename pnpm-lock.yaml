@@ -189,9 +189,15 @@ importers:
       kubernetes-models:
         specifier: 5.1.0
         version: 5.1.0
+      node-cron:
+        specifier: ^4.6.0
+        version: 4.6.0
       playwright-core:
         specifier: 1.65.1
         version: 1.65.1
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
       quorate:
         specifier: workspace:*
         version: link:../packages/quorate
@@ -201,6 +207,9 @@ importers:
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
 
   examples:
     dependencies:

@@ -123,6 +123,31 @@ describe('a store', () => {
   });
 });
 
+test('a command that has made all replicas diverge can be corrected', async () => {
+  const world = new Members();
+  const machine = (draw: () => number, correction?: number) =>
+    defineMachine({ name: 'm', correction, initial: () => [] as number[], commands: { draw: (list) => list.push(draw()) && list } });
+  let outside = 0;
+  const faulty = await world.found(machine(() => ++outside));
+  await world.run(faulty[0].submit('draw'));
+  world.clock.advance(5_000);
+  await world.run(Promise.all(faulty.map((member) => member.close())));
+  const restart = (correction?: number) =>
+    [1, 2, 3].map((sid) =>
+      world.start(
+        machine(() => 0, correction),
+        sid,
+      ),
+    );
+  const unannounced = restart();
+  expect(await world.run(Promise.race(unannounced.map(({ ended }) => ended)))).toMatchObject({ code: 'DIVERGED' });
+  await world.run(Promise.all(unannounced.map((member) => member.close())));
+  const corrected = restart(1);
+  await world.run(Promise.all(corrected.map((member) => member.submit('draw'))));
+  world.clock.advance(10_000);
+  for (const member of corrected) expect(await world.run(member.read((list) => list))).toEqual([0, 0, 0, 0]);
+});
+
 describe('the members', () => {
   test.each([0, 1, 2])('change in one step at any replica, and the change outlives the old voters: %i', async (caller) => {
     const world = new Members();

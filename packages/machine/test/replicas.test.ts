@@ -46,7 +46,7 @@ describe('commands', () => {
 
   test('that throw reject their call, and stop nobody', async () => {
     const { a, b, run } = three(bank);
-    const cause = { name: 'RangeError', code: 'NEGATIVE' };
+    const cause = { name: 'RangeError', code: 'NEGATIVE', cause: { message: 'a sign' } };
     await expect(run(a.submit('deposit', { to: 'ann', amount: -1 }))).rejects.toMatchObject({ code: 'COMMAND_FAILED', cause });
     expect(await run(b.submit('deposit', ONE))).toBe(1);
   });

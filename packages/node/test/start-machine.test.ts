@@ -142,6 +142,7 @@ describe.concurrent('a start is refused, and leaves nothing open,', () => {
     [{ peers: { a: '127.0.0.1:1' } }, 'each key of peers'],
     [{ peers: { 1: '127.0.0.1:1', 2: '127.0.0.1:1' } }, 'twice'],
     [{ secret: 'short' }, 'at least 32 characters'],
+    [{ log: {} }, 'log must have the methods'],
     [{ tickTime: 5 }, 'tickTime is not an option'],
     [{ tickTimeMs: 0 }, 'tickTimeMs must be a whole number'],
     [{ callsMax: -1 }, 'callsMax must be a number above 0'],

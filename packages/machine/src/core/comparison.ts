@@ -4,6 +4,9 @@
  * The digests of a majority of the replicas are right. Without a majority, those with the most
  * votes are right, and among equals the first in the log. That is decided once all have voted, or
  * after `VOTES_WAIT_MS`. A replica that is not right stops.
+ *
+ * Votes stay in the log, so a repaired command would contradict them at every replay. A replica
+ * therefore ignores the votes of another correction of the machine.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { MachineError } from './machine-error.js';
@@ -22,7 +25,7 @@ const TRAIL_SENDERS = 3;
 
 const ADVICE =
   'A command must use only its state, arguments and context, and changed commands need a new version. ' +
-  'To bring this replica back, discard its data';
+  'Before you delete any data, read "Divergence" in docs/machines/reference.md of Quorate';
 
 /** The commands of a round that this replica has run. It may have restored the earlier ones. */
 interface Trail {
@@ -51,13 +54,15 @@ interface Vote {
 export class Comparison {
   readonly #log: OrderedLog;
   readonly #clock: Clock;
+  readonly #correction: number;
   readonly #onDiverged: (error: MachineError) => void;
   readonly #rounds = new Map<number, Round>();
   #trail: Trail = { names: [], digests: [] };
   #firstIndex = 1;
   #skipped = 0;
 
-  constructor(log: OrderedLog, clock: Clock, onDiverged: (error: MachineError) => void) {
+  constructor(log: OrderedLog, clock: Clock, correction: number, onDiverged: (error: MachineError) => void) {
+    this.#correction = correction;
     this.#log = log;
     this.#clock = clock;
     this.#onDiverged = onDiverged;
@@ -86,7 +91,7 @@ export class Comparison {
 
   onVote(session: number, replica: string, record: VoteRecord): void {
     const round = this.#rounds.get(record[1]);
-    if (round === undefined) return;
+    if (round === undefined || record[5] !== this.#correction) return;
     round.votes.set(session, { replica, record });
     const { replicas } = this.#log;
     const leading = leadingVotes(round);
@@ -101,7 +106,7 @@ export class Comparison {
     for (const round of this.#rounds.values()) {
       if (round.sentIn === session || round.votes.has(session)) continue;
       round.sentIn = session;
-      votes.push([Type.VOTE, round.round, round.results, round.state?.digest ?? null, this.#trailBytes(round)]);
+      votes.push([Type.VOTE, round.round, round.results, round.state?.digest ?? null, this.#trailBytes(round), this.#correction]);
     }
     return votes;
   }

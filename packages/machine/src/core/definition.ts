@@ -25,6 +25,7 @@ export interface StateCodec<State> {
 export interface Machine<State = unknown, C = unknown> {
   readonly name: string;
   readonly version: number;
+  readonly correction?: number | undefined;
   initial(): State;
   readonly commands: C;
   readonly codec?: StateCodec<State> | undefined;
@@ -48,6 +49,11 @@ export interface MachineDefinition<State, C, Previous> {
   readonly name: string;
   /** A whole number from 1. Raise it whenever a command is added or changed. Default: 1. */
   readonly version?: number | undefined;
+  /**
+   * A whole number from 0. Raise it with the repair of a command that has made replicas diverge.
+   * Replicas compare only digests of the same correction. Default: 0.
+   */
+  readonly correction?: number | undefined;
   /** Returns the state before the first command. */
   readonly initial: () => State;
   readonly commands: C & Commands<NoInfer<State>> & NoInfer<Synchronous<C>>;
@@ -69,7 +75,7 @@ export type ArgumentsOf<Command> = Command extends (state: never, ...rest: infer
 export type ResultOf<Command> = Command extends (...args: never) => infer Result ? Result : never;
 
 const NAME = /^\w[\w.-]{0,63}$/;
-const KEYS = ['name', 'version', 'initial', 'commands', 'codec', 'previous', 'migrate'];
+const KEYS = ['name', 'version', 'correction', 'initial', 'commands', 'codec', 'previous', 'migrate'];
 
 /**
  * Defines a replicated state machine.
@@ -94,10 +100,11 @@ export function defineMachine<State, C extends Commands<State>, Previous = never
 
 /** @throws TypeError unless the value is what `defineMachine` returns. */
 export function checkMachine(machine: Machine): void {
-  const { name, version, commands, codec, previous } = Object(machine) as Machine;
+  const { name, version, correction = 0, commands, codec, previous } = Object(machine) as Machine;
   demand(typeof name === 'string' && NAME.test(name), 'a machine needs a name of 1 to 64 letters, digits, _, . or -: see defineMachine');
   for (const key of Object.keys(machine)) demand(KEYS.includes(key), `machine ${name} has an unknown part ${key}: use ${KEYS.join(', ')}`);
   demand(Number.isSafeInteger(version) && version >= 1, `the version of machine ${name} must be a whole number from 1, not ${version}`);
+  demand(Number.isSafeInteger(correction) && correction >= 0, `the correction of machine ${name} must be a whole number from 0`);
   checkFunction(Reflect.get(machine, 'initial'), `initial of machine ${name}`);
   demand(typeof commands === 'object' && commands !== null, `machine ${name} needs commands: an object of functions`);
   for (const [key, command] of Object.entries(commands as object)) checkFunction(command, `command ${key} of machine ${name}`);
@@ -122,6 +129,11 @@ function checkFunction(value: unknown, what: string): void {
 
 function demand(holds: boolean, message: string): void {
   if (!holds) throw new TypeError(message);
+}
+
+/** Returns the highest correction among a machine and its earlier versions. */
+export function correctionOf(machine: Machine): number {
+  return Math.max(...versionsOf(machine).map(({ correction = 0 }) => correction));
 }
 
 /** Returns a machine and its earlier versions, the oldest first. */

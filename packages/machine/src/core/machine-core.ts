@@ -6,7 +6,7 @@ import type { Clock, Random, Timer } from '@quorate/ports';
 import { Barriers } from './barriers.js';
 import { type Call, rejectCall, resolveCall } from './call.js';
 import { Comparison } from './comparison.js';
-import { checkMachine, type Machine } from './definition.js';
+import { checkMachine, correctionOf, type Machine } from './definition.js';
 import { Flattener } from './flattener.js';
 import type { Ledger } from './ledger.js';
 import { badCall, isMachineError, MachineError, messageOf } from './machine-error.js';
@@ -81,7 +81,7 @@ export class MachineCore implements LogHandler {
     this.#clock = clock;
     this.#events = events;
     this.#queue = new WorkQueue(clock, { onTurnEnd: () => this.#endTurn(), onFailure: (error) => this.onFailure(error) });
-    const comparison = new Comparison(log, clock, (error) => this.stop(error));
+    const comparison = new Comparison(log, clock, correctionOf(machine), (error) => this.stop(error));
     const replicated = new ReplicatedState(machine, {
       onCommand: (name, results) => comparison.onCommand(name, results),
       onRoundEnd: (end) => comparison.onRoundEnd(end),

@@ -4,6 +4,9 @@ import { flatten } from './flattener.js';
 import { MachineError, type MachineErrorCode, messageOf } from './machine-error.js';
 import { digestOf, sizeOf, type Token } from './tokens.js';
 
+/** The length of the chain of causes that is kept with an error. */
+const CAUSES_MAX = 4;
+
 /** The tokens of a result, or a failure. */
 export type Outcome = Token[] | Failure;
 
@@ -35,11 +38,21 @@ export function outcomeOfResult(name: string, result: unknown): Outcome {
 
 export function outcomeOfThrow(name: string, thrown: unknown): Outcome {
   const failure = { code: 'COMMAND_FAILED', message: `command ${name} threw: ${messageOf(thrown)}`, mayHaveBeenApplied: false } as const;
-  if (Object.prototype.toString.call(thrown) !== '[object Error]')
-    return { ...failure, thrown: flatten(isPlain(() => thrown) ? thrown : undefined, 'error') };
+  if (!isErrorObject(thrown)) return { ...failure, thrown: flatten(isPlain(() => thrown) ? thrown : undefined, 'error') };
+  return { ...failure, isError: true, thrown: flatten(propertiesOf(thrown, CAUSES_MAX), 'error') };
+}
+
+/** Returns the plain properties of an error. An error in `cause` becomes such an object too. */
+function propertiesOf(thrown: unknown, causesMax: number): object {
   const error = thrown as Record<string, unknown>;
-  const keys = ['name', 'message', 'stack', ...Object.keys(error)].filter((key) => isPlain(() => error[key]));
-  return { ...failure, isError: true, thrown: flatten(Object.fromEntries(keys.map((key) => [key, error[key]])), 'error') };
+  const cause: unknown = Object.getOwnPropertyDescriptor(error, 'cause')?.value;
+  const keys = ['name', 'message', 'stack', ...Object.keys(error), ...(cause === undefined ? [] : ['cause'])];
+  const properties = Object.fromEntries(keys.filter((key) => isPlain(() => error[key])).map((key) => [key, error[key]]));
+  return isErrorObject(cause) && causesMax > 0 ? { ...properties, cause: propertiesOf(cause, causesMax - 1) } : properties;
+}
+
+function isErrorObject(value: unknown): boolean {
+  return Object.prototype.toString.call(value) === '[object Error]';
 }
 
 function isPlain(read: () => unknown): boolean {

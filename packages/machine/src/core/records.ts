@@ -28,7 +28,14 @@ export type HelloRecord = readonly [type: typeof Type.HELLO, machine: string, ve
 export type CheckRecord = readonly [type: typeof Type.CHECK, round: number, includesState: boolean];
 
 /** Publishes a replica's digests at the end of a round, and two bytes for each of its commands. */
-export type VoteRecord = readonly [type: typeof Type.VOTE, round: number, results: number, state: number | null, trail: Uint8Array | null];
+export type VoteRecord = readonly [
+  type: typeof Type.VOTE,
+  round: number,
+  results: number,
+  state: number | null,
+  trail: Uint8Array | null,
+  correction: number,
+];
 
 /** Begins a version, unless it has begun. */
 export type UpgradeRecord = readonly [type: typeof Type.UPGRADE, version: number];

@@ -5,7 +5,7 @@ export const bank = defineMachine({
   initial: () => new Map<string, number>(),
   commands: {
     deposit(accounts, { to, amount }: { to: string; amount: number }) {
-      if (amount < 0) throw Object.assign(new RangeError('the amount is negative'), { code: 'NEGATIVE' });
+      if (amount < 0) throw Object.assign(new RangeError('the amount is negative', { cause: new Error('a sign') }), { code: 'NEGATIVE' });
       accounts.set(to, (accounts.get(to) ?? 0) + amount);
       return accounts.get(to);
     },

@@ -39,9 +39,9 @@ export class MachineLog {
   }
 
   #look(): void {
+    this.onStatus();
     this.#timer = realClock.setTimer(LOOK_EVERY_MS, () => this.#look());
     this.#timer.unref?.();
-    this.onStatus();
     const { sid, waitingFor, voters } = (this.#member as MachineMember).status;
     const outside = voters.includes(sid) ? undefined : `follows without a vote: the voters are ${voters.join(', ')}, until changeMembers`;
     const trouble = waitingFor === undefined ? outside : `is waiting: ${waitingFor}`;

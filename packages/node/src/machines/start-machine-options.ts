@@ -3,7 +3,7 @@ import type { MachineOptions, MemberSettings } from '@quorate/machine';
 import { SID_MAX } from '@quorate/protocol';
 import { checkOption, checkWholeOption, type Sid } from '@quorate/server';
 import { checkProtection, checkSharedOption } from '../join/join-options.js';
-import type { Logger } from '../monitoring/server-log.js';
+import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard, parseEndpoint } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 
@@ -55,6 +55,9 @@ export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, str
   checkWholeOption('sid', sid, [1, SID_MAX]);
   for (const name of SHARED) if (name === 'dataDir' || options[name] !== undefined) checkSharedOption(name, options[name]);
   checkOption(typeof blockingFlush === 'boolean', 'blockingFlush', 'true or false', blockingFlush);
+  const { log = silent } = options;
+  if (!(['info', 'warn', 'error'] as const).every((level) => typeof log[level] === 'function'))
+    throw new TypeError('log must have the methods info, warn and error, like a logger of pino');
   const peers = addressesOf(options.peers);
   const listen = peers.get(sid);
   if (listen === undefined)

@@ -1,5 +1,5 @@
 import type { Zxid } from '@quorate/protocol';
-import { MemoryStorage, type StoredImage } from '@quorate/zab';
+import { type Effect, MemoryStorage, type StoredImage } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { defineMachine, type MachineMember } from '../src/index.js';
 import { bank, ONE } from './support/bank.js';
@@ -56,6 +56,17 @@ describe('commands', () => {
       world.network.heal();
       for (const list of lists) expect(await world.run(Promise.all(list))).toEqual(upTo(steps + 2));
     }
+  });
+
+  test('need no repetition by timer while epochs end', async () => {
+    const world = new Members();
+    const members = await world.found(bank, { zab: { limits: { epochTxnsMax: 5 } } });
+    const startMs = world.clock.now();
+    const deposits = async (member: (typeof members)[0]) => {
+      for (let left = 30; left > 0; left--) await member.submit('deposit', ONE);
+    };
+    await world.run(Promise.all(members.map(deposits)));
+    expect(world.clock.now() - startMs).toBeLessThan(500);
   });
 
   test('need no repetition by timer while the leader hands over', async () => {
@@ -160,6 +171,17 @@ describe('the members', () => {
     const [four] = [start(4), start(5)];
     expect(await world.run(four.submit('deposit', ONE))).toBe(2);
     expect(four.status).toMatchObject({ voters: [4, 5], votes: true });
+  });
+
+  test('have not changed for the caller until the new voters have committed a txn', async () => {
+    const world = new Members();
+    const cut = { isArmed: false };
+    const onEffect = (effect: Effect) => void (cut.isArmed && effect.type === 'saveAcceptedEpoch' && world.network.partition([]));
+    const [leader, , removed] = await world.found(bank, { zab: { onEffect } });
+    cut.isArmed = true;
+    const change = leader.changeMembers({ remove: [sidOf(removed)] });
+    await expect(world.run(change)).rejects.toMatchObject({ code: 'TIMEOUT', mayHaveBeenApplied: true });
+    expect(leader.status.voters).toHaveLength(2);
   });
 
   test('grow from one', async () => {

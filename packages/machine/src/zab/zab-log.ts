@@ -16,8 +16,6 @@ import { configInTxn, configTxn, decodeSnapshot, decodeTxn, ENTRY_AT, encodeSnap
 
 const TICK_TIME_MS = 500;
 const ENTRY_BYTES_MAX = 8 * 1024 * 1024;
-/** The size of the entries that a leader keeps while it pauses. Further ones are dropped. */
-const HELD_BYTES_MAX = 16 * 1024 * 1024;
 /** The ticks for which a closing leader waits for its successor. */
 const HAND_OVER_TICKS = 2;
 
@@ -39,8 +37,6 @@ export class ZabLog implements ClosableLog {
   #handler!: LogHandler;
   /** The last delivered configuration. */
   #config: Config | undefined;
-  #held: Uint8Array[] = [];
-  #heldBytes = 0;
 
   constructor(name: string, options: MachineMemberOptions) {
     const { sid, voters, transport, clock = realClock } = options;
@@ -144,7 +140,8 @@ export class ZabLog implements ClosableLog {
         this.#setConfig(config);
       },
       onStatus: (status) => this.#onStatus(status),
-      onRequest: (_from, entry) => (this.zab.isServingLeader ? this.#propose(entry) : this.#hold(entry)),
+      // A leader that pauses drops the entry. Its sender repeats it when the next epoch begins.
+      onRequest: (_from, entry) => void (this.zab.isServingLeader && this.#propose(entry)),
       onRevalidate: (from, payload) => this.changes.onMessage(from, payload),
       onSynced: (tag) => handler.onSynced(tag),
     };
@@ -165,15 +162,9 @@ export class ZabLog implements ClosableLog {
     this.#notify();
   }
 
-  #onStatus({ state, serving }: Status): void {
+  #onStatus({ serving }: Status): void {
     // The members can change only after the log has recorded the first ones.
     if (this.zab.isServingLeader && this.#config === undefined && !this.zab.isChanging) this.#proposeVoters(this.#initial.voters);
-    if (serving || state === 'LOOKING') {
-      const held = this.#held;
-      this.#held = [];
-      this.#heldBytes = 0;
-      if (serving) for (const entry of held) this.append(entry);
-    }
     if (serving) this.#handler.onConnected();
     else this.#handler.onDisconnected();
     this.#notify();
@@ -193,12 +184,6 @@ export class ZabLog implements ClosableLog {
 
   #propose(entry: Uint8Array): void {
     if (entry.length > 0 && entry.length <= this.entryBytesMax) this.zab.propose(entryTxn(entry, this.clock.wallNow()));
-  }
-
-  /** Keeps an entry through a pause of this leader, which its sender does not notice. */
-  #hold(entry: Uint8Array): void {
-    this.#heldBytes += entry.length;
-    if (this.#heldBytes <= HELD_BYTES_MAX) this.#held.push(entry);
   }
 
   #proposeVoters(voters: readonly Sid[]): void {

@@ -49,7 +49,8 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
   const { root = '/quorate', acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, signal } = options;
   const logger = safeLogger(options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
-  const place = await openPlace(where, { logger, signal });
+  let opened: Coordinator | undefined;
+  const place = await openPlace(where, { logger, signal, closeUser: async () => opened?.close() });
   let sessions: Sessions | undefined;
   try {
     sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
@@ -72,6 +73,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     if (metricsModule)
       metrics = new metricsModule.Metrics(registry as Registry, () => ({ ...locks.counts, isReady: coordinator.health.isReady }));
     onAbort(sessions.ended, telemetry.close);
+    opened = coordinator;
     return coordinator;
   } catch (error) {
     await sessions?.close(new RecipeError('DISPOSED', 'the coordinator could not be opened', { cause: error }));

@@ -4,6 +4,7 @@ import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate
 import { type JoinOptions, retireOnSignals } from '@quorate/node';
 import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
+import { safeLogger } from '../logger.js';
 import { localConnector } from './local-connector.js';
 import { type SplitJoin, splitJoin } from './portable-join.js';
 import { ServerThread } from './server-thread.js';
@@ -15,24 +16,24 @@ const FILE_SESSION_TIMEOUT_MS = 5_000;
 /** The time between two looks for renewed certificates. */
 const RENEWAL_CHECK_MS = 1_000;
 
-/** The wait for a first server after which a service without a logger gets a process warning. */
-const WARNING_AFTER_MS = 10_000;
-
 /** The longest wait for the end of the sessions if a signal ends the process. */
 const GOODBYE_MS = 2_000;
 
 interface OpenOptions {
   readonly logger?: ClientLogger | undefined;
   readonly signal?: AbortSignal | undefined;
+  readonly closeUser?: (() => Promise<void>) | undefined;
 }
 
 export function openFile(directory: string, { logger, signal }: OpenOptions): Promise<Place> {
   return new MachinePlace(directory, logger, undefined).open([signal]);
 }
 
-export async function openJoin(options: JoinOptions, { logger, signal }: OpenOptions): Promise<Place> {
+export async function openJoin(options: JoinOptions, { logger, signal, closeUser }: OpenOptions): Promise<Place> {
   const split = await splitJoin(options);
-  return new MachinePlace(resolve(options.dataDir), options.log ?? logger, { ...split, options }).open([signal, options.signal]);
+  const place = new MachinePlace(resolve(options.dataDir), options.log ?? logger, { ...split, options });
+  if (options.handleSigterm !== false) place.handleSignals(closeUser);
+  return place.open([signal, options.signal]);
 }
 
 class MachinePlace implements Place {
@@ -41,33 +42,32 @@ class MachinePlace implements Place {
   readonly #thread: ServerThread;
   readonly #clients = new Set<Client>();
   readonly #cleanUps: (() => void)[] = [];
-  /** The last warning of the server, which says why it waits. */
-  #lastWarning: string | undefined;
-  readonly #hasLogger: boolean;
   #isClosing = false;
 
   constructor(directory: string, logger: ClientLogger | undefined, join: (SplitJoin & { readonly options: JoinOptions }) | undefined) {
     this.#directory = directory;
     this.#join = join?.options;
-    this.#hasLogger = logger !== undefined;
     this.#thread = new ServerThread({
       code,
       directory,
       join: join && { ...join.portable, options: { ...join.portable.options, dataDir: directory } },
-      log: { info: this.#writer(logger, 'info'), warn: this.#writer(logger, 'warn'), error: this.#writer(logger, 'error') },
+      log: safeLogger(logger),
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],
     });
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
-    if (join !== undefined && join.options.handleSigterm !== false)
-      this.#cleanUps.push(
-        retireOnSignals({ retire: async () => this.#thread.tell('retire', { type: 'retire' }), close: () => this.close() }),
-      );
+  }
+
+  handleSignals(closeUser: OpenOptions['closeUser']): void {
+    const retire = async (): Promise<void> => this.#thread.tell('retire', { type: 'retire' });
+    const close = async (): Promise<void> => {
+      await closeUser?.();
+      await this.close();
+    };
+    this.#cleanUps.push(retireOnSignals({ retire, close }));
   }
 
   async open(signals: readonly (AbortSignal | undefined)[]): Promise<Place> {
     const abort = (): void => void this.close();
-    const warn = (): void => process.emitWarning(`openCoordinator is waiting: ${this.#lastWarning ?? this.problem}`);
-    const warning = this.#hasLogger ? undefined : setTimeout(warn, WARNING_AFTER_MS);
     for (const signal of signals) signal?.addEventListener('abort', abort);
     if (signals.some((signal) => signal?.aborted)) abort();
     try {
@@ -77,7 +77,6 @@ class MachinePlace implements Place {
       await this.close();
       throw signals.find((signal) => signal?.aborted)?.reason ?? error;
     } finally {
-      clearTimeout(warning);
       for (const signal of signals) signal?.removeEventListener('abort', abort);
     }
   }
@@ -116,19 +115,6 @@ class MachinePlace implements Place {
     }
     await this.#thread.close();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
-  }
-
-  #writer(logger: ClientLogger | undefined, level: keyof ClientLogger): ClientLogger['info'] {
-    return (fields, message) => {
-      if (level === 'warn') this.#lastWarning = message.replace(/^waiting: /, '');
-      try {
-        if (logger !== undefined) logger[level](fields, message);
-        else if (level === 'error') process.emitWarning(`Quorate: ${message}`);
-      } catch {
-        // A logger that throws must not end the process.
-        process.emitWarning(`Quorate: ${message}`);
-      }
-    };
   }
 
   #forwardRenewals(index: number, current: SplitJoin['renewals'][number]): void {

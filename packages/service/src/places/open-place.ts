@@ -12,6 +12,8 @@ export interface PlaceOptions {
   readonly logger?: ClientLogger | undefined;
   /** A signal that ends the opening. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
+  /** Closes the user of the place. It is called first if SIGTERM or SIGINT closes the place. */
+  readonly closeUser?: (() => Promise<void>) | undefined;
 }
 
 /** @throws TypeError if `where` is invalid; the reason of the signal. */

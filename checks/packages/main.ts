@@ -11,6 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
+import { tryBundlers } from './bundlers.ts';
 import { tryMachineGuide } from './machine-guide.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
@@ -71,13 +72,18 @@ async function tryConnectAlone(packages: Packed): Promise<void> {
 
 /** Checks that the repository can be installed as a git dependency. */
 async function tryRepository(): Promise<void> {
-  const { folder, seconds } = await install(join(work, 'from-git'), { quorate: `git+${pathToFileURL(root).href}` });
+  const { folder, seconds } = await install(join(work, 'from-git'), {
+    quorate: `git+${pathToFileURL(root).href}`,
+    'fast-check': '4',
+    webpack: '5',
+  });
   await run(folder, 'npx', '--no-install', 'quorate', 'version');
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
   console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
   await tryMachineGuide(folder);
   await tryServices(folder);
+  await tryBundlers(folder, join(work, 'bundles'));
   if (!values.all) return;
   const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
   for (const name of ['node22', 'node24']) {

@@ -1,0 +1,65 @@
+/** Bundles programs with the default settings of esbuild and webpack, and runs them elsewhere. */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+import { run } from '../../scripts/run.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+/** Writes the bundle of `entry` into the folder `out`, and returns the name of its main file. */
+type Bundler = (entry: string, out: string) => Promise<string>;
+
+const esbuild =
+  (format: 'cjs' | 'esm'): Bundler =>
+  async (entry, out) => {
+    const name = format === 'cjs' ? 'main.cjs' : 'main.mjs';
+    const { warnings } = await build({ entryPoints: [entry], bundle: true, platform: 'node', format, outfile: join(out, name) });
+    if (warnings.length > 0) throw new Error(`esbuild warns: ${warnings[0]?.text}`);
+    return name;
+  };
+
+const webpack: Bundler = async (entry, out) => {
+  const compile = promisify(createRequire(entry)('webpack'));
+  // The minifier would take most of the time of this check.
+  const stats = await compile({ mode: 'production', target: 'node', entry, output: { path: out }, optimization: { minimize: false } });
+  if (stats.hasErrors()) throw new Error(stats.toString('errors-only'));
+  return 'main.js';
+};
+
+/**
+ * Tries a program that imports every entry point, and uses all that is loaded on demand.
+ *
+ * @param folder a project in which `quorate`, `fast-check` and `webpack` are installed.
+ * @param elsewhere a folder from which no `node_modules` can be reached.
+ */
+export async function tryBundlers(folder: string, elsewhere: string): Promise<void> {
+  const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const names = Object.keys(exports).map((subpath) => JSON.stringify(join('quorate', subpath)));
+  cpSync(join(import.meta.dirname, 'use-entries.mjs'), join(folder, 'use-entries.mjs'));
+  const load = {
+    mjs: names.map((name, index) => `import * as entry${index} from ${name};`),
+    cjs: names.map((name, index) => `const entry${index} = require(${name});`),
+  };
+  const entries = names.map((name, index) => `${name}: entry${index}`).join(', ');
+  for (const [extension, lines] of Object.entries(load))
+    writeFileSync(
+      join(folder, `program.${extension}`),
+      [...lines, `import('./use-entries.mjs').then(({ useEntries }) => useEntries({ ${entries} }));`].join('\n'),
+    );
+  const cases = [
+    ['esbuild, CommonJS', esbuild('cjs'), 'program.mjs'],
+    ['esbuild, CommonJS from CommonJS', esbuild('cjs'), 'program.cjs'],
+    ['esbuild, ESM', esbuild('esm'), 'program.mjs'],
+    ['webpack', webpack, 'program.mjs'],
+  ] as const;
+  for (const [index, [name, bundler, entry]] of cases.entries()) {
+    const out = join(elsewhere, String(index));
+    mkdirSync(out, { recursive: true });
+    cpSync(join(root, 'packages/node/test/java-key-stores'), join(out, 'stores'), { recursive: true });
+    const printed = await run(out, process.execPath, await bundler(join(folder, entry), out));
+    if (!printed.endsWith('all parts work\n')) throw new Error(`the bundle of ${name} prints: ${printed}`);
+  }
+  console.log(`All ${names.length} entry points work in bundles: ${cases.map(([name]) => name).join('; ')}.`);
+}

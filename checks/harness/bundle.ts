@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
+import { embedThread } from '../../scripts/embed-thread.mjs';
 import type { Mutant } from './mutant.ts';
 import { patchedFiles, StaleMutants } from './patch.ts';
 
@@ -55,7 +56,7 @@ export async function bundle(entry: URL, { folder, mutant }: BundleOptions): Pro
     logLevel: 'silent',
     // CommonJS libraries call `require`, which an ES module does not have.
     banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
-    plugins: [loading(texts, loaded)],
+    plugins: [embedThread, loading(texts, loaded)],
   });
   for (const path of texts.keys()) if (!loaded.has(path)) throw new StaleMutants(`${name}: ${path} is not part of the program`);
   return outfile;

@@ -1,0 +1,104 @@
+/** The processes of one service, with their directory and their journal. */
+import assert from 'node:assert/strict';
+import { type ChildProcess, fork } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePorts } from '../harness/free-ports.ts';
+import { until } from '../harness/until.ts';
+import type { Orders } from './instance.ts';
+import { Journal } from './journal.ts';
+
+export interface Setting {
+  /** The bundle of the instance's program. */
+  readonly program: string;
+  readonly folder: string;
+  readonly isShort: boolean;
+}
+
+export class Fleet implements Disposable {
+  readonly folder: string;
+  readonly program: string;
+  readonly journal: Journal;
+  /** The `where` of a directory that all processes of this fleet can share. */
+  readonly file: string;
+  readonly #children: ChildProcess[] = [];
+  readonly #killAll = (): void => {
+    for (const child of this.#children) child.kill('SIGKILL');
+  };
+
+  constructor({ program, folder }: Setting) {
+    this.folder = mkdtempSync(join(folder, 'fleet-'));
+    this.program = program;
+    this.journal = new Journal(join(this.folder, 'journal'));
+    this.file = `file:${join(this.folder, 'coordination')}`;
+    process.on('exit', this.#killAll);
+  }
+
+  /** Returns the `where` of each of three machines. */
+  async machines(): Promise<unknown[]> {
+    const members = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
+    return members.map((listen, index) => ({ join: { name: 'shop', dataDir: join(this.folder, `machine-${index}`), listen, members } }));
+  }
+
+  environment(where: unknown): NodeJS.ProcessEnv {
+    return { ...process.env, WHERE: JSON.stringify(where), JOURNAL: this.journal.path };
+  }
+
+  /** Starts one instance for each `where`, and waits until all are open. */
+  start(wheres: readonly unknown[], env: NodeJS.ProcessEnv = {}): Promise<Instance[]> {
+    return Promise.all(
+      wheres.map(async (where) => {
+        const child = fork(this.program, { env: { ...this.environment(where), ...env }, execArgv: [], serialization: 'advanced' });
+        this.#children.push(child);
+        await until(`process ${child.pid} is open`, () => {
+          assert.equal(child.exitCode, null, `process ${child.pid} has exited`);
+          return this.journal.all('opened').some(({ pid }) => pid === child.pid);
+        });
+        return new Instance(child);
+      }),
+    );
+  }
+
+  [Symbol.dispose](): void {
+    process.off('exit', this.#killAll);
+    this.#killAll();
+  }
+}
+
+export class Instance {
+  readonly #child: ChildProcess;
+
+  constructor(child: ChildProcess) {
+    this.#child = child;
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
+  }
+
+  /** Gives an order and returns its result. An instance takes one order at a time. */
+  async order<K extends keyof Orders>(name: K, ...args: Parameters<Orders[K]>): Promise<Awaited<ReturnType<Orders[K]>>> {
+    let reply: { result: Awaited<ReturnType<Orders[K]>> } | undefined;
+    this.#child.once('message', (message) => {
+      reply = message as typeof reply;
+    });
+    this.#child.send({ name, args });
+    await until(`process ${this.pid} has done ${name}`, () => {
+      assert.equal(this.#child.exitCode, null, `process ${this.pid} has exited`);
+      return reply !== undefined;
+    });
+    return reply?.result as Awaited<ReturnType<Orders[K]>>;
+  }
+
+  /** Makes the instance close its coordinator. Its process must then end by itself. */
+  async close(): Promise<void> {
+    assert.equal(await this.end('SIGINT'), 0);
+  }
+
+  /** Sends a signal, and returns the exit status. */
+  async end(signal: NodeJS.Signals): Promise<number | null> {
+    this.#child.kill(signal);
+    await until(`process ${this.pid} has ended`, () => this.#child.exitCode !== null || this.#child.signalCode !== null);
+    return this.#child.exitCode;
+  }
+}

@@ -31,7 +31,11 @@ export async function checkLeaks(count: number): Promise<boolean> {
   await server.ready();
   const address = `127.0.0.1:${port}`;
   await using coordinator = await openCoordinator(address, { sessionTimeoutMs: 40_000 });
-  await using holder = await openCoordinator(address, { sessionTimeoutMs: 40_000, closeTimeoutMs: 0 });
+  await using holder = await openCoordinator(address, {
+    sessionTimeoutMs: 40_000,
+    closeTimeoutMs: 0,
+    logger: { ...console, info() {}, warn() {} },
+  });
   const taken = Array.from({ length: AT_ONCE / 10 }, (_, index) => `taken/${index}`);
   await Promise.all(taken.map((name) => new Promise((held) => void holder.locks.request(name, (lock) => untilAborted(lock.signal, held)))));
   const newName = (index: number): Promise<void> => coordinator.locks.request(`customer/${index}`, () => {});

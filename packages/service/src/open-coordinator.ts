@@ -1,6 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
+import { realClock } from '@quorate/ports';
 import { type Acl, joinPath, validatePath } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes';
 import { checkOption, checkWholeOption } from '@quorate/server';
@@ -67,6 +68,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
+      untilSent: sessions.clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
     const coordinator = new Coordinator(context, place, locks, closeTimeoutMs);
@@ -80,6 +82,11 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     await place.close();
     throw error;
   }
+}
+
+/** Resolves after the next write to each socket, which `process.nextTick` has scheduled. */
+function afterFlush(): Promise<void> {
+  return new Promise((resolve) => process.nextTick(resolve));
 }
 
 function checkCoordinatorOptions(options: CoordinatorOptions): void {

@@ -1,5 +1,6 @@
 import { createTask } from 'node-cron';
-import { expect, test } from 'vitest';
+import type { Client } from 'quorate';
+import { expect, test, vi } from 'vitest';
 import { openCoordinator, runCoordinator, type Term } from '../src/index.js';
 import { World } from './support/world.js';
 
@@ -94,6 +95,25 @@ test('says so if its ensemble is closed, and waits for nothing', async () => {
   await world.settled(world.ensemble.close());
   expect(await world.failure(job.lastRun())).toMatchObject({ code: 'DISPOSED' });
   expect([coordinator.health.reason, ...log]).toEqual(Array(2).fill(expect.stringMatching(/stopped for good/)));
+  await world.settled(coordinator.close());
+});
+
+test('keeps trying if the next session cannot be opened, and says why once', async () => {
+  const world = await World.start();
+  const clients: Client[] = [];
+  let attempts = 0;
+  const connect = async (): Promise<Client> => {
+    if (++attempts > 1 && attempts < 6) throw new Error('the vault is down');
+    clients.push(await world.ensemble.connect());
+    return clients.at(-1) as Client;
+  };
+  const warn = vi.fn();
+  const coordinator = await world.settled(openCoordinator({ connect }, { logger: { info() {}, warn, error() {} } }));
+  world.ensemble.expireSession(clients[0] as Client);
+  await world.pass(1_500);
+  expect(coordinator.health.reason).toMatch(/the vault is down/);
+  expect(await world.settled(coordinator.locks.request('x', () => 'held'))).toBe('held');
+  expect(warn).toHaveBeenCalledOnce();
   await world.settled(coordinator.close());
 });
 

@@ -102,6 +102,20 @@ test.each([new Error('no paper'), undefined, Object.create(null)])('logs and rec
   });
 });
 
+test('says so if a run hangs', async () => {
+  const world = await World.start();
+  const { coordinator, log } = await world.join();
+  coordinator.job('j', EVERY_SECOND, ({ signal }) => world.sleep(Infinity, signal));
+  await world.pass(63_000);
+  expect(log).toEqual([expect.stringMatching(/is still running/)]);
+});
+
+test('a clock that jumps ahead during a run does not stop the job', () => {
+  const run = { host: 'a', pid: 1, scheduledAtMs: 0, startedAtMs: 0, endedAtMs: 1e10, attempt: 1, outcome: 'succeeded' } as const;
+  const rules = { schedule: (afterMs: number) => afterMs + 1_000, catchUp: false, rerun: false };
+  expect(nextStep({ throughMs: 0, skipped: 0, run }, rules, 1_000)).toMatchObject({ type: 'run' });
+});
+
 test('stop waits for the run, and frees the name', async () => {
   const world = await World.start();
   const { coordinator } = await world.join();

@@ -1,9 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { Socket } from 'node:net';
 import { hostname } from 'node:os';
+import { listen } from '@quorate/node';
 import fc from 'fast-check';
-import { type Connector, CreateMode, READ_ACL_UNSAFE } from 'quorate';
-import { expect, test } from 'vitest';
-import type { HeldLock, LockRequestOptions } from '../src/index.js';
+import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE } from 'quorate';
+import { expect, test, vi } from 'vitest';
+import { type HeldLock, type LockRequestOptions, openCoordinator } from '../src/index.js';
 import { type Member, World } from './support/world.js';
 
 /** Requests a lock, and keeps it until `release` is called. */
@@ -71,6 +73,15 @@ test('takes one round trip to acquire, and none to release', async () => {
   expect(world.clock.now() - beganAtMs).toBe(30);
 });
 
+test('has sent the release when the caller goes on, because the caller may block', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1 });
+  await using port = await listen(ensemble, { port: 0 });
+  await using coordinator = await openCoordinator(`127.0.0.1:${port.port}`);
+  using writes = vi.spyOn(Socket.prototype, 'write');
+  await coordinator.locks.request('customer', () => void writes.mockClear());
+  expect(writes.mock.calls.map(([bytes]) => Buffer.from(bytes).toString()).join()).toContain('/quorate/locks/customer/');
+});
+
 test('returns the result or the error of the callback, and releases', async () => {
   const world = await World.start();
   const { locks } = (await world.join()).coordinator;
@@ -116,7 +127,12 @@ test('any string is a name of its own, which query returns', async () => {
     'zookeeper',
     'é'.repeat(5_000),
   ];
-  const names = [...new Set([...odd, ...fc.sample(fc.string({ unit: 'binary', size: 'large' }), { seed: 1, numRuns: 100 })])];
+  const names = [
+    ...new Set([
+      ...odd,
+      ...fc.sample(fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), size: 'medium' }), { seed: 1, numRuns: 100 }),
+    ]),
+  ];
   const held = names.map((name) => hold(member, name));
   await world.pass(1);
   expect(held.every(({ lock }) => lock)).toBe(true);
@@ -288,4 +304,17 @@ test.each<[unknown[], RegExp]>([
   const world = await World.start();
   const request = (await world.join()).coordinator.locks.request as (...args: unknown[]) => Promise<unknown>;
   expect(await world.failure(request(...args))).toMatchObject({ name: 'TypeError', message: expect.stringMatching(message) });
+});
+
+test('begins a new line before the numbers of the old one overflow', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const client = member.client();
+  const create = client.create.bind(client);
+  await world.settled(world.operator.create('/quorate/locks/x'));
+  // While the first directory exists, its counter is at the end.
+  const atEnd = vi.spyOn(client, 'create').mockImplementation((path) => create(`${path}2147483647`, '', { mode: CreateMode.EPHEMERAL }));
+  await world.settled(world.operator.exists('/quorate/locks/x', { watch: () => atEnd.mockRestore() }));
+  const entries = await world.settled(member.coordinator.locks.request('x', () => client.getChildren('/quorate/locks/x')));
+  expect(entries.children).toEqual([expect.stringMatching(/@000000000\d$/)]);
 });

@@ -87,6 +87,8 @@ test('metrics go into the registry of the service, from several coordinators', a
   const [a, b] = [(await world.join({ registry })).coordinator, (await world.join({ registry })).coordinator];
   a.job('j', '* * * * * *', () => world.sleep(1_500));
   a.lead('l', ({ signal }) => world.sleep(Infinity, signal));
+  await world.pass(0);
+  const second = b.lead('l', () => {});
   for (const { locks } of [a, b, b]) void locks.request('x', () => world.sleep(2_000)).catch(() => {});
   await world.pass(2_900);
   expect((await registry.metrics()).split('\n')).toEqual(
@@ -101,6 +103,7 @@ test('metrics go into the registry of the service, from several coordinators', a
       'quorate_leader{name="l"} 1',
     ]),
   );
+  await world.settled(second.stop());
   await world.settled(a.close());
   expect((await registry.metrics()).split('\n')).toEqual(
     expect.arrayContaining(['quorate_coordinator_ready 1', 'quorate_leader{name="l"} 0']),

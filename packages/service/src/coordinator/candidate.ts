@@ -65,7 +65,7 @@ export class Candidate implements Leadership {
   async #stand(lead: (term: Term) => unknown): Promise<void> {
     const { sessions, logger, telemetry } = this.#context;
     const { signal } = this.#stopping;
-    telemetry.leading(this.#name, false);
+    telemetry.leading(this.#name, 0);
     while (!signal.aborted && !sessions.ended.aborted) {
       let beganAtMs = sessions.clock.now();
       try {
@@ -90,8 +90,8 @@ export class Candidate implements Leadership {
       },
     };
     this.#task = task;
-    telemetry.leading(name, true);
-    onAbort(task.signal, () => telemetry.leading(name, false));
+    telemetry.leading(name, 1);
+    onAbort(task.signal, () => telemetry.leading(name, -1));
     const stopFollowing = onAbort(this.#stopping.signal, task.abort);
     try {
       if (!task.signal.aborted) await lead(term);

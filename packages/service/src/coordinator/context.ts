@@ -19,7 +19,8 @@ export interface Telemetry {
   /** Runs background work, which belongs to no activity of the caller. */
   detached<T>(work: () => T): T;
   skipped(job: string, times: number): void;
-  leading(name: string, isLeader: boolean): void;
+  /** Reports that this instance stands (0), has begun to lead (1), or has stopped (-1). */
+  leading(name: string, change: -1 | 0 | 1): void;
 }
 
 export interface Context {
@@ -32,4 +33,6 @@ export interface Context {
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;
+  /** Waits until the calls so far have left this process. It waits for no server. */
+  readonly untilSent: () => Promise<void> | undefined;
 }

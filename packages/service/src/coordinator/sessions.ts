@@ -16,8 +16,8 @@ export class Sessions {
   readonly #ending = new AbortController();
   readonly #listeners = new Set<(client: Client) => void>();
   #client: Client;
-  /** The error of the last attempt to open the next session. */
-  #refusal: Error | undefined;
+  /** The reason why the last attempt to open the next session has failed. */
+  #refusal: string | undefined;
 
   private constructor(first: Client, place: Place, { sessionTimeoutMs, logger }: SessionOptions) {
     this.#client = first;
@@ -61,8 +61,8 @@ export class Sessions {
   get problem(): string | undefined {
     if (this.ended.aborted) return this.ended.reason.message;
     if (this.isConnected) return this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined;
-    const cause = this.#refusal ?? this.#client.disconnectReason;
-    return `no server can be reached${cause === undefined ? '' : `: ${cause.message}`}`;
+    const cause = this.#refusal ?? this.#client.disconnectReason?.message;
+    return `no server can be reached${cause === undefined ? '' : `: ${cause}`}`;
   }
 
   /** Calls `listener` after each new connection, until the returned function is called. */
@@ -138,10 +138,13 @@ export class Sessions {
     try {
       return await place.connect(options);
     } catch (cause) {
-      this.#refusal = cause as Error;
-      // A session can expire while the place prepares it. `forEachSession` retries only this code.
-      if (isZooKeeperError(cause, 'SESSION_EXPIRED')) throw new ZooKeeperError('CONNECTION_LOSS', cause.message, { cause });
-      throw cause;
+      const { code, message = String(cause) } = Object(cause) as { code?: string; message?: string };
+      if (code === 'AUTH_FAILED' || code === 'CLOSED' || this.ended.aborted) throw cause;
+      if (message !== this.#refusal)
+        options.logger?.warn({ err: cause }, 'no new session could be opened, and the coordinator keeps trying');
+      this.#refusal = message;
+      // `forEachSession` retries only this code.
+      throw new ZooKeeperError('CONNECTION_LOSS', message, { cause });
     }
   }
 }

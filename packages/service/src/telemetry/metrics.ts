@@ -54,8 +54,8 @@ export class Metrics {
     this.#skipped.inc({ name }, times);
   }
 
-  leading(name: string, isLeader: boolean): void {
-    this.#leaders.set({ name }, Number(isLeader));
+  leading(name: string, change: number): void {
+    this.#leaders.inc({ name }, change);
   }
 
   close(): void {

@@ -37,7 +37,9 @@ export function nextStep({ throughMs, run }: JobRecord, { schedule, catchUp, rer
   if (firstMs > nowMs) return { type: 'wait', untilMs: firstMs };
   const dueMs = catchUp === 'all' ? firstMs : lastDue(schedule, firstMs, nowMs);
   const skipped = countBefore(schedule, firstMs, dueMs);
-  const isMissed = nowMs - dueMs > LATE_MS_MAX || dueMs < (run?.endedAtMs ?? 0);
+  // An end far in the future comes from a clock that has jumped, and says nothing.
+  const wasBusy = run?.endedAtMs !== undefined && dueMs < run.endedAtMs && run.endedAtMs <= nowMs + LATE_MS_MAX;
+  const isMissed = wasBusy || nowMs - dueMs > LATE_MS_MAX;
   if (isMissed && catchUp === false) return { type: 'skip', throughMs: dueMs, skipped: skipped + 1 };
   return { type: 'run', throughMs: dueMs, skipped, scheduledAtMs: dueMs, attempt: 1 };
 }

@@ -3,6 +3,7 @@ import type { Client } from '@quorate/client';
 import { joinPath } from '@quorate/protocol';
 import { pause, RecipeError } from '@quorate/recipes';
 import { dateOf } from '../../dates.js';
+import { onAbort } from '../aborts.js';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context, Instance } from '../context.js';
 import { quoted, znodeName } from '../names.js';
@@ -147,6 +148,10 @@ export class ScheduledJob implements Job {
     };
     const fields = { job: this.#name, scheduledAt: given.scheduledAt.toISOString() };
     let failure: { readonly error: string } | undefined;
+    const overdueMs = (this.#rules.schedule(run.startedAtMs) ?? Infinity) + LATE_MS_MAX - run.startedAtMs;
+    const warn = (): void => logger.warn(fields, `the job ${quoted(this.#name)} is still running, and holds up its next time`);
+    const overdue = overdueMs === Infinity ? undefined : sessions.clock.setTimer(overdueMs, warn);
+    onAbort(task.signal, () => overdue?.cancel());
     try {
       await telemetry.observe('job', this.#name, async () => this.#work(given));
     } catch (err) {

@@ -66,9 +66,19 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     const acquire = (signal: AbortSignal | undefined): Promise<Grant | undefined> => table.acquire(name, { mode, ifAvailable, signal });
     const wait = (): Promise<Grant | undefined> =>
       timeoutMs === undefined ? acquire(signal) : deadlines.within(name, timeoutMs, signal, acquire);
-    const grant = await telemetry.observe('lock.wait', name, wait);
-    if (grant === undefined) return callback(null);
-    const { task, fencingToken } = grant;
+    let grant: Grant | undefined;
+    try {
+      grant = await telemetry.observe('lock.wait', name, wait);
+      if (grant !== undefined) return await hold(name, mode, grant, callback);
+    } finally {
+      grant?.release();
+      // If the caller blocked the event loop first, its entry would stay in everybody's way.
+      await context.untilSent();
+    }
+    return callback(null);
+  }
+
+  function hold(name: string, mode: LockMode, { task, fencingToken }: Grant, callback: Callback): Promise<unknown> {
     const lock: HeldLock = {
       name,
       mode,
@@ -77,11 +87,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
         return task.signal;
       },
     };
-    try {
-      return await telemetry.observe('lock.hold', name, async () => callback(lock));
-    } finally {
-      grant.release();
-    }
+    return telemetry.observe('lock.hold', name, async () => callback(lock));
   }
 
   async function query(options: LockQueryOptions = {}): Promise<LockSnapshot> {

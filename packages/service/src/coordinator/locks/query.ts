@@ -64,7 +64,7 @@ async function readLine(
   const holders = countHolders(line);
   const read = async ({ znode, mode, host, pid }: Entry, index: number): Promise<Sighting[]> => {
     const path = joinPath(directory, znode);
-    const stat = await client.exists(path);
+    const stat = await client.exists(path, { signal });
     if (stat === undefined) return [];
     const info = { name, mode, clientId: formatSessionId(stat.ephemeralOwner), host, pid, since: dateOf(stat.mtime) };
     return [{ info, isHolder: index < holders, path, stat }];

@@ -99,6 +99,9 @@ importers:
       '@quorate/log':
         specifier: workspace:*
         version: link:../packages/log
+      '@quorate/machine':
+        specifier: workspace:*
+        version: link:../packages/machine
       '@quorate/node':
         specifier: workspace:*
         version: link:../packages/node

@@ -7,6 +7,7 @@ export default defineConfig({
     main: 'bench/src/main.ts',
     'peers/coaty-raft': 'bench/src/peers/coaty-raft.ts',
     'peers/skiff': 'bench/src/peers/skiff.ts',
+    'machines/replica': 'bench/src/machines/replica.ts',
     compare: 'bench/src/compare.ts',
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',

@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { benchCodec } from './codec.js';
 import { benchBoot, benchEnsemble } from './ensemble.js';
 import { benchLog } from './log.js';
+import { benchMachines } from './machines.js';
 import { benchRecipes } from './recipes.js';
 import { Report } from './report.js';
 import { benchScale } from './scale.js';
@@ -38,6 +39,7 @@ const report = new Report();
 const parts: Record<string, () => Promise<void>> = {
   boot: () => benchBoot(values.quick ? 5 : 50),
   zab: () => benchZab({ timeMs, rounds: values.quick ? 3 : 9, peers: values.peers }, report),
+  machines: () => benchMachines({ timeMs: 3 * timeMs, rounds: values.quick ? 3 : 9, peers: values.peers }, report),
   ensemble: () => benchEnsemble(timeMs, report),
   tree: () => benchTree({ timeMs, directories: values.quick ? 100 : 1_000 }, report),
   log: () => benchLog({ timeMs, txns: values.quick ? 100_000 : 1_000_000 }, report),

@@ -6,34 +6,54 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import type { Contender } from './machines/group.js';
 import type { Contestant } from './zab.js';
 
 // This file is run from bench/dist.
 const sources = fileURLToPath(new URL('../peers/', import.meta.url));
 const built = fileURLToPath(new URL('./', import.meta.url));
 
+/** Another Python on the PATH would not see Debian's packages. */
+const DEBIAN_PYTHON = '/usr/bin/python3';
+
 const packages = ['@coaty/consensus.raft@1.0.0', 'skiff-algorithm@0.8.2'];
 
 /** Starts the available peers, and prints how to get the others. */
 export async function findPeers(): Promise<Contestant[]> {
   const commands: string[][] = [];
-  if (buildEtcdRaft()) for (const variant of ['plain', 'encoded', 'batched']) commands.push([`${built}etcd-raft`, variant]);
+  if (buildGo('etcd-raft', 'golang-etcd-server-dev'))
+    for (const variant of ['plain', 'encoded', 'batched']) commands.push([`${built}etcd-raft`, variant]);
   if (installPackages()) for (const peer of ['coaty-raft', 'skiff']) commands.push([process.execPath, `${built}peers/${peer}.js`, sources]);
   const peers = await Promise.all(commands.map(([command = '', ...args]) => startPeer(command, args)));
   return peers.filter((peer) => peer !== undefined);
 }
 
-/** Builds from the sources of Debian's package in GOPATH mode, so nothing is downloaded. */
-function buildEtcdRaft(): boolean {
-  const go = spawnSync('go', ['build', '-o', `${built}etcd-raft`, '.'], {
-    cwd: `${sources}etcd-raft`,
+/** Returns the available peers of a replicated machine, and prints how to get the others. */
+export function findMachinePeers(): Contender[] {
+  const peers: Contender[] = [];
+  if (buildGo('hashicorp-raft', 'golang-github-hashicorp-raft-boltdb-dev'))
+    peers.push({ name: 'hashicorp/raft with Bolt', command: [`${built}hashicorp-raft`] });
+  if (spawnSync(DEBIAN_PYTHON, ['-c', 'import pysyncobj']).status !== 0)
+    console.log("\nPySyncObj is left out: it needs Debian's package python3-pysyncobj.");
+  else
+    for (const variant of ['single', 'batched', 'flushed'])
+      peers.push({
+        name: `PySyncObj, ${variant}`,
+        neverFlushes: variant !== 'flushed',
+        command: [DEBIAN_PYTHON, `${sources}pysyncobj/main.py`, variant],
+      });
+  return peers;
+}
+
+/** Builds from the sources of a Debian package in GOPATH mode, so nothing is downloaded. */
+function buildGo(folder: string, debianPackage: string): boolean {
+  const go = spawnSync('go', ['build', '-o', `${built}${folder}`, '.'], {
+    cwd: `${sources}${folder}`,
     env: { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode', GOTOOLCHAIN: 'local' },
     encoding: 'utf8',
   });
   if (go.status === 0) return true;
-  console.log(
-    `\netcd/raft is left out: it needs Debian's packages golang-go and golang-etcd-server-dev.\n${go.error?.message ?? go.stderr}`,
-  );
+  console.log(`\n${folder} is left out: it needs Debian's packages golang-go and ${debianPackage}.\n${go.error?.message ?? go.stderr}`);
   return false;
 }
 

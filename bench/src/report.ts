@@ -60,6 +60,12 @@ export class Report {
     this.#figures.push({ title: this.#title, name, perSecond, timesBaseline, ...spread });
   }
 
+  /** Reports how many times as fast one contender is as another. */
+  ratio(name: string, times: number): void {
+    console.log(`  ${name.padEnd(58)} ${times.toFixed(2).padStart(12)} ×`);
+    this.#amounts.push({ title: this.#title, name, amount: times, unit: 'times' });
+  }
+
   /** Reports a figure that is not a rate and has no baseline. */
   amount(name: string, amount: number, unit: string): void {
     console.log(`  ${name.padEnd(58)} ${grouped(amount).padStart(12)} ${unit}`);

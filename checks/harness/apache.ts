@@ -3,6 +3,7 @@
  * and in a temporary folder.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
@@ -31,6 +32,43 @@ export interface StartedApache extends Started {
   readonly ports: readonly number[];
   /** The folder of the leader's txn log. */
   readonly logFolder: string;
+  /** The processes, in the order of their sids. */
+  readonly processes: readonly ApacheProcess[];
+}
+
+/** One server, across restarts of its process. */
+export class ApacheProcess {
+  readonly port: number;
+  readonly #command: readonly string[];
+  #process: ChildProcess;
+
+  constructor(port: number, command: readonly string[]) {
+    this.port = port;
+    this.#command = command;
+    this.#process = launch(command);
+  }
+
+  /** Waits until the server serves, and returns its mode: standalone, leader or follower. */
+  mode(): Promise<string> {
+    return modeOf(this.port, this.#process);
+  }
+
+  signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
+    this.#process.kill(signal);
+  }
+
+  async kill(): Promise<void> {
+    if (this.#process.kill('SIGKILL')) await once(this.#process, 'exit');
+  }
+
+  async restart(): Promise<void> {
+    this.#process = launch(this.#command);
+    await this.mode();
+  }
+
+  stop(): Promise<void> {
+    return stop(this.#process);
+  }
 }
 
 const JAVA_OPTIONS = [
@@ -76,20 +114,20 @@ export async function startApache(servers: number, under = tmpdir()): Promise<St
       await writeFile(join(home, 'data', 'myid'), String(member.sid));
       await writeFile(join(home, 'zoo.cfg'), [...configuration(home, member, members), ...SETTINGS, ''].join('\n'));
       const main = `org.apache.zookeeper.server.${servers === 1 ? 'ZooKeeperServerMain' : 'quorum.QuorumPeerMain'}`;
-      return launch([...JAVA_OPTIONS, '-cp', JAR, main, join(home, 'zoo.cfg')]);
+      return new ApacheProcess(member.clientPort, [...JAVA_OPTIONS, '-cp', JAR, main, join(home, 'zoo.cfg')]);
     }),
   );
   const close = async (): Promise<void> => {
-    await Promise.all(processes.map(stop));
+    await Promise.all(processes.map((server) => server.stop()));
     await rm(folder, { recursive: true, force: true });
   };
   try {
-    const modes = await Promise.all(members.map(({ clientPort }, i) => modeOf(clientPort, processes[i] as ChildProcess)));
+    const modes = await Promise.all(processes.map((server) => server.mode()));
     const leader = Math.max(0, modes.indexOf('leader'));
     const all = members.map(({ clientPort }) => clientPort);
     const inOrder = [...all.slice(leader), ...all.slice(0, leader)];
     const logFolder = join(folder, String(leader + 1), 'data', 'version-2');
-    return { ports: inOrder, ways: inOrder.map((port) => tcpWay(port)), logFolder, close };
+    return { ports: inOrder, ways: inOrder.map((port) => tcpWay(port)), logFolder, processes, close };
   } catch (error) {
     await close();
     throw error;

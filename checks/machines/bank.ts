@@ -9,6 +9,7 @@ export interface Transfer {
   readonly from: number;
   readonly to: number;
   readonly amount: number;
+  readonly memo?: string;
 }
 
 /** The result of a transfer: its place in the log, and the version that applied it. */

@@ -1,6 +1,7 @@
 /** The processes of the bank, with their ports and directories. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ApacheProcess } from '../harness/apache.ts';
 import { freePorts } from '../harness/free-ports.ts';
 import { until } from '../harness/until.ts';
 import type { PlaceName } from './places.ts';
@@ -12,6 +13,8 @@ export interface Setting {
   readonly program: string;
   readonly folder: string;
   readonly place: PlaceName;
+  /** The separate servers, if the place has some. */
+  readonly servers?: readonly ApacheProcess[] | undefined;
 }
 
 export class Branches implements AsyncDisposable {
@@ -42,10 +45,11 @@ export class Branches implements AsyncDisposable {
 
   /** Starts a process, and waits until its replica is ready. */
   async start(sid: number, version = 1): Promise<void> {
-    const { program, place } = this.#setting;
+    const { program, place, servers } = this.#setting;
+    const hosts = servers?.map(({ port }) => `127.0.0.1:${port}`).join();
     const teller = new Remote<Teller>(program);
     try {
-      await teller.call('open', { place, sid, dataDir: this.#dataDir(sid), peers: this.#peers }, version);
+      await teller.call('open', { place, sid, dataDir: this.#dataDir(sid), peers: this.#peers, hosts }, version);
       this.running.set(sid, teller);
       await teller.call('ready');
     } catch (error) {

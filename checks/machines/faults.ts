@@ -1,4 +1,6 @@
 /** The bank under transfers, while its processes and disks fail. */
+import { setTimeout as pause } from 'node:timers/promises';
+import type { ApacheProcess } from '../harness/apache.ts';
 import { Branches, type Setting } from './branches.ts';
 import { Customers } from './customers.ts';
 
@@ -33,14 +35,51 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   },
 };
 
+/** The time for which a process is frozen, so that its session expires. */
+const FROZEN_MS = 6_000;
+
+/** Returns the faults of a bank whose processes are clients of separate servers. */
+function faultsWith(servers: readonly ApacheProcess[]): Readonly<Record<string, Fault>> {
+  const leaderOf = async (): Promise<ApacheProcess> =>
+    servers[(await Promise.all(servers.map((server) => server.mode()))).indexOf('leader')] ?? leaderOf();
+  return {
+    async 'the leader is killed'(_branches, customers) {
+      const leader = await leaderOf();
+      await leader.kill();
+      await customers.progress();
+      await leader.restart();
+    },
+    async 'the leader is frozen'(_branches, customers) {
+      const leader = await leaderOf();
+      leader.signal('SIGSTOP');
+      await customers.progress().finally(() => leader.signal('SIGCONT'));
+    },
+    async 'a process is frozen'(branches) {
+      const teller = branches.at(branches.sids[0] as number);
+      teller.freeze();
+      await pause(FROZEN_MS);
+      teller.thaw();
+    },
+    'a process is replaced': (branches) => branches.replace(branches.sids[0] as number),
+    async 'all processes and servers are killed at once'(branches) {
+      await Promise.all([...servers.map((server) => server.kill()), ...branches.sids.map((sid) => branches.kill(sid))]);
+      await Promise.all(servers.map((server) => server.restart()));
+      await Promise.all(branches.sids.map((sid) => branches.start(sid)));
+    },
+  };
+}
+
 export async function surviveFaults(setting: Setting, rounds: number): Promise<string> {
   await using branches = new Branches(setting);
   await branches.found();
+  const faults = setting.servers === undefined ? FAULTS : faultsWith(setting.servers);
   using customers = new Customers(branches);
   for (let round = 1; round <= rounds; round++)
-    for (const [name, fault] of Object.entries(FAULTS)) {
+    for (const [name, fault] of Object.entries(faults)) {
       await customers.progress();
       await fault(branches, customers).catch((cause) => Promise.reject(new Error(`round ${round}: ${name}`, { cause })));
     }
-  return `${rounds * Object.keys(FAULTS).length} faults: ${await customers.audit()}`;
+  const audit = await customers.audit();
+  const snapshots = await branches.at(branches.sids[0] as number).call('snapshots');
+  return `${rounds * Object.keys(faults).length} faults${snapshots === undefined ? '' : `, ${snapshots} snapshots`}: ${audit}`;
 }

@@ -6,6 +6,9 @@ import { serve } from './remote.ts';
 
 type Commands = typeof firstBank.commands;
 
+/** The ballast of each transfer in a log in znodes, so that snapshots are written often. */
+const MEMO = ' '.repeat(8_000);
+
 let opened: Opened<BankState, Commands>;
 
 const functions = {
@@ -17,7 +20,9 @@ const functions = {
   version: () => opened.replica.status.version,
   replace: (sid: number) => opened.replace(sid),
   close: () => opened.close(),
-  transfer: (transfer: Transfer, id: string | undefined) => opened.replica.submit('transfer', transfer, { id }),
+  snapshots: () => opened.snapshots?.(),
+  transfer: (transfer: Transfer, id: string | undefined) =>
+    opened.replica.submit('transfer', opened.snapshots ? { ...transfer, memo: MEMO } : transfer, { id }),
   countOf: (key: number) => opened.replica.read((state) => state.applied.get(key)),
   books: () => opened.replica.read(booksOf),
 };

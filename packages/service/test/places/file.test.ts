@@ -2,8 +2,10 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
+import { tlsFiles } from '@quorate/connect';
 import { CreateMode } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
+import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { openPlace, type Where } from '../../src/places/open-place.js';
 import { HostView, SILENT_LOOKS_MAX } from '../../src/places/thread/host-view.js';
@@ -34,7 +36,7 @@ test('a session survives the death of the hosting thread, and the close of the n
   const directory = join(newDirectory(), 'long'.repeat(40));
   const first = await open(`file:${directory}`);
   const second = await open(`file:${directory}`);
-  expect(statSync(join(directory, 'local')).mode & 0o777).toBe(0o700);
+  for (const name of ['local', 'store']) expect(statSync(join(directory, name)).mode & 0o777).toBe(0o700);
   const client = await first.place.connect(SESSION);
   await client.create('/mine', '', { mode: CreateMode.EPHEMERAL });
 
@@ -73,6 +75,28 @@ test('file: refuses the directory of a member that is not running', async () => 
   const { place } = await open({ join: { name: 'shop', dataDir, listen, members: [listen], founders: 1, handleSigterm: false } });
   await place.close();
   await expect(open(`file:${dataDir}`)).rejects.toThrow(/belongs to a member of an ensemble/);
+});
+
+test("the thread of a member uses the service's resolver and its renewed certificates", async () => {
+  const [ours, theirs] = await Promise.all([Authority.found('ours'), Authority.found('theirs')]);
+  const members = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const warnings: string[] = [];
+  const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
+  const common = { name: 'shop', members: 'peers', resolve: async () => members, founders: 2, handleSigterm: false, log };
+  const folder = newDirectory();
+  const files = { key: join(folder, 'key'), cert: join(folder, 'cert'), ca: join(folder, 'ca') };
+  const write = (issued: Issued): void => {
+    for (const name of ['key', 'cert', 'ca'] as const) writeFileSync(files[name], issued[name]);
+  };
+  write(await theirs.issue('127.0.0.1'));
+  const identities = [await ours.issue('127.0.0.1'), tlsFiles(files)];
+  const opening = Promise.all(
+    members.map((listen, at) => open({ join: { ...common, listen, dataDir: newDirectory(), tls: identities[at] } })),
+  );
+
+  await expect.poll(() => warnings.join(), PATIENCE).toMatch(/CERT/);
+  write(await ours.issue('127.0.0.1'));
+  for (const { place } of await opening) expect(await (await place.connect(SESSION)).exists('/')).toBeDefined();
 });
 
 test('a host whose directory is removed says so, and begins anew', async () => {

@@ -1,5 +1,5 @@
 /** The two things that a process can host: a single server, or a member of an ensemble. */
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Acceptor, type JoinOptions, joinEnsemble, type Logger, startServer } from '@quorate/node';
 
@@ -20,8 +20,11 @@ const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 export async function hostServer(directory: string, log: Logger, signal: AbortSignal): Promise<Hosted> {
   if (existsSync(join(directory, 'instance.json')))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
+  const dataDir = join(directory, 'store');
+  // The data is as private as the socket, even in a directory that other users can enter.
+  mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const server = await startServer({
-    dataDir: join(directory, 'store'),
+    dataDir,
     autocreate: true,
     client: false,
     tickTimeMs: TICK_TIME_MS,

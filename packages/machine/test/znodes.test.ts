@@ -176,6 +176,19 @@ describe('the log', () => {
   );
 });
 
+it.each([0, 1, 2])('stops replica %i of three if it diverges, and no later one because of its vote', (odd) =>
+  virtually(async () => {
+    const faulty = defineMachine({ ...bank, commands: { ...bank.commands, deposit: () => -1 } });
+    const replicas = await Promise.all([0, 1, 2].map((at) => openMachine(client, '/bank', at === odd ? faulty : bank)));
+    await replicas[(odd + 1) % 3]?.submit('deposit', ONE);
+    expect(await replicas[odd]?.ended).toMatchObject({ code: 'DIVERGED' });
+    await Promise.all(replicas.map((replica) => replica.close()));
+    const alone = await openMachine(client, '/bank', bank);
+    await sleep(10_000);
+    expect(await alone.submit('deposit', ONE)).toBe(2);
+  })(),
+);
+
 describe('sessions', () => {
   it(
     'end a replica that was given a client',

@@ -96,7 +96,10 @@ export class Comparison {
     const { replicas } = this.#log;
     const leading = leadingVotes(round);
     const haveAllVoted = replicas.every((name) => [...round.votes.values()].some((vote) => vote.replica === name));
-    if (haveAllVoted || new Set(leading.map((vote) => vote.replica)).size * 2 > replicas.length) this.#decide(round);
+    // A former replica may have been outvoted among more replicas than there are now. So its vote
+    // makes no majority against this one.
+    const counted = leading.filter((vote) => replicas.includes(vote.replica) || agrees(round, vote.record));
+    if (haveAllVoted || new Set(counted.map((vote) => vote.replica)).size * 2 > replicas.length) this.#decide(round);
     else if (!agrees(round, record)) round.timer ??= this.#clock.setTimer(VOTES_WAIT_MS, () => this.#decide(round));
   }
 

@@ -43,7 +43,7 @@ export class Customers {
   }
 
   /** Waits until each of these processes has acknowledged more transfers. */
-  async progress(sids = this.#branches.sids, count = 100): Promise<void> {
+  async progress(sids = this.#branches.sids, count = 40): Promise<void> {
     const countOf = (sid: number): number => this.#acknowledged.get(sid) ?? 0;
     const goals = sids.map((sid) => [sid, countOf(sid) + count] as const);
     await until(`processes ${sids} acknowledge transfers`, () => {

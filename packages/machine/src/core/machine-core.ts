@@ -226,7 +226,7 @@ export class MachineCore implements LogHandler {
       next: () => {
         this.#queue.runUntil(() => job.pieces.length > 0 || job.isComplete);
         const value = job.pieces.shift();
-        if (value === undefined && !job.isComplete) throw this.#stopped;
+        if (value === undefined && !job.isComplete) throw this.#stopped as MachineError;
         return value === undefined ? end : { done: false, value };
       },
       return: () => {

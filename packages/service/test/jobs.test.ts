@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { ZooKeeperError } from 'quorate';
+import { expect, test, vi } from 'vitest';
 import { nextStep } from '../src/coordinator/jobs/job-plan.js';
 import { cronSchedule } from '../src/cron-schedule.js';
 import type { JobOptions, JobRun } from '../src/index.js';
@@ -8,13 +9,25 @@ import { START_MS, World } from './support/world.js';
 const EVERY_SECOND = '* * * * * *';
 const secondOf = ({ scheduledAt }: Pick<JobRun, 'scheduledAt'>): number => (scheduledAt.getTime() - START_MS) / 1_000;
 
-test('runs each time once, also with clocks that differ', async () => {
+test.each([[[0, 0, 0]], [[0, 300, -2_500]]])('runs each time once, with clocks that are ahead by %j ms', async (skews) => {
   const world = await World.start();
   const runs: JobRun[] = [];
-  for (const skewMs of [0, 0, 300, -2_500]) (await world.join({ skewMs })).coordinator.job('j', EVERY_SECOND, (run) => runs.push(run));
+  for (const skewMs of skews) (await world.join({ skewMs })).coordinator.job('j', EVERY_SECOND, (run) => runs.push(run));
   await world.pass(10_000);
   expect(runs.map(secondOf)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
   expect(runs.every((run, index) => run.fencingToken > (runs[index - 1]?.fencingToken ?? 0))).toBe(true);
+});
+
+test('runs a time whose claim was made, although the answer was lost', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const multi = member.client().multi.bind(member.client());
+  const lost = new ZooKeeperError('CONNECTION_LOSS', 'the answer was lost');
+  vi.spyOn(member.client(), 'multi').mockImplementationOnce((operations) => multi(operations).then(() => Promise.reject(lost)));
+  const seconds: number[] = [];
+  member.coordinator.job('j', EVERY_SECOND, (run) => seconds.push(secondOf(run)));
+  await world.pass(2_500);
+  expect(seconds).toEqual([1, 2]);
 });
 
 test('skips and counts the times that pass during a run', async () => {

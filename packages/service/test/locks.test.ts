@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { listen } from '@quorate/node';
 import fc from 'fast-check';
-import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE } from 'quorate';
+import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { type HeldLock, type LockRequestOptions, openCoordinator } from '../src/index.js';
 import { type Member, World } from './support/world.js';
@@ -177,6 +177,27 @@ test('serves many more waiters than have znodes, in order', async () => {
   first.release();
   await world.settled(Promise.all(all));
   expect(order).toEqual(all.map((_, index) => index));
+});
+
+test('keeps the order of the requests if one of them has to enter again', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const order: string[] = [];
+  const all = ['a', 'b', 'c'].map((name) => member.coordinator.locks.request('x', () => order.push(name)));
+  vi.spyOn(member.client(), 'create').mockRejectedValueOnce(new ZooKeeperError('NO_NODE', 'the directory was missing'));
+  await world.settled(Promise.all(all));
+  expect(order).toEqual(['a', 'b', 'c']);
+});
+
+test('a holder that has stalled finds its signal aborted, before any timer has run', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const stall = (lock: HeldLock): boolean[] => {
+    const before = lock.signal.aborted;
+    using _ = vi.spyOn(member.client().clock, 'now').mockReturnValue(world.clock.now() + 3_000);
+    return [before, lock.signal.aborted];
+  };
+  expect(await world.settled(member.coordinator.locks.request('x', stall))).toEqual([false, true]);
 });
 
 test('an abandoned wait leaves no znode and no watch, at whatever moment it ends', async () => {

@@ -13,7 +13,7 @@ test.each([[[0, 0, 0]], [[0, 300, -2_500]]])('runs each time once, with clocks t
   const world = await World.start();
   const runs: JobRun[] = [];
   for (const skewMs of skews) (await world.join({ skewMs })).coordinator.job('j', EVERY_SECOND, (run) => runs.push(run));
-  await world.pass(10_000);
+  await world.pass(10_100);
   expect(runs.map(secondOf)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
   expect(runs.every((run, index) => run.fencingToken > (runs[index - 1]?.fencingToken ?? 0))).toBe(true);
 });

@@ -98,6 +98,20 @@ describe('commands', () => {
   );
 
   it(
+    'are seen by a read whose server has been cut off from them',
+    virtually(async () => {
+      const leader = await ensemble.ready();
+      const [cutOff, other] = [1, 2, 3].filter((sid) => sid !== leader) as [number, number];
+      const writer = await openMachine(await ensemble.connect({ server: leader }), '/bank', bank);
+      const reader = await openMachine(await ensemble.connect({ server: cutOff }), '/bank', bank);
+      ensemble.partition([cutOff], [leader, other]);
+      await writer.submit('deposit', ONE);
+      expect(await reader.read((accounts) => accounts.size, { stale: true })).toBe(0);
+      expect(await balanceAt(reader)).toBe(1);
+    }),
+  );
+
+  it(
     'time out with the reason if no server can be reached',
     virtually(async () => {
       const replica = await openMachine(client, '/bank', bank, { timeoutMs: 500 });
@@ -212,6 +226,18 @@ describe('sessions', () => {
       expect(await away.read(({ count }) => count)).toBe(4 * mib + 5);
       expect(await childrenOf('/shelf/replicas')).toHaveLength(2);
     })(),
+  );
+
+  it(
+    'may be closed together with the replica, without a warning',
+    virtually(async () => {
+      const warnings: string[] = [];
+      const note = (_: object, message: string): void => void warnings.push(message);
+      const own = await ensemble.connect({ logger: { info() {}, warn: note, error: note } });
+      const replica = await openMachine(own, '/bank', bank);
+      await Promise.all([replica.close(), own.close()]);
+      expect(warnings).toEqual([]);
+    }),
   );
 
   it(

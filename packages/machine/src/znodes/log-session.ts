@@ -252,7 +252,9 @@ export class LogSession {
     try {
       await Promise.all([this.#watch?.remove(), persevere(client, () => client.delete(path)).catch(unless('NO_NODE'))]);
     } catch (err) {
-      if (!isFinal(client.state)) client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
+      // A client that is being closed refuses calls before its state says so.
+      if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;
+      client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
     }
   }
 }

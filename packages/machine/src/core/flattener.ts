@@ -32,13 +32,18 @@ export class Flattener {
   readonly #root: unknown;
   /** The number of each object so far; undefined if shared objects are listed repeatedly. */
   readonly #seen: Map<object, number> | undefined;
+  readonly #borrowsBytes: boolean;
   readonly #stack: Frame[] = [];
   #begun = false;
   /** About the size of all tokens so far. */
   bytes = 0;
 
-  /** @param name the beginning of the path in a message. */
-  constructor(value: unknown, name: string, { keepsSharing = false } = {}) {
+  /**
+   * @param name the beginning of the path in a message.
+   * @param options `borrowsBytes` saves the copies of bytes, for tokens that are packed at once.
+   */
+  constructor(value: unknown, name: string, { keepsSharing = false, borrowsBytes = false } = {}) {
+    this.#borrowsBytes = borrowsBytes;
     this.#root = value;
     this.#name = name;
     this.#seen = keepsSharing ? new Map() : undefined;
@@ -145,7 +150,8 @@ export class Flattener {
         this.#checkBare(value, 0);
         return [Kind.DATE, (value as { getTime(): number }).getTime()];
       case 'Uint8Array':
-        return new Uint8Array(value as Uint8Array);
+        // The packer would not recognize an array of another realm.
+        return this.#borrowsBytes && value instanceof Uint8Array ? value : new Uint8Array(value as Uint8Array);
       case 'Buffer':
         return [Kind.BUFFER, new Uint8Array(value as Uint8Array)];
       default:
@@ -199,6 +205,8 @@ export function flatten(value: unknown, name: string): Token[] {
 function typeOf(value: object): string {
   const prototype = Object.getPrototypeOf(value) as object | null;
   if (prototype === Object.prototype) return 'Object';
+  if (prototype === Uint8Array.prototype && ArrayBuffer.isView(value)) return 'Uint8Array';
+  if (prototype === Array.prototype && Array.isArray(value)) return 'Array';
   if (prototype === null) return '';
   const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const name: unknown = Object.hasOwn(prototype, 'constructor') ? prototype.constructor?.name : undefined;

@@ -165,7 +165,7 @@ export class MachineCore implements LogHandler {
     }
     const tokens: Token[] = [Type.COMMAND, name, id ?? null];
     // The flattener's estimate of a size is at most three times too high.
-    const record = new Flattener(args, 'args').fill(tokens, 3 * commandBytesMax) ? pack(tokens) : undefined;
+    const record = new Flattener(args, 'args', { borrowsBytes: true }).fill(tokens, 3 * commandBytesMax) ? pack(tokens) : undefined;
     if (record === undefined || record.length > commandBytesMax)
       throw new MachineError('COMMAND_TOO_LARGE', `command ${name} is larger than commandBytesMax, ${commandBytesMax} bytes: split it`);
     if (this.#outbox.bytes + record.length > callBytesMax)

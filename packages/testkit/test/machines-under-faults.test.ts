@@ -20,7 +20,8 @@ describe.each(['zab', 'client'] as const)('through %s', (through) => {
     expect(error.message).toMatch(message);
     expect(error.run.schedule).toEqual([]);
     expect(error.run.calls).toHaveLength(1);
-    expect(error.run.html).toContain('submits add(');
+    const { events, violation } = error.run.record;
+    expect(violation?.focus?.map((index) => events[index]?.text)).toContainEqual(expect.stringContaining('submits add('));
   });
 
   test('a correct machine passes a lost disk, and the same run comes out twice', async () => {

@@ -2,7 +2,7 @@
 import { checkOption, checkWholeOption } from '@quorate/server';
 import type { Violation } from '../check/verdict.js';
 import { picture } from '../picture/picture.js';
-import type { RunRecord } from '../picture/run-record.js';
+import type { RunEvent, RunRecord } from '../picture/run-record.js';
 import { scenarioKnobs } from '../scenario/run-simulated.js';
 import type { Stage } from '../scenario/scenario.js';
 import { ENDING_MS, ScenarioSimulator } from '../scenario/scenario-simulator.js';
@@ -87,14 +87,18 @@ export async function runSchedule(schedule: FaultSchedule, options: FaultOptions
   return finishRun(world, injector.schedule, { title: 'a run under faults', test: formatReplay(injector.schedule) });
 }
 
+interface Presentation extends Pick<RunRecord, 'title' | 'test'> {
+  /** Chooses the events that a picture shows first, among those up to the violation. */
+  readonly focusOn?: (past: readonly RunEvent[]) => number[];
+}
+
 /** Lets the servers recover, and returns the outcome. */
-export async function finishRun(
-  world: ScenarioSimulator,
-  schedule: FaultSchedule,
-  about: Pick<RunRecord, 'title' | 'test'>,
-): Promise<FaultRun> {
+export async function finishRun(world: ScenarioSimulator, schedule: FaultSchedule, { focusOn, ...about }: Presentation): Promise<FaultRun> {
   if (world.verdict.isClean) await awaitRecovery(world);
-  const record = world.trace.recorder?.record(about) as RunRecord;
+  const whole = world.trace.recorder?.record(about) as RunRecord;
+  const { violation, events } = whole;
+  const focus = violation && focusOn?.(events.slice(0, (violation.after ?? events.length) + 1));
+  const record = violation && focus ? { ...whole, violation: { ...violation, focus } } : whole;
   return {
     schedule,
     violation: world.verdict.violation,

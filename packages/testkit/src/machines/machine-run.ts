@@ -3,12 +3,16 @@ import { checkSchedule } from '../faults/check-schedule.js';
 import { FaultInjector } from '../faults/fault-injector.js';
 import { type FaultRun, finishRun, SERVERS, steadyKnobs } from '../faults/run-schedule.js';
 import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
+import type { RunEvent } from '../picture/run-record.js';
 import { ScenarioSimulator } from '../scenario/scenario-simulator.js';
 import { formatCalls, type MachineCall } from './machine-calls.js';
 import type { MachineFaultOptions } from './machine-fault-options.js';
 import { MachineLoad } from './machine-load.js';
 import { castReplicas } from './replica-programs.js';
 import { simulateMembers } from './simulated-members.js';
+
+/** The number of calls and results that a picture shows first. */
+const NOTES_IN_FOCUS = 24;
 
 export interface MachineRun extends FaultRun {
   readonly calls: readonly MachineCall[];
@@ -37,6 +41,17 @@ export async function runMachine(
   };
   await world.run({ play }, injector);
   const test = formatReplay(injector.schedule, `{ ...options, calls: ${formatCalls(calls)} }`);
-  const run = await finishRun(world, injector.schedule, { title: `machine ${options.machine.name} under faults`, test });
+  const run = await finishRun(world, injector.schedule, {
+    title: `machine ${options.machine.name} under faults`,
+    test,
+    focusOn: lastCalls,
+  });
   return Object.assign(run, { calls, applied: load.checker.commands });
+}
+
+/** Returns the indexes of the last calls, and of all faults and new leaders. */
+function lastCalls(past: readonly RunEvent[]): number[] {
+  const indexesOf = (test: (event: RunEvent) => boolean): number[] => past.flatMap((event, index) => (test(event) ? [index] : []));
+  const notes = indexesOf(({ topic }) => topic === 'note').slice(-NOTES_IN_FOCUS);
+  return [...notes, ...indexesOf(({ topic, state }) => topic === 'fault' || state?.role === 'leader'), past.length - 1];
 }

@@ -5,9 +5,10 @@
  *     --waits N   the number of waits; 20,000 if absent
  *     --apache    uses Apache ZooKeeper instead of a server in this process
  */
+import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { connect, startServer } from '@quorate/node';
-import { type Client, isRecipeError, Lock, Membership } from 'quorate';
+import { AckQueue, Barrier, type Client, isRecipeError, Lock, Membership, Queue, Semaphore, SharedValue } from 'quorate';
 import { startApache } from '../harness/apache.ts';
 import { ask } from '../harness/ask.ts';
 import { command, whole } from '../harness/command-line.ts';
@@ -18,6 +19,23 @@ const AT_ONCE = 100;
 /** The growth of the heap that counts as noise, in bytes. */
 const NOISE_BYTES_MAX = 2_000_000;
 
+type Wait = (client: Client, newPath: string) => Promise<unknown>;
+
+const SOON = { timeoutMs: 5 };
+
+/** The waits of recipes. Each comes once in a hundred. */
+const RECIPE_WAITS: readonly Wait[] = [
+  (client) => new Lock(client, '/lock').acquire(SOON),
+  (client) => new Semaphore(client, '/semaphore', { permits: 1 }).acquire(SOON),
+  (client) => new Barrier(client, '/barrier').wait(SOON),
+  (client, path) => new Queue(client, path).take(SOON),
+  (client, path) => new AckQueue(client, path).take(SOON),
+  (client, path) => leave(new SharedValue(client, path).follow(), { afterMs: 5 }),
+  async (client, path) => (await new Membership(client, path).view())[Symbol.asyncDispose](),
+];
+
+const LOOPS = ['watchExists', 'watchData', 'watchChildren'] as const;
+
 await command(async () => {
   const { values } = parseArgs({ options: { waits: { type: 'string', default: '20000' }, apache: { type: 'boolean' } } });
   const waits = whole('--waits', values.waits, AT_ONCE);
@@ -26,12 +44,15 @@ await command(async () => {
     await using client = await connect(address);
     await using holder = await connect(address);
     await new Lock(holder, '/lock').acquire();
+    await new Semaphore(holder, '/semaphore', { permits: 1 }).acquire();
+    await new Barrier(holder, '/barrier').set();
+    const { watches } = await measure(holder, address);
     await abandon(client, 'warm-up', 5_000);
     const before = await measure(client, address);
     await abandon(client, 'path', waits);
     const after = await measure(client, address);
-    console.log({ waits, before, after });
-    return after.znodes === before.znodes && after.watches === 1 && after.heapBytes < before.heapBytes + NOISE_BYTES_MAX;
+    console.log({ waits, watchesOfHolder: watches, before, after });
+    return after.znodes === before.znodes && after.watches === watches && after.heapBytes < before.heapBytes + NOISE_BYTES_MAX;
   } finally {
     await stop();
   }
@@ -48,17 +69,21 @@ async function start(isApache: boolean): Promise<{ address: string; stop(): Prom
   return { address: `127.0.0.1:${port}`, stop: () => server.close() };
 }
 
-/** Abandons waits. Of each hundred, one is for a lock, one a view, and the others are loops. */
 async function abandon(client: Client, name: string, count: number): Promise<void> {
-  const one = async (index: number): Promise<unknown> => {
+  const one = (index: number): Promise<unknown> => {
     const path = `/${name}-${index}`;
-    if (index % AT_ONCE === 0) return new Lock(client, '/lock').acquire({ timeoutMs: 5 }).catch(rethrowUnlessTimeout);
-    if (index % AT_ONCE === 1) return (await new Membership(client, path).view())[Symbol.asyncDispose]();
-    const loop = client.watchExists(path)[Symbol.asyncIterator]();
-    await loop.next();
-    return loop.return?.();
+    const wait = RECIPE_WAITS[index % AT_ONCE];
+    return wait?.(client, path).catch(rethrowUnlessTimeout) ?? leave(client[LOOPS[index % LOOPS.length] ?? 'watchData'](path));
   };
   for (let at = 0; at < count; at += AT_ONCE) await Promise.all(Array.from({ length: AT_ONCE }, (_, index) => one(at + index)));
+}
+
+/** Leaves a loop after its first value, or after a time while it waits for one. */
+async function leave(values: AsyncIterable<unknown>, { afterMs }: { readonly afterMs?: number } = {}): Promise<void> {
+  const loop = values[Symbol.asyncIterator]();
+  const first = loop.next();
+  await (afterMs === undefined ? first : pause(afterMs));
+  await Promise.all([loop.return?.(), first]);
 }
 
 function rethrowUnlessTimeout(error: unknown): void {

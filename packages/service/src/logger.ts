@@ -5,8 +5,8 @@ type Level = keyof ClientLogger;
 
 const toConsole =
   (level: Level) =>
-  ({ err }: { readonly err?: unknown }, message: string): void =>
-    console[level]('Quorate: %s', message, ...(err === undefined ? [] : [err]));
+  ({ err, reason }: { readonly err?: unknown; readonly reason?: unknown }, message: string): void =>
+    console[level]('Quorate: %s', typeof reason === 'string' ? `${message}: ${reason}` : message, ...(err === undefined ? [] : [err]));
 
 /** The default, so that a failing job is never silent. */
 const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: toConsole('error') };

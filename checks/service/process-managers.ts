@@ -4,6 +4,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { until } from '../harness/until.ts';
 import { install } from '../packages/project.ts';
@@ -13,6 +14,9 @@ import { type Journal, nowMs } from './journal.ts';
 
 const WORKERS = 4;
 const PM2_VERSION = '7.0.4';
+
+/** The time from the beginning of a run to the middle of the pause after it. */
+const BETWEEN_RUNS_MS = 600;
 
 /** The settings that keep pm2 from calling its maker's servers. */
 const PM2_OFFLINE = { PM2_DISCRETE_MODE: 'true', PM2_DISABLE_VERSION_CHECK: 'true', PM2_NO_INTERACTION: 'true' };
@@ -40,7 +44,7 @@ export async function tryPm2(setting: Setting): Promise<void> {
     await nextRun(journal);
     await pm2('reload', 'shop');
     await opened(journal, 2 * WORKERS);
-    await judge(journal, 'pm2, with a reload', await killEach(journal));
+    await judge(journal, 'pm2, with a reload', await killEach(journal, setting));
   } finally {
     process.off('exit', killDaemon);
     await pm2('kill');
@@ -52,7 +56,7 @@ export async function tryCluster(setting: Setting): Promise<void> {
   writeFileSync(join(fleet.folder, 'primary.cjs'), PRIMARY);
   await withNode(fleet, ['primary.cjs', fleet.program], async () => {
     await opened(fleet.journal, WORKERS);
-    await judge(fleet.journal, 'node:cluster', await killEach(fleet.journal));
+    await judge(fleet.journal, 'node:cluster', await killEach(fleet.journal, setting));
   });
 }
 
@@ -93,7 +97,7 @@ function opened(journal: Journal, count: number): Promise<void> {
  * Kills the workers one after the other, the host first if it is among them. Then kills a worker in
  * the middle of the job, until the job misses a time. Returns the number of kills.
  */
-async function killEach(journal: Journal): Promise<number> {
+async function killEach(journal: Journal, { isShort }: Setting): Promise<number> {
   const living = new Set(
     journal
       .all('opened')
@@ -104,6 +108,8 @@ async function killEach(journal: Journal): Promise<number> {
   let kills = 0;
   await nextRun(journal);
   for (; left.size > 0 || countRuns(journal).missing === 0; kills++) {
+    // A kill during the job stops the job for a whole session timeout.
+    if (isShort && left.size > 0) await pause(BETWEEN_RUNS_MS);
     const count = journal.all('opened').length;
     const pid = Number([...left].find((each) => each === journal.lastPid('hosts')) ?? [...left][0] ?? journal.lastPid('ran'));
     process.kill(pid, 'SIGKILL');

@@ -66,7 +66,9 @@ async function tryGuides(folder: string): Promise<void> {
     const blocks = [...readFileSync(join(guides, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm)];
     for (const [index, [, code = '']] of blocks.entries()) {
       const file = `./${page}-${index + 1}.test.mjs`;
-      writeFileSync(join(folder, file), transformSync(code, { loader: 'ts', target: 'node20' }).code);
+      // This project has the separate packages, in which `quorate/NAME` is `@quorate/NAME`.
+      const separate = code.replaceAll("from 'quorate/", "from '@quorate/");
+      writeFileSync(join(folder, file), transformSync(separate, { loader: 'ts', target: 'node20' }).code);
       const printed = await run(folder, ...(code.includes("from 'vitest'") ? VITEST : [process.execPath]), file);
       for (const [, shown = ''] of code.matchAll(/\/\/ → (.*)$/gm))
         if (!printed.includes(shown)) throw new Error(`block ${index + 1} of ${page} shows "${shown}", but printed:\n${printed}`);

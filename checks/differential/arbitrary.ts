@@ -301,7 +301,7 @@ const requestStep = (request: Arbitrary<Request>): Arbitrary<RequestStep> =>
 
 /**
  * Requests that both servers answer in order, so they can be pipelined. They set no watches,
- * because several watches on one path lead to known differences (docs/compatibility.md).
+ * because several watches on one path lead to known differences (docs/reference/compatibility.md).
  */
 const together = fc.oneof(
   weighted(4, create),

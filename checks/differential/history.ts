@@ -111,7 +111,7 @@ export function isSilent(step: Step): boolean {
 
 /**
  * Returns true if the step needs a standalone Apache server. An Apache ensemble does not recover
- * from it, or has different content in that znode (docs/compatibility.md).
+ * from it, or has different content in that znode (docs/reference/compatibility.md).
  */
 export function isForOneServer(step: Step): boolean {
   if (step.kind === 'bytes') return step.type === OpCode.check || step.type === OpCode.reconfig;

@@ -1,5 +1,6 @@
 /**
- * The differences that docs/compatibility.md lists, each with code that recognises and removes it.
+ * The differences that docs/reference/compatibility.md lists, each with code that recognises and
+ * removes it.
  *
  * An entry removes only what its row describes; the rest is still compared. Entries are applied in
  * order: those that remove messages come before those that pair messages by position.
@@ -47,7 +48,7 @@ export interface KnownContext {
 export type Aftermath = 'none' | 'reset' | 'write';
 
 export interface KnownDifference {
-  /** The first cell of its row in docs/compatibility.md. */
+  /** The first cell of its row in docs/reference/compatibility.md. */
   readonly row: string;
   readonly after: Aftermath;
   /** Returns both sides without this difference, or undefined if it does not occur. */

@@ -1,8 +1,9 @@
 /**
  * `npm run test:differential` sends the same random histories of several sessions to Apache
  * ZooKeeper 3.8 and to Quorate over TCP. Replies, events, their order and closed connections must
- * match, except as docs/compatibility.md lists. Finally Apache's log is replayed on our tree, which
- * must have the logged digest after each txn. Needs Debian's zookeeper and default-jre-headless.
+ * match, except as docs/reference/compatibility.md lists. Finally Apache's log is replayed on our
+ * tree, which must have the logged digest after each txn. Needs Debian's zookeeper and
+ * default-jre-headless.
  *
  *     --runs 100            the number of histories
  *     --servers 3           three servers on each side; sessions move between them

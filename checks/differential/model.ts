@@ -1,6 +1,7 @@
 /**
  * A model of ZooKeeper that can replace Apache in the test. It answers every request at once. It
- * follows the "Quorate" column of docs/compatibility.md, so no row there excuses a difference.
+ * follows the "Quorate" column of docs/reference/compatibility.md, so no row there excuses a
+ * difference.
  *
  * It shares only the records and their codec with the real server. It is meant to be obviously
  * correct rather than fast: one tree, a linear list of watches, no replication.

@@ -81,7 +81,7 @@ export function report(tally: Tally): string[] {
     ...lines(tally.outcomes),
     'watches, by the call that set them, and their events on both sides:',
     ...lines(tally.events),
-    'rows of docs/compatibility.md that were needed:',
+    'rows of docs/reference/compatibility.md that were needed:',
     ...KNOWN.map(({ row }) => `  ${String(tally.rows.get(row) ?? 0).padStart(7)}  ${row}`),
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * Runs one history against both sides, up to the first difference that docs/compatibility.md does
- * not explain.
+ * Runs one history against both sides, up to the first difference that
+ * docs/reference/compatibility.md does not explain.
  */
 
 import { digestOf, SUPER_PROOF } from '../harness/settings.ts';
@@ -66,7 +66,7 @@ export async function runHistory(steps: readonly Step[], sides: Sides, { known, 
     if (differences.length > 0) return { laps, differs: true };
     const rows = explained.map(({ row }) => row);
     tally.add(step, left, met, rows);
-    // After a session resumes, Quorate may be one txn ahead (docs/compatibility.md).
+    // After a session resumes, Quorate may be one txn ahead (docs/reference/compatibility.md).
     const goesOn = left[actor]?.messages[0]?.['kind'] === 'connected';
     if (explained.length === 0 && !goesOn) continue;
     const slots = slotsToCut(left, right);

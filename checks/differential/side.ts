@@ -356,7 +356,7 @@ export class Side {
       entries.push([`slot ${step.slot}`, { messages: taken.map((message) => this.#messageOf(message)), ended: false }]);
     for (const [index, slot] of this.#slots.entries()) {
       const seen = entries.find(([name]) => name === `slot ${index}`)?.[1].messages ?? [];
-      // Skip replies whose zxid may differ between the sides (docs/compatibility.md).
+      // Skip replies whose zxid may differ between the sides (docs/reference/compatibility.md).
       for (const { kind, xid, err, zxid } of seen)
         if (kind === 'reply' && err === 'OK' && Number(xid) > 0 && Number(zxid) > slot.seen) slot.seen = Number(zxid) as Zxid;
       if (slot.connection?.ended === true) slot.connection = undefined;

@@ -24,7 +24,9 @@ export interface Mutant {
   /** The source of the bug: a ticket, a paper, the specification, or "this code". */
   readonly origin: string;
   readonly level: MutantLevel;
-  /** The rule of `docs/zab.md` that the mutant breaks. A test with that number must fail. */
+  /**
+   * The rule of `docs/internals/zab.md` that the mutant breaks. A test with that number must fail.
+   */
   readonly rule?: number;
   /**
    * A test that must fail, for a bug that the simulator seldom triggers. `npm run check:rules`

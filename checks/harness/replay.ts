@@ -35,7 +35,7 @@ export function replay(log: readonly DecodedTxn[]): Replayed {
 /**
  * Returns the error in Apache's digest if this create had the flag CONTAINER, or undefined if the
  * txn is not a create. Apache predicts a container although the txn creates a plain znode, and its
- * own servers report a mismatch (docs/compatibility.md).
+ * own servers report a mismatch (docs/reference/compatibility.md).
  */
 function containerMistake(tree: DataTree, txn: Txn): bigint | undefined {
   if (txn.type !== OpCode.create && txn.type !== OpCode.create2) return undefined;

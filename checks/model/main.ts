@@ -1,6 +1,6 @@
 /**
  * `npm run check:model` explores every interleaving of small ensembles of the shipped core
- * (docs/model-checking.md). By default it runs all scopes, in two processes.
+ * (docs/internals/model-checking.md). By default it runs all scopes, in two processes.
  *
  *     --short     all scopes but the four largest
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]

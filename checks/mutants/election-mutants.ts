@@ -176,7 +176,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'never-gives-way',
     title: 'a leader does not give way to a voter that has promised a later epoch',
-    origin: 'docs/zab.md: where we differ',
+    origin: 'docs/internals/zab.md: where we differ',
     level: 'zab',
     rule: 23,
     edits: [NEVER_GIVES_WAY],

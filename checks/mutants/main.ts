@@ -1,6 +1,6 @@
 /**
  * `npm run mutants` puts known bugs back into the source, one at a time. The simulator must catch
- * each of them (docs/mutants.md).
+ * each of them (docs/internals/mutants.md).
  *
  *     npm run mutants                        up to 1,000 seeds for each mutant
  *     npm run mutants -- --all               also those that are known to survive the simulator

@@ -235,7 +235,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'ahead-waits-for-ever',
     title: 'the leader starts no new epoch for a voter that has promised a later one',
-    origin: 'docs/zab.md: where we differ',
+    origin: 'docs/internals/zab.md: where we differ',
     level: 'zab',
     rule: 23,
     edits: [{ file: SUCCESSION, find: 'this.#establishment.mustWait(learner) || (learner.serves', replace: '(learner.serves' }],

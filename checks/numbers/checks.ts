@@ -1,4 +1,4 @@
-/** Compares the formulas of docs/numbers.md with simulations and counts. */
+/** Compares the formulas of docs/operating/numbers.md with simulations and counts. */
 import { availability, type Fleet } from './availability.ts';
 import { agrees, type Estimate } from './estimate.ts';
 import { measureFailover, SYNC_LIMIT } from './failover.ts';

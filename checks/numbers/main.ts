@@ -1,6 +1,6 @@
 /**
- * `npm run check:numbers` compares the formulas of docs/numbers.md with simulations and counts.
- * With `--tables` it regenerates the tables of that page instead.
+ * `npm run check:numbers` compares the formulas of docs/operating/numbers.md with simulations and
+ * counts. With `--tables` it regenerates the tables of that page instead.
  *
  * Exits with 1 if a formula disagrees, and with 2 if the command line is invalid.
  */
@@ -10,7 +10,7 @@ import { command } from '../harness/command-line.ts';
 import { checks } from './checks.ts';
 import { withTables } from './tables.ts';
 
-const PAGE = new URL('../../docs/numbers.md', import.meta.url);
+const PAGE = new URL('../../docs/operating/numbers.md', import.meta.url);
 
 await command(async () => {
   const { tables } = parseArgs({ options: { tables: { type: 'boolean', default: false } } }).values;

@@ -1,4 +1,4 @@
-/** Generates the tables of docs/numbers.md. A test fails if the page differs. */
+/** Generates the tables of docs/operating/numbers.md. A test fails if the page differs. */
 import { availability } from './availability.ts';
 import { heartbeatLoad } from './heartbeats.ts';
 import { type Division, leastMoved, mostDisplaced, spread } from './partitions.ts';

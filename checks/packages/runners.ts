@@ -1,9 +1,9 @@
-/** Runs the test file of docs/in-your-tests.md in the common test runners. */
+/** Runs the test file of docs/testing/in-your-tests.md in the common test runners. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runToEnd } from '../../scripts/run.ts';
 
-const page = join(import.meta.dirname, '../../docs/in-your-tests.md');
+const page = join(import.meta.dirname, '../../docs/testing/in-your-tests.md');
 
 /** A test that fails before it has closed its ensemble. */
 const FAILING = `

@@ -62,7 +62,8 @@ async function trySuites(folder: string): Promise<void> {
 
 /** Runs each code block as a file of its own. It must succeed, and print what follows `// →`. */
 async function tryGuides(folder: string): Promise<void> {
-  for (const page of readdirSync(guides).filter((name) => name.endsWith('.md'))) {
+  // runners.ts runs the page that is left out.
+  for (const page of readdirSync(guides).filter((name) => name.endsWith('.md') && name !== 'in-your-tests.md')) {
     const blocks = [...readFileSync(join(guides, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm)];
     for (const [index, [, code = '']] of blocks.entries()) {
       const file = `./${page}-${index + 1}.test.mjs`;

@@ -16,7 +16,7 @@ const MARSHALLING = 'MarshallingError';
 
 /**
  * Each command, with a part of our answer. Apache's answer must be identical, unless the third
- * element gives a part of it (docs/compatibility.md).
+ * element gives a part of it (docs/reference/compatibility.md).
  * `{1}` is a server's line, and `{a}` an unused port.
  */
 const SCRIPT: readonly (readonly [command: string, ours: string, apache?: string])[] = [

@@ -19,7 +19,9 @@ type Tamper = (message: ServerMessage) => ServerMessage | undefined;
 
 const untouched: Tamper = (message) => message;
 
-/** Removes the zxid from each event, like Apache ZooKeeper 3.8 (docs/compatibility.md). */
+/**
+ * Removes the zxid from each event, like Apache ZooKeeper 3.8 (docs/reference/compatibility.md).
+ */
 const older: Tamper = (message) => (message.kind === 'event' ? { ...message, zxid: -1 as Zxid } : message);
 
 /** Passes everything that a server sends through `tamper`. */
@@ -152,8 +154,8 @@ describe('zxids', () => {
   });
 });
 
-test('the rows of docs/compatibility.md are exactly those of KNOWN and NOT_GENERATED', () => {
-  const text = readFileSync(join(import.meta.dirname, '../../docs/compatibility.md'), 'utf8');
+test('the rows of docs/reference/compatibility.md are exactly those of KNOWN and NOT_GENERATED', () => {
+  const text = readFileSync(join(import.meta.dirname, '../../docs/reference/compatibility.md'), 'utf8');
   const rows = [...text.matchAll(/^\| (.+?) \| /gm)].map(([, first]) => first ?? '').filter((first) => first !== 'What');
   expect([...KNOWN.map(({ row }) => row), ...NOT_GENERATED.keys()].sort()).toEqual(rows.sort());
 });

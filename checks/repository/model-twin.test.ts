@@ -1,6 +1,6 @@
 /**
  * Runs the differential test against the model instead of Apache ZooKeeper. Every field must match;
- * no row of docs/compatibility.md excuses a difference.
+ * no row of docs/reference/compatibility.md excuses a difference.
  */
 import { VirtualClock } from 'quorate';
 import { expect, test } from 'vitest';

@@ -9,6 +9,7 @@ import { afterAll, expect, test } from 'vitest';
 const root = resolve(import.meta.dirname, '../..');
 const pages = ['README.md', ...pagesIn('docs'), ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`)];
 pages.push(...pagesIn('packages/recipes/docs'), ...pagesIn('docs/machines'), ...pagesIn('docs/service'));
+pages.push(...pagesIn('docs/client'), ...pagesIn('docs/reference'), 'docs/testing/in-your-tests.md');
 
 function pagesIn(folder: string): string[] {
   return readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));

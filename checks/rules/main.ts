@@ -1,6 +1,6 @@
 /**
- * `npm run check:rules` breaks each rule of docs/zab.md in the source, and checks that a test with
- * that rule's number fails. It does the same for every mutant that names its own test.
+ * `npm run check:rules` breaks each rule of docs/internals/zab.md in the source, and checks that a
+ * test with that rule's number fails. It does the same for every mutant that names its own test.
  *
  *     npm run check:rules                        all mutants
  *     npm run check:rules -- --only ZK-4646,E1   only these
@@ -24,9 +24,9 @@ const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress', 'reco
 );
 const CONDITIONS = ['@quorate/source'];
 
-/** Returns the numbers of the rules in docs/zab.md. */
+/** Returns the numbers of the rules in docs/internals/zab.md. */
 function statedRules(): number[] {
-  const text = readFileSync(new URL('../../docs/zab.md', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../docs/internals/zab.md', import.meta.url), 'utf8');
   return [...text.matchAll(/^\| (\d+) \|/gm)].map(([, number]) => Number(number));
 }
 

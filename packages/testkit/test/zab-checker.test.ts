@@ -188,7 +188,7 @@ describe('the checkers of Zab', () => {
       script.append(2, proposed);
       script.deliver(1, proposed);
       expect(script.verdict.violation?.message).toBe(
-        'server 1 committed transaction 0x100000001 too early, so a crash could lose it: it was on disk at only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 18 in docs/zab.md)',
+        'server 1 committed transaction 0x100000001 too early, so a crash could lose it: it was on disk at only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 18 in docs/internals/zab.md)',
       );
     });
     it('a majority of servers is not enough if their weight is too low', () => {

@@ -1,4 +1,4 @@
-/** The rules of docs/zab.md that shorten the time without a leader. */
+/** The rules of docs/internals/zab.md that shorten the time without a leader. */
 import { makeZxid } from '@quorate/protocol';
 import type { ServerState } from '@quorate/zab';
 import { expect, test } from 'vitest';

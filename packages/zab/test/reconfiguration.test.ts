@@ -1,4 +1,7 @@
-/** The rules of docs/zab.md for changing the members. A txn `voters 1 2` is a configuration. */
+/**
+ * The rules of docs/internals/zab.md for changing the members. A txn `voters 1 2` is a
+ * configuration.
+ */
 import { formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { expect, test } from 'vitest';

@@ -1,6 +1,7 @@
 /**
- * Tests each numbered rule of docs/zab.md on the smallest history that would expose a violation.
- * `npm run check:rules` breaks each rule in the source and expects one of its tests to fail.
+ * Tests each numbered rule of docs/internals/zab.md on the smallest history that would expose a
+ * violation. `npm run check:rules` breaks each rule in the source and expects one of its tests to
+ * fail.
  */
 import { COUNTER_MAX, makeZxid } from '@quorate/protocol';
 import { type Effect, extendChain, hasQuorum, Log, type Message, type ServerState, type Vote } from '@quorate/zab';

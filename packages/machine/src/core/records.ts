@@ -1,6 +1,6 @@
 /**
- * The entries of the log (docs/data-formats.md). An entry is a header and then records, each a
- * MessagePack array.
+ * The entries of the log (docs/reference/data-formats.md). An entry is a header and then records,
+ * each a MessagePack array.
  */
 import { MachineError } from './machine-error.js';
 import { type Token, unpackAll } from './tokens.js';

@@ -1,6 +1,7 @@
 /**
- * The bytes of a snapshot (docs/data-formats.md): three sections, which hold the header, the ledger
- * and the state. A section is pieces, each after its length as an int32, and then the length −1.
+ * The bytes of a snapshot (docs/reference/data-formats.md): three sections, which hold the header,
+ * the ledger and the state. A section is pieces, each after its length as an int32, and then the
+ * length −1.
  */
 import { concatBytes, JuteReader, JuteWriter } from '@quorate/protocol';
 import { MachineError } from './machine-error.js';

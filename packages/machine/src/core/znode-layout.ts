@@ -1,5 +1,5 @@
 /**
- * The znodes that hold the log of a machine (docs/data-formats.md).
+ * The znodes that hold the log of a machine (docs/reference/data-formats.md).
  *
  * The log is a row of segments, of which only the last takes entries. The version of the znode
  * `head` is the number of that segment, and is called the generation. One txn publishes a snapshot

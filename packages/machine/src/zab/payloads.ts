@@ -1,4 +1,4 @@
-/** The txns and the snapshots of a machine on Zab (docs/data-formats.md). */
+/** The txns and the snapshots of a machine on Zab (docs/reference/data-formats.md). */
 import { concatBytes, formatConfig } from '@quorate/protocol';
 import { type Config, readConfig, type Snapshot } from '@quorate/zab';
 import { MachineError } from '../core/machine-error.js';

@@ -1,4 +1,4 @@
-/** The durable identity of an instance (docs/data-formats.md). */
+/** The durable identity of an instance (docs/reference/data-formats.md). */
 import type { Random } from '@quorate/ports';
 import type { Sid } from '@quorate/server';
 import { readConfig } from '@quorate/zab';

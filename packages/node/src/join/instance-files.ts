@@ -1,4 +1,4 @@
-/** The data directory of an instance (docs/data-formats.md). */
+/** The data directory of an instance (docs/reference/data-formats.md). */
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';

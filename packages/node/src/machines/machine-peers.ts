@@ -1,6 +1,6 @@
 /**
  * The byte channels between the replicas of a machine, over one port each. A caller first says who
- * it is and where it listens (docs/data-formats.md), so that a newcomer can be answered.
+ * it is and where it listens (docs/reference/data-formats.md), so that a newcomer can be answered.
  */
 import { realClock } from '@quorate/ports';
 import { SID_MAX } from '@quorate/protocol';

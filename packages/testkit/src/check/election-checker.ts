@@ -1,5 +1,5 @@
 /**
- * Checks elections (ZooKeeper's `FastLeaderElection`; docs/zab.md, rules 1 and 3).
+ * Checks elections (ZooKeeper's `FastLeaderElection`; docs/internals/zab.md, rules 1 and 3).
  *
  * - ElectionQuorum: a server settles on a leader only after hearing from a quorum. A violation is
  *   not unsafe, because discovery then fails, but it wastes an election.

@@ -11,7 +11,9 @@ export class PropertyViolation extends Error {
   }
 }
 
-/** Throws a `PropertyViolation`. `rule` is the number of the broken rule in docs/zab.md. */
+/**
+ * Throws a `PropertyViolation`. `rule` is the number of the broken rule in docs/internals/zab.md.
+ */
 export function fail(property: string, message: string, rule?: number): never {
   throw new PropertyViolation(property, citeRule(message, rule));
 }

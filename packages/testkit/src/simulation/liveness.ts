@@ -230,7 +230,8 @@ export class Liveness {
 
   /**
    * Returns true if the leader has a full disk, which stops it only at the next write. Until then a
-   * server that cannot hear enough of its followers does not join it (docs/zab.md, rule 3).
+   * server that cannot hear enough of its followers does not join it (docs/internals/zab.md, rule
+   * 3).
    */
   #isLeaderFull(): boolean {
     const { leader } = this.#ensemble;

@@ -1,6 +1,6 @@
 /**
- * The longest outage that the timers of the protocol explain, in ticks. docs/zab.md derives it
- * under "How long an outage may last".
+ * The longest outage that the timers of the protocol explain, in ticks. docs/internals/zab.md
+ * derives it under "How long an outage may last".
  */
 
 export interface OutageCircumstances {

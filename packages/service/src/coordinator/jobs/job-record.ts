@@ -1,4 +1,7 @@
-/** The record of a job, which all instances share: the data of its znode (docs/data-formats.md). */
+/**
+ * The record of a job, which all instances share: the data of its znode
+ * (docs/reference/data-formats.md).
+ */
 import { RecipeError } from '@quorate/recipes';
 import type { Instance } from '../context.js';
 

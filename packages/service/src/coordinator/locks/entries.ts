@@ -1,5 +1,5 @@
 /**
- * The znodes of a lock, and who is granted it (docs/data-formats.md).
+ * The znodes of a lock, and who is granted it (docs/reference/data-formats.md).
  *
  * A lock is a directory. Each request has an entry in it: an ephemeral, sequential znode.
  */

@@ -173,7 +173,8 @@ function* untilServing(service: Service, random: Random): Script {
     for (const pod of service.failed.splice(0)) {
       const { volume, failure } = pod;
       const isOutdated = /is outdated/.test(failure?.message ?? '');
-      // A copy that has missed the term of its fork stops at a txn (docs/decisions/0096).
+      // A copy that has missed the term of its fork stops at a txn
+      // (docs/decisions/forks-and-recovery.md).
       if (!isOutdated && !service.copies.has(pod) && !/is a copy/.test(failure?.message ?? ''))
         throw new Violated('NoFailure', `a pod fails: ${failure?.message}`);
       service.start(random, isOutdated ? { volume } : {});

@@ -494,7 +494,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'led-by-ours',
     title: 'Apache servers elect a Quorate server, which they cannot follow',
-    origin: 'docs/decisions/0020-peers-in-zookeepers-bytes.md',
+    origin: 'docs/decisions/peers-in-zookeepers-bytes.md',
     level: 'zab',
     rule: 9,
     edits: [{ file: CANDIDATES, find: 'apaches.size === 0 || ', replace: 'apaches.size >= 0 || ' }],
@@ -503,7 +503,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'decides-too-early',
     title: 'after a crash, a quorum decides without waiting for the other living voters',
-    origin: 'decision 95',
+    origin: 'docs/decisions/the-next-leader.md',
     level: 'zab',
     rule: 43,
     edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader ||', replace: 'this.state.lostLeader !== undefined ||' }],
@@ -512,7 +512,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'waits-for-the-dead',
     title: 'a quorum waits for the vote of the leader that has just crashed',
-    origin: 'decision 95',
+    origin: 'docs/decisions/the-next-leader.md',
     level: 'zab',
     rule: 43,
     edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader || ', replace: '' }],
@@ -521,7 +521,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'minority-deposes',
     title: 'two followers that miss the leader leave it, even if they are no quorum',
-    origin: 'decision 95',
+    origin: 'docs/decisions/the-next-leader.md',
     level: 'zab',
     rule: 44,
     edits: [{ file: FOLLOWING, find: 'hasQuorum(this.#peer.config, (sid) => doubters.has(sid))', replace: 'doubters.size > 1' }],
@@ -530,7 +530,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'doubt-outlives-heartbeat',
     title: 'a follower keeps doubting a leader that it hears again',
-    origin: 'decision 95',
+    origin: 'docs/decisions/the-next-leader.md',
     level: 'zab',
     rule: 44,
     edits: [{ file: FOLLOWING, find: '    this.state.doubters = undefined;\n', replace: '' }],

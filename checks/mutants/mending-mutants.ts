@@ -1,6 +1,6 @@
 /**
  * Section F, continued: how a damaged store is mended, and when its server may vote again
- * (docs/decisions/0025-mending.md).
+ * (docs/decisions/mending.md).
  */
 import type { Mutant } from '../harness/mutant.ts';
 
@@ -14,7 +14,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'mended-unproven',
     title: 'a gap is filled with txns from a peer without proof that they are the lost ones',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [
@@ -24,7 +24,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'second-gap-forgotten',
     title: 'a store counts as mended once its first gap is closed',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [
@@ -40,7 +40,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'vote-before-mended',
     title: 'a server regains its vote before the repair of its store is durable',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [
@@ -54,7 +54,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'end-taken-for-granted',
     title: 'a server that does not know where its log ended does not ask the others',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [
@@ -68,7 +68,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'end-told-by-the-forgetful',
     title: 'a server that has lost its store reports that it has no later txns, and is believed',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [
@@ -83,7 +83,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'follows-while-mended',
     title: 'a server follows a leader without a vote while its store is being mended',
-    origin: 'decision 25',
+    origin: 'docs/decisions/mending.md',
     level: 'zab',
     rule: 31,
     edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();', replace: '' }],

@@ -42,7 +42,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
   {
     id: 'local-anywhere',
     title: 'a server accepts the local session of another server',
-    origin: 'class LocalSessionTracker; decision 15',
+    origin: 'class LocalSessionTracker; docs/decisions/local-sessions-and-read-only-servers.md',
     level: 'server',
     edits: [
       {

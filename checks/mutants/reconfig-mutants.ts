@@ -1,4 +1,4 @@
-/** Section G: changing the members (docs/decisions/0081-reconfiguration.md). */
+/** Section G: changing the members (docs/decisions/reconfiguration.md). */
 import type { Mutant } from '../harness/mutant.ts';
 
 const BROADCAST = 'packages/zab/src/broadcast.ts';
@@ -15,7 +15,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-old-quorum',
     title: 'a change commits with a quorum of the old voters only',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 34,
     edits: [{ file: LEARNERS, find: 'Math.min(reached, this.#reachedIn(history.pending, own, valueOf))', replace: 'reached' }],
@@ -23,7 +23,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-new-quorum',
     title: 'a change commits with a quorum of the new voters only',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 34,
     edits: [
@@ -37,7 +37,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-removed-counts',
     title: 'the ACKs of removed servers still count',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 34,
     edits: [
@@ -51,7 +51,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-joiner-counts',
     title: 'the ACKs of joining servers count before the change',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 34,
     edits: [
@@ -65,7 +65,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-concurrent',
     title: 'a leader proposes a change while another is pending',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 35,
     edits: [
@@ -80,7 +80,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-forgotten',
     title: 'a new leader establishes its epoch without the voters of a pending change',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 36,
     edits: [{ file: LEARNERS, find: 'this.#membership.quorums.every(', replace: 'this.#membership.quorums.slice(0, 1).every(' }],
@@ -88,7 +88,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-assumed',
     title: 'a new leader takes a pending change for committed',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 36,
     edits: [{ file: LEARNERS, find: 'this.#membership.quorums.every(', replace: 'this.#membership.quorums.slice(-1).every(' }],
@@ -96,7 +96,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-not-undone',
     title: 'a truncated change stays pending',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 36,
     edits: [{ file: HISTORY, find: 'pending.version > zxid ?', replace: 'pending.version < 0 ?' }],
@@ -104,7 +104,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-proven-early',
     title: 'any later txn in the log counts as proof of a change',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 37,
     edits: [{ file: HISTORY, find: 'epochOf(zxid) > epochOf(', replace: 'epochOf(zxid) >= epochOf(' }],
@@ -112,7 +112,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-same-epoch',
     title: 'a change does not end the epoch, so no log proves it',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 37,
     edits: [{ file: BROADCAST, find: 'state.reconfigured ||= !hasSameQuorums(', replace: 'void hasSameQuorums(' }],
@@ -120,7 +120,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-not-in-snapshot',
     title: 'a snapshot loses its configuration',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 37,
     edits: [{ file: HISTORY, find: 'snapshot && reader?.inSnapshot(snapshot)', replace: 'undefined' }],
@@ -128,7 +128,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-leader-stays',
     title: 'a removed leader keeps proposing',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 38,
     edits: [
@@ -139,7 +139,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-unmarked',
     title: 'a joining server counts as ready before its mark is durable',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 39,
     edits: [{ file: LEARNERS, find: 'serves && counts && marked', replace: 'serves && counts' }],
@@ -147,7 +147,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-removed-disturbs',
     title: 'a removed server deposes a leader that is not established yet',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 40,
     edits: [{ file: ESTABLISHMENT, find: 'learner.counts && !this.#term.isVoter(learner)', replace: 'false' }],
@@ -156,7 +156,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-unheard',
     title: 'a server ignores the configurations in notifications',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 41,
     edits: [{ file: PEER, find: 'this.membership.hear(from, configs)', replace: 'false' }],
@@ -164,7 +164,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-uncalled',
     title: 'a leader does not notify absent members',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 41,
     edits: [{ file: LEADING, find: '    this.#callAbsentMembers();\n', replace: '' }],
@@ -172,7 +172,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-foreign',
     title: 'a server takes its configuration from another ensemble',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 41,
     edits: [{ file: PEER, find: 'if (isForeign(this.state.ensembleId, configs.ensembleId)) return;', replace: '' }],
@@ -181,7 +181,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-mended-by-old',
     title: 'the old voters vouch for the lost end of a log',
-    origin: 'decision 81',
+    origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 42,
     edits: [{ file: MENDING, find: 'pending ?? committed ?? membership.initial', replace: 'membership.initial' }],

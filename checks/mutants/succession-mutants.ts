@@ -68,7 +68,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'no-suspects',
     title: 'a leader that was elected and stayed silent is elected again',
-    origin: 'decision 10',
+    origin: 'docs/decisions/suspects.md',
     level: 'zab',
     rule: 5,
     edits: [{ file: PEER, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
@@ -122,7 +122,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'blank-counts',
     title: 'the promise of a voter that has lost its store counts',
-    origin: 'decision 7',
+    origin: 'docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 25,
     edits: [{ file: ESTABLISHMENT, find: 'learner.counts = !learner.observes;', replace: 'learner.counts = this.#term.isVoter(learner);' }],
@@ -130,7 +130,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'vote-back-at-once',
     title: 'a voter that has lost its store regains its vote without waiting for a new epoch',
-    origin: 'ZooKeeper’s `initialize`; decision 7',
+    origin: 'ZooKeeper’s `initialize`; docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 25,
     edits: [
@@ -144,7 +144,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'vote-never-back',
     title: 'the leader starts no new epoch for a voter that has lost its store',
-    origin: 'decision 7',
+    origin: 'docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 25,
     edits: [
@@ -159,7 +159,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'acks-unmarked',
     title: 'a voter that has lost its store acknowledges proposals before its mark is on its disk',
-    origin: 'decision 7',
+    origin: 'docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 25,
     edits: [{ file: FOLLOWING, find: '    if (!this.#peer.participates) return;\n    if (lastZxid', replace: '    if (lastZxid' }],
@@ -191,7 +191,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'repaired-with-mark',
     title: 'a damaged store keeps its mark while it is repaired',
-    origin: 'found in this code by the simulator; decision 7',
+    origin: 'found in this code by the simulator; docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 26,
     edits: [
@@ -207,7 +207,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'unmark-undurable',
     title: 'a damaged store is repaired before the removal of its mark is durable',
-    origin: 'decision 7',
+    origin: 'docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 26,
     edits: [
@@ -223,7 +223,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'recency-until-promised',
     title: 'a leader stops checking for newer histories once a quorum has promised, before that quorum is synchronized',
-    origin: 'ZOOKEEPER-1191: waitForEpochAck; decision 7',
+    origin: 'ZOOKEEPER-1191: waitForEpochAck; docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 8,
     edits: [
@@ -245,7 +245,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-uncommitted',
     title: 'a new epoch starts before all txns of the previous one are committed',
-    origin: 'decision 6',
+    origin: 'docs/decisions/epochs-without-elections.md',
     level: 'zab',
     rule: 24,
     edits: [
@@ -259,7 +259,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-unpaused',
     title: 'the next epoch does not wait for what the application has proposed meanwhile',
-    origin: 'decision 6',
+    origin: 'docs/decisions/epochs-without-elections.md',
     level: 'zab',
     rule: 24,
     edits: [
@@ -275,7 +275,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-promises-kept',
     title: 'a promise of the last epoch counts for the next',
-    origin: 'decision 6',
+    origin: 'docs/decisions/epochs-without-elections.md',
     level: 'zab',
     edits: [{ file: SUCCESSION, find: '    learner.promised = false;\n', replace: '' }],
     expects: 'QuorumPromise',
@@ -283,7 +283,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'sync-during-renewal',
     title: 'a learner answers a sync while the history of the next epoch is on its way to it',
-    origin: 'decision 6',
+    origin: 'docs/decisions/epochs-without-elections.md',
     level: 'zab',
     rule: 21,
     edits: [
@@ -299,7 +299,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'handover-early',
     title: 'a leader hands over to a learner that has not acknowledged everything',
-    origin: 'decision 8',
+    origin: 'docs/decisions/hand-over.md',
     level: 'zab',
     rule: 27,
     edits: [{ file: SUCCESSION, find: ' || learner.acked < peer.state.log.lastZxid) continue;', replace: ') continue;' }],
@@ -307,7 +307,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'handover-to-blank',
     title: 'a leader hands over to a learner that has no vote',
-    origin: 'decision 8',
+    origin: 'docs/decisions/hand-over.md',
     level: 'zab',
     rule: 27,
     edits: [{ file: SUCCESSION, find: 'return serves && counts && ', replace: 'void counts;\n    return serves && ' }],
@@ -317,7 +317,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'bulk-at-once',
     title: 'a learner is sent a whole log at once',
-    origin: 'decision 9',
+    origin: 'docs/decisions/bulk-by-credit.md',
     level: 'zab',
     rule: 28,
     edits: [
@@ -328,7 +328,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'room-not-asked',
     title: 'only the first piece of a snapshot or log is sent',
-    origin: 'decision 9',
+    origin: 'docs/decisions/bulk-by-credit.md',
     level: 'zab',
     rule: 28,
     edits: [
@@ -373,7 +373,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'other-ensemble',
     title: 'a server follows a leader of another ensemble',
-    origin: 'decision 7',
+    origin: 'docs/decisions/lost-stores.md',
     level: 'zab',
     rule: 29,
     edits: [
@@ -397,7 +397,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'founding-majority',
     title: 'a new store founds an ensemble though a voter was not reached',
-    origin: 'decision 30',
+    origin: 'docs/decisions/founding-by-unanimity.md',
     level: 'zab founding',
     test: OPERATORS,
     edits: [
@@ -411,7 +411,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'founding-prepared',
     title: 'a store that was prepared counts at once',
-    origin: 'decision 30',
+    origin: 'docs/decisions/founding-by-unanimity.md',
     level: 'zab founding',
     test: OPERATORS,
     edits: [{ file: FOUNDING_PLAN, find: 'mark !== undefined && mark.isPending !== true', replace: 'mark !== undefined' }],
@@ -419,7 +419,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'founding-alone',
     title: 'a member of an ensemble is served alone',
-    origin: 'decision 30',
+    origin: 'docs/decisions/founding-by-unanimity.md',
     level: 'zab',
     test: OPERATORS,
     edits: [{ file: FOUNDING_PLAN, find: 'majority(voters.length) <= known.length', replace: 'majority(voters.length) < 0' }],
@@ -429,7 +429,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'frame-sequence',
     title: 'the sequence number of a frame is not checked',
-    origin: 'decision 11',
+    origin: 'docs/decisions/frames.md',
     level: 'zab',
     edits: [
       {
@@ -447,7 +447,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'frame-nonce',
     title: 'a frame that belongs to another connection is accepted',
-    origin: 'decision 11',
+    origin: 'docs/decisions/frames.md',
     level: 'zab',
     edits: [
       {
@@ -461,14 +461,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'frame-body-checksum',
     title: 'the checksum of a frame’s body is not checked',
-    origin: 'decision 11',
+    origin: 'docs/decisions/frames.md',
     level: 'zab',
     edits: [{ file: FRAME, find: 'if (crc32(body) !== this.#bodyCrc) {', replace: 'if (crc32(body) < this.#bodyCrc - this.#bodyCrc) {' }],
   },
   {
     id: 'bytes-after-close',
     title: 'bytes that arrive after a close are accepted',
-    origin: 'decision 11',
+    origin: 'docs/decisions/frames.md',
     level: 'zab',
     edits: [
       {

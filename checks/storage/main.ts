@@ -1,6 +1,6 @@
 /**
  * Puts `LogStorage` through power losses, bit rot, failing disk calls and damage on several servers
- * (docs/decisions/0018-what-a-store-can-tell.md).
+ * (docs/decisions/what-a-store-can-tell.md).
  *
  *     npm run test:storage
  *     npm run test:storage -- --only power --enough 1000000 [--seed 7] [--jobs 4]

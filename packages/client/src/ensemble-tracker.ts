@@ -1,6 +1,7 @@
 /**
- * Makes a client follow the members of its ensemble (docs/decisions/0083): updates its rotation,
- * and decides when it moves. A server is named by its index in the connector.
+ * Makes a client follow the members of its ensemble
+ * (docs/decisions/clients-follow-the-ensemble.md): updates its rotation, and decides when it moves.
+ * A server is named by its index in the connector.
  */
 import type { Random } from '@quorate/ports';
 import { type EnsembleConfig, membersOf, type Zxid } from '@quorate/protocol';

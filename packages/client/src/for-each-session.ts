@@ -1,6 +1,6 @@
 /**
  * Runs a program on one session after the other
- * (docs/decisions/0026-a-client-ends-with-its-session.md).
+ * (docs/decisions/a-client-ends-with-its-session.md).
  */
 import { isZooKeeperError } from '@quorate/protocol';
 import { type CallOptions, checkFunction, signalOf, takes } from './arguments.js';

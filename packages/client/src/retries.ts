@@ -1,5 +1,5 @@
 /**
- * Decides which failed calls are retried, and when (docs/decisions/0024-what-is-repeated.md).
+ * Decides which failed calls are retried, and when (docs/decisions/what-is-repeated.md).
  *
  * - After CONNECTION_LOSS the outcome is unknown. So only three kinds of calls are retried: reads,
  *   `sync`, and writes that the caller allows to be done twice.

@@ -1,4 +1,7 @@
-/** Gives each member's client address an index in a TCP connector (docs/decisions/0083). */
+/**
+ * Gives each member's client address an index in a TCP connector
+ * (docs/decisions/clients-follow-the-ensemble.md).
+ */
 import type { ServerAddress } from '@quorate/client';
 import type { EnsembleConfig } from '@quorate/protocol';
 

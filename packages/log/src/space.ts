@@ -1,5 +1,5 @@
 /**
- * Sizes the log by the volume and by the data (docs/decisions/0090-snapshots-by-size.md).
+ * Sizes the log by the volume and by the data (docs/decisions/snapshots-by-size.md).
  *
  * Only a snapshot frees the log. So the log leaves room for the next snapshot, and asks for it long
  * before the volume is full.

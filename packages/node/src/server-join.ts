@@ -1,6 +1,6 @@
 /**
  * The `join` option of a server. It asks a member for the configuration, follows as a non-member,
- * and then adds itself with an ordinary reconfig request (docs/decisions/0082).
+ * and then adds itself with an ordinary reconfig request (docs/decisions/joining-servers.md).
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client } from '@quorate/client';

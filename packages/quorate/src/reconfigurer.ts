@@ -170,7 +170,7 @@ export class Reconfigurer {
 
   /**
    * The leader, if no change is under way. A change of quorums needs the old voters until a txn of
-   * a later epoch is committed (docs/decisions/0081).
+   * a later epoch is committed (docs/decisions/reconfiguration.md).
    */
   get #idleLeader(): Server | undefined {
     const { leader, places, config } = this.#group;

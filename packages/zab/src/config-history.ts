@@ -1,6 +1,6 @@
 /**
- * The configurations in a server's history (docs/decisions/0081). They follow from its snapshot and
- * its log, so the store keeps nothing else about them.
+ * The configurations in a server's history (docs/decisions/reconfiguration.md). They follow from
+ * its snapshot and its log, so the store keeps nothing else about them.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import type { Config } from './config.js';

@@ -442,7 +442,7 @@ export class Following implements Role {
 
   /**
    * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
-   * other notification unasked (docs/decisions/0095).
+   * other notification unasked (docs/decisions/the-next-leader.md).
    */
   #doubt(): void {
     const { sid, config, votes } = this.#peer;

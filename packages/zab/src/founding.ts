@@ -1,6 +1,7 @@
 /**
- * Founds an ensemble (docs/decisions/0030). While it is LOOKING, a server with a new store asks
- * each other voter in turn whether its store is new too. If all are, the server gains its vote.
+ * Founds an ensemble (docs/decisions/founding-by-unanimity.md). While it is LOOKING, a server with
+ * a new store asks each other voter in turn whether its store is new too. If all are, the server
+ * gains its vote.
  *
  * The answers arrive on channels that this server opened after it started. So if it has lost an
  * earlier store, no answer can predate that loss.

@@ -1,7 +1,7 @@
 /**
- * Mends a damaged store while its server is LOOKING (docs/decisions/0025). The server asks each
- * peer in turn for the missing txns. It regains its vote once all of them are durable. If it finds
- * a leader first, the leader repairs the store instead.
+ * Mends a damaged store while its server is LOOKING (docs/decisions/mending.md). The server asks
+ * each peer in turn for the missing txns. It regains its vote once all of them are durable. If it
+ * finds a leader first, the leader repairs the store instead.
  *
  * No answer is trusted: the txns must match the checksums that the store has kept. If the end of
  * the log is lost too, the server must also rule out that it helped to commit a later txn. It can

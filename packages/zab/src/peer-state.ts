@@ -47,7 +47,7 @@ export interface PeerState {
   highestEpochSeen: number;
   /**
    * Leaders that were silent while this server followed them. It does not vote for them until it
-   * serves, or has resent its vote this many more times (docs/decisions/0010).
+   * serves, or has resent its vote this many more times (docs/decisions/suspects.md).
    */
   readonly suspects: Map<Sid, number>;
   /** The peers known to be Apache servers. */

@@ -3,7 +3,7 @@
  *
  * The txns since the last snapshot stay in memory, so their number and their size are limited. Both
  * limits grow with the state. Otherwise the cost of snapshots per txn would grow without bound
- * (docs/decisions/0090-snapshots-by-size.md).
+ * (docs/decisions/snapshots-by-size.md).
  */
 
 const TXNS_DEFAULT = 100_000;

@@ -84,7 +84,10 @@ export interface Mark {
   readonly voters?: readonly number[];
   /** The last zxid of the ensemble's initial history, if known. A store that ends here is new. */
   readonly begins?: Zxid;
-  /** True if the server has no vote until all voters are founders too (docs/decisions/0030). */
+  /**
+   * True if the server has no vote until all voters are founders too
+   * (docs/decisions/founding-by-unanimity.md).
+   */
   readonly isPending?: boolean;
 }
 

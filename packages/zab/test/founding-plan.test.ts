@@ -1,5 +1,5 @@
 /**
- * Tests each decision about founding by itself (docs/decisions/0030).
+ * Tests each decision about founding by itself (docs/decisions/founding-by-unanimity.md).
  * `packages/node/test/operators.test.ts` tests them together.
  */
 import type { Zxid } from '@quorate/protocol';

@@ -68,7 +68,7 @@ export class Autopilot {
 
   /**
    * True while a change is incomplete. A change of voters ends the epoch, and the old voters are
-   * needed until the next epoch has committed a txn (docs/decisions/0081).
+   * needed until the next epoch has committed a txn (docs/decisions/reconfiguration.md).
    */
   get #isChanging(): boolean {
     const { status, config, lastZxid } = this.#server;
@@ -121,7 +121,8 @@ export class Autopilot {
 
   /**
    * Asks the new voters, and returns true once the promoted ones and a quorum have answered. A
-   * machine may have died in silence, and a change cannot be withdrawn (docs/decisions/0081).
+   * machine may have died in silence, and a change cannot be withdrawn
+   * (docs/decisions/reconfiguration.md).
    */
   #haveAnswered(next: Config, promoted: readonly Sid[]): boolean {
     const { directory } = this.#options;

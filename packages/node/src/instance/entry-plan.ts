@@ -1,6 +1,6 @@
 /**
  * Decides whether an instance without a sid joins an ensemble, founds one, or waits
- * (docs/decisions/0084).
+ * (docs/decisions/an-ensemble-inside-a-service.md).
  *
  * An instance joins only an ensemble that its own `members` lead to. A caller may belong to another
  * deployment, so it can prevent a founding and nothing else.
@@ -91,7 +91,7 @@ function planFounding(self: Entrant, survey: Survey, rules: FoundingRules): Entr
 
 /**
  * Returns the plan of a founding voter whose ensemble has never had a leader, if another founder
- * has vanished. The first election needs them all (docs/decisions/0030).
+ * has vanished. The first election needs them all (docs/decisions/founding-by-unanimity.md).
  */
 export function planUnfounded(self: Entrant, founders: readonly string[], survey: Survey, rules: FoundingRules): EntryPlan | undefined {
   const lost = founders.find((founder) => founder !== self.id && !survey.present.some(({ id }) => id === founder));

@@ -1,6 +1,6 @@
 /**
  * Keeps the timeline of an instance's store, and decides which of two instances gives way if they
- * must not both serve (docs/decisions/0096).
+ * must not both serve (docs/decisions/forks-and-recovery.md).
  */
 import { epochOf } from '@quorate/protocol';
 import type { Server } from '@quorate/server';

@@ -1,5 +1,6 @@
 /**
- * Decides which instances of a service are members, and which members vote (docs/decisions/0084).
+ * Decides which instances of a service are members, and which members vote
+ * (docs/decisions/an-ensemble-inside-a-service.md).
  *
  * - Only a synchronized member gains a vote.
  * - The voters change only if a quorum of the new ones is synchronized and stays.

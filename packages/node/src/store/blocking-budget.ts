@@ -1,7 +1,7 @@
 /**
  * Decides whether a disk call may block the event loop. On a fast device, a hand-over to the thread
  * pool costs about as much as the call. On a slow device, blocking would delay reads and heartbeats
- * for little gain (docs/decisions/0085-small-flushes-may-block.md).
+ * for little gain (docs/decisions/small-flushes-may-block.md).
  */
 import type { Clock } from '@quorate/ports';
 

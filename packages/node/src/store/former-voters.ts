@@ -1,7 +1,7 @@
 /**
  * Keeps the data of several voters from silently becoming several ensembles of one
- * (docs/decisions/0022). The options of a member may name only that member, because its store has
- * recorded the others. Data that founds a new ensemble loses that record.
+ * (docs/decisions/backups-found-ensembles.md). The options of a member may name only that member,
+ * because its store has recorded the others. Data that founds a new ensemble loses that record.
  */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';

@@ -1,4 +1,7 @@
-/** Reconciles a store's recorded configuration with its server's options (docs/decisions/0082). */
+/**
+ * Reconciles a store's recorded configuration with its server's options
+ * (docs/decisions/joining-servers.md).
+ */
 import { epochOf, membersOf } from '@quorate/protocol';
 import { type Config, configReader, type Snapshot, type Storage, type StoredImage } from '@quorate/server';
 import { configsOf, nameOf } from '@quorate/zab';

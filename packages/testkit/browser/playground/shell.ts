@@ -1,4 +1,4 @@
-/** Runs the commands of `quorate shell` (docs/decisions/0078-playground.md). */
+/** Runs the commands of `quorate shell` (docs/decisions/playground.md). */
 import type { Client } from '@quorate/client';
 import { type Call, type Command, commands } from '../../../cli/src/shell-commands.js';
 import { errorText, eventText } from '../../../cli/src/shell-text.js';

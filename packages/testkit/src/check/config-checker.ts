@@ -1,5 +1,5 @@
 /**
- * Checks changes of the configuration (docs/decisions/0081).
+ * Checks changes of the configuration (docs/decisions/reconfiguration.md).
  *
  * - OneChange: a leader proposes a change only after the one before it is committed.
  * - NewQuorumReady: a leader proposes a change only if a quorum of its voters has marked stores.

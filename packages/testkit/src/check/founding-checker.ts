@@ -1,6 +1,6 @@
 /**
  * Checks FoundersAreNew: a server without a mark gets a vote only if no txn was committed before it
- * started. So it cannot have forgotten one (docs/decisions/0030).
+ * started. So it cannot have forgotten one (docs/decisions/founding-by-unanimity.md).
  */
 import type { Sid, Status } from '@quorate/zab';
 import type { Witness } from './witness.js';

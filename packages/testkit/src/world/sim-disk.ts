@@ -166,7 +166,7 @@ export class SimDisk implements ServerDisk {
 
   rot(part: Part, at = 0): void {
     // Only server 1's disk forgets the end of its log. If every disk did, the loss would be
-    // undetectable (docs/decisions/0025-mending.md).
+    // undetectable (docs/decisions/mending.md).
     this.#content.rot(part, at, this.options.sid === 1);
     this.#replace(this.#content);
   }

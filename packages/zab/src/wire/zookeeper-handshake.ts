@@ -3,7 +3,8 @@
  *
  * ZooKeeper's FOLLOWERINFO carries a `LearnerInfo`, and its LEADERINFO a protocol version. Apache
  * servers ignore any bytes after these, so Quorate servers identify themselves there. After
- * LEADERINFO, two Quorate servers switch to their own packet type (docs/decisions/0020).
+ * LEADERINFO, two Quorate servers switch to their own packet type
+ * (docs/decisions/peers-in-zookeepers-bytes.md).
  */
 import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../config.js';

@@ -17,13 +17,13 @@ import {
   type TxnHeader,
 } from '@quorate/protocol';
 import { wordsOf } from '../../packages/cli/src/shell-words.ts';
-import { parseConnectString } from '../../packages/client/src/connect-string.ts';
+import { parseConnectString } from '../../packages/client/src/connection/connect-string.ts';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest } from '../../packages/log/src/manifest.ts';
 import { apacheSnapshot } from '../../packages/node/src/apache/snapshot-writer.ts';
 import { parseProperties } from '../../packages/node/src/config/java-properties.ts';
 import { readBackup, writeBackup } from '../../packages/node/src/store/backup-file.ts';
-import { Database } from '../../packages/server/src/database.ts';
 import { decodeSessionMessage, decodeTouches } from '../../packages/server/src/session-messages.ts';
+import { Database } from '../../packages/server/src/state/database.ts';
 import { decodeMessage, encodeMessage } from '../../packages/zab/src/wire/message-codec.ts';
 import { logOf, readSnapshot, readTxns } from './apache-files.ts';
 import { commits, hearLeader } from './peer-packets.ts';

@@ -7,20 +7,20 @@ import fc from 'fast-check';
 import { ByteQueue } from '../../packages/zab/src/wire/byte-queue.ts';
 import type { ByteChannel } from '../../packages/zab/src/wire/byte-transport.ts';
 import { encodeMessage } from '../../packages/zab/src/wire/message-codec.ts';
-import type { PacketLink } from '../../packages/zab/src/wire/packet-link.ts';
 import type { WireViolation } from '../../packages/zab/src/wire/violation.ts';
+import type { PacketLink } from '../../packages/zab/src/wire/zookeeper/packet-link.ts';
 import {
   takeElectionHello,
   takeNotification,
   writeElectionHello,
   writeNotification,
-} from '../../packages/zab/src/wire/zookeeper-election.ts';
-import { leaderHello, learnerHello } from '../../packages/zab/src/wire/zookeeper-handshake.ts';
-import { LeaderEnd } from '../../packages/zab/src/wire/zookeeper-leader.ts';
-import { LearnerEnd } from '../../packages/zab/src/wire/zookeeper-learner.ts';
-import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../packages/zab/src/wire/zookeeper-packet.ts';
-import { SNAPSHOT_SIGNATURE } from '../../packages/zab/src/wire/zookeeper-snapshot.ts';
-import type { ZookeeperContext } from '../../packages/zab/src/wire/zookeeper-transport.ts';
+} from '../../packages/zab/src/wire/zookeeper/zookeeper-election.ts';
+import { leaderHello, learnerHello } from '../../packages/zab/src/wire/zookeeper/zookeeper-handshake.ts';
+import { LeaderEnd } from '../../packages/zab/src/wire/zookeeper/zookeeper-leader.ts';
+import { LearnerEnd } from '../../packages/zab/src/wire/zookeeper/zookeeper-learner.ts';
+import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../packages/zab/src/wire/zookeeper/zookeeper-packet.ts';
+import { SNAPSHOT_SIGNATURE } from '../../packages/zab/src/wire/zookeeper/zookeeper-snapshot.ts';
+import type { ZookeeperContext } from '../../packages/zab/src/wire/zookeeper/zookeeper-transport.ts';
 import * as peer from '../../packages/zab/test/wire/arbitraries.ts';
 import type { FuzzTarget } from './target.ts';
 

@@ -1,5 +1,5 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Txn, type TxnHeader } from '@quorate/protocol';
-import { Database } from '../../packages/server/src/database.ts';
+import { Database } from '../../packages/server/src/state/database.ts';
 
 /** Builds a database with `znodes` znodes, some of them ephemerals of one session. */
 export function databaseOf(znodes: number): Database {

@@ -21,8 +21,7 @@ import {
 } from '@quorate/protocol';
 import fc from 'fast-check';
 import * as client from '../../packages/protocol/test/arbitraries.ts';
-import { Database } from '../../packages/server/src/database.ts';
-import { decodeForwardedRequest, encodeForwardedRequest, isWrite } from '../../packages/server/src/forwarded-request.ts';
+import { decodeForwardedRequest, encodeForwardedRequest, isWrite } from '../../packages/server/src/requests/forwarded-request.ts';
 import {
   decodeSessionMessage,
   decodeTouches,
@@ -30,6 +29,7 @@ import {
   encodeTouches,
   type SessionMessage,
 } from '../../packages/server/src/session-messages.ts';
+import { Database } from '../../packages/server/src/state/database.ts';
 import { FrameReader, FrameWriter } from '../../packages/zab/src/wire/frame.ts';
 import { decodeHello, encodeHello } from '../../packages/zab/src/wire/hello.ts';
 import { decodeMessage, decodeNotification, encodeMessage, encodeNotification } from '../../packages/zab/src/wire/message-codec.ts';

@@ -1,17 +1,17 @@
 /** Sections C and D, continued: authentication, permissions, containers and TTLs. */
 import type { Mutant } from '../harness/mutant.ts';
 
-const ACL = 'packages/server/src/acl.ts';
-const CLIENT_PORT = 'packages/server/src/client-port.ts';
-const CONTAINER_SWEEP = 'packages/server/src/container-sweep.ts';
-const HANDSHAKES = 'packages/server/src/handshakes.ts';
-const LEADERSHIP = 'packages/server/src/leadership.ts';
-const CLIENT_FRONT = 'packages/server/src/client-front.ts';
+const ACL = 'packages/server/src/access/acl.ts';
+const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
+const CONTAINER_SWEEP = 'packages/server/src/leader/container-sweep.ts';
+const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
+const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
+const CLIENT_FRONT = 'packages/server/src/requests/client-front.ts';
 const MULTI_RESULTS = 'packages/tree/src/multi-results.ts';
-const PREPARE = 'packages/server/src/prepare.ts';
-const READS = 'packages/server/src/reads.ts';
-const SELF_READS = 'packages/server/src/self-reads.ts';
-const WATCH_EVENTS = 'packages/server/src/watch-events.ts';
+const PREPARE = 'packages/server/src/leader/prepare.ts';
+const READS = 'packages/server/src/requests/reads.ts';
+const SELF_READS = 'packages/server/src/requests/self-reads.ts';
+const WATCH_EVENTS = 'packages/server/src/state/watch-events.ts';
 
 export const ACCESS_MUTANTS: readonly Mutant[] = [
   // Sessions and their passwords

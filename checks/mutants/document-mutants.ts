@@ -1,9 +1,9 @@
 /** Section E: errors in the protocol's documents that model checking of its specification found. */
 import type { Mutant } from '../harness/mutant.ts';
 
-const FOLLOWING = 'packages/zab/src/following.ts';
-const BROADCAST = 'packages/zab/src/broadcast.ts';
-const HISTORY_SENDER = 'packages/zab/src/history-sender.ts';
+const FOLLOWING = 'packages/zab/src/learner/following.ts';
+const BROADCAST = 'packages/zab/src/leader/broadcast.ts';
+const HISTORY_SENDER = 'packages/zab/src/leader/history-sender.ts';
 
 export const DOCUMENT_MUTANTS: readonly Mutant[] = [
   {

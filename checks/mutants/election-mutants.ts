@@ -1,14 +1,14 @@
 /** Section B: election, discovery and epochs. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
-const FOLLOWING = 'packages/zab/src/following.ts';
-const ESTABLISHMENT = 'packages/zab/src/establishment.ts';
-const LEADING = 'packages/zab/src/leading.ts';
-const LEARNERS = 'packages/zab/src/learners.ts';
-const CANDIDATES = 'packages/zab/src/candidates.ts';
-const LOOKING = 'packages/zab/src/looking.ts';
-const REPLICA = 'packages/zab/src/replica.ts';
-const VOTE = 'packages/zab/src/vote.ts';
+const FOLLOWING = 'packages/zab/src/learner/following.ts';
+const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
+const LEADING = 'packages/zab/src/leader/leading.ts';
+const LEARNERS = 'packages/zab/src/leader/learners.ts';
+const CANDIDATES = 'packages/zab/src/election/candidates.ts';
+const LOOKING = 'packages/zab/src/election/looking.ts';
+const REPLICA = 'packages/zab/src/driver/replica.ts';
+const VOTE = 'packages/zab/src/election/vote.ts';
 
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,

@@ -1,19 +1,19 @@
 /** Section A: the log, its durability, synchronization, broadcast and delivery. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
-const FOLLOWING = 'packages/zab/src/following.ts';
-const BROADCAST = 'packages/zab/src/broadcast.ts';
-const ESTABLISHMENT = 'packages/zab/src/establishment.ts';
-const HISTORY_SENDER = 'packages/zab/src/history-sender.ts';
-const LEADING = 'packages/zab/src/leading.ts';
+const FOLLOWING = 'packages/zab/src/learner/following.ts';
+const BROADCAST = 'packages/zab/src/leader/broadcast.ts';
+const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
+const HISTORY_SENDER = 'packages/zab/src/leader/history-sender.ts';
+const LEADING = 'packages/zab/src/leader/leading.ts';
 const LOG = 'packages/zab/src/log.ts';
-const CANDIDATES = 'packages/zab/src/candidates.ts';
+const CANDIDATES = 'packages/zab/src/election/candidates.ts';
 const PEER = 'packages/zab/src/peer.ts';
 const PEER_STATE = 'packages/zab/src/peer-state.ts';
-const READ_BARRIER = 'packages/zab/src/read-barrier.ts';
-const REPLICA = 'packages/zab/src/replica.ts';
-const SYNC_PLAN = 'packages/zab/src/sync-plan.ts';
-const CONFIG = 'packages/zab/src/config.ts';
+const READ_BARRIER = 'packages/zab/src/leader/read-barrier.ts';
+const REPLICA = 'packages/zab/src/driver/replica.ts';
+const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
+const CONFIG = 'packages/zab/src/membership/config.ts';
 
 /**
  * Removes the learner's check for a hole. With the check, several mistakes of a leader only cause

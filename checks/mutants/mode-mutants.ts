@@ -1,12 +1,12 @@
 /** Sections C and D, continued: local sessions, read-only servers and quotas. */
 import type { Mutant } from '../harness/mutant.ts';
 
-const CLIENT_PORT = 'packages/server/src/client-port.ts';
+const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
 const DATA_TREE = 'packages/tree/src/data-tree.ts';
-const HANDSHAKES = 'packages/server/src/handshakes.ts';
-const LEADERSHIP = 'packages/server/src/leadership.ts';
-const PREPARE = 'packages/server/src/prepare.ts';
-const QUOTA = 'packages/server/src/quota.ts';
+const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
+const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
+const PREPARE = 'packages/server/src/leader/prepare.ts';
+const QUOTA = 'packages/server/src/leader/quota.ts';
 const READ_ONLY_MODE = 'packages/server/src/read-only-mode.ts';
 
 export const MODE_MUTANTS: readonly Mutant[] = [

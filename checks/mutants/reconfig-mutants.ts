@@ -1,15 +1,15 @@
 /** Section G: changing the members (docs/decisions/reconfiguration.md). */
 import type { Mutant } from '../harness/mutant.ts';
 
-const BROADCAST = 'packages/zab/src/broadcast.ts';
-const ESTABLISHMENT = 'packages/zab/src/establishment.ts';
-const HISTORY = 'packages/zab/src/config-history.ts';
-const LEADING = 'packages/zab/src/leading.ts';
-const LEARNERS = 'packages/zab/src/learners.ts';
-const MENDING = 'packages/zab/src/mending.ts';
+const BROADCAST = 'packages/zab/src/leader/broadcast.ts';
+const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
+const HISTORY = 'packages/zab/src/membership/config-history.ts';
+const LEADING = 'packages/zab/src/leader/leading.ts';
+const LEARNERS = 'packages/zab/src/leader/learners.ts';
+const MENDING = 'packages/zab/src/mending/mending.ts';
 const PEER = 'packages/zab/src/peer.ts';
-const REPLICA = 'packages/zab/src/replica.ts';
-const SUCCESSION = 'packages/zab/src/succession.ts';
+const REPLICA = 'packages/zab/src/driver/replica.ts';
+const SUCCESSION = 'packages/zab/src/leader/succession.ts';
 
 export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {

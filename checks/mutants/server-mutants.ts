@@ -1,20 +1,20 @@
 /** Sections C and D: sessions, the tree, snapshots, watches and the semantics of requests. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
-const CLIENT_FRONT = 'packages/server/src/client-front.ts';
-const CLIENT_PORT = 'packages/server/src/client-port.ts';
-const CLIENTS = 'packages/server/src/clients.ts';
-const DATABASE = 'packages/server/src/database.ts';
+const CLIENT_FRONT = 'packages/server/src/requests/client-front.ts';
+const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
+const CLIENTS = 'packages/server/src/connections/clients.ts';
+const DATABASE = 'packages/server/src/state/database.ts';
 const DATA_TREE = 'packages/tree/src/data-tree.ts';
-const HANDSHAKES = 'packages/server/src/handshakes.ts';
-const LEADERSHIP = 'packages/server/src/leadership.ts';
+const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
+const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
 const MEMBER = 'packages/server/src/member.ts';
 const PATH_WATCHERS = 'packages/session/src/path-watchers.ts';
-const PENDING_CHANGES = 'packages/server/src/pending-changes.ts';
-const PREPARE = 'packages/server/src/prepare.ts';
-const READS = 'packages/server/src/reads.ts';
+const PENDING_CHANGES = 'packages/server/src/leader/pending-changes.ts';
+const PREPARE = 'packages/server/src/leader/prepare.ts';
+const READS = 'packages/server/src/requests/reads.ts';
 const SESSION_TRACKER = 'packages/session/src/session-tracker.ts';
-const WATCH_EVENTS = 'packages/server/src/watch-events.ts';
+const WATCH_EVENTS = 'packages/server/src/state/watch-events.ts';
 const WATCH_TABLE = 'packages/session/src/watch-table.ts';
 const ZNODE_STORE = 'packages/tree/src/znode-store.ts';
 

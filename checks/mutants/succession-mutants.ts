@@ -4,19 +4,19 @@
  */
 import type { Mutant } from '../harness/mutant.ts';
 
-const CONFIG = 'packages/zab/src/config.ts';
-const ESTABLISHMENT = 'packages/zab/src/establishment.ts';
-const FOLLOWING = 'packages/zab/src/following.ts';
-const FOUNDING_PLAN = 'packages/zab/src/founding-plan.ts';
+const CONFIG = 'packages/zab/src/membership/config.ts';
+const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
+const FOLLOWING = 'packages/zab/src/learner/following.ts';
+const FOUNDING_PLAN = 'packages/zab/src/founding/founding-plan.ts';
 const FRAME = 'packages/zab/src/wire/frame.ts';
 const FRAMED_LINK = 'packages/zab/src/wire/framed-link.ts';
-const HISTORY_SENDER = 'packages/zab/src/history-sender.ts';
-const LEARNERS = 'packages/zab/src/learners.ts';
-const LOOKING = 'packages/zab/src/looking.ts';
+const HISTORY_SENDER = 'packages/zab/src/leader/history-sender.ts';
+const LEARNERS = 'packages/zab/src/leader/learners.ts';
+const LOOKING = 'packages/zab/src/election/looking.ts';
 const PEER = 'packages/zab/src/peer.ts';
 const PEER_STATE = 'packages/zab/src/peer-state.ts';
-const SUCCESSION = 'packages/zab/src/succession.ts';
-const SYNC_PLAN = 'packages/zab/src/sync-plan.ts';
+const SUCCESSION = 'packages/zab/src/leader/succession.ts';
+const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
 
 /** The test that catches the mutants of founding. */
 const OPERATORS = { file: 'packages/node/test/operators.test.ts', name: 'three servers lose no acknowledged write, and serve in the end' };
@@ -82,7 +82,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 5,
     edits: [
       {
-        file: 'packages/zab/src/following.ts',
+        file: 'packages/zab/src/learner/following.ts',
         find: 'this.#silentTicksMax * 2) this.#leaveSilentLeader();',
         replace: 'this.#silentTicksMax * 2) this.#peer.becomeLooking();',
       },
@@ -378,7 +378,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 29,
     edits: [
       {
-        file: 'packages/zab/src/ensemble-id.ts',
+        file: 'packages/zab/src/founding/ensemble-id.ts',
         find: "return a !== '' && b !== '' && a !== b;",
         replace: "return a === '' && b === a && a !== b;",
       },

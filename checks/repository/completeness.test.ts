@@ -55,7 +55,7 @@ test('every recipe is exported, documented and tested', () => {
 });
 
 test('every counter is incremented, published and documented', () => {
-  const counters = namesIn('packages/server/src/server-counts.ts', /(?<=^ {2})\w+(?= = 0;)/gm).map((name) => `counts.${name}`);
+  const counters = namesIn('packages/server/src/monitoring/server-counts.ts', /(?<=^ {2})\w+(?= = 0;)/gm).map((name) => `counts.${name}`);
   const table = 'packages/node/src/monitoring/server-counters.ts';
   expectIn('packages/server/src', counters);
   expectIn(table, counters);

@@ -10,7 +10,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 const root = resolve(import.meta.dirname, '../..');
 const eslint = new ESLint({ cwd: root });
 
-const CORE = 'packages/zab/src/config.ts';
+const CORE = 'packages/zab/src/membership/config.ts';
 const WEB = 'packages/client/src/index.ts';
 const NODE = 'packages/node/src/index.ts';
 const CORE_IN_NODE = 'packages/node/src/instance/instance.ts';

@@ -7,7 +7,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
 import { MARKS_FILE, type Mark, type MarkName, type MessageName, nowUs } from './marks.js';
 
-/** The layout of a peer's packet (packages/zab/src/wire/zookeeper-packet.ts). */
+/** The layout of a peer's packet (packages/zab/src/wire/zookeeper/zookeeper-packet.ts). */
 const PACKET = { type: 0x5152, lengthAt: 12, codeAt: 16, counterAt: 24, overheadBytes: 20 };
 const MESSAGES: Readonly<Record<number, MessageName>> = { 1: 'REQUEST', 2: 'PROPOSAL', 3: 'ACK', 4: 'COMMIT' };
 /** The size of a segment's note. Notes are not recorded. */

@@ -1,11 +1,11 @@
 /** The options of a client, and their checks. */
 import type { Clock, Random } from '@quorate/ports';
-import { checkBoolean, checkNames, checkOptions, checkWhole, givenBytes } from './arguments.js';
+import { checkBoolean, checkNames, checkOptions, checkWhole, givenBytes } from './calls/arguments.js';
+import type { SessionJson } from './calls/readable.js';
+import type { RetryPolicy } from './calls/retries.js';
 import type { ClientLogger } from './client-log.js';
-import type { SessionIdentity } from './client-session.js';
-import type { Connector } from './connection.js';
-import type { SessionJson } from './readable.js';
-import type { RetryPolicy } from './retries.js';
+import type { Connector } from './connection/connection.js';
+import type { SessionIdentity } from './machine/client-session.js';
 
 /**
  * The session timeout that a client asks for if its options do not say otherwise, in milliseconds.

@@ -29,19 +29,13 @@ import {
   type VersionOptions,
   type WatcherTypeOptions,
   type WatchOptions,
-} from './arguments.js';
-import { CatchUp } from './catch-up.js';
-import { configPath } from './chroot.js';
-import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
-import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './config-calls.js';
-import { notConnectedError, withCallersLine } from './failure-reasons.js';
-import { follow, followedChildren, followedData, followedStat } from './follow.js';
-import { type MultiResults, multiRequest, type Operation } from './multi.js';
-import { type MultiReadResults, multiReadRequest, type ReadOperation } from './multi-read.js';
-import type { PersistentWatch } from './persistent-watch.js';
-import { ExistsCall, PromiseCall, type Select } from './promise-call.js';
-import { type Created, ProtectedCreate } from './protected-create.js';
-import type { ZnodeData } from './readable.js';
+} from './calls/arguments.js';
+import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './calls/config-calls.js';
+import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
+import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
+import { ExistsCall, PromiseCall, type Select } from './calls/promise-call.js';
+import { type Created, ProtectedCreate } from './calls/protected-create.js';
+import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
   deleteRequest,
@@ -50,14 +44,20 @@ import {
   getEphemeralsRequest,
   setAclRequest,
   setDataRequest,
-} from './requests.js';
-import * as select from './results.js';
+} from './calls/requests.js';
+import * as select from './calls/results.js';
+import { createPath, deleteSubtree, withParents } from './calls/subtrees.js';
+import { Transaction } from './calls/transaction.js';
+import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
+import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
+import { configPath } from './machine/chroot.js';
 import { SessionHolder } from './session-holder.js';
-import type { StandardSchema } from './standard-schema.js';
-import { createPath, deleteSubtree, withParents } from './subtrees.js';
-import { Transaction } from './transaction.js';
-import { type Codec, jsonCodec, TypedValue } from './typed-value.js';
-import type { Watcher } from './watch-registry.js';
+import { follow, followedChildren, followedData, followedStat } from './views/follow.js';
+import type { StandardSchema } from './views/standard-schema.js';
+import { type Codec, jsonCodec, TypedValue } from './views/typed-value.js';
+import { CatchUp } from './watches/catch-up.js';
+import type { PersistentWatch } from './watches/persistent-watch.js';
+import type { Watcher } from './watches/watch-registry.js';
 
 /**
  * A client of a ZooKeeper ensemble: one session, over one connection at a time.

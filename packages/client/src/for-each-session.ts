@@ -3,7 +3,7 @@
  * (docs/decisions/a-client-ends-with-its-session.md).
  */
 import { isZooKeeperError } from '@quorate/protocol';
-import { type CallOptions, checkFunction, signalOf, takes } from './arguments.js';
+import { type CallOptions, checkFunction, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 
 /** The pause after a failed attempt to make a new client, in milliseconds. */

@@ -5,22 +5,22 @@
  */
 import { bindContext, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports';
 import { encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol';
-import { type CallOptions, checkFunction, signalGiven, signalOf, takes } from './arguments.js';
 import { callListener } from './call-listener.js';
-import { chrootConnector, configPath } from './chroot.js';
+import { type CallOptions, checkFunction, signalGiven, signalOf, takes } from './calls/arguments.js';
+import { readableSession } from './calls/readable.js';
+import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';
-import { ClientMachine } from './client-machine.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
-import type { SessionIdentity } from './client-session.js';
-import { type ClientState, isConnected, isFinal } from './client-state.js';
-import { checkChroot } from './connect-string.js';
-import { Dispatch } from './dispatch.js';
-import { EventStream } from './event-stream.js';
-import { endedError, explainAbort } from './failure-reasons.js';
-import { LeaseSignal } from './lease-signal.js';
-import { PersistentWatches } from './persistent-watches.js';
-import { readableSession } from './readable.js';
-import { retryRule } from './retries.js';
+import { checkChroot } from './connection/connect-string.js';
+import { endedError, explainAbort } from './connection/failure-reasons.js';
+import { LeaseSignal } from './lease/lease-signal.js';
+import { chrootConnector, configPath } from './machine/chroot.js';
+import { ClientMachine } from './machine/client-machine.js';
+import type { SessionIdentity } from './machine/client-session.js';
+import { type ClientState, isConnected, isFinal } from './machine/client-state.js';
+import { Dispatch } from './machine/dispatch.js';
+import { EventStream } from './watches/event-stream.js';
+import { PersistentWatches } from './watches/persistent-watches.js';
 
 /** The part of a client that holds its session, over one connection at a time. */
 export abstract class SessionHolder {

@@ -1,6 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { expect, test } from 'vitest';
-import { Heartbeat } from '../src/heartbeat.js';
+import { Heartbeat } from '../src/machine/heartbeat.js';
 
 const TIMEOUT_MS = 6_000;
 

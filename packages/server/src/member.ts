@@ -18,22 +18,22 @@ import {
 } from '@quorate/protocol';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
 import type { Application, Config, Run, Sid, Status } from '@quorate/zab';
-import type { SessionEnd } from './audit.js';
 import type { Broadcast } from './broadcast.js';
-import { ClientFront, type ClientFrontOptions } from './client-front.js';
-import type { ClientLink, ClientPort } from './client-port.js';
-import { Database } from './database.js';
-import { decodeForwardedRequest } from './forwarded-request.js';
-import { LeaderLink } from './leader-link.js';
-import { Leadership } from './leadership.js';
+import type { ClientLink, ClientPort } from './connections/client-port.js';
+import { Leadership } from './leader/leadership.js';
+import type { QuotaPolicy } from './leader/quota.js';
+import type { ReconfigPolicy } from './leader/reconfig.js';
+import type { SessionEnd } from './monitoring/audit.js';
+import { ServerCounts } from './monitoring/server-counts.js';
 import { readPayload } from './payload.js';
-import { joined } from './pieces.js';
-import type { QuotaPolicy } from './quota.js';
-import type { ReconfigPolicy } from './reconfig.js';
-import { ServerCounts } from './server-counts.js';
+import { ClientFront, type ClientFrontOptions } from './requests/client-front.js';
+import { decodeForwardedRequest } from './requests/forwarded-request.js';
+import { LeaderLink } from './requests/leader-link.js';
+import { Syncs } from './requests/syncs.js';
 import { decodeSessionMessage, decodeTouches, encodeTouches } from './session-messages.js';
-import { Syncs } from './syncs.js';
-import { WatchEvents } from './watch-events.js';
+import { Database } from './state/database.js';
+import { joined } from './state/pieces.js';
+import { WatchEvents } from './state/watch-events.js';
 
 export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader' | 'syncs' | 'watches' | 'counts'> {
   readonly sid: Sid;

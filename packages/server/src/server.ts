@@ -21,17 +21,17 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/zab';
-import type { SessionEnd, WriteOutcome } from './audit.js';
-import type { ChosenOptions } from './chosen-options.js';
-import type { ClientLink, ClientPort } from './client-port.js';
-import { configReader } from './config-reader.js';
-import type { ConnectionThrottle, ConnectionThrottling } from './connection-throttle.js';
-import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './container-sweep.js';
+import type { ClientLink, ClientPort } from './connections/client-port.js';
+import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
+import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
-import type { ServerCounts } from './server-counts.js';
-import type { ConnectionInfo, TrafficCounts } from './traffic.js';
+import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
+import type { ServerCounts } from './monitoring/server-counts.js';
+import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
+import type { ChosenOptions } from './options/chosen-options.js';
+import { configReader } from './state/config-reader.js';
+import type { WatchEntry, WatchSummary } from './state/watch-events.js';
 import { TurnClock } from './turn-clock.js';
-import type { WatchEntry, WatchSummary } from './watch-events.js';
 
 export interface ServerOptions extends ChosenOptions {
   readonly sid: Sid;

@@ -1,9 +1,9 @@
 import { type Acl, CREATOR_ALL_ACL, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission, READ_ACL_UNSAFE } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskDigests, permits, resolveAcl } from '../src/acl.ts';
-import { addDigestAuth, digestId, isDigestId } from '../src/digest-auth.ts';
-import { isInNetwork, isIpId } from '../src/ip-auth.ts';
+import { maskDigests, permits, resolveAcl } from '../src/access/acl.ts';
+import { addDigestAuth, digestId, isDigestId } from '../src/access/digest-auth.ts';
+import { isInNetwork, isIpId } from '../src/access/ip-auth.ts';
 
 const ALICE: Id = { scheme: 'digest', id: 'alice:hash' };
 const BOB: Id = { scheme: 'digest', id: 'bob:hash' };

@@ -11,7 +11,7 @@ import {
   type Zxid,
 } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { zookeeperPayloads } from '../src/apache-payloads.ts';
+import { zookeeperPayloads } from '../src/apache/apache-payloads.ts';
 import type { Member } from '../src/member.ts';
 import { followerOf } from './support/follower.ts';
 

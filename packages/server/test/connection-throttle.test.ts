@@ -1,7 +1,7 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ConnectionGate } from '../src/connection-throttle.ts';
+import { ConnectionGate } from '../src/connections/connection-throttle.ts';
 
 const ARRIVALS = ['new', 'renewed', 'local'] as const;
 /** ZooKeeper's default costs. */

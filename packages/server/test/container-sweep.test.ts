@@ -2,10 +2,10 @@ import { type DecodedTxn, decodeTxn, makeZxid, OPEN_ACL_UNSAFE, OpCode } from '@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import { Database } from '../src/database.ts';
-import { Leadership } from '../src/leadership.ts';
-import type { TreeWrite } from '../src/prepare.ts';
-import { ServerCounts } from '../src/server-counts.ts';
+import { Leadership } from '../src/leader/leadership.ts';
+import type { TreeWrite } from '../src/leader/prepare.ts';
+import { ServerCounts } from '../src/monitoring/server-counts.ts';
+import { Database } from '../src/state/database.ts';
 import { TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 
 const CHECK_MS = 1_000;

@@ -1,8 +1,8 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Txn, ttlOf } from '@quorate/protocol';
 import type { NodeHandle } from '@quorate/tree';
 import { expect, test } from 'vitest';
-import { Database } from '../src/database.ts';
-import { joined } from '../src/pieces.ts';
+import { Database } from '../src/state/database.ts';
+import { joined } from '../src/state/pieces.ts';
 
 test('a session of server 255 owns its ephemerals, although its id looks like a TTL', () => {
   const session = BigInt.asIntN(64, 0xff00_0000_0186_0001n);

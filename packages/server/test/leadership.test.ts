@@ -1,9 +1,9 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { Database } from '../src/database.ts';
-import { EXPIRY_BATCH_MAX, Leadership } from '../src/leadership.ts';
-import { ServerCounts } from '../src/server-counts.ts';
+import { EXPIRY_BATCH_MAX, Leadership } from '../src/leader/leadership.ts';
+import { ServerCounts } from '../src/monitoring/server-counts.ts';
 import type { SessionMessage } from '../src/session-messages.ts';
+import { Database } from '../src/state/database.ts';
 
 const TICK_MS = 100;
 

@@ -2,7 +2,7 @@ import { type Acl, CONTAINER_OWNER, ErrorCode, type Id, makeZxid, OPEN_ACL_UNSAF
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import { prepareDeleteContainer, sequenceSuffix, type TreeWrite } from '../src/prepare.ts';
+import { prepareDeleteContainer, sequenceSuffix, type TreeWrite } from '../src/leader/prepare.ts';
 import { DumbModel } from './support/dumb-model.ts';
 import { Pipeline } from './support/pipeline.ts';
 

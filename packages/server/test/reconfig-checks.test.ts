@@ -1,6 +1,6 @@
 import { CONFIG_LENGTH_MAX, ErrorCode, formatConfig, OpCode, parseConfig, type ReconfigRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { checkReconfig, type ReconfigPolicy } from '../src/reconfig.ts';
+import { checkReconfig, type ReconfigPolicy } from '../src/leader/reconfig.ts';
 
 type Change = Partial<ReconfigRequest>;
 

@@ -10,8 +10,8 @@ import {
   type ReconfigRequest,
 } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { Database } from '../src/database.ts';
-import { joined } from '../src/pieces.ts';
+import { Database } from '../src/state/database.ts';
+import { joined } from '../src/state/pieces.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 const PROOF = 'super:secret';

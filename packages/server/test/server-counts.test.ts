@@ -4,7 +4,7 @@ import { sessionPassword } from '@quorate/session';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quantileMs, type Server } from '../src/index.ts';
-import { LatencyCounts } from '../src/latency-counts.ts';
+import { LatencyCounts } from '../src/monitoring/latency-counts.ts';
 import { slowToElect, TestEnsemble } from './support/test-ensemble.ts';
 
 const latency = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 3_000, noNaN: true }), fc.integer({ min: 0, max: 2_000_000 }));

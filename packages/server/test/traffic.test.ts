@@ -2,7 +2,7 @@
 import { ErrorCode, OpCode } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import type { Server, SessionEnd, WriteOutcome } from '../src/index.ts';
-import { Traffic } from '../src/traffic.ts';
+import { Traffic } from '../src/monitoring/traffic.ts';
 import { slowToElect, TestEnsemble } from './support/test-ensemble.ts';
 
 describe('traffic', () => {

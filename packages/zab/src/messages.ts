@@ -3,10 +3,10 @@
  * `FastLeaderElection.Notification`). Messages are immutable, so receivers may share them.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { ServerState } from './application.js';
-import type { Sid } from './config.js';
-import type { Standing } from './founding-plan.js';
+import type { ServerState } from './driver/application.js';
+import type { Standing } from './founding/founding-plan.js';
 import type { Run } from './log.js';
+import type { Sid } from './membership/config.js';
 
 /** A proposed leader and the end of its history. Votes are ordered by peerEpoch, zxid, leader. */
 export interface Vote {

@@ -1,14 +1,14 @@
 /** The state of a server that every role shares, as one plain record. */
 import { epochOf, type Zxid } from '@quorate/protocol';
-import type { Sid } from './config.js';
-import type { ConfigHistory } from './config-history.js';
-import { beginFounding, type FoundingState } from './founding.js';
-import { countsBy } from './founding-plan.js';
+import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
+import { beginFounding, type FoundingState } from './founding/founding.js';
+import { countsBy } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
-import type { MembershipState } from './membership.js';
-import { beginMending, type MendingState, type Question } from './mending-state.js';
-import type { Mark, Snapshot, StoredImage } from './storage.js';
+import type { Sid } from './membership/config.js';
+import type { ConfigHistory } from './membership/config-history.js';
+import type { MembershipState } from './membership/membership.js';
+import { beginMending, type MendingState, type Question } from './mending/mending-state.js';
 
 export interface PeerState {
   /** The highest epoch that this server has promised. Invariant: currentEpoch <= acceptedEpoch. */

@@ -8,29 +8,29 @@
  */
 
 import { assert, unreachable, type Zxid } from '@quorate/protocol';
-import { Answering } from './answering.js';
-import type { Status } from './application.js';
-import type { Hindrance } from './attendance.js';
-import { ownVote } from './candidates.js';
-import { type Config, checkConfig, type Sid } from './config.js';
-import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './config-history.js';
-import { empty } from './empty.js';
-import { foundedName, isForeign, isFounded, nameOf } from './ensemble-id.js';
-import { Following } from './following.js';
-import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding-plan.js';
+import type { Status } from './driver/application.js';
+import { empty } from './driver/empty.js';
+import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
+import type { Hindrance } from './election/attendance.js';
+import { ownVote } from './election/candidates.js';
+import { Looking } from './election/looking.js';
+import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
+import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding/founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
-import { Leading } from './leading.js';
-import type { EarlyLearner } from './learners.js';
+import { Leading } from './leader/leading.js';
+import type { EarlyLearner } from './leader/learners.js';
+import { Following } from './learner/following.js';
 import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
-import { Looking } from './looking.js';
-import { Membership } from './membership.js';
-import { endOf } from './mending-state.js';
+import { type Config, checkConfig, type Sid } from './membership/config.js';
+import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './membership/config-history.js';
+import { Membership } from './membership/membership.js';
+import { Answering } from './mending/answering.js';
+import { endOf } from './mending/mending-state.js';
 import type { Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
 import type { Role } from './role.js';
-import type { Mark, Snapshot, StoredImage } from './storage.js';
 import { suspicionLength, type Timing } from './timing.js';
 
 export interface PeerOptions {

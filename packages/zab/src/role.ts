@@ -1,7 +1,7 @@
-import type { ServerState } from './application.js';
-import type { Sid } from './config.js';
+import type { ServerState } from './driver/application.js';
 import type { ChannelId, Input, TimerName } from './io.js';
 import type { Run } from './log.js';
+import type { Sid } from './membership/config.js';
 import type { Message, Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
 

@@ -4,8 +4,8 @@ import type { Message, Sid, Vote } from '@quorate/zab';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import { Following } from '../src/following.ts';
-import { Leading } from '../src/leading.ts';
+import { Leading } from '../src/leader/leading.ts';
+import { Following } from '../src/learner/following.ts';
 import { TestEnsemble } from './ensemble.js';
 import { damaged, image, run } from './scenes.js';
 

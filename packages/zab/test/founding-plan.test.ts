@@ -4,9 +4,9 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
-import { isForeign } from '../src/ensemble-id.js';
-import { markAtStart, type Standing, unanimity, VotersAbandonedError } from '../src/founding-plan.js';
-import type { Mark, StoredImage } from '../src/storage.js';
+import type { Mark, StoredImage } from '../src/driver/storage.js';
+import { isForeign } from '../src/founding/ensemble-id.js';
+import { markAtStart, type Standing, unanimity, VotersAbandonedError } from '../src/founding/founding-plan.js';
 
 const ID = '0123456789ab';
 const zxid = (counter: number): Zxid => (2 ** 32 + counter) as Zxid;

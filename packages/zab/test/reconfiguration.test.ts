@@ -5,7 +5,7 @@
 import { formatConfig, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { expect, test } from 'vitest';
-import type { Leading } from '../src/leading.js';
+import type { Leading } from '../src/leader/leading.js';
 import { BLANK, TestEnsemble } from './ensemble.js';
 import { damaged, image, joinAs, leadBy, run, serving } from './scenes.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SnapshotSchedule } from '../src/snapshot-schedule.ts';
+import { SnapshotSchedule } from '../src/driver/snapshot-schedule.ts';
 
 const SMALL = new Uint8Array(100);
 const MIB = new Uint8Array(1024 * 1024);

@@ -4,9 +4,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { decodeTxn, encodeTxn, type Id, makeZxid, OpCode, parentOf, type Txn, type TxnDigest, type TxnHeader } from '@quorate/protocol';
 import { DataTree, type TxnResult } from '@quorate/tree';
 import { expect } from 'vitest';
-import { type ChangeRecord, PendingChanges } from '../../src/pending-changes.ts';
-import { prepare, prepareCloseSession, prepareDeleteContainer, type TreeWrite } from '../../src/prepare.ts';
-import type { QuotaExcess } from '../../src/quota.ts';
+import { type ChangeRecord, PendingChanges } from '../../src/leader/pending-changes.ts';
+import { prepare, prepareCloseSession, prepareDeleteContainer, type TreeWrite } from '../../src/leader/prepare.ts';
+import type { QuotaExcess } from '../../src/leader/quota.ts';
 
 export class Pipeline {
   readonly tree: DataTree;

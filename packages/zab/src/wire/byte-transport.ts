@@ -1,4 +1,4 @@
-import type { Config, Sid } from '../config.js';
+import type { Config, Sid } from '../membership/config.js';
 
 /**
  * Byte streams between a server and its peers. Implement this interface to run an ensemble over

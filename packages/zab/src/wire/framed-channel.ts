@@ -1,8 +1,8 @@
 /** A learner channel over a framed link. It encodes and decodes the messages. */
 import { isProtocolError, type JuteWriter, type Zxid } from '@quorate/protocol';
+import type { Channel, ChannelHandler } from '../driver/transport.js';
 import type { Run } from '../log.js';
 import type { Message } from '../messages.js';
-import type { Channel, ChannelHandler } from '../transport.js';
 import type { FramedLink, LinkHandler } from './framed-link.js';
 import { decodeMessage, encodeMessage } from './message-codec.js';
 

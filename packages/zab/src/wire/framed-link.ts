@@ -6,7 +6,7 @@
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
 import { assert } from '@quorate/protocol';
-import type { Sid } from '../config.js';
+import type { Sid } from '../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 import { checkFits, drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, type Nonce } from './frame.js';
 import { decodeHello, encodeHello, faultOf, HELLO_BYTES_MAX } from './hello.js';

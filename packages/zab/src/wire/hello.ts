@@ -7,7 +7,7 @@
  * 3. The opener sends an empty frame. The acceptor's nonce proves that step 1 was not a replay.
  */
 import { isProtocolError, JuteReader, JuteWriter } from '@quorate/protocol';
-import type { Sid } from '../config.js';
+import type { Sid } from '../membership/config.js';
 import type { Nonce } from './frame.js';
 import { ENSEMBLE_ID_BYTES_MAX, readEnsembleId, readSid, writeEnsembleId } from './message-codec.js';
 import type { ChannelPurpose, WireFault } from './violation.js';

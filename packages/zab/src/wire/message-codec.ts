@@ -20,10 +20,10 @@ import {
   unreachable,
   type Zxid,
 } from '@quorate/protocol';
-import type { ServerState } from '../application.js';
-import type { Sid } from '../config.js';
-import type { Standing } from '../founding-plan.js';
+import type { ServerState } from '../driver/application.js';
+import type { Standing } from '../founding/founding-plan.js';
 import type { Run } from '../log.js';
+import type { Sid } from '../membership/config.js';
 import type { ConfigNews, Message, Notification, Vote } from '../messages.js';
 
 /** The longest name of an ensemble, in bytes of UTF-8. */

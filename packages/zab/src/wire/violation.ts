@@ -1,5 +1,5 @@
 /** The faults of a byte channel. Each closes its channel, and the faulty data is discarded. */
-import type { Sid } from '../config.js';
+import type { Sid } from '../membership/config.js';
 
 /** The rule that was broken. The names are stable. */
 export type WireRule =

@@ -13,7 +13,7 @@ import {
 } from '@quorate/zab';
 import { expect, test } from 'vitest';
 import { ByteQueue } from '../../src/wire/byte-queue.js';
-import { NO_IDS, PacketType, takePacket, writePacket } from '../../src/wire/zookeeper-packet.js';
+import { NO_IDS, PacketType, takePacket, writePacket } from '../../src/wire/zookeeper/zookeeper-packet.js';
 import { hex, toHex } from './hex.js';
 
 const z = (counter: number): Zxid => makeZxid(5, counter);

@@ -3,10 +3,17 @@ import { isProtocolError, JuteWriter, makeZxid, ProtocolError, type Zxid } from 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteQueue } from '../../src/wire/byte-queue.js';
-import { takeElectionHello, takeNotification, writeElectionHello, writeNotification } from '../../src/wire/zookeeper-election.js';
-import { leaderHello, learnerHello, readLeaderHello, readLearnerHello } from '../../src/wire/zookeeper-handshake.js';
-import { NO_IDS, PACKET_DATA_BYTES_MAX, PacketType, type QuorumPacket, takePacket, writePacket } from '../../src/wire/zookeeper-packet.js';
-import { SnapshotScanner } from '../../src/wire/zookeeper-snapshot.js';
+import { takeElectionHello, takeNotification, writeElectionHello, writeNotification } from '../../src/wire/zookeeper/zookeeper-election.js';
+import { leaderHello, learnerHello, readLeaderHello, readLearnerHello } from '../../src/wire/zookeeper/zookeeper-handshake.js';
+import {
+  NO_IDS,
+  PACKET_DATA_BYTES_MAX,
+  PacketType,
+  type QuorumPacket,
+  takePacket,
+  writePacket,
+} from '../../src/wire/zookeeper/zookeeper-packet.js';
+import { SnapshotScanner } from '../../src/wire/zookeeper/zookeeper-snapshot.js';
 import * as any from './arbitraries.js';
 import { hex } from './hex.js';
 

@@ -4,8 +4,8 @@ import { JuteWriter, type Zxid } from '@quorate/protocol';
 import { type Channel, MemoryByteNetwork, MemoryPeerStreams, type Message, type WireViolation, zookeeperWire } from '@quorate/zab';
 import { expect, test } from 'vitest';
 import { encodeMessage } from '../../src/wire/message-codec.js';
-import { learnerHello } from '../../src/wire/zookeeper-handshake.js';
-import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../src/wire/zookeeper-packet.js';
+import { learnerHello } from '../../src/wire/zookeeper/zookeeper-handshake.js';
+import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../src/wire/zookeeper/zookeeper-packet.js';
 
 test('a learner that asks for txns before LEADERINFO loses its channel, and the leader goes on', () => {
   const clock = new VirtualClock();

@@ -1,0 +1,172 @@
+/**
+ * A create that is safe to retry (Apache Curator: `withProtection`).
+ *
+ * The znode's name contains a random id. After a connection loss, the client searches for a child
+ * with this id before it retries.
+ *
+ * The search is conclusive because it begins with a sync. A request still in flight from the lost
+ * connection either takes effect before the sync, or is refused because the session has moved.
+ */
+import { type Random, randomBelow } from '@quorate/ports';
+import {
+  baseNameOf,
+  type CreateRequest,
+  type CreateTtlRequest,
+  isZooKeeperError,
+  joinPath,
+  parentOf,
+  type Stat,
+  ZooKeeperError,
+} from '@quorate/protocol';
+import type { Client } from '../client.js';
+import { explainAbort } from '../connection/failure-reasons.js';
+import type { PromiseCall } from './promise-call.js';
+
+/** The result of a create. */
+export interface Created {
+  readonly path: string;
+  readonly stat: Stat;
+}
+
+type Request = CreateRequest | CreateTtlRequest;
+
+/** The longest pause before another attempt, in milliseconds. The second half of it is random. */
+const PAUSE_MS = 200;
+
+/** Options for the search. An interrupted search restarts from its sync instead of retrying. */
+const ONCE = { retry: false } as const;
+
+export interface ProtectedCreateOptions {
+  readonly client: Client;
+  /** The create request. Its path has no id yet. */
+  readonly request: Request;
+  readonly submit: (request: Request) => PromiseCall<Created>;
+  /** Withdraws a call. Returns true if it was not sent. */
+  readonly withdraw: (call: PromiseCall<Created>) => boolean;
+}
+
+export class ProtectedCreate {
+  readonly #client: Client;
+  readonly #submit: ProtectedCreateOptions['submit'];
+  readonly #withdraw: ProtectedCreateOptions['withdraw'];
+  readonly #request: Request;
+  readonly #parent: string;
+  /** The beginning of the znode's name, with the random id. */
+  readonly #mark: string;
+  /** The call of the current attempt. */
+  #call: PromiseCall<Created> | undefined;
+  #abandoned = false;
+
+  constructor({ client, request, submit, withdraw }: ProtectedCreateOptions) {
+    if (request.path === '/' && request.flags === 0) throw new ZooKeeperError('BAD_ARGUMENTS', 'the root exists already');
+    this.#client = client;
+    this.#submit = submit;
+    this.#withdraw = withdraw;
+    this.#parent = parentOf(request.path);
+    this.#mark = `_c_${hexId(client.random)}-`;
+    this.#request = { ...request, path: joinPath(this.#parent, this.#mark + baseNameOf(request.path)) };
+  }
+
+  /**
+   * Creates the znode. If the signal aborts, the create is not retried, and a znode that may have
+   * been created is looked for and deleted in the background.
+   */
+  run(signal: AbortSignal | undefined): Promise<Created> {
+    const outcome = this.#create();
+    if (signal === undefined) return outcome;
+    return new Promise((resolve, reject) => {
+      const abort = (): void => {
+        reject(explainAbort(signal.reason, this.#client.disconnectReason));
+        this.#abandon(outcome, signal.reason);
+      };
+      signal.addEventListener('abort', abort, { once: true });
+      const settled = (): void => signal.removeEventListener('abort', abort);
+      outcome.then(resolve, reject).finally(settled);
+    });
+  }
+
+  async #create(): Promise<Created> {
+    for (;;) {
+      this.#call = this.#submit(this.#request);
+      try {
+        return await this.#call.promise;
+      } catch (error) {
+        if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
+        const found = await this.#find(error);
+        if (found !== undefined) return found;
+        if (this.#abandoned) throw error;
+      }
+    }
+  }
+
+  /**
+   * Looks for the znode. Returns undefined if it does not exist.
+   *
+   * @throws ZooKeeperError SESSION_EXPIRED if the session has ended.
+   * @throws ZooKeeperError CONNECTION_LOSS if the children of the parent cannot be read.
+   */
+  async #find(loss: ZooKeeperError): Promise<Created | undefined> {
+    for (;;) {
+      try {
+        await this.#client.sync(this.#parent, ONCE);
+        const { children } = await this.#client.getChildren(this.#parent, ONCE);
+        const name = children.find((child) => child.startsWith(this.#mark));
+        if (name === undefined) return undefined;
+        const path = joinPath(this.#parent, name);
+        const stat = await this.#client.exists(path, ONCE);
+        return stat === undefined ? undefined : { path, stat };
+      } catch (error) {
+        if (isZooKeeperError(error, 'NO_NODE')) return undefined;
+        if (isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
+        if (!isPassing(error)) throw unknownOutcome(loss, error);
+        await this.#pause();
+      }
+    }
+  }
+
+  #abandon(outcome: Promise<Created>, reason: unknown): void {
+    this.#abandoned = true;
+    // A withdrawn call gets no outcome from the machine, and its trace would never end.
+    if (this.#call !== undefined && this.#withdraw(this.#call)) return this.#call.reject(reason);
+    outcome.then(
+      ({ path }) => this.#delete(path),
+      () => {},
+    );
+  }
+
+  /**
+   * Deletes the znode in the background. If that is impossible, because of its children or the ACL
+   * of its parent, no caller is left to hear of it.
+   */
+  async #delete(path: string): Promise<void> {
+    for (;;) {
+      try {
+        return await this.#client.delete(path);
+      } catch (error) {
+        if (!isPassing(error)) return;
+        await this.#pause();
+      }
+    }
+  }
+
+  #pause(): Promise<void> {
+    const { clock, random } = this.#client;
+    return new Promise((resolve) => clock.setTimer(PAUSE_MS / 2 + randomBelow(random, PAUSE_MS / 2), resolve));
+  }
+}
+
+/** Returns true for an error after which another attempt may succeed. */
+function isPassing(error: unknown): boolean {
+  return isZooKeeperError(error, 'CONNECTION_LOSS') || isZooKeeperError(error, 'THROTTLED_OP') || isZooKeeperError(error, 'NOT_READ_ONLY');
+}
+
+function unknownOutcome(loss: ZooKeeperError, cause: unknown): ZooKeeperError {
+  const { path, operation } = loss;
+  return new ZooKeeperError('CONNECTION_LOSS', `${loss.message}, and the client could not look for the znode`, { path, operation, cause });
+}
+
+function hexId(random: Random): string {
+  let id = '';
+  for (let word = 0; word < 4; word++) id += random.uint32().toString(16).padStart(8, '0');
+  return id;
+}

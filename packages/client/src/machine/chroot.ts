@@ -1,0 +1,186 @@
+/**
+ * The chroot of a client: a znode that the client sees as its root (ZooKeeper:
+ * `ZooKeeper.prependChroot`).
+ *
+ * The chroot is added to every path on the way to the server, and removed from every path on the
+ * way back. This happens at the connection, so all other code knows only the client's own paths. A
+ * valid path has no `..`, so no path leads out of the chroot.
+ */
+import {
+  CONFIG_PATH,
+  type CreateMode,
+  isSequential,
+  OpCode,
+  type Request,
+  type Response,
+  type ServerMessage,
+  unreachable,
+} from '@quorate/protocol';
+import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
+
+/**
+ * The internal name of `/zookeeper/config` in a client with a chroot. It is not a valid path, so it
+ * differs from every znode below the chroot.
+ */
+export const OUTER_CONFIG_PATH = `/..${CONFIG_PATH}`;
+
+/** Returns the path by which a client reads the configuration. */
+export function configPath(chroot: string | undefined): string {
+  return chroot === undefined ? CONFIG_PATH : OUTER_CONFIG_PATH;
+}
+
+/** Returns a path as the application sees it in events and errors. */
+export function shownPath(path: string): string {
+  return path === OUTER_CONFIG_PATH ? CONFIG_PATH : path;
+}
+
+/** Returns a connector to the same servers that applies the chroot. */
+export function chrootConnector(connector: Connector, chroot: string): Connector {
+  return {
+    // The number is known only once the names of the servers have been looked up.
+    get servers() {
+      return connector.servers;
+    },
+    indexOfMember: connector.indexOfMember?.bind(connector),
+    subscribeToConfig: connector.subscribeToConfig?.bind(connector),
+    connect(index: number, handler: ConnectionHandler): Connection {
+      const connection = connector.connect(index, {
+        onOpen: () => handler.onOpen(),
+        onMessage: (message) => {
+          if (message.kind === 'event' && message.path === CONFIG_PATH) handler.onMessage({ ...message, path: OUTER_CONFIG_PATH });
+          const own = messageWithin(chroot, message);
+          if (own !== undefined) handler.onMessage(own);
+        },
+        onClose: (reason) => handler.onClose(reason),
+      });
+      return {
+        send: (message) =>
+          connection.send(message.kind === 'request' ? { ...message, request: requestBelow(chroot, message.request) } : message),
+        close: () => connection.close(),
+        abort: () => abort(connection),
+      };
+    },
+  };
+}
+
+/** Returns a request as the server must get it: with the chroot in all its paths. */
+export function requestBelow<R extends Request>(chroot: string, request: R): R;
+export function requestBelow(chroot: string, request: Request): Request {
+  switch (request.type) {
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTTL: {
+      // The path `/` of a sequential znode must become `/app/` and not `/app`: its number is then
+      // the name of a child of the chroot.
+      const path = isSequential(request.flags as CreateMode) ? chroot + request.path : addChroot(chroot, request.path);
+      return { ...request, path };
+    }
+    case OpCode.multi:
+      return { ...request, ops: request.ops.map((op) => requestBelow(chroot, op)) };
+    case OpCode.multiRead:
+      return { ...request, ops: request.ops.map((op) => ({ ...op, path: addChroot(chroot, op.path) })) };
+    case OpCode.getEphemerals:
+      // The slash stays, because `/app` is a prefix of `/application` too.
+      return { ...request, prefixPath: chroot + request.prefixPath };
+    case OpCode.setWatches:
+      return { ...request, ...watchesBelow(chroot, request) };
+    case OpCode.setWatches2:
+      return {
+        ...request,
+        ...watchesBelow(chroot, request),
+        persistentWatches: addChrootToAll(chroot, request.persistentWatches),
+        persistentRecursiveWatches: addChrootToAll(chroot, request.persistentRecursiveWatches),
+      };
+    case OpCode.ping:
+    case OpCode.auth:
+    case OpCode.whoAmI:
+    case OpCode.reconfig:
+    case OpCode.closeSession:
+      return request;
+    default:
+      return { ...request, path: addChroot(chroot, request.path) };
+  }
+}
+
+interface OneShotWatches {
+  readonly dataWatches: readonly string[];
+  readonly existWatches: readonly string[];
+  readonly childWatches: readonly string[];
+}
+
+function watchesBelow(chroot: string, { dataWatches, existWatches, childWatches }: OneShotWatches): OneShotWatches {
+  return {
+    dataWatches: addChrootToAll(chroot, dataWatches),
+    existWatches: addChrootToAll(chroot, existWatches),
+    childWatches: addChrootToAll(chroot, childWatches),
+  };
+}
+
+/**
+ * Returns a message as the client must get it: without the chroot in its paths. Returns undefined
+ * for an event outside of the chroot.
+ */
+function messageWithin(chroot: string, message: ServerMessage): ServerMessage | undefined {
+  switch (message.kind) {
+    case 'event':
+      if (message.path === '' || message.path === null) return message;
+      return isWithin(chroot, message.path) ? { ...message, path: removeChroot(chroot, message.path) } : undefined;
+    case 'reply':
+      return message.response === undefined ? message : { ...message, response: responseWithin(chroot, message.response) };
+    default:
+      return message;
+  }
+}
+
+function responseWithin(chroot: string, response: Response): Response {
+  switch (response.type) {
+    case OpCode.create:
+    case OpCode.create2:
+    case OpCode.createContainer:
+    case OpCode.createTTL:
+    case OpCode.sync:
+      return { ...response, path: removeChroot(chroot, response.path) };
+    case OpCode.multi:
+      return {
+        ...response,
+        results: response.results.map((result) => ('path' in result ? { ...result, path: removeChroot(chroot, result.path) } : result)),
+      };
+    case OpCode.getEphemerals:
+      return { ...response, ephemerals: response.ephemerals.map((path) => removeChroot(chroot, path)) };
+    case OpCode.exists:
+    case OpCode.getData:
+    case OpCode.setData:
+    case OpCode.getACL:
+    case OpCode.setACL:
+    case OpCode.getChildren:
+    case OpCode.getChildren2:
+    case OpCode.getChildrenPage:
+    case OpCode.getAllChildrenNumber:
+    case OpCode.multiRead:
+    case OpCode.addWatch:
+    case OpCode.whoAmI:
+    case OpCode.sasl:
+    case OpCode.reconfig:
+      return response;
+    default:
+      return unreachable(response);
+  }
+}
+
+function isWithin(chroot: string, path: string): boolean {
+  return path.startsWith(chroot) && (path.length === chroot.length || path[chroot.length] === '/');
+}
+
+function addChroot(chroot: string, path: string): string {
+  if (path === OUTER_CONFIG_PATH) return CONFIG_PATH;
+  return path === '/' ? chroot : chroot + path;
+}
+
+function addChrootToAll(chroot: string, paths: readonly string[]): string[] {
+  return paths.map((path) => addChroot(chroot, path));
+}
+
+function removeChroot(chroot: string, path: string): string {
+  return path.length === chroot.length ? '/' : path.slice(chroot.length);
+}

@@ -1,0 +1,288 @@
+/** The data of a znode as a value that a schema describes. */
+
+import { randomBelow } from '@quorate/ports';
+import { decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol';
+import { type CallOptions, type CreateCallOptions, checkFunction, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
+import type { Created } from '../calls/protected-create.js';
+import type { Client } from '../client.js';
+import { type Followed, follow, followedData, sameData } from './follow.js';
+import type { SchemaIssue, SchemaResult, StandardSchema } from './standard-schema.js';
+
+/**
+ * Turns values into the data of a znode, and data into values. `decode` throws if the data are not
+ * valid.
+ */
+export interface Codec {
+  encode(value: unknown): Data;
+  decode(data: Uint8Array): unknown;
+}
+
+/** A codec that stores values as JSON in UTF-8. */
+export const jsonCodec: Codec = {
+  encode: (value) => JSON.stringify(value),
+  decode: (data) => JSON.parse(decodeUtf8(data)),
+};
+
+/** A value, and the Stat of the znode that has it. */
+export interface Versioned<T> {
+  readonly value: T;
+  readonly stat: Stat;
+}
+
+/**
+ * The error if the data of a znode do not match the schema, or if the value that a caller wants to
+ * write does not. In the latter case nothing was written.
+ */
+export class InvalidValueError extends Error {
+  override readonly name = 'InvalidValueError';
+  readonly code = 'INVALID_VALUE';
+  readonly path: string;
+  /**
+   * The faults that the schema has found. Empty if the codec could not read the data or write the
+   * value; the error of the codec is then the `cause`.
+   */
+  readonly issues: readonly SchemaIssue[];
+
+  constructor(path: string, fault: { readonly issues: readonly SchemaIssue[] } | { readonly what: string; readonly cause: unknown }) {
+    const issues = 'issues' in fault ? fault.issues : [];
+    const what = 'issues' in fault ? issues.map(describe).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
+    super(`${path}: ${what}`, 'cause' in fault ? { cause: fault.cause } : undefined);
+    this.path = path;
+    this.issues = issues;
+  }
+}
+
+/** The upper limit of the random pause before another attempt of `update`, in milliseconds. */
+const PAUSE_MS = 50;
+
+/**
+ * A znode whose data are values of a schema, of any library that supports Standard Schema (Zod,
+ * Valibot, ArkType …). `Client.value` makes it.
+ *
+ * A caller writes values of the type `Input` that the schema accepts. They are stored as they are.
+ * A caller reads values of the type `Output` that the schema returns for them. Values are checked
+ * both when they are written and when they are read, so no program has to trust the others.
+ *
+ * @example
+ * const limit = client.value('/limit', z.number().int().positive());
+ * await limit.create(10);
+ * await limit.update((old = 0) => old + 1);
+ */
+export class TypedValue<Input, Output = Input> {
+  readonly path: string;
+  readonly #client: Client;
+  readonly #schema: StandardSchema<Input, Output>;
+  readonly #codec: Codec;
+
+  /** @internal */
+  constructor(client: Client, path: string, schema: StandardSchema<Input, Output>, codec: Codec) {
+    if (typeof schema?.['~standard']?.validate !== 'function')
+      throw new TypeError("schema must be one of Standard Schema, with a function at ['~standard'].validate");
+    if (typeof codec?.encode !== 'function' || typeof codec.decode !== 'function')
+      throw new TypeError('codec must be { encode, decode } with two functions');
+    this.path = path;
+    this.#client = client;
+    this.#schema = schema;
+    this.#codec = codec;
+  }
+
+  /**
+   * Returns the value, and the Stat of its znode.
+   *
+   * @throws ZooKeeperError NO_NODE if there is no znode.
+   * @throws InvalidValueError if the data do not match the schema.
+   */
+  async get(options?: CallOptions): Promise<Versioned<Output>> {
+    const { data, stat } = await this.#client.getData(this.path, options);
+    return { value: await this.#read(data), stat };
+  }
+
+  /**
+   * Replaces the value with `value` as it is at the time of the call. The request is sent at once.
+   * If the schema checks asynchronously, it is sent when the check is done.
+   *
+   * @throws ZooKeeperError NO_NODE if there is no znode.
+   * @throws ZooKeeperError BAD_VERSION if the znode has another version.
+   * @throws InvalidValueError if `value` does not match the schema.
+   */
+  set(value: Input, options?: VersionOptions): Promise<Stat> {
+    return this.#write(value, (data) => this.#client.setData(this.path, data, options));
+  }
+
+  /**
+   * Creates the znode with `value`. Otherwise it works like `set`.
+   *
+   * @throws ZooKeeperError NODE_EXISTS if the znode exists.
+   * @throws ZooKeeperError NO_NODE if the parent does not exist.
+   * @throws InvalidValueError if `value` does not match the schema.
+   */
+  create(value: Input, options?: CreateCallOptions): Promise<Created> {
+    return this.#write(value, (data) => this.#client.create(this.path, data, options));
+  }
+
+  /**
+   * Replaces the value by the result of `next`, which gets the old value. If another client has
+   * changed the value meanwhile, `next` is called again with the new value. If there is no znode,
+   * `next` gets undefined, and the znode is created.
+   *
+   * `next` returns an input of the schema. If the schema transforms, compute it from the second
+   * argument, which is the input that is stored. If `next` returns its first argument unchanged,
+   * the stored input stays.
+   *
+   * @returns the value that was written, and the Stat.
+   * @throws ZooKeeperError CONNECTION_LOSS if the connection was lost. The value may have been
+   * written or not.
+   * @throws InvalidValueError if the old or the new value does not match the schema.
+   * @throws the error of `next`.
+   */
+  async update(
+    next: (value: Output | undefined, stored: Input | undefined) => Input | Promise<Input>,
+    options?: CallOptions,
+  ): Promise<Versioned<Input>> {
+    checkFunction('next', next);
+    for (;;) {
+      const old = await this.#find(options);
+      const value = old === undefined ? await next(undefined, undefined) : await this.#nextInput(next, old.data);
+      try {
+        if (old === undefined) return { value, stat: (await this.create(value, options)).stat };
+        return { value, stat: await this.set(value, { ...options, version: old.stat.version }) };
+      } catch (error) {
+        const lost = old === undefined ? 'NODE_EXISTS' : 'BAD_VERSION';
+        if (!isZooKeeperError(error, lost) && !(old !== undefined && isZooKeeperError(error, 'NO_NODE'))) throw error;
+      }
+      await this.#pause();
+    }
+  }
+
+  /**
+   * Returns an async iterable of the value: first as it is now, and then again after each change,
+   * until the session ends. It gives undefined while there is no znode. A slow loop gets the newest
+   * value.
+   *
+   * @throws InvalidValueError if the data do not match the schema. That ends the loop.
+   * @throws the reason of the signal.
+   */
+  follow(options?: CallOptions): AsyncGenerator<Versioned<Output> | undefined> {
+    const { read } = followedData(this.#client, this.path);
+    const followed: Followed<Versioned<Output> | undefined> = {
+      read: async (watch, how) => {
+        const found = await read(watch, how);
+        return found && { value: await this.#read(found.data), stat: found.stat };
+      },
+      same: sameData,
+    };
+    return follow(this.#client, this.path, followed, options);
+  }
+
+  async #find(options: CallOptions | undefined): Promise<{ data: Uint8Array; stat: Stat } | undefined> {
+    try {
+      return await this.#client.getData(this.path, options);
+    } catch (error) {
+      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
+      throw error;
+    }
+  }
+
+  /** Asks `next` for the input that replaces the stored one. */
+  async #nextInput(next: (value: Output, stored: Input) => Input | Promise<Input>, data: Uint8Array): Promise<Input> {
+    const output = await this.#read(data);
+    const before = this.#bytesOf(output);
+    const result = await next(output, this.#decode(data) as Input);
+    // An object may have been changed in place.
+    const isUnchanged = Object.is(result, output) && before !== undefined && isSame(before, this.#bytesOf(result));
+    return isUnchanged ? (this.#decode(data) as Input) : result;
+  }
+
+  /** Returns the data of a value; undefined if the codec cannot write it. */
+  #bytesOf(value: unknown): Uint8Array | undefined {
+    try {
+      return givenBytes('what it makes', this.#codec.encode(value));
+    } catch {
+      return undefined;
+    }
+  }
+
+  async #read(data: Uint8Array): Promise<Output> {
+    return this.#check(this.#decode(data));
+  }
+
+  #decode(data: Uint8Array): unknown {
+    try {
+      return this.#codec.decode(data);
+    } catch (cause) {
+      throw new InvalidValueError(this.path, { what: 'the codec cannot read the data', cause });
+    }
+  }
+
+  /**
+   * Checks and encodes a value, and sends it. If the schema checks synchronously, the request is
+   * sent before this method returns, so no later call of the client overtakes it. The value is
+   * always encoded before this method returns, so later changes of the object do not matter.
+   */
+  #write<T>(value: Input, send: (data: Data) => Promise<T>): Promise<T> {
+    try {
+      const result = this.#schema['~standard'].validate(value);
+      const data = this.#encode(value);
+      if (isPromise(result))
+        return result.then((late) => {
+          this.#valueOf(late);
+          return send(data());
+        });
+      this.#valueOf(result);
+      return send(data());
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /**
+   * Encodes a value at once. The returned function returns the data, or throws the error of the
+   * codec. That error waits so that the caller first hears of the faults that the schema has found.
+   */
+  #encode(value: Input): () => Uint8Array {
+    try {
+      const data = givenBytes('what it makes', this.#codec.encode(value));
+      return () => data;
+    } catch (cause) {
+      return () => {
+        throw new InvalidValueError(this.path, { what: 'the codec cannot write the value', cause });
+      };
+    }
+  }
+
+  async #check(value: unknown): Promise<Output> {
+    return this.#valueOf(await this.#schema['~standard'].validate(value));
+  }
+
+  /**
+   * Returns the value of a result of the schema.
+   *
+   * @throws InvalidValueError if the schema has found faults.
+   * @throws TypeError if the schema does not follow the standard.
+   */
+  #valueOf(result: SchemaResult<Output>): Output {
+    if (typeof result !== 'object' || result === null)
+      throw new TypeError(`${this.path}: the schema must answer { value } or { issues }, not ${String(result)}`);
+    if (result.issues !== undefined) throw new InvalidValueError(this.path, result);
+    return result.value;
+  }
+
+  #pause(): Promise<void> {
+    const { clock, random } = this.#client;
+    return new Promise((resolve) => clock.setTimer(randomBelow(random, PAUSE_MS), resolve));
+  }
+}
+
+function isSame(a: Uint8Array, b: Uint8Array | undefined): boolean {
+  return a.length === b?.length && a.every((byte, index) => byte === b[index]);
+}
+
+/** Returns true for a promise, also for one of another realm or library. */
+function isPromise<T>(result: T | Promise<T>): result is Promise<T> {
+  return typeof (result as Promise<T> | undefined)?.then === 'function';
+}
+
+function describe({ message, path = [] }: SchemaIssue): string {
+  const at = path.map((step) => String(typeof step === 'object' ? step.key : step)).join('.');
+  return at === '' ? message : `${at}: ${message}`;
+}

@@ -1,0 +1,250 @@
+/**
+ * The persistent watches of a client, and the calls that set and remove them.
+ *
+ * The server has one watch for each path and mode, however many watches this client has there. When
+ * the last of these is removed, the client removes the one on the server too. Invariant: a watch on
+ * the server that no watch of the client needs is being removed, or its connection is gone.
+ */
+import {
+  AddWatchMode,
+  type AddWatchRequest,
+  ErrorCode,
+  type ErrorName,
+  OpCode,
+  type ReplyMessage,
+  type WatcherRequest,
+  WatcherType,
+  ZooKeeperError,
+} from '@quorate/protocol';
+import { callListener } from '../call-listener.js';
+import { type AddWatchOptions, checkBoolean, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
+import { PromiseCall } from '../calls/promise-call.js';
+import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
+import { nothing } from '../calls/results.js';
+import type { ClientMachine } from '../machine/client-machine.js';
+import { isConnected } from '../machine/client-state.js';
+import type { Dispatch } from '../machine/dispatch.js';
+import type { CatchUp } from './catch-up.js';
+import { PersistentWatch } from './persistent-watch.js';
+import type { WatchEvent, Watcher } from './watch-registry.js';
+
+/** The watch that the server has, or is asked to set, for all watches of one path and mode. */
+interface Need {
+  /** The number of watches of this client that are set or being set. */
+  count: number;
+  /** True once a server has answered that it has set the watch. */
+  set: boolean;
+}
+
+/** The persistent watches of one client. */
+export class PersistentWatches {
+  readonly #dispatch: Dispatch;
+  readonly #machine: ClientMachine;
+  readonly #needs: Record<AddWatchMode, Map<string, Need>> = { 0: new Map(), 1: new Map() };
+  /** The watches that are set, with the watcher that each has registered. */
+  readonly #live = new Map<PersistentWatch, Watcher>();
+
+  constructor(dispatch: Dispatch) {
+    this.#dispatch = dispatch;
+    this.#machine = dispatch.machine;
+  }
+
+  /**
+   * Sets a persistent watch.
+   *
+   * @param catchUp finds the changes that the watch misses between two connections. If absent, the
+   * watch gets EVENTS_MISSED.
+   */
+  add(path: string, options: AddWatchOptions | undefined, catchUp?: CatchUp): Promise<PersistentWatch> {
+    const request = addWatchRequest(path, checkBoolean('recursive', options?.recursive ?? false));
+    checkWatch(options?.watch);
+    // An error here must come before the watch is counted.
+    this.#dispatch.check(request, options);
+    return this.#dispatch.submit(this.#addWatchCall(request, options?.watch, catchUp), options);
+  }
+
+  /**
+   * Removes watches of all kinds, also one-shot ones.
+   *
+   * @throws ZooKeeperError NO_WATCHER if there is none.
+   */
+  removeAll(path: string, options: RemoveWatchesOptions | undefined): Promise<void> {
+    const request = removeWatchesRequest(path, options?.type);
+    this.#dispatch.check(request, options);
+    const drop = checkBoolean('local', options?.local ?? false) ? () => this.#machine.drop(request) : undefined;
+    if (drop !== undefined && this.#machine.state === 'CONNECTING') {
+      if (drop()) return Promise.resolve();
+      throw new ZooKeeperError('NO_WATCHER', `removeWatches ${path}: NO_WATCHER`, { path, operation: 'removeWatches' });
+    }
+    return this.#dispatch.submit(new RemoveWatchesCall(request, drop), options);
+  }
+
+  /** Returns true if the server has watches of a path and type. */
+  check(path: string, options: WatcherTypeOptions | undefined): Promise<boolean> {
+    const request = checkWatchesRequest(path, options?.type);
+    return this.#dispatch.submit(new CheckWatchesCall(request, undefined, () => true), options);
+  }
+
+  /** Ends all watches, because the session has ended. */
+  end(): void {
+    for (const watch of this.#live.keys()) watch.end();
+    this.#live.clear();
+  }
+
+  /** Returns the call that sets a watch. The watch is counted from now on. */
+  #addWatchCall(request: AddWatchRequest, callback: Watcher | undefined, catchUp: CatchUp | undefined): AddWatchCall {
+    const { path, mode } = request as AddWatchRequest & { readonly mode: AddWatchMode };
+    const recursive = mode === AddWatchMode.persistentRecursive;
+    const watch = new PersistentWatch({ path, recursive, callback, remove: (one) => this.#remove(one) });
+    const watcher: Watcher = (event) => {
+      // Another watcher of the same event may have removed this watch just now.
+      if (event.type === 'PERSISTENT_WATCH_REMOVED' ? !this.#onRemoved(watch) : !this.#live.has(watch)) return;
+      if (catchUp === undefined) watch.tell(event);
+      else catchUp.on(event, tell);
+    };
+    // The results of a comparison come later. The watch may have been removed by then.
+    const tell: Watcher = (event) => {
+      if (event.type === 'PERSISTENT_WATCH_REMOVED' || this.#live.has(watch))
+        callListener(this.#dispatch.clock, (one: WatchEvent) => watch.tell(one), event);
+    };
+    const needs = this.#needs[mode];
+    const need = needs.get(path) ?? { count: 0, set: false };
+    need.count++;
+    needs.set(path, need);
+    return new AddWatchCall(request, watch, watcher, {
+      onSet: (wanted) => {
+        need.set = true;
+        if (wanted) this.#live.set(watch, watcher);
+        else void this.#release(path, mode);
+      },
+      onNotSet: () => void this.#release(path, mode),
+    });
+  }
+
+  async #remove(watch: PersistentWatch): Promise<void> {
+    const watcher = this.#live.get(watch);
+    if (watcher === undefined) return;
+    this.#live.delete(watch);
+    watch.end();
+    const mode = modeOf(watch);
+    this.#machine.forget(watch.path, mode, watcher);
+    await this.#release(watch.path, mode);
+  }
+
+  /**
+   * Notes that all watches of this path and mode were removed. Returns false if the owner of this
+   * watch had already removed it.
+   */
+  #onRemoved(watch: PersistentWatch): boolean {
+    if (!this.#live.delete(watch)) return false;
+    const needs = this.#needs[modeOf(watch)];
+    const need = needs.get(watch.path);
+    if (need !== undefined && --need.count === 0) needs.delete(watch.path);
+    return true;
+  }
+
+  /**
+   * Notes that one watch of the client is gone. If it was the last of its path and mode, removes
+   * the watch on the server.
+   */
+  async #release(path: string, mode: AddWatchMode): Promise<void> {
+    const needs = this.#needs[mode];
+    const need = needs.get(path);
+    if (need === undefined || --need.count > 0) return;
+    needs.delete(path);
+    // If no server is connected, the watch is gone with its connection. The client does not set it
+    // again.
+    if (!need.set || !isConnected(this.#machine.state)) return;
+    const watcherType = mode === AddWatchMode.persistent ? WatcherType.persistent : WatcherType.persistentRecursive;
+    const call = new ReleaseCall({ type: OpCode.removeWatches, path, watcherType });
+    this.#machine.submit(call);
+    await call.promise;
+  }
+}
+
+function modeOf({ recursive }: PersistentWatch): AddWatchMode {
+  return recursive ? AddWatchMode.persistentRecursive : AddWatchMode.persistent;
+}
+
+/** The outcome of a call that sets a watch. One of the two methods is called, once. */
+interface AddWatchOutcome {
+  /**
+   * Called if the server has set the watch.
+   *
+   * @param wanted false if the caller has given up the call meanwhile.
+   */
+  onSet(wanted: boolean): void;
+  onNotSet(): void;
+}
+
+class AddWatchCall extends PromiseCall<PersistentWatch> {
+  readonly #outcome: AddWatchOutcome;
+
+  constructor(request: AddWatchRequest, watch: PersistentWatch, watcher: Watcher, outcome: AddWatchOutcome) {
+    super(request, watcher, () => watch);
+    this.#outcome = outcome;
+  }
+
+  override onGivenUp(): void {
+    this.#outcome.onNotSet();
+  }
+
+  override onReply(reply: ReplyMessage): void {
+    if (reply.err === ErrorCode.OK) this.#outcome.onSet(this.watcher !== undefined);
+    super.onReply(reply);
+    if (reply.err !== ErrorCode.OK && this.settled) this.#outcome.onNotSet();
+  }
+
+  override onFailure(code: ErrorName, reason?: Error): void {
+    super.onFailure(code, reason);
+    // An unsettled call is retried.
+    if (this.settled) this.#outcome.onNotSet();
+  }
+}
+
+/** A checkWatches request. If there is no watch, its result is false. */
+class CheckWatchesCall extends PromiseCall<boolean> {
+  protected override onError(number: number): void {
+    if (number === ErrorCode.NO_WATCHER) this.resolve(false);
+    else super.onError(number);
+  }
+}
+
+/**
+ * Removes a watch on the server that no watch of the client needs. An error counts as done.
+ *
+ * Apache ZooKeeper before 3.9 does not know the types of persistent watches, and refuses. The
+ * machine then removes all watches of the path, once the client has no other one there.
+ */
+class ReleaseCall extends PromiseCall<void> {
+  constructor(request: WatcherRequest) {
+    super(request, undefined, nothing);
+  }
+
+  protected override onError(): void {
+    this.resolve();
+  }
+
+  override onFailure(): void {
+    this.resolve();
+  }
+}
+
+/**
+ * Removes watches. If the connection ends first, `drop` removes them in the client, so that no
+ * later connection has them. Without `drop` the call fails.
+ */
+class RemoveWatchesCall extends PromiseCall<void> {
+  readonly #drop: (() => void) | undefined;
+
+  constructor(request: WatcherRequest, drop: (() => void) | undefined) {
+    super(request, undefined, nothing);
+    this.#drop = drop;
+  }
+
+  override onFailure(code: ErrorName, reason?: Error): void {
+    if (code !== 'CONNECTION_LOSS' || this.#drop === undefined) return super.onFailure(code, reason);
+    this.#drop();
+    this.resolve();
+  }
+}

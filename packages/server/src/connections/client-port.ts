@@ -1,0 +1,568 @@
+/**
+ * The state machine of one client connection: a handshake, then requests in order (`ServerCnxn`,
+ * `CommitProcessor`).
+ *
+ * Writes go to the leader at once and are answered when their txn is applied here. A read waits for
+ * the earlier writes of its connection and then sees the current tree. Replies are sent in request
+ * order. A sync blocks all later requests. Otherwise a later write could be applied before the
+ * reads in between are answered.
+ *
+ *     fresh ──connect──► joining ──session applied here──► open ──► leaving ──► closed
+ *
+ * A port enters `leaving` on closeSession, a failed addauth or an unknown opcode.
+ */
+import {
+  assert,
+  type ClientMessage,
+  type ConnectRequest,
+  type ConnectResponse,
+  ErrorCode,
+  type EventMessage,
+  type Id,
+  type MalformedMessage,
+  OpCode,
+  type Request,
+  type Response,
+  type ServerMessage,
+  type SyncRequest,
+  type Zxid,
+} from '@quorate/protocol';
+import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session';
+import type { AuthIds } from '../access/auth-ids.js';
+import type { ServerCounts } from '../monitoring/server-counts.js';
+import { type ConnectionInfo, ConnectionTraffic, type Traffic } from '../monitoring/traffic.js';
+import { Fifo } from '../requests/fifo.js';
+import { isWrite } from '../requests/forwarded-request.js';
+import type { Connection, PendingRequest } from '../requests/pending-request.js';
+import type { LocalAnswer } from '../requests/reads.js';
+import { canBeForwarded } from '../requests/sizes.js';
+import type { ConnectedSession } from './connected-session.js';
+import type { Load } from './load.js';
+import { clientMessageBytes, MESSAGE_BYTES_MIN, requestBytes } from './message-bytes.js';
+
+/**
+ * The server's channel to one client. Messages are immutable and passed by reference. An in-process
+ * link must copy their bytes in both directions, as a network would.
+ */
+export interface ClientLink {
+  send(message: ServerMessage): void;
+  /** Closes the connection. Messages that were already sent still arrive. */
+  close(): void;
+  /** The client's address, for the id `ip:<address>`. */
+  readonly address?: string;
+  /** The client's port number. */
+  readonly remotePort?: number;
+  /** The ids that the link itself authenticated, such as `x509` for a certificate subject. */
+  readonly ids?: readonly Id[];
+  /** Stops reading from the client, because too many messages are buffered. */
+  pause?(): void;
+  /** Resumes reading from the client. */
+  resume?(): void;
+}
+
+/** The services that a port needs from its server. */
+export interface PortHost {
+  /** True while requests may be processed. */
+  readonly serving: boolean;
+  /** True if the server has no leader and clients should try another server. */
+  readonly refusing: boolean;
+  /** True while the server must not be interrupted. The port then calls `later`. */
+  readonly busy: boolean;
+  readonly lastZxid: Zxid;
+  /** Runs the port again once the server is not busy any more. */
+  later(port: ClientPort): void;
+  /** Starts the handshake, which ends in `joined`, `refuse` or `close` on the port. */
+  join(port: ClientPort, connect: ConnectRequest): void;
+  forward(session: ConnectedSession, pending: PendingRequest): void;
+  sync(pending: PendingRequest): void;
+  answer(pending: PendingRequest, request: Request): LocalAnswer;
+  /** Returns the connection's ids after an addauth, or undefined if it failed. */
+  authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined;
+  /** The outstanding requests of all clients of the server. */
+  readonly load: Load;
+  /** The traffic counts of all connections together. */
+  readonly traffic: Traffic;
+  readonly counts: ServerCounts;
+  /** Returns the monotonic time. */
+  nowMs(): number;
+  /** Returns the wall-clock time. */
+  wallMs(): number;
+  /** Returns true if a client may begin a handshake now. */
+  admits(connect: ConnectRequest): boolean;
+  /** Called when the port pauses or resumes its link. */
+  onPaused(port: ClientPort, paused: boolean): void;
+  touch(session: ConnectedSession): void;
+  /** Ends a session that only this server knows. Returns false for any other session. */
+  endSession(session: ConnectedSession): boolean;
+  onPortClosed(port: ClientPort): void;
+  /** Stops the server because an invariant was violated. */
+  fail(error: Error): void;
+}
+
+/**
+ * The limit on a connection's outstanding requests, in bytes. One request is always allowed, and
+ * requests over the limit wait in the port. A higher limit would not be faster, and the leader
+ * would propose a longer run, which must be applied in one turn.
+ */
+export const PENDING_BYTES_MAX = 256 * 1024;
+/** The buffer size at which a port pauses its link. On a full server, any message pauses it. */
+export const HELD_BYTES_BEFORE_PAUSE = 64 * 1024;
+/** The buffer size above which a port closes. Links that can pause stay far below it. */
+export const HELD_BYTES_MAX = 64 * 1024 * 1024;
+
+/** A buffered message. */
+interface Held {
+  readonly message: ClientMessage;
+  readonly bytes: number;
+  readonly sinceMs: number;
+}
+
+type Phase = 'fresh' | 'joining' | 'open' | 'leaving' | 'closed';
+
+const NO_IDS: AuthIds = [];
+
+export class ClientPort implements Connection {
+  readonly #host: PortHost;
+  readonly #link: ClientLink;
+  #phase: Phase = 'fresh';
+  #session: ConnectedSession | undefined;
+  #authIds: AuthIds;
+  /** Messages that have arrived but cannot be processed yet. */
+  readonly #held = new Fifo<Held>();
+  #heldBytes = 0;
+  /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
+  readonly #pending = new Fifo<PendingRequest>();
+  #pendingBytes = 0;
+  /** True while a sync is unanswered. */
+  #synchronizing = false;
+  /** True while a message is processed. A message received from inside `link.send` must wait. */
+  #processing = false;
+  #paused = false;
+  readonly #traffic: ConnectionTraffic;
+  readonly #since: number;
+  /** The arrival time of the current message; undefined if it was not buffered. */
+  #arrivedAtMs: number | undefined;
+
+  constructor(host: PortHost, link: ClientLink) {
+    this.#host = host;
+    this.#link = link;
+    this.#authIds = [...(link.address === undefined ? NO_IDS : [ipId(link.address)]), ...(link.ids ?? NO_IDS)];
+    this.#traffic = new ConnectionTraffic(host.traffic);
+    this.#since = host.wallMs();
+  }
+
+  get isClosed(): boolean {
+    return this.#phase === 'closed';
+  }
+
+  /** True if no message has been processed yet. */
+  get isFresh(): boolean {
+    return this.#phase === 'fresh';
+  }
+
+  get session(): ConnectedSession | undefined {
+    return this.#session;
+  }
+
+  get sessionId(): bigint {
+    return this.#session?.id ?? 0n;
+  }
+
+  /** The ids that the connection has authenticated so far. */
+  get authIds(): AuthIds {
+    return this.#authIds;
+  }
+
+  /** The oldest buffered message. */
+  get firstHeld(): ClientMessage | undefined {
+    return this.#held.peek()?.message;
+  }
+
+  get info(): ConnectionInfo {
+    return {
+      address: this.#link.address,
+      remotePort: this.#link.remotePort,
+      session: this.sessionId,
+      timeoutMs: this.#session?.timeOut ?? 0,
+      since: this.#since,
+      outstanding: this.#pending.length,
+      last: this.#traffic.last,
+      ...this.#traffic.counts,
+    };
+  }
+
+  resetTraffic(): void {
+    this.#traffic.reset();
+  }
+
+  // Called by the link
+
+  /** Processes or buffers a message from the client. */
+  receive(message: ClientMessage): void {
+    if (this.#phase === 'closed' || this.#phase === 'leaving') return;
+    this.#traffic.received();
+    if (this.#host.refusing) return this.close();
+    this.heard();
+    if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess()) {
+      this.#holdMessage(message);
+      if (this.#host.busy) this.#host.later(this);
+      return;
+    }
+    this.#processGuarded(message, undefined);
+    if (this.#held.length > 0) this.run();
+  }
+
+  /** Keeps the session alive. Any sign of life counts, even reading a reply. */
+  heard(): void {
+    if (this.#session !== undefined) this.#host.touch(this.#session);
+  }
+
+  /** Releases the port after the link has closed. */
+  closed(): void {
+    if (this.#phase === 'closed') return;
+    this.#host.counts.connectionsDropped++;
+    this.#releaseResources();
+  }
+
+  #releaseResources(): void {
+    this.#phase = 'closed';
+    this.#dropHeld();
+    while (this.#pending.length > 0) this.#shiftPending();
+    this.#host.onPortClosed(this);
+  }
+
+  // Called by the server
+
+  /** Processes as many buffered messages as possible. */
+  run(): void {
+    if (this.#processing) return;
+    while (this.#held.length > 0 && this.#canProcess()) {
+      const { message, bytes, sinceMs } = this.#held.shift() as Held;
+      this.#heldBytes -= bytes;
+      this.#processGuarded(message, sinceMs);
+    }
+    if (this.#paused && this.#held.length === 0 && !this.isClosed) {
+      this.#paused = false;
+      this.#host.onPaused(this, false);
+      this.#link.resume?.();
+    }
+  }
+
+  /** Completes the handshake and sends the client its session. */
+  joined(session: ConnectedSession): void {
+    assert(this.#phase === 'joining', 'a client joins once');
+    this.#phase = 'open';
+    this.#session = session;
+    const { id, timeOut, standing } = session;
+    this.#traffic.sent();
+    this.#link.send(connectResponse({ timeOut, sessionId: id, passwd: sessionPassword(id), readOnly: standing === 'READ_ONLY' }));
+    if (this.#held.length > 0) this.#host.later(this);
+  }
+
+  /** Tells the client that its session has expired, and closes. Also used for a wrong password. */
+  refuse(): void {
+    if (this.#phase === 'closed') return;
+    this.#traffic.sent();
+    this.#link.send(connectResponse({ timeOut: 0, sessionId: 0n, passwd: new Uint8Array(SESSION_PASSWORD_BYTES), readOnly: false }));
+    this.close();
+  }
+
+  /** Restarts an unfinished handshake. */
+  rejoin(connect: ConnectRequest): void {
+    assert(this.#phase === 'joining', 'only a handshake under way begins again');
+    this.#host.join(this, connect);
+  }
+
+  /** Sends a watch event. */
+  sendEvent(event: EventMessage): void {
+    if (this.#phase === 'closed') return;
+    this.#traffic.sent();
+    this.#link.send(event);
+  }
+
+  /** Replies to a write whose txn was applied, and then to the reads that waited for it. */
+  finish(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void {
+    if (this.#phase === 'closed') return;
+    const first = this.#shiftPending();
+    assert(first === pending && pending.waiting, 'a txn answers the oldest request that waits');
+    pending.waiting = false;
+    this.#reply(pending, zxid, err, response);
+    this.#answerReady();
+    if (this.#held.length > 0) this.#host.later(this);
+  }
+
+  /** Marks a sync as done. If it overtook earlier writes, its reply still waits for theirs. */
+  synced(pending: PendingRequest): void {
+    if (this.#phase === 'closed') return;
+    assert(pending.waiting, 'a sync is done once');
+    pending.waiting = false;
+    this.#answerReady();
+    if (this.#held.length > 0) this.#host.later(this);
+  }
+
+  /** Closes the connection. The client does not learn the outcome of unanswered requests. */
+  close(): void {
+    if (this.#phase === 'closed') return;
+    this.#releaseResources();
+    this.#link.close();
+  }
+
+  // Processing messages
+
+  #canProcess(): boolean {
+    if (!this.#host.serving) return false;
+    if (this.#phase === 'fresh') return true;
+    if (this.#phase !== 'open' || this.#synchronizing) return false;
+    return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
+  }
+
+  /** Processes one message. An exception is a bug, so it stops the server and not the link. */
+  #processGuarded(message: ClientMessage, sinceMs: number | undefined): void {
+    this.#processing = true;
+    this.#arrivedAtMs = sinceMs;
+    try {
+      this.#processMessage(message);
+    } catch (error) {
+      this.#host.fail(error as Error);
+    } finally {
+      this.#processing = false;
+    }
+  }
+
+  #processMessage(message: ClientMessage): void {
+    if (this.#phase === 'fresh') {
+      // The first message must be a handshake.
+      if (message.kind !== 'connect' || !this.#host.admits(message)) return this.close();
+      this.#phase = 'joining';
+      this.#host.join(this, message);
+      return;
+    }
+    assert(this.#phase === 'open', 'a request is taken on an open connection');
+    switch (message.kind) {
+      case 'connect':
+        this.close();
+        return;
+      case 'malformed':
+        if (message.type === OpCode.sasl) return this.#refuseSasl(message);
+        // An unknown opcode closes the connection, while a malformed body only fails its request. A
+        // malformed addauth closes it too: the client must not continue under an identity other
+        // than the one it expects.
+        if (message.error.code === 'UNKNOWN_OPCODE') this.#replyAndClose(message.xid, ErrorCode.UNIMPLEMENTED);
+        else if (message.type === OpCode.auth) this.#failAuthentication(message.xid);
+        else this.#enqueue(this.#pendingError(message.xid, ErrorCode.MARSHALLING_ERROR));
+        return;
+      default:
+        if (this.#waitedMs > this.#host.load.waitMsMax && mayBeThrottled(message.request)) this.#throttle(message.xid);
+        else this.#processRequest(message.xid, message.request);
+    }
+  }
+
+  /** Replies with a null token, as ZooKeeper does without SASL, so the client stops retrying. */
+  #refuseSasl({ xid, error }: MalformedMessage): void {
+    if (error.code !== 'UNKNOWN_OPCODE') return this.close();
+    this.#enqueue({ ...this.#pendingError(xid, ErrorCode.OK), response: { type: OpCode.sasl, token: null } });
+  }
+
+  #processRequest(xid: number, request: Request): void {
+    if (this.#openSession.standing !== 'ENSEMBLE' && this.#answerWithoutLeader(xid, request)) return;
+    if (isWrite(request)) {
+      if (!canBeForwarded(request)) return this.#enqueue(this.#pendingError(xid, ErrorCode.BAD_ARGUMENTS));
+      const pending = this.#pendingRequest(xid, request, true);
+      if (!this.#tryPush(pending)) return this.close();
+      if (request.type === OpCode.closeSession) this.#phase = 'leaving';
+      this.#host.forward(this.#openSession, pending);
+      return;
+    }
+    switch (request.type) {
+      case OpCode.sync:
+        this.#beginSync(xid, request);
+        return;
+      case OpCode.auth: {
+        const ids = this.#host.authenticate(this.#authIds, request.scheme, request.auth);
+        if (ids === undefined) return this.#failAuthentication(xid);
+        // The ids apply to all later requests, even to a write forwarded before this reply.
+        this.#authIds = ids;
+        this.#enqueue(this.#pendingError(xid, ErrorCode.OK));
+        return;
+      }
+      case OpCode.check:
+        // Legal within a multi only (ZOOKEEPER-2623).
+        this.#enqueue(this.#pendingError(xid, ErrorCode.UNIMPLEMENTED));
+        return;
+      default:
+        this.#enqueue(this.#pendingRequest(xid, request, false));
+    }
+  }
+
+  /**
+   * Ends local sessions, and refuses requests that need the ensemble in read-only mode. Returns
+   * false if the request takes the normal path.
+   */
+  #answerWithoutLeader(xid: number, request: Request): boolean {
+    const session = this.#openSession;
+    const ends = request.type === OpCode.closeSession;
+    if (ends && this.#host.endSession(session)) {
+      this.#replyAndClose(xid, ErrorCode.OK);
+      return true;
+    }
+    if (session.standing !== 'READ_ONLY' || !needsEnsemble(request)) return false;
+    if (ends) this.#replyAndClose(xid, ErrorCode.NOT_READ_ONLY);
+    else this.#enqueue(this.#pendingError(xid, ErrorCode.NOT_READ_ONLY));
+    return true;
+  }
+
+  #beginSync(xid: number, request: SyncRequest): void {
+    const pending = this.#pendingRequest(xid, request, true);
+    this.#push(pending, bytesOf(pending));
+    this.#synchronizing = true;
+    this.#host.sync(pending);
+  }
+
+  /** Queues a final reply with `err`. The port ignores further messages and closes after it. */
+  #replyAndClose(xid: number, err: number): void {
+    this.#phase = 'leaving';
+    this.#enqueue(this.#pendingError(xid, err));
+  }
+
+  #failAuthentication(xid: number): void {
+    this.#host.counts.authFailures++;
+    this.#replyAndClose(xid, ErrorCode.AUTH_FAILED);
+  }
+
+  #throttle(xid: number): void {
+    this.#host.counts.requestsThrottled++;
+    this.#enqueue(this.#pendingError(xid, ErrorCode.THROTTLED_OP));
+  }
+
+  #enqueue(pending: PendingRequest): void {
+    if (this.#pending.length === 0) this.#answer(pending);
+    else if (!this.#tryPush(pending)) return this.close();
+    this.#closeWhenDone();
+  }
+
+  /** Answers everything up to the next request that waits. */
+  #answerReady(): void {
+    for (let next = this.#pending.peek(); next !== undefined && !next.waiting; next = this.#pending.peek()) {
+      this.#shiftPending();
+      this.#answer(next);
+    }
+    this.#closeWhenDone();
+  }
+
+  #answer(pending: PendingRequest): void {
+    if (pending.request === undefined) {
+      this.#reply(pending, this.#host.lastZxid, pending.err, pending.response);
+      return;
+    }
+    if (pending.request.type === OpCode.sync) this.#synchronizing = false;
+    const { err, response } = this.#host.answer(pending, pending.request);
+    this.#reply(pending, this.#host.lastZxid, err, response);
+  }
+
+  #reply(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void {
+    if (this.#phase === 'closed') return;
+    const { xid, sinceMs, request } = pending;
+    const atMs = this.#host.nowMs();
+    const latencyMs = sinceMs === undefined ? 0 : atMs - sinceMs;
+    this.#traffic.replied(pending, zxid, { latencyMs, atMs });
+    if (request !== undefined) this.#host.counts[isWrite(request) ? 'updates' : 'reads'].add(latencyMs);
+    this.#link.send({ kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK ? response : undefined });
+  }
+
+  #closeWhenDone(): void {
+    if (this.#phase === 'leaving' && this.#pending.length === 0) this.close();
+  }
+
+  #pendingRequest(xid: number, request: Request, waiting: boolean): PendingRequest {
+    return { port: this, xid, request, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.#authIds, err: ErrorCode.OK, waiting };
+  }
+
+  #pendingError(xid: number, err: number): PendingRequest {
+    return { port: this, xid, request: undefined, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.#authIds, err, waiting: false };
+  }
+
+  /** Queues a request. Returns false if that would exceed the limit on large requests. */
+  #tryPush(pending: PendingRequest): boolean {
+    const bytes = bytesOf(pending);
+    if (!this.#host.load.bears(bytes)) {
+      this.#host.counts.largeRequestsRejected++;
+      return false;
+    }
+    this.#push(pending, bytes);
+    return true;
+  }
+
+  #push(pending: PendingRequest, bytes: number): void {
+    pending.bytes = bytes;
+    pending.sinceMs ??= this.#host.nowMs();
+    this.#pending.push(pending);
+    this.#pendingBytes += bytes;
+    this.#host.load.begin(bytes);
+  }
+
+  #shiftPending(): PendingRequest | undefined {
+    const pending = this.#pending.shift();
+    if (pending === undefined) return undefined;
+    this.#pendingBytes -= pending.bytes;
+    this.#host.load.end(pending.bytes);
+    return pending;
+  }
+
+  /** The time that the current message has spent in the buffer. */
+  get #waitedMs(): number {
+    return this.#arrivedAtMs === undefined ? 0 : this.#host.nowMs() - this.#arrivedAtMs;
+  }
+
+  get #openSession(): ConnectedSession {
+    assert(this.#session !== undefined, 'an open connection has a session');
+    return this.#session;
+  }
+
+  #holdMessage(message: ClientMessage): void {
+    const bytes = clientMessageBytes(message);
+    if (this.#heldBytes + bytes > HELD_BYTES_MAX) return this.close();
+    if (!this.#host.load.hasRoom) this.#host.counts.requestsHeldBack++;
+    this.#held.push({ message, bytes, sinceMs: this.#host.nowMs() });
+    this.#heldBytes += bytes;
+    if (this.#paused || (this.#heldBytes < HELD_BYTES_BEFORE_PAUSE && !this.#host.load.isFull)) return;
+    this.#paused = true;
+    this.#host.onPaused(this, true);
+    this.#link.pause?.();
+  }
+
+  #dropHeld(): void {
+    this.#held.clear();
+    this.#heldBytes = 0;
+  }
+}
+
+function bytesOf({ request }: PendingRequest): number {
+  return request === undefined ? MESSAGE_BYTES_MIN : requestBytes(request);
+}
+
+/** Returns false for requests that maintain or end a session, or that a client cannot retry. */
+function mayBeThrottled({ type }: Request): boolean {
+  switch (type) {
+    case OpCode.ping:
+    case OpCode.auth:
+    case OpCode.setWatches:
+    case OpCode.setWatches2:
+    case OpCode.closeSession:
+      return false;
+    default:
+      return true;
+  }
+}
+
+/** Returns true for requests that read-only mode refuses (`ReadOnlyRequestProcessor`). */
+function needsEnsemble(request: Request): boolean {
+  return isWrite(request) || request.type === OpCode.sync || request.type === OpCode.check;
+}
+
+function connectResponse(answer: Omit<ConnectResponse, 'kind' | 'protocolVersion'>): ConnectResponse {
+  return { kind: 'connected', protocolVersion: 0, ...answer };
+}
+
+function ipId(address: string): Id {
+  return { scheme: 'ip', id: address };
+}

@@ -1,0 +1,404 @@
+/**
+ * The leader's part of a server. It turns requests from all servers into proposals, tracks which
+ * server owns each session, and expires sessions (`LeaderZooKeeperServer`, `PrepRequestProcessor`,
+ * `SessionTrackerImpl`).
+ *
+ * It starts once all earlier epochs are applied, so the tree and the pending changes are the whole
+ * state. If the same leader begins another epoch, it pauses, queues requests, and resumes with its
+ * state intact.
+ *
+ * If a request comes from a server that no longer owns the session, the leader sends that server a
+ * message. ZooKeeper proposes an error txn instead. That txn names only the session and the cxid,
+ * so the new owner could mistake it for the result of one of its own requests.
+ */
+import type { Clock } from '@quorate/ports';
+import {
+  assert,
+  ErrorCode,
+  encodeTxn,
+  formatConfig,
+  JuteWriter,
+  makeZxid,
+  OpCode,
+  type ReconfigRequest,
+  type Txn,
+  type TxnDigest,
+  type TxnHeader,
+  type Zxid,
+} from '@quorate/protocol';
+import { SessionTracker } from '@quorate/session';
+import type { Config, Sid } from '@quorate/zab';
+import type { Broadcast } from '../broadcast.js';
+import type { ServerCounts } from '../monitoring/server-counts.js';
+import { Fifo } from '../requests/fifo.js';
+import type { ForwardedRequest, LocalOrigin } from '../requests/forwarded-request.js';
+import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../session-messages.js';
+import type { Database } from '../state/database.js';
+import { ContainerSweep, isOver } from './container-sweep.js';
+import { PendingChanges } from './pending-changes.js';
+import {
+  errorTxn,
+  mayReconfigure,
+  prepare,
+  prepareCloseSession,
+  prepareConfig,
+  prepareDeleteContainer,
+  type TreeWrite,
+} from './prepare.js';
+import type { QuotaPolicy } from './quota.js';
+import { addsForeignSid, checkReconfig, type ReconfigPolicy } from './reconfig.js';
+
+export interface LeadershipOptions {
+  readonly epoch: number;
+  readonly broadcast: Broadcast;
+  readonly database: Database;
+  readonly counts: ServerCounts;
+  readonly clock: Clock;
+  readonly tickTimeMs: number;
+  /** The time between scans for expired containers and TTL znodes. */
+  readonly containerCheckIntervalMs: number;
+  /** The limit on deletions of such znodes per minute. */
+  readonly containersPerMinuteMax: number;
+  readonly quotas: QuotaPolicy;
+  /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
+  readonly containerNeverUsedMaxMs: number;
+  /** The rules for changing the members. Without them, the members are fixed. */
+  readonly reconfig?: ReconfigPolicy | undefined;
+  /** Sends a session message to a server, which may be this one. */
+  readonly tell: (to: Sid, message: SessionMessage) => void;
+}
+
+/** A txn that is proposed and not yet delivered here. */
+export interface Prepared {
+  readonly header: TxnHeader;
+  readonly txn: Txn;
+  /** The digest of the tree after this txn; undefined if digests are off. */
+  readonly digest: TxnDigest | undefined;
+}
+
+interface Owner {
+  readonly sid: Sid;
+  readonly stamp: OwnerStamp;
+}
+
+/** The cxid of a txn that no client asked for. */
+const NO_CXID = 0;
+/** The session id of a txn that belongs to no session. */
+const NO_SESSION = 0n;
+
+/**
+ * The most sessions that expire in one turn. Thousands at once would block the leader for so long
+ * that its followers elect another.
+ */
+export const EXPIRY_BATCH_MAX = 64;
+
+export class Leadership {
+  readonly #options: LeadershipOptions;
+  readonly #changes: PendingChanges;
+  readonly #tracker: SessionTracker<Owner>;
+  readonly #sweep: ContainerSweep;
+  /** Undelivered proposals, kept so that the leader need not decode its own txns. */
+  readonly #prepared = new Fifo<Prepared>();
+  /** Invariant: lastProposed >= database.lastZxid. */
+  #lastProposed: Zxid;
+  readonly #writer = new JuteWriter();
+  #epoch: number;
+  /** How many sessions have moved in this epoch. */
+  #moves = 0;
+  /**
+   * The next batch of a mass expiry, which begins once the txn `after` is applied. It uses the time
+   * of the last tick, because later touches by this server's clients have not been collected.
+   */
+  #nextExpiry: { readonly after: Zxid; readonly nowMs: number } | undefined;
+  /**
+   * Tasks queued during a pause; undefined if not paused. The servers' limits on outstanding
+   * requests bound its length.
+   */
+  #waiting: (() => void)[] | undefined;
+
+  constructor(options: LeadershipOptions) {
+    this.#options = options;
+    const { database, clock, tickTimeMs, epoch } = options;
+    this.#epoch = epoch;
+    this.#changes = new PendingChanges(database.tree);
+    this.#tracker = new SessionTracker(tickTimeMs);
+    this.#lastProposed = database.lastZxid;
+    const nowMs = clock.now();
+    this.#tracker.look(nowMs);
+    this.#sweep = new ContainerSweep({
+      checkIntervalMs: options.containerCheckIntervalMs,
+      perMinuteMax: options.containersPerMinuteMax,
+      neverUsedMaxMs: options.containerNeverUsedMaxMs,
+      nowMs,
+    });
+    // A new leader cannot know how long clients have been silent, so each gets a full timeout.
+    for (const [session, timeoutMs] of database.sessions.entries()) this.#tracker.open(session, timeoutMs, nowMs);
+  }
+
+  /** Stops proposing until `resume`. */
+  pause(): void {
+    this.#waiting ??= [];
+  }
+
+  /** Resumes in a new epoch and runs the queued tasks. */
+  resume(epoch: number): void {
+    const waiting = this.#waiting ?? [];
+    this.#waiting = undefined;
+    this.#epoch = epoch;
+    this.#moves = 0;
+    this.#observeTime();
+    for (const task of waiting) task();
+  }
+
+  /**
+   * Handles a write from server `from`. The result is a txn or a session message to that server.
+   */
+  take(from: Sid, forwarded: ForwardedRequest): void {
+    if (this.#waiting === undefined) this.#processRequest(from, forwarded);
+    else this.#waiting.push(() => this.#processRequest(from, forwarded));
+  }
+
+  #processRequest(from: Sid, forwarded: ForwardedRequest): void {
+    const { session, cxid, request, local } = forwarded;
+    if (request.type === OpCode.createSession) {
+      this.#createSession(from, session, request.timeOut);
+      return;
+    }
+    if (local !== undefined && request.type !== OpCode.closeSession) {
+      this.#processLocalRequest(from, forwarded, request, local);
+      return;
+    }
+    const tracked = this.#tracker.find(session);
+    if (tracked === undefined) {
+      this.#propose(session, cxid, errorTxn(ErrorCode.SESSION_EXPIRED));
+      return;
+    }
+    const { owner } = tracked;
+    if (owner === undefined) {
+      // After a leader change, the first server to use a session owns it until a newer claim comes.
+      tracked.owner = { sid: from, stamp: makeZxid(this.#epoch, 0) };
+    } else if (owner.sid !== from) {
+      this.#options.tell(from, { type: 'moved', session, stamp: owner.stamp });
+      return;
+    }
+    this.#tracker.touchFound(tracked, this.#options.clock.now());
+    if (request.type === OpCode.closeSession) this.#closeSession(session, cxid);
+    else this.#proposeWrite(forwarded, request);
+  }
+
+  /**
+   * Handles a write of a local session (`LeaderSessionTracker.checkSession`). The leader does not
+   * expire local sessions. An expired global session cannot return as a local one, because its
+   * server marks local sessions explicitly and requests an upgrade only once.
+   */
+  #processLocalRequest(from: Sid, forwarded: ForwardedRequest, request: TreeWrite, local: LocalOrigin): void {
+    const { session } = forwarded;
+    if (this.#isKnown(session)) {
+      this.#options.tell(from, { type: 'taken', session });
+      return;
+    }
+    if (local.upgrading) this.#createSession(from, session, local.timeOut);
+    this.#proposeWrite(forwarded, request);
+  }
+
+  /** Moves a session to server `from`, to which its client has reconnected. */
+  renew(from: Sid, session: bigint, timeOut: number): void {
+    // Moves also wait during a pause, because the next leader would not learn of them.
+    if (this.#waiting === undefined) this.#renew(from, session, timeOut);
+    else this.#waiting.push(() => this.#renew(from, session, timeOut));
+  }
+
+  #renew(from: Sid, session: bigint, timeOut: number): void {
+    const lives = this.#isOpen(session);
+    let stamp = 0;
+    if (lives) {
+      const earlier = this.#tracker.ownerOf(session);
+      this.#moves++;
+      stamp = makeZxid(this.#epoch, this.#moves);
+      this.#tracker.open(session, timeOut, this.#options.clock.now());
+      this.#tracker.setOwner(session, { sid: from, stamp });
+      // The previous owner may not have noticed that the client left.
+      if (earlier !== undefined && earlier.sid !== from) this.#options.tell(earlier.sid, { type: 'moved', session, stamp });
+      // A server that is cut off may still hold the old connection when it rejoins, perhaps under a
+      // leader that does not know of this move. This txn makes it close that connection, because it
+      // did not request the txn. A client that returns to the same server needs no txn.
+      if (earlier?.sid !== from) this.#propose(session, NO_CXID, errorTxn(ErrorCode.OK));
+    }
+    this.#options.tell(from, { type: 'renewed', session, lives, zxid: this.#lastProposed, stamp });
+  }
+
+  /** Records the sessions that server `from` kept across a leader change. The newer claim wins. */
+  hold(from: Sid, sessions: readonly HeldSession[]): void {
+    for (const { id: session, timeOut, stamp } of sessions) {
+      if (!this.#isOpen(session)) continue;
+      const owner = this.#tracker.ownerOf(session);
+      if (owner !== undefined && owner.sid !== from) {
+        const older = owner.stamp < stamp ? owner.sid : from;
+        this.#options.tell(older, { type: 'moved', session, stamp: Math.max(owner.stamp, stamp) });
+        if (older === from) continue;
+      }
+      this.#tracker.open(session, timeOut, this.#options.clock.now());
+      this.#tracker.setOwner(session, { sid: from, stamp: Math.max(owner?.sid === from ? owner.stamp : 0, stamp) });
+    }
+  }
+
+  /** Extends the sessions that a server reports as active. */
+  touch(touches: readonly Touch[]): void {
+    const now = this.#options.clock.now();
+    for (const { id } of touches) this.#tracker.touch(id, now);
+  }
+
+  /** Expires sessions, containers and TTL znodes. Called every tick. */
+  tick(): void {
+    if (this.#waiting !== undefined) return;
+    const nowMs = this.#observeTime();
+    this.#expireBatch(nowMs);
+    const wallMs = this.#options.clock.wallNow();
+    for (const path of this.#sweep.take(this.#options.database.tree, { nowMs, wallMs })) this.#deleteContainer(path, wallMs);
+  }
+
+  #expireBatch(nowMs: number): void {
+    const sessions = this.#tracker.expired(nowMs, EXPIRY_BATCH_MAX);
+    this.#options.counts.sessionsExpired += sessions.length;
+    for (const session of sessions) this.#proposeClose(session, NO_CXID);
+    if (sessions.length === EXPIRY_BATCH_MAX) this.#nextExpiry = { after: this.#lastProposed, nowMs };
+  }
+
+  /**
+   * Returns the time and reports it to the tracker, which detects stalls of this process. During a
+   * stall, clients may have sent pings that have not been read.
+   */
+  #observeTime(): number {
+    const now = this.#options.clock.now();
+    this.#tracker.look(now);
+    return now;
+  }
+
+  /** Expires a session now. Returns false if it does not exist or is already closing. */
+  expire(session: bigint): boolean {
+    if (!this.#tracker.beginClosing(session)) return false;
+    if (this.#waiting === undefined) this.#proposeClose(session, NO_CXID);
+    else this.#waiting.push(() => this.#proposeClose(session, NO_CXID));
+    return true;
+  }
+
+  /** Proposes the initial configuration, unless one is recorded or the leader is paused. */
+  recordConfig(): void {
+    const { database, reconfig } = this.#options;
+    if (this.#waiting !== undefined || reconfig === undefined || database.config !== undefined || reconfig.isChanging()) return;
+    this.#proposeConfig(NO_SESSION, NO_CXID, reconfig.initial);
+  }
+
+  /** Proposes a configuration for `Server.reconfigure`. Returns the code of a refusal, or OK. */
+  reconfigure(config: Config): number {
+    const { database, reconfig } = this.#options;
+    if (reconfig === undefined) return ErrorCode.RECONFIG_DISABLED;
+    if (this.#waiting !== undefined) return ErrorCode.RECONFIG_IN_PROGRESS;
+    this.recordConfig();
+    const request = { joiningServers: null, leavingServers: null, newMembers: formatConfig(config), curConfigId: BigInt(config.version) };
+    const next = checkReconfig({ type: OpCode.reconfig, ...request }, database.config, reconfig);
+    if (typeof next === 'number') return next;
+    this.#proposeConfig(NO_SESSION, NO_CXID, next);
+    return ErrorCode.OK;
+  }
+
+  /** Proposes a txn that changes nothing. */
+  proposeNoOp(): void {
+    this.#propose(NO_SESSION, NO_CXID, errorTxn(ErrorCode.OK));
+  }
+
+  /** Removes and returns this leader's proposal for `zxid`, which is being delivered. */
+  takePrepared(zxid: Zxid): Prepared | undefined {
+    const first = this.#prepared.peek();
+    if (first === undefined || first.header.zxid !== zxid) return undefined;
+    this.#prepared.shift();
+    return first;
+  }
+
+  /** Releases the state that was kept until this txn was applied, and continues a mass expiry. */
+  onApplied({ clientId, zxid }: TxnHeader, txn: Txn): void {
+    this.#changes.onApplied();
+    if (txn.type === OpCode.closeSession) this.#tracker.close(clientId);
+    if (zxid === this.#nextExpiry?.after && this.#waiting === undefined) this.#expireBatch(this.#nextExpiry.nowMs);
+  }
+
+  #createSession(from: Sid, session: bigint, timeOut: number): void {
+    if (this.#isKnown(session)) {
+      this.#options.tell(from, { type: 'taken', session });
+      return;
+    }
+    this.#tracker.open(session, timeOut, this.#options.clock.now());
+    this.#tracker.setOwner(session, { sid: from, stamp: makeZxid(this.#epoch, 0) });
+    this.#propose(session, NO_CXID, { type: OpCode.createSession, timeOut });
+  }
+
+  /**
+   * Marks the session as closing and proposes its end. Later requests are refused, so that no
+   * ephemeral outlives the session (ZOOKEEPER-1208).
+   */
+  #closeSession(session: bigint, cxid: number): void {
+    const begun = this.#tracker.beginClosing(session);
+    assert(begun, 'a session that is open can begin to close');
+    this.#proposeClose(session, cxid);
+  }
+
+  #proposeClose(session: bigint, cxid: number): void {
+    this.#propose(session, cxid, prepareCloseSession(this.#changes, session, this.#options.broadcast.nextZxid));
+  }
+
+  /**
+   * Proposes to delete an expired znode. Leaves it to the next scan if it has changed since it was
+   * found, or has a change pending.
+   */
+  #deleteContainer(path: string, wallMs: number): void {
+    const { database, containerNeverUsedMaxMs: neverUsedMaxMs } = this.#options;
+    if (this.#changes.isPending(path) || !isOver(database.tree, path, { wallMs, neverUsedMaxMs })) return;
+    const txn = prepareDeleteContainer(this.#changes, path, this.#options.broadcast.nextZxid);
+    if (typeof txn !== 'number') this.#propose(NO_SESSION, NO_CXID, txn);
+  }
+
+  #processReconfig({ session, cxid, authIds }: ForwardedRequest, request: ReconfigRequest, policy: ReconfigPolicy): void {
+    const next = checkReconfig(request, this.#options.database.config, policy);
+    // ZooKeeper checks the ACL last, and has no limit on sids that could come before it.
+    const reachesAcl = typeof next !== 'number' || (next === ErrorCode.BAD_ARGUMENTS && addsForeignSid(request));
+    if (reachesAcl && !mayReconfigure(this.#changes, authIds)) this.#propose(session, cxid, errorTxn(ErrorCode.NO_AUTH));
+    else if (typeof next === 'number') this.#propose(session, cxid, errorTxn(next));
+    else this.#proposeConfig(session, cxid, next);
+  }
+
+  #proposeConfig(session: bigint, cxid: number, config: Config): void {
+    const stamp = { zxid: this.#options.broadcast.nextZxid, time: this.#options.clock.wallNow() };
+    this.#propose(session, cxid, prepareConfig(this.#changes, config, stamp), stamp.time);
+  }
+
+  #proposeWrite(forwarded: ForwardedRequest, request: TreeWrite): void {
+    const { session, cxid, authIds, local } = forwarded;
+    const { broadcast, clock, quotas, reconfig } = this.#options;
+    if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
+    const time = clock.wallNow();
+    const owns = local === undefined || local.upgrading;
+    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas };
+    this.#propose(session, cxid, prepare(this.#changes, request, context), time);
+  }
+
+  #propose(clientId: bigint, cxid: number, txn: Txn, time = this.#options.clock.wallNow()): void {
+    const { broadcast } = this.#options;
+    const header: TxnHeader = { clientId, cxid, zxid: broadcast.nextZxid, time, type: txn.type };
+    assert(header.zxid > this.#lastProposed, 'proposals ascend');
+    const digest = this.#changes.digest();
+    this.#prepared.push({ header, txn, digest });
+    this.#lastProposed = header.zxid;
+    const payload = encodeTxn(header, txn, digest, this.#writer);
+    this.#options.counts.proposed(payload.length);
+    const zxid = broadcast.propose(payload);
+    assert(zxid === header.zxid, 'a proposal takes the zxid that was announced');
+  }
+
+  #isKnown(session: bigint): boolean {
+    return this.#tracker.has(session) || this.#options.database.sessions.has(session);
+  }
+
+  #isOpen(session: bigint): boolean {
+    return this.#tracker.find(session) !== undefined;
+  }
+}

@@ -1,0 +1,75 @@
+import type { ConnectionThrottle } from '../connections/connection-throttle.js';
+import type { RequestThrottle } from '../connections/load.js';
+import type { QuotaExcess } from '../leader/quota.js';
+
+/** The options that a user can set, however the server is started. */
+export interface ChosenOptions {
+  /** The unit of all times, in milliseconds, 1 to 60,000; 2,000 when absent. */
+  readonly tickTimeMs?: number | undefined;
+  /** Ticks that discovery and synchronization of a server may take, 1 to 10,000; 10 when absent. */
+  readonly initLimit?: number | undefined;
+  /** Ticks of silence after which a server counts as gone, 1 to 10,000; 5 when absent. */
+  readonly syncLimit?: number | undefined;
+  /**
+   * The number of txns between snapshots. The default is 100,000, or more for a state of over 100
+   * MB. Large txns trigger a snapshot sooner.
+   */
+  readonly snapshotEvery?: number | undefined;
+  /** The shortest session timeout that a client gets, in milliseconds; 2 ticks when absent. */
+  readonly minSessionTimeoutMs?: number | undefined;
+  /** The longest session timeout that a client gets, in milliseconds; 20 ticks when absent. */
+  readonly maxSessionTimeoutMs?: number | undefined;
+  /**
+   * True if new sessions exist only on the client's server, without a txn, until they need an
+   * ephemeral znode (`localSessionsEnabled`); false when absent. A single server ignores it.
+   */
+  readonly localSessions?: boolean | undefined;
+  /**
+   * True if a local session becomes global when it creates an ephemeral znode
+   * (`localSessionsUpgradingEnabled`). If false or absent, the create fails with
+   * EPHEMERAL_ON_LOCAL_SESSION.
+   */
+  readonly localSessionsUpgrading?: boolean | undefined;
+  /**
+   * True if a server without a leader serves reads to clients with `canBeReadOnly`; false when
+   * absent (`readonlymode.enabled`).
+   */
+  readonly readOnlyMode?: boolean | undefined;
+  /**
+   * True if clients may change the members while the ensemble runs; false when absent. The leader
+   * then records the configuration in the log, and the given members count only for a first start.
+   */
+  readonly reconfigEnabled?: boolean | undefined;
+  /**
+   * True if a single server is standalone: it cannot be reconfigured, and an ensemble cannot shrink
+   * below two voters. False when absent, but true in a zoo.cfg.
+   */
+  readonly standaloneEnabled?: boolean | undefined;
+  /** The time between scans for expired containers and TTL znodes; 60,000 ms when absent. */
+  readonly containerCheckIntervalMs?: number | undefined;
+  /** The limit on deletions of containers and TTL znodes per minute; 10,000 when absent. */
+  readonly containersPerMinuteMax?: number | undefined;
+  /**
+   * How long a container may wait for its first child before the leader removes it, in
+   * milliseconds; 0 (no limit) when absent.
+   */
+  readonly containerNeverUsedMaxMs?: number | undefined;
+  /**
+   * Limits on a server's outstanding requests; each must be above 0. When absent, the only limit is
+   * 64 MiB in total.
+   */
+  readonly requestThrottle?: RequestThrottle | undefined;
+  /** The rate limit for new connections; none when absent. Each number must be above 0. */
+  readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;
+  /** The superuser's digest id: `super:` and a base64 hash. There is no superuser when absent. */
+  readonly superDigest?: string | undefined;
+  /**
+   * True if the leader attaches the tree's digest to each txn, and a server stops if its own digest
+   * differs (`zookeeper.digest.enabled`); true when absent.
+   */
+  readonly digest?: boolean | undefined;
+  /** True if hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
+  readonly enforceQuota?: boolean | undefined;
+  /** Called on the leader before it proposes or refuses a request over a soft or hard quota. */
+  readonly onQuotaExcess?: ((excess: QuotaExcess) => void) | undefined;
+}

@@ -1,0 +1,95 @@
+/** Validates server options. An error names the option, its rule and the rejected value. */
+import type { Random } from '@quorate/ports';
+import type { ServerOptions } from '../server.js';
+import type { ChosenOptions } from './chosen-options.js';
+
+/** A check that throws a TypeError if an option has an invalid value. */
+type Rule = (name: string, value: unknown) => void;
+
+/** The rule for each option. An option without a rule does not compile. */
+const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
+  tickTimeMs: wholeNumber(1, 60_000),
+  initLimit: wholeNumber(1, 10_000),
+  syncLimit: wholeNumber(1, 10_000),
+  snapshotEvery: wholeNumber(1, Number.MAX_SAFE_INTEGER),
+  minSessionTimeoutMs: wholeNumber(1, 0x7fff_ffff),
+  maxSessionTimeoutMs: wholeNumber(1, 0x7fff_ffff),
+  containerCheckIntervalMs: wholeNumber(1, 0x7fff_ffff),
+  containersPerMinuteMax: wholeNumber(1, 0x7fff_ffff),
+  containerNeverUsedMaxMs: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  localSessions: checkBoolean,
+  localSessionsUpgrading: checkBoolean,
+  readOnlyMode: checkBoolean,
+  reconfigEnabled: checkBoolean,
+  standaloneEnabled: checkBoolean,
+  digest: checkBoolean,
+  enforceQuota: checkBoolean,
+  requestThrottle: positiveNumbers([], ['bytesMax', 'requestsMax', 'waitMsMax', 'largeRequestBytes', 'largeRequestsBytesMax']),
+  connectionThrottle: positiveNumbers(['tokensMax', 'tokensPerSecond'], ['newSessionTokens', 'localSessionTokens', 'renewTokens']),
+  onQuotaExcess: (name, value) => checkOption(typeof value === 'function', name, 'a function', value),
+  superDigest: checkSuperDigest,
+};
+
+/**
+ * Validates an option. Returns false if it is not one of `ChosenOptions`.
+ *
+ * @throws TypeError that names the option and the rule that it breaks.
+ */
+export function checkChosenOption(name: string, value: unknown): boolean {
+  if (!Object.hasOwn(RULES, name)) return false;
+  RULES[name as keyof ChosenOptions](name, value);
+  return true;
+}
+
+/** Picks the options that are set, in the form that `Server` accepts. */
+export function chosenOptions(options: ChosenOptions, random: Random): Partial<ServerOptions> {
+  const names = Object.keys(RULES) as (keyof ChosenOptions)[];
+  const given = names.filter((name) => options[name] !== undefined).map((name) => [name, options[name]] as const);
+  const { connectionThrottle } = options;
+  return {
+    ...Object.fromEntries(given),
+    ...(connectionThrottle !== undefined && { connectionThrottle: { random, ...connectionThrottle } }),
+  };
+}
+
+/** @throws TypeError unless the condition holds. */
+export function checkOption(condition: boolean, name: string, rule: string, value: unknown): void {
+  if (!condition) throw new TypeError(`${name} must be ${rule}, not ${typeof value === 'string' ? JSON.stringify(value) : String(value)}`);
+}
+
+/** @throws TypeError unless the value is a whole number of that range. */
+export function checkWholeOption(name: string, value: unknown, [min, max]: readonly [min: number, max: number]): void {
+  checkOption(
+    Number.isInteger(value) && (value as number) >= min && (value as number) <= max,
+    name,
+    `a whole number from ${min} to ${max}`,
+    value,
+  );
+}
+
+function wholeNumber(min: number, max: number): Rule {
+  return (name, value) => checkWholeOption(name, value, [min, max]);
+}
+
+function checkBoolean(name: string, value: unknown): void {
+  checkOption(typeof value === 'boolean', name, 'true or false', value);
+}
+
+/** Checks the digest without repeating it in the message, because it is a secret. */
+function checkSuperDigest(_name: string, value: unknown): void {
+  if (typeof value !== 'string' || !value.startsWith('super:')) throw new TypeError('superDigest must be a string that starts with super:');
+}
+
+/** Returns the rule for an object of positive numbers, of which `needed` must be present. */
+function positiveNumbers(needed: readonly string[], others: readonly string[]): Rule {
+  return (name, value) => {
+    const isRecord = typeof value === 'object' && value !== null;
+    const rule = needed.length === 0 ? 'an object' : `an object with ${needed.join(' and ')}`;
+    checkOption(isRecord && needed.every((field) => (value as Record<string, unknown>)[field] !== undefined), name, rule, value);
+    for (const [field, number] of Object.entries(value as object)) {
+      const fields = [...needed, ...others];
+      if (!fields.includes(field)) throw new TypeError(`${field} is not an option of ${name}: it has ${fields.join(', ')}`);
+      if (number !== undefined) checkOption(typeof number === 'number' && number > 0, `${name}.${field}`, 'a number above 0', number);
+    }
+  };
+}

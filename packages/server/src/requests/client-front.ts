@@ -1,0 +1,525 @@
+/**
+ * The client-facing half of a server: connections, handshakes, sessions and requests
+ * (`ServerCnxnFactory`, `FollowerRequestProcessor`).
+ *
+ * During an election, connections stay open and their requests wait (`leader-wait.ts` says for how
+ * long). If the leader was lost, a write whose txn has not arrived has an unknown outcome, so its
+ * connection is closed when the server serves again. After a hand-over the old leader will never
+ * propose such writes, so they are forwarded to the new leader.
+ */
+import type { Clock } from '@quorate/ports';
+import {
+  assert,
+  type ConnectRequest,
+  epochOf,
+  makeZxid,
+  OpCode,
+  type Request,
+  type Txn,
+  type TxnHeader,
+  unreachable,
+  type Zxid,
+} from '@quorate/protocol';
+import type { SessionIds } from '@quorate/session';
+import type { TxnResult } from '@quorate/tree';
+import type { Status } from '@quorate/zab';
+import type { AuthIds } from '../access/auth-ids.js';
+import { authenticate } from '../access/authentication.js';
+import { type ClientLink, ClientPort, type PortHost } from '../connections/client-port.js';
+import { Clients } from '../connections/clients.js';
+import type { ConnectedSession } from '../connections/connected-session.js';
+import { ConnectionGate, type ConnectionThrottle } from '../connections/connection-throttle.js';
+import { type HandshakeHost, Handshakes } from '../connections/handshakes.js';
+import { Load, type RequestThrottle } from '../connections/load.js';
+import { LocalSessions } from '../connections/local-sessions.js';
+import { mayCreateEphemeral } from '../leader/prepare.js';
+import { errorOf, type WriteOutcome } from '../monitoring/audit.js';
+import type { ServerCounts } from '../monitoring/server-counts.js';
+import { type ConnectionInfo, Traffic } from '../monitoring/traffic.js';
+import { ReadOnlyMode } from '../read-only-mode.js';
+import type { OwnerStamp, SessionMessage } from '../session-messages.js';
+import type { Database } from '../state/database.js';
+import type { WatchEvents } from '../state/watch-events.js';
+import { isAnswerTo, responseTo } from './answers.js';
+import { isWrite, type LocalOrigin } from './forwarded-request.js';
+import type { LeaderLink } from './leader-link.js';
+import { LeaderWait } from './leader-wait.js';
+import { withMembers } from './members-znode.js';
+import type { PendingRequest } from './pending-request.js';
+import { answerLocally, type LocalAnswer } from './reads.js';
+import type { Syncs } from './syncs.js';
+
+/** The server state that the front reads. */
+export interface FrontHost {
+  readonly database: Database;
+  readonly status: Status;
+}
+
+export interface ClientFrontOptions {
+  readonly host: FrontHost;
+  readonly leader: LeaderLink;
+  readonly syncs: Syncs;
+  readonly watches: WatchEvents;
+  readonly counts: ServerCounts;
+  readonly clock: Clock;
+  readonly ids: SessionIds;
+  readonly tickTimeMs: number;
+  /** Returns true for the only server of an ensemble. */
+  readonly isAlone: () => boolean;
+  /** Returns true if this server has heard votes from a quorum since it lost its leader. */
+  readonly hearsQuorum: () => boolean;
+  readonly minSessionTimeoutMs: number;
+  readonly maxSessionTimeoutMs: number;
+  readonly localSessions: boolean;
+  readonly localSessionsUpgrading: boolean;
+  readonly readOnlyMode: boolean;
+  readonly superDigest: string | undefined;
+  /**
+   * The data of `/zookeeper/config` until a configuration is recorded; undefined to use the data in
+   * the tree.
+   */
+  readonly members: Uint8Array | undefined;
+  readonly requestThrottle: RequestThrottle | undefined;
+  readonly connectionThrottle: ConnectionThrottle | undefined;
+  /** Called when read-only mode begins. */
+  readonly onReadOnly: () => void;
+  /** Called when a write of a connected client is answered or loses its connection. */
+  readonly onWrite?: ((outcome: WriteOutcome) => void) | undefined;
+  readonly onFailure: (error: Error) => void;
+}
+
+const NO_IDS: AuthIds = [];
+const NO_CXID = 0;
+/** The owner stamp of a session that cannot move. */
+const NO_STAMP = 0;
+
+export class ClientFront {
+  readonly #options: ClientFrontOptions;
+  readonly #clients: Clients;
+  readonly #handshakes: Handshakes;
+  readonly #localSessions: LocalSessions;
+  readonly #readOnly: ReadOnlyMode;
+  readonly load: Load;
+  readonly traffic = new Traffic();
+  /** The connection throttle, if one is configured. */
+  readonly #gate: ConnectionGate | undefined;
+  readonly #leaderWait: LeaderWait;
+  /** True if this server has been without a leader since it last served. */
+  #leaderLost = true;
+  #stopped = false;
+
+  constructor(options: ClientFrontOptions) {
+    this.#options = options;
+    const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
+    this.#clients = new Clients(clock);
+    this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
+    this.load = new Load(options.requestThrottle);
+    const { connectionThrottle } = options;
+    if (connectionThrottle !== undefined) this.#gate = new ConnectionGate(connectionThrottle, clock);
+    this.#localSessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
+    this.#handshakes = new Handshakes({
+      host: this.#handshakeHost(),
+      ids,
+      clock,
+      isAlone,
+      localSessions,
+      minSessionTimeoutMs,
+      maxSessionTimeoutMs,
+    });
+    this.#readOnly = new ReadOnlyMode({
+      host: {
+        database: () => this.#options.host.database,
+        negotiate: (timeOut) => this.#handshakes.negotiate(timeOut),
+        newSessionId: () => this.#handshakes.newLocalId(),
+        closeHere: (session) => this.#closeConnection(session),
+        open: (port, session, timeOut) => this.#clients.open(port, { id: session, timeOut, standing: 'READ_ONLY', stamp: NO_STAMP }),
+      },
+      clock,
+      tickTimeMs,
+      enabled: readOnlyMode,
+      onBegun: () => this.#beginReadOnly(),
+    });
+  }
+
+  get portCount(): number {
+    return this.#clients.size;
+  }
+
+  get connections(): readonly ConnectionInfo[] {
+    return this.#clients.ports.map(({ info }) => info);
+  }
+
+  /** Resets the traffic counts of every connection. */
+  resetConnections(): void {
+    for (const port of this.#clients.ports) port.resetTraffic();
+  }
+
+  get localSessionCount(): number {
+    return this.#localSessions.size;
+  }
+
+  get isReadOnly(): boolean {
+    return this.#readOnly.isOn;
+  }
+
+  /** The connection throttle, if one is configured. */
+  get gate(): ConnectionGate | undefined {
+    return this.#gate;
+  }
+
+  accept(link: ClientLink): ClientPort {
+    const port = new ClientPort(this.#portHost, link);
+    if (this.#stopped) port.close();
+    else this.#clients.add(port);
+    return port;
+  }
+
+  /** Expires a local session. Returns false if this server has no such local session. */
+  expireLocal(session: bigint): boolean {
+    if (!this.#localSessions.end(session)) return false;
+    this.#closeConnection(session);
+    return true;
+  }
+
+  /** Returns the sessions that were active since the last call, to report to the leader. */
+  takeTouched(): readonly ConnectedSession[] {
+    return this.#clients.takeTouched();
+  }
+
+  /** Checks the timeouts of local sessions, handshakes and read-only mode. Called every tick. */
+  tick(): void {
+    this.#clients.hearPaused();
+    const { clock, counts } = this.#options;
+    for (const session of this.#localSessions.expired(clock.now())) {
+      counts.sessionsExpired++;
+      this.#closeConnection(session);
+    }
+    counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
+    this.#readOnly.tick();
+  }
+
+  /** Closes every connection and refuses new ones. */
+  stop(): void {
+    this.#stopped = true;
+    this.#leaderWait.end();
+    this.#readOnly.stop();
+    this.#clients.closeAll();
+  }
+
+  /** Runs `task` without interruption: client messages wait until it returns. */
+  during(task: () => void): void {
+    this.#clients.begin();
+    task();
+    this.#clients.end();
+  }
+
+  // Changes of server state
+
+  /** Closes the connections of all sessions, because the state they have seen was replaced. */
+  onRestored(): void {
+    for (const { port } of this.#clients.sessions) port.close();
+  }
+
+  /** Handles a status change. Must run before any other reaction to that change. */
+  onStatus({ serving, state }: Status): void {
+    if (this.#readOnly.onStatus(state)) this.#clients.closeBegun();
+    if (serving) return this.#leaderWait.end();
+    // During a hand-over or an epoch rollover, no other server could serve the clients either.
+    if (state !== 'LOOKING') return;
+    this.#leaderLost = true;
+    this.#leaderWait.begin();
+  }
+
+  /** Resumes under a new leader, which may be this server. The new epoch's history is applied. */
+  onTermBegun(): void {
+    const { leader, syncs } = this.#options;
+    // A write that is not in the history is lost. If the leader was lost too, the client may have
+    // abandoned this connection, so the write must not be retried. Closing the connection tells the
+    // client that the outcome is unknown.
+    for (const session of this.#clients.sessions) {
+      if ((this.#leaderLost && session.forwarded.length > 0) || this.#hasEnded(session)) session.port.close();
+    }
+    this.#leaderLost = false;
+    leader.hold(this.#clients.sessions.filter(({ standing }) => standing === 'ENSEMBLE'));
+    this.#revertUpgrades();
+    for (const session of this.#clients.sessions) for (const pending of session.forwarded) this.#forward(session, pending);
+    syncs.repeat();
+    this.#handshakes.restart();
+  }
+
+  /** Schedules every port to process its buffered messages. */
+  runAll(): void {
+    this.#clients.allLater();
+  }
+
+  // Results of requests
+
+  /** Replies to the request that produced an applied txn, if its client is connected here. */
+  onApplied(header: TxnHeader, txn: Txn, result: TxnResult): void {
+    const { clientId, zxid } = header;
+    if (txn.type === OpCode.createSession) {
+      this.#onSessionCreated(clientId, zxid);
+      return;
+    }
+    const session = this.#clients.session(clientId);
+    if (session === undefined) {
+      this.#handshakes.onTxn(clientId, zxid);
+      return;
+    }
+    const first = session.forwarded.peek();
+    if (first === undefined || !isAnswerTo(first, header, txn)) {
+      // The session has expired, or its client has moved to another server.
+      session.port.close();
+      return;
+    }
+    session.forwarded.shift();
+    const response = responseTo(first.request, txn, result);
+    session.port.finish(first, zxid, result.err, response);
+    this.#onWrite(clientId, first, { zxid, err: errorOf(result.err, response) });
+  }
+
+  /** Called after a run of txns has been applied. */
+  onRunApplied(): void {
+    this.#handshakes.onApplied();
+  }
+
+  onSynced(waiting: PendingRequest | bigint): void {
+    if (typeof waiting === 'bigint') this.#handshakes.onSynced(waiting);
+    else waiting.port.synced(waiting);
+  }
+
+  /** Handles a session message from the leader. */
+  onMessage(message: SessionMessage): void {
+    switch (message.type) {
+      case 'moved': {
+        const session = this.#clients.session(message.session);
+        if (session !== undefined && session.stamp <= message.stamp) session.port.close();
+        this.#handshakes.onMessage(message);
+        return;
+      }
+      case 'taken':
+        // A local session whose id collides with a global session must end.
+        this.expireLocal(message.session);
+        this.#handshakes.onMessage(message);
+        return;
+      case 'renewed':
+        this.#handshakes.onMessage(message);
+        return;
+      case 'renew':
+      case 'hold':
+        return;
+      default:
+        unreachable(message);
+    }
+  }
+
+  #onSessionCreated(session: bigint, zxid: Zxid): void {
+    // A new session gets a lower stamp than any move in its epoch.
+    const stamp = makeZxid(epochOf(zxid), 0);
+    this.#handshakes.onCreated(session, stamp);
+    if (!this.#localSessions.onUpgraded(session)) return;
+    const connected = this.#clients.session(session);
+    if (connected === undefined) return;
+    connected.standing = 'ENSEMBLE';
+    connected.stamp = stamp;
+  }
+
+  #onWrite(session: bigint, { authIds, request }: PendingRequest, answer: WriteOutcome['answer']): void {
+    if (request !== undefined) this.#options.onWrite?.({ session, authIds, request, answer });
+  }
+
+  /** Returns true if a global session is no longer in the replicated state. */
+  #hasEnded({ id, standing }: ConnectedSession): boolean {
+    return standing === 'ENSEMBLE' && !this.#options.host.database.sessions.has(id);
+  }
+
+  /** Reverts upgrades that were not committed. Forwarding the request again restarts them. */
+  #revertUpgrades(): void {
+    this.#localSessions.revertUpgrades(this.#options.clock.now());
+    for (const session of this.#clients.sessions) if (session.standing === 'UPGRADING') session.standing = 'LOCAL';
+  }
+
+  #forward(session: ConnectedSession, { xid, authIds, request }: PendingRequest): void {
+    assert(request !== undefined && isWrite(request), 'only writes go to the leader');
+    this.#options.leader.forward({ session: session.id, cxid: xid, authIds, request, local: this.#originOf(session, request) });
+  }
+
+  /** Describes a local session for the leader, and starts its upgrade if the request needs one. */
+  #originOf(session: ConnectedSession, request: Request): LocalOrigin | undefined {
+    if (session.standing !== 'LOCAL') return undefined;
+    const { id, timeOut } = session;
+    const upgrading = this.#options.localSessionsUpgrading && mayCreateEphemeral(request);
+    if (upgrading) {
+      session.standing = 'UPGRADING';
+      this.#localSessions.beginUpgrade(id, timeOut);
+    }
+    return { timeOut, upgrading };
+  }
+
+  // Sessions
+
+  /** True if client requests may be processed. */
+  get #acceptsRequests(): boolean {
+    return (this.#options.host.status.serving || this.#readOnly.isOn) && !this.#stopped;
+  }
+
+  /** Disconnects waiting clients once the wait for a leader has timed out. */
+  #disconnectWaitingClients(): void {
+    if (!this.#acceptsRequests) this.#clients.closeSpoken();
+  }
+
+  #beginReadOnly(): void {
+    this.during(() => {
+      this.#clients.closeBegun();
+      this.#clients.allLater();
+    });
+    this.#options.onReadOnly();
+  }
+
+  #openSession(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void {
+    const isLocal = this.#localSessions.has(session);
+    if (isLocal) this.#localSessions.open(session, timeOut, this.#options.clock.now());
+    this.#clients.open(port, { id: session, timeOut, standing: isLocal ? 'LOCAL' : 'ENSEMBLE', stamp });
+  }
+
+  /** Closes the session's connection to this server, if it has one. */
+  #closeConnection(session: bigint): void {
+    this.#clients.session(session)?.port.close();
+  }
+
+  #touch(session: ConnectedSession): void {
+    const { id, standing } = session;
+    if (standing === 'ENSEMBLE' || standing === 'UPGRADING') return this.#clients.touch(session);
+    this.#localSessions.touch(id, this.#options.clock.now());
+    if (standing === 'READ_ONLY') this.#readOnly.touch(id);
+  }
+
+  /** Ends a session that only this server knows. Returns false for any other session. */
+  #endSession({ id, standing }: ConnectedSession): boolean {
+    if (standing === 'ENSEMBLE' || standing === 'UPGRADING') return false;
+    const began = this.#readOnly.end(id);
+    return this.#localSessions.end(id) || began;
+  }
+
+  #onPortClosed(port: ClientPort): void {
+    for (const pending of port.session?.forwarded ?? []) this.#onWrite(port.sessionId, pending, undefined);
+    this.#clients.remove(port);
+    this.#handshakes.onPortClosed(port);
+    this.#options.watches.removeAll(port);
+  }
+
+  /** Returns how long a connection may remain without a session, in milliseconds. */
+  #handshakeTimeoutMs(port: ClientPort): number {
+    return this.#handshakes.timeOutOf(port) ?? this.#options.maxSessionTimeoutMs;
+  }
+
+  // Callbacks for ports and handshakes
+
+  readonly #portHost: PortHost = this.#makePortHost();
+
+  #makePortHost(): PortHost {
+    const front = this;
+    return {
+      get serving() {
+        return front.#acceptsRequests;
+      },
+      get refusing() {
+        return !front.#acceptsRequests && front.#leaderWait.isOver;
+      },
+      get busy() {
+        return front.#clients.busy;
+      },
+      get lastZxid() {
+        return front.#options.host.database.lastZxid;
+      },
+      later(port: ClientPort) {
+        front.#clients.later(port);
+      },
+      join(port: ClientPort, connect: ConnectRequest) {
+        if (front.#readOnly.isOn) front.#readOnly.join(port, connect);
+        else front.#handshakes.begin(port, connect);
+      },
+      forward(session: ConnectedSession, pending: PendingRequest) {
+        session.forwarded.push(pending);
+        front.#forward(session, pending);
+      },
+      sync(pending: PendingRequest) {
+        front.#options.syncs.begin(pending);
+      },
+      answer(pending: PendingRequest, request: Request): LocalAnswer {
+        const { host, watches, members } = front.#options;
+        const { tree, config } = host.database;
+        return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
+      },
+      authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined {
+        return authenticate(ids, { scheme, auth, superDigest: front.#options.superDigest });
+      },
+      get load() {
+        return front.load;
+      },
+      get traffic() {
+        return front.traffic;
+      },
+      get counts() {
+        return front.#options.counts;
+      },
+      nowMs() {
+        return front.#options.clock.now();
+      },
+      wallMs() {
+        return front.#options.clock.wallNow();
+      },
+      admits({ sessionId }: ConnectRequest) {
+        const { counts, localSessions } = front.#options;
+        const begins = localSessions ? 'local' : 'new';
+        const admitted = front.#gate?.admits(sessionId === 0n ? begins : 'renewed') ?? true;
+        counts.connectionRequests++;
+        if (sessionId !== 0n) counts.connectionRevalidations++;
+        if (!admitted) counts.connectionsRejected++;
+        return admitted;
+      },
+      onPaused(port: ClientPort, paused: boolean) {
+        front.#clients.setPaused(port, paused);
+      },
+      touch(session: ConnectedSession) {
+        front.#touch(session);
+      },
+      endSession(session: ConnectedSession) {
+        return front.#endSession(session);
+      },
+      onPortClosed(port: ClientPort) {
+        front.#onPortClosed(port);
+      },
+      fail(error: Error) {
+        front.#options.onFailure(error);
+      },
+    };
+  }
+
+  #handshakeHost(): HandshakeHost {
+    const front = this;
+    return {
+      get database() {
+        return front.#options.host.database;
+      },
+      get localSessions() {
+        return front.#localSessions;
+      },
+      createSession(session: bigint, timeOut: number) {
+        front.#options.leader.forward({ session, cxid: NO_CXID, authIds: NO_IDS, request: { type: OpCode.createSession, timeOut } });
+      },
+      renew(session: bigint, timeOut: number) {
+        front.#options.leader.renew(session, timeOut);
+      },
+      syncSession(session: bigint) {
+        front.#options.syncs.begin(session);
+      },
+      closeHere(session: bigint) {
+        front.#closeConnection(session);
+      },
+      open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp) {
+        front.#openSession(port, session, timeOut, stamp);
+      },
+    };
+  }
+}

@@ -1,0 +1,95 @@
+import type { Zxid } from '@quorate/protocol';
+import type { Run } from '../log.js';
+import type { Sid } from '../membership/config.js';
+import type { ConfigReader } from '../membership/config-history.js';
+
+/** Any result but a promise. A method that is declared `void` would accept an async function. */
+type NoPromise = ReturnType<() => void> | null | boolean | number | bigint | string | symbol | (object & { readonly then?: never });
+
+/**
+ * The replicated state machine on top of Zab. The driver calls its methods one at a time, and never
+ * from inside a call to the driver. It waits for no promise, so it refuses an async `deliver`,
+ * `snapshot` or `restore`.
+ */
+export interface Application {
+  /**
+   * Applies txns that are committed and durable. They arrive in zxid order, each exactly once since
+   * the start or the last `restore`. This method must not fail. It may keep the payloads, but must
+   * not change them: the log holds the same bytes.
+   */
+  deliver(run: Run): NoPromise;
+  /**
+   * Returns the whole state as of the last delivered txn, in pieces of any size. Pieces of about
+   * 64 KiB keep the pauses short.
+   *
+   * The driver copies an array of pieces at once. It reads any other iterable later, while it
+   * delivers more txns. Every piece must still show the state at the time of this call. If the
+   * driver stops early, it calls `return` on the iterator.
+   */
+  snapshot(): Iterable<Uint8Array>;
+  /**
+   * Replaces the whole state with a snapshot taken on this or another server. The bytes are those
+   * that `snapshot` returned, but they may be split differently. An Apache leader sends its own
+   * format, which begins with the header of its snapshot files.
+   *
+   * @param zxid the last txn that the snapshot includes.
+   */
+  restore(pieces: readonly Uint8Array[], zxid: Zxid): NoPromise;
+  /**
+   * Reports this server's status, once the storage has been read and then on every change.
+   *
+   * If a LEADING server stops serving, it has paused. Next it serves in a new epoch, hands over
+   * (FOLLOWING) or steps down (LOOKING). The application holds back requests during the pause.
+   */
+  onStatus(status: Status): void;
+  /** Receives, on the leader, a request that any server sent with `Replica.request`. */
+  onRequest?(from: Sid, payload: Uint8Array): void;
+  /** Receives a learner's `Replica.revalidate` on the leader, and the reply on the learner. */
+  onRevalidate?(from: Sid, payload: Uint8Array): void;
+  /** Returns the payload of a learner's reply to a heartbeat. By default the reply is empty. */
+  heartbeat?(): Uint8Array;
+  /** Receives, on the leader, the payload of a learner's reply to a heartbeat. */
+  onHeartbeat?(from: Sid, payload: Uint8Array): void;
+  /**
+   * Completes `Replica.sync(tag)`: this server has delivered every txn that was committed anywhere
+   * before that call.
+   */
+  onSynced?(tag: number): void;
+  /**
+   * Reports that `Replica.sync(tag)` will never complete, because this server has lost its leader
+   * or its leadership. It follows that `onStatus`. Sync again once the server serves.
+   */
+  onSyncLost?(tag: number): void;
+}
+
+/**
+ * An application's part in changing the members. A configuration is one of its txns, and its
+ * snapshots keep the last one. The first such txn must repeat the configuration in force. Before
+ * any later one, check `Replica.isChanging` and `Replica.isQuorumReady`.
+ */
+export interface Reconfiguration extends ConfigReader {
+  /**
+   * Proposes a txn that changes nothing. The leader needs one in each epoch. In a log, this txn
+   * proves that the last change is complete. Its ACK proves that a joining server can vote.
+   */
+  proposeNoOp(): void;
+}
+
+/** The state of a server as ZooKeeper names it. */
+export type ServerState = 'LOOKING' | 'FOLLOWING' | 'OBSERVING' | 'LEADING';
+
+/** A server's current role in the ensemble. */
+export interface Status {
+  readonly state: ServerState;
+  /** The elected leader, whether or not it has a quorum yet; undefined while LOOKING. */
+  readonly leader: Sid | undefined;
+  /** The established epoch while serving; otherwise the last epoch that this server joined. */
+  readonly epoch: number;
+  /** True if the server may accept requests: it is synchronized with an established leader. */
+  readonly serving: boolean;
+  /**
+   * True if this server counts in elections and quorums. It is false for an observer. It is also
+   * false for a voter whose store is new, wiped or damaged, until a leader restores its vote.
+   */
+  readonly votes: boolean;
+}

@@ -1,0 +1,641 @@
+/**
+ * The driver of one server. It feeds inputs to the state machine, performs the effects in order on
+ * the ports, and calls the application. It also batches: the proposals of one turn become one run,
+ * and the completions of one turn become one input.
+ *
+ * A storage error, or an exception in the core or the application, stops the whole server. A
+ * half-working server would still look healthy to its peers. A wrong argument only throws to its
+ * caller.
+ */
+
+import type { Clock, Timer } from '@quorate/ports';
+import { unreachable, type Zxid } from '@quorate/protocol';
+import type { Hindrance } from '../election/attendance.js';
+import type { FoundingOptions } from '../founding/founding-plan.js';
+import type { Effect, Input, TimerName } from '../io.js';
+import { Leading } from '../leader/leading.js';
+import { Following } from '../learner/following.js';
+import { DEFAULT_LIMITS, type Limits } from '../limits.js';
+import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
+import { type Config, checkConfig, hasQuorum, type Sid } from '../membership/config.js';
+import { Peer } from '../peer.js';
+import type { Timing } from '../timing.js';
+import type { Application, Reconfiguration, Status } from './application.js';
+import { checkPayload, checkTag, checkTiming } from './arguments.js';
+import { Channels, type Rejection } from './channels.js';
+import { empty } from './empty.js';
+import { GuardedApplication } from './guarded-application.js';
+import { Inbox } from './inbox.js';
+import { OpenSyncs } from './open-syncs.js';
+import { SnapshotReader } from './snapshot-reader.js';
+import { SnapshotSchedule } from './snapshot-schedule.js';
+import { startTransport } from './start-transport.js';
+import type { Storage, StoredImage } from './storage.js';
+import type { Transport } from './transport.js';
+
+export interface ReplicaOptions {
+  readonly sid: Sid;
+  /** The configuration that counts until the history records one. */
+  readonly config: Config;
+  /** The application's part in changing the members. Without it, they never change. */
+  readonly reconfiguration?: Reconfiguration | undefined;
+  readonly transport: Transport;
+  readonly storage: Storage;
+  readonly clock: Clock;
+  readonly application: Application;
+  /** The base unit of all timeouts, in milliseconds. Default: 2,000. */
+  readonly tickTimeMs?: number;
+  /** Ticks that discovery and synchronization may go without progress. Default: 10. */
+  readonly initLimit?: number;
+  /** Ticks of silence after which a peer counts as gone. Default: 5. */
+  readonly syncLimit?: number;
+  /**
+   * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
+   * 100 MB. Large txns, or a store that wants to free its log, trigger a snapshot sooner.
+   */
+  readonly snapshotEvery?: number;
+  /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
+  readonly founding?: FoundingOptions | undefined;
+  /**
+   * True if payloads and pieces of snapshots are copied, so that the application may reuse its
+   * buffers. Set it to false if the application never changes such bytes. Default: true.
+   */
+  readonly copyBytes?: boolean;
+  /** Overrides of the default limits, for tests. */
+  readonly limits?: Partial<Limits>;
+  /** Called before the core handles each input. For checkers and traces. */
+  readonly onInput?: (input: Input) => void;
+  /** Called before each effect is performed. For checkers and traces. */
+  readonly onEffect?: (effect: Effect) => void;
+  /** Called when this server rejects a peer's message. For logs; it must not throw. */
+  readonly onRejection?: ((rejection: Rejection) => void) | undefined;
+  /** Called if a storage error or an exception stops the server. By default the error is thrown. */
+  readonly onFailure?: (error: Error) => void;
+}
+
+const NOTHING = new Uint8Array(0);
+
+/** The size of one read from the stored log for a learner. */
+const LOG_PIECE_BYTES = 64 * 1024;
+
+/** The number of txns delivered in a turn before the driver yields to other tasks. */
+const TURN_TXNS_MAX = RUN_TXNS_MAX;
+
+export class Replica {
+  readonly #options: ReplicaOptions;
+  readonly #timing: Timing;
+  readonly #clock: Clock;
+  readonly #storage: Storage;
+  readonly #application: Application;
+  readonly #guarded: GuardedApplication;
+  readonly #syncs = new OpenSyncs();
+  readonly #onInput: ReplicaOptions['onInput'];
+  readonly #onEffect: ReplicaOptions['onEffect'];
+  readonly #snapshots: SnapshotSchedule;
+  #peer: Peer | undefined;
+  #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
+  /** The leader role, for as long as the application has been told that it leads and serves. */
+  #leading: Leading | undefined;
+  #started = false;
+  #stopped = false;
+  #scheduled = false;
+  #inTurn = false;
+  readonly #inbox = new Inbox();
+  /** The number of the last input's effects performed so far. A turn may end between two. */
+  #effectsPerformed = 0;
+  /** How many txns may still be delivered in this turn. */
+  #txnsLeft = 0;
+  /** The last txn that the application was given. */
+  #applied = 0 as Zxid;
+  #savingSnapshot = false;
+  /** True from the order to install a leader's snapshot until the application has its state. */
+  #awaitsRestore = false;
+  readonly #timers = new Map<TimerName, Timer>();
+  /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
+  readonly #firedTimers = new Map<TimerName, Input>();
+  readonly #channels: Channels;
+
+  /**
+   * @throws RangeError if a time is not above 0.
+   * @throws TypeError if the application's `deliver`, `snapshot` or `restore` is async.
+   */
+  constructor(options: ReplicaOptions) {
+    const { tickTimeMs = 2_000, initLimit = 10, syncLimit = 5 } = options;
+    this.#timing = { tickTimeMs, initLimit, syncLimit };
+    checkTiming(this.#timing);
+    this.#options = options;
+    this.#clock = options.clock;
+    this.#storage = options.storage;
+    this.#application = options.application;
+    this.#guarded = new GuardedApplication(options.application, options.copyBytes ?? true);
+    this.#onInput = options.onInput;
+    this.#onEffect = options.onEffect;
+    this.#snapshots = new SnapshotSchedule(options.snapshotEvery);
+    this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
+  }
+
+  get sid(): Sid {
+    return this.#options.sid;
+  }
+
+  /** The status last reported to the application. Once stopped: LOOKING, without a vote. */
+  get status(): Status {
+    return this.#status;
+  }
+
+  get isServingLeader(): boolean {
+    return this.#leading !== undefined;
+  }
+
+  /** The synchronized voters; empty without a leader. The list may be half a tick old. */
+  get members(): readonly Sid[] {
+    return this.#stopped ? [] : (this.#peer?.members ?? []);
+  }
+
+  /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
+  get hindrance(): Hindrance | undefined {
+    return this.#stopped ? undefined : this.#peer?.hindrance;
+  }
+
+  /** The number of synchronized learners; undefined unless this server is the serving leader. */
+  get synchronizedLearners(): { readonly followers: number; readonly observers: number } | undefined {
+    return this.#leading?.synchronized;
+  }
+
+  /** The newest configuration that this server knows to be committed. */
+  get config(): Config {
+    return this.#peer?.config ?? this.#options.config;
+  }
+
+  /** The last txn of this server's history, committed or not; 0 until the storage is read. */
+  get lastLoggedZxid(): Zxid {
+    return this.#peer?.state.log.lastZxid ?? (0 as Zxid);
+  }
+
+  /** A configuration in this server's log that is not known to be committed. */
+  get pendingConfig(): Config | undefined {
+    return this.#peer?.membership.history.pending;
+  }
+
+  /** Serving leader: true from the proposal of a configuration until its delivery. */
+  get isChanging(): boolean {
+    const { committed, pending } = this.#peer?.membership.history ?? {};
+    return ((pending ?? committed)?.version ?? 0) > this.#applied || this.#hasQueuedChange;
+  }
+
+  get #hasQueuedChange(): boolean {
+    return this.#inbox.proposals.some((payload) => this.#options.reconfiguration?.inTxn(payload) !== undefined);
+  }
+
+  /**
+   * Serving leader: the servers that could vote in a new configuration, members or not. They are
+   * connected and synchronized, and their stores are marked. Empty on any other server.
+   */
+  get readyServers(): readonly Sid[] {
+    return this.#leading?.ready ?? [];
+  }
+
+  /**
+   * Serving leader: returns true if the ready servers are a quorum of `config`, and one of them may
+   * lead under it.
+   */
+  isQuorumReady(config: Config): boolean {
+    const ready = this.readyServers;
+    return hasQuorum(config, (sid) => ready.includes(sid)) && ready.some((sid) => this.#peer?.membership.mayLead(sid, [config]));
+  }
+
+  /** The last txn that the application has. */
+  get lastDelivered(): Zxid {
+    return this.#applied;
+  }
+
+  /** Serving leader: the zxid that the next `propose` takes. */
+  get nextZxid(): Zxid {
+    if (this.#leading === undefined)
+      throw new TypeError(
+        `only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first, or call request`,
+      );
+    return (this.#leading.nextZxid + this.#inbox.proposals.length) as Zxid;
+  }
+
+  /**
+   * Reads the storage and joins the ensemble.
+   *
+   * @throws TypeError if it was called before.
+   */
+  start(): void {
+    if (this.#started) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
+    this.#started = true;
+    this.#options.storage.recover((result) => {
+      if (this.#stopped) return;
+      if (result instanceof Error) this.#fail(result);
+      else this.#joinEnsemble(result);
+    });
+  }
+
+  /** Stops at once, like a crash. Only the contents of the storage survive. */
+  stop(): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.#leading = undefined;
+    this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
+    this.#inbox.clear();
+    for (const timer of this.#timers.values()) timer.cancel();
+    this.#timers.clear();
+    try {
+      if (this.#started) this.#options.transport.stop();
+    } finally {
+      this.#options.storage.close();
+    }
+  }
+
+  /**
+   * Serving leader: assigns the next zxid to the payload and proposes it at the end of this turn.
+   * Every server delivers it once it is committed. It may be lost if this server loses the
+   * leadership, which `onStatus` reports.
+   *
+   * @throws TypeError if this server is not the serving leader, or if the payload is not bytes.
+   * @throws RangeError if the payload exceeds `Transport.payloadBytesMax`, or is a configuration
+   * that is inconsistent or follows an uncommitted one.
+   */
+  propose(payload: Uint8Array): Zxid {
+    const zxid = this.nextZxid;
+    const own = this.#take(payload);
+    const config = this.#options.reconfiguration?.inTxn(own);
+    if (config !== undefined) this.#checkChange(config);
+    this.#inbox.propose(own);
+    this.#schedule();
+    return zxid;
+  }
+
+  #checkChange(config: Config): void {
+    checkConfig(config);
+    if (this.pendingConfig !== undefined || this.#hasQueuedChange)
+      throw new RangeError('the last configuration is not committed yet: propose the next one when isChanging is false');
+  }
+
+  /**
+   * Sends a request to the leader's `onRequest`, also if this server is the leader. The request may
+   * be lost if the leader changes, which `onStatus` reports.
+   *
+   * @returns false if nothing was sent, because this server does not serve.
+   * @throws TypeError if this server leads and its application has no `onRequest`.
+   * @throws the errors of `propose` for a wrong payload, as do the next two methods.
+   */
+  request(payload: Uint8Array): boolean {
+    const own = this.#take(payload);
+    const role = this.#servingRole;
+    if (role instanceof Leading) this.#require('onRequest');
+    return this.#submitIf(role !== undefined, { type: 'request', payload: own });
+  }
+
+  /**
+   * Sends a question to the leader's `onRevalidate`. It may be lost like a request.
+   *
+   * @returns false if nothing was sent, because this server is not a serving learner.
+   */
+  revalidate(payload: Uint8Array): boolean {
+    return this.#submitIf(this.#servingRole instanceof Following, { type: 'revalidate', payload: this.#take(payload) });
+  }
+
+  /**
+   * Answers a learner's `revalidate`. The answer is lost if the learner has left.
+   *
+   * @returns false if nothing was sent, because this server does not lead.
+   */
+  answerRevalidate(to: Sid, payload: Uint8Array): boolean {
+    return this.#submitIf(this.#servingRole instanceof Leading, { type: 'answerRevalidate', to, payload: this.#take(payload) });
+  }
+
+  /**
+   * Calls `onSynced(tag)` once this server has delivered every txn committed so far. If the leader
+   * changes first, it calls `onSyncLost(tag)` instead. A stopped server calls neither.
+   *
+   * @returns false if this server does not serve. Neither call follows then.
+   * @throws RangeError if the tag is not a safe integer.
+   * @throws TypeError if the application has no `onSynced`.
+   */
+  sync(tag: number): boolean {
+    checkTag(tag);
+    const role = this.#servingRole;
+    if (role === undefined) return false;
+    this.#require('onSynced');
+    this.#syncs.add(tag, role);
+    this.#enqueue({ type: 'sync', tag });
+    return true;
+  }
+
+  /**
+   * Fetches the leader's whole state. Call it if a txn could not be applied.
+   *
+   * @returns false if nothing is fetched, because this server is not a synchronized learner.
+   */
+  renew(): boolean {
+    const role = this.#servingRole;
+    return this.#submitIf(role instanceof Following && role.state.stage === 'BROADCAST', { type: 'renew' });
+  }
+
+  /**
+   * Serving leader: hands the leadership to `to`, or to any synchronized voter. The application
+   * receives a non-serving status and must stop proposing. The successor serves moments later. If
+   * the hand-over fails, an election follows.
+   *
+   * @returns false if no server can take over.
+   */
+  handOver(to?: Sid): boolean {
+    if (this.#leading?.canHandOver(to) !== true) return false;
+    this.#enqueue({ type: 'handOver', to });
+    return true;
+  }
+
+  #joinEnsemble(image: StoredImage): void {
+    const { sid, config, limits, transport, founding } = this.#options;
+    try {
+      const timing = this.#timing;
+      const configReader = this.#options.reconfiguration;
+      this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
+      if (image.snapshot !== undefined) {
+        this.#guarded.restore(image.snapshot.pieces, image.snapshot.zxid);
+        this.#applied = image.snapshot.zxid;
+        this.#snapshots.onRestored(image.snapshot.pieces);
+      }
+      startTransport(transport, {
+        onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
+        onChannel: (from, channel) => this.#channels.accept(from, channel),
+      });
+    } catch (error) {
+      this.#fail(error as Error);
+      return;
+    }
+    this.#enqueue({ type: 'start' });
+  }
+
+  /** The role of a server that serves, or of a leader that has only paused. */
+  get #servingRole(): Leading | Following | undefined {
+    if (this.#stopped || this.#peer === undefined || this.#peer.status.state === 'LOOKING') return undefined;
+    const { role } = this.#peer;
+    return (role instanceof Leading && role.state.established) || (role instanceof Following && role.state.serving) ? role : undefined;
+  }
+
+  /** Checks a payload of the application, and returns bytes that this server may keep. */
+  #take(payload: Uint8Array): Uint8Array {
+    checkPayload(payload, this.#options.transport);
+    return this.#guarded.copy(payload);
+  }
+
+  #require(callback: 'onRequest' | 'onSynced'): void {
+    if (this.#application[callback] === undefined) throw new TypeError(`the application needs the method ${callback} for this call`);
+  }
+
+  #submitIf(isPossible: boolean, input: Input): boolean {
+    if (isPossible) this.#enqueue(input);
+    return isPossible;
+  }
+
+  #enqueue(input: Input): void {
+    if (this.#stopped) return;
+    this.#inbox.put(input);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#scheduled || this.#inTurn || this.#stopped) return;
+    this.#scheduled = true;
+    this.#clock.defer(this.#runTurn);
+  }
+
+  /**
+   * Processes the queued inputs, including those that they cause, and then the application's
+   * proposals. Yields after `TURN_TXNS_MAX` delivered txns and continues in another turn.
+   */
+  readonly #runTurn = (): void => {
+    this.#scheduled = false;
+    if (this.#stopped || this.#peer === undefined) return;
+    this.#inTurn = true;
+    this.#txnsLeft = TURN_TXNS_MAX;
+    try {
+      while (this.#performEffects() && this.#stepNextInput());
+    } catch (error) {
+      this.#fail(error as Error);
+    } finally {
+      this.#inTurn = false;
+    }
+    if (this.#txnsLeft <= 0) this.#schedule();
+  };
+
+  /** Feeds the next input to the core. Returns false if there is none. */
+  #stepNextInput(): boolean {
+    const input = this.#inbox.take();
+    if (input === undefined) return false;
+    // An earlier input may have cancelled the timer while this one waited in the inbox.
+    if (input.type === 'timer' && this.#firedTimers.get(input.name) !== input) return true;
+    this.#onInput?.(input);
+    (this.#peer as Peer).step(input);
+    return true;
+  }
+
+  /** Performs the last step's effects in order. Returns false if the turn must end now. */
+  #performEffects(): boolean {
+    const { effects } = this.#peer as Peer;
+    // Performing an effect only queues inputs, so the array does not grow during this loop.
+    while (this.#effectsPerformed < effects.length) {
+      if (this.#stopped || this.#txnsLeft <= 0) return false;
+      const effect = effects[this.#effectsPerformed++] as Effect;
+      this.#onEffect?.(effect);
+      // The `onEffect` callback may have stopped the server.
+      if (!this.#stopped) this.#perform(effect);
+    }
+    empty(effects);
+    this.#effectsPerformed = 0;
+    return !this.#stopped && this.#txnsLeft > 0;
+  }
+
+  #perform(effect: Effect): void {
+    switch (effect.type) {
+      // The effects that every txn needs come first.
+      case 'append':
+        this.#storage.append(effect.run, this.#onCompleted);
+        return;
+      case 'sendToLearner':
+        this.#channels.sendToLearner(effect.channel, effect.message);
+        return;
+      case 'sendToLeader':
+        this.#channels.sendToLeader(effect.channel, effect.message);
+        return;
+      case 'deliver':
+        this.#applied = lastZxidOf(effect.run);
+        this.#guarded.deliver(effect.run);
+        this.#txnsLeft -= effect.run.payloads.length;
+        this.#countDelivered(effect.run);
+        return;
+      case 'notify':
+        this.#options.transport.notify(effect.to, effect.notification);
+        return;
+      case 'setConfigs':
+        this.#options.transport.setConfigs?.(effect.configs);
+        return;
+      case 'openToLeader':
+        this.#channels.openToLeader(effect.to, effect.channel);
+        return;
+      case 'closeToLeader':
+        this.#channels.closeToLeader(effect.channel, effect.reason);
+        return;
+      case 'closeToLearner':
+        this.#channels.closeToLearner(effect.channel, effect.reason);
+        return;
+      case 'awaitRoom':
+        this.#channels.awaitRoom(effect.channel);
+        return;
+      case 'truncate':
+        this.#storage.truncate(effect.zxid, this.#onCompleted);
+        return;
+      case 'saveAcceptedEpoch':
+        this.#storage.saveAcceptedEpoch(effect.epoch, this.#onCompleted);
+        return;
+      case 'saveCurrentEpoch':
+        this.#storage.saveCurrentEpoch(effect.epoch, this.#onCompleted);
+        return;
+      case 'installSnapshot':
+        this.#awaitsRestore = true;
+        this.#storage.installSnapshot(effect.snapshot, effect.runs, this.#onCompleted);
+        return;
+      case 'mend':
+        this.#storage.mend(effect.runs, this.#onCompleted);
+        return;
+      case 'saveMark':
+        this.#storage.saveMark(effect.mark, this.#onCompleted);
+        return;
+      case 'setTimer':
+        this.#setTimer(effect.name, effect.ms);
+        return;
+      case 'cancelTimer':
+        this.#cancelTimer(effect.name);
+        return;
+      case 'restore':
+        this.#awaitsRestore = false;
+        this.#applied = effect.snapshot.zxid;
+        this.#snapshots.onRestored(effect.snapshot.pieces);
+        this.#guarded.restore(effect.snapshot.pieces, effect.snapshot.zxid);
+        return;
+      case 'status':
+        this.#setStatus(effect.status);
+        return;
+      case 'request':
+        this.#pass('onRequest', effect);
+        return;
+      case 'revalidate':
+        this.#pass('onRevalidate', effect);
+        return;
+      case 'heartbeat':
+        this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
+        return;
+      case 'heartbeatReceived':
+        this.#application.onHeartbeat?.(effect.from, effect.payload);
+        return;
+      case 'synced':
+        this.#syncs.remove(effect.tag);
+        this.#application.onSynced?.(effect.tag);
+        return;
+      case 'readSnapshot':
+        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot()));
+        return;
+      case 'readLog':
+        this.#storage.readLog(effect.after, LOG_PIECE_BYTES, (result) => this.#onLogRead(effect.channel, result));
+        return;
+      default:
+        unreachable(effect);
+    }
+  }
+
+  /** Hands a peer's payload to the application, or reports that nobody takes it. */
+  #pass(callback: 'onRequest' | 'onRevalidate', { from, payload }: { readonly from: Sid; readonly payload: Uint8Array }): void {
+    if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
+    else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
+  }
+
+  #heartbeatReply(): Uint8Array {
+    const payload = this.#application.heartbeat?.();
+    return payload === undefined ? NOTHING : this.#take(payload);
+  }
+
+  #setStatus(status: Status): void {
+    this.#status = status;
+    const role = this.#peer?.role;
+    const pauses = status.state === 'LEADING' && this.#leading !== undefined && !status.serving;
+    if (pauses) this.#inbox.pause();
+    else this.#inbox.dropProposals();
+    this.#leading = status.serving && role instanceof Leading ? role : undefined;
+    const lostSyncs = this.#syncs.takeLost(role);
+    this.#application.onStatus(status);
+    for (const tag of lostSyncs) if (!this.#stopped) this.#application.onSyncLost?.(tag);
+    if (!this.#stopped && this.#leading !== undefined && this.#peer?.membership.isDynamic === true)
+      this.#options.reconfiguration?.proposeNoOp();
+  }
+
+  #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {
+    if (this.#stopped) return;
+    if (result instanceof Error) this.#fail(result);
+    else this.#enqueue({ type: 'logRead', channel, runs: result });
+  }
+
+  #setTimer(name: TimerName, ms: number): void {
+    this.#cancelTimer(name);
+    const timer = this.#clock.setTimer(ms, () => {
+      const input: Input = { type: 'timer', name };
+      this.#timers.delete(name);
+      this.#firedTimers.set(name, input);
+      this.#enqueue(input);
+    });
+    this.#timers.set(name, timer);
+  }
+
+  #cancelTimer(name: TimerName): void {
+    this.#timers.get(name)?.cancel();
+    this.#timers.delete(name);
+    this.#firedTimers.delete(name);
+  }
+
+  readonly #onCompleted = (error?: Error): void => {
+    if (this.#stopped) return;
+    if (error !== undefined) {
+      this.#fail(error);
+      return;
+    }
+    this.#inbox.complete();
+    this.#schedule();
+  };
+
+  #countDelivered(run: Run): void {
+    this.#snapshots.onDelivered(run.payloads);
+    if (!this.#savingSnapshot && (this.#snapshots.isDue || this.#isSnapshotWanted)) this.#saveSnapshot();
+  }
+
+  /** True if the store asks for a snapshot, and the state is not about to be replaced. */
+  get #isSnapshotWanted(): boolean {
+    return !this.#awaitsRestore && this.#options.storage.wantsSnapshot?.(this.#applied) === true;
+  }
+
+  #saveSnapshot(): void {
+    this.#savingSnapshot = true;
+    const zxid = this.#applied;
+    this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#guarded.snapshot()), (error) => {
+      this.#savingSnapshot = false;
+      if (error !== undefined) return this.#fail(error);
+      this.#enqueue({ type: 'snapshotSaved', zxid });
+      // On a full disk no further txn is delivered until a snapshot has freed the log.
+      if (this.#applied > zxid && this.#isSnapshotWanted) this.#saveSnapshot();
+    });
+  }
+
+  /** Stops the server and reports the error. */
+  #fail(error: Error): void {
+    if (this.#stopped) return;
+    try {
+      this.stop();
+    } catch {
+      // A broken transport may also fail to stop. The first error is the one to report.
+    }
+    if (this.#options.onFailure === undefined) throw error;
+    this.#options.onFailure(error);
+  }
+}

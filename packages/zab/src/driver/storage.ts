@@ -1,0 +1,133 @@
+import type { Zxid } from '@quorate/protocol';
+import type { Run } from '../log.js';
+
+/**
+ * A server's durable state. Implement this interface to keep that state in your own store.
+ *
+ * `append`, `truncate`, `saveAcceptedEpoch`, `saveCurrentEpoch`, `installSnapshot`, `mend` and
+ * `saveMark` form the *log lane*:
+ *
+ * - A call completes once it and all earlier calls would survive a power loss.
+ * - Calls complete in the order in which they were made.
+ * - If power fails, some prefix of the pending changes to the history survives, the last of them
+ *   possibly in part. Each pending epoch or mark survives or is lost independently.
+ *
+ * `saveSnapshot` is the *background lane*. It is not ordered with the log lane and must never delay
+ * it.
+ *
+ * Never call a callback before its method has returned. Passing an error to a callback means that
+ * the store can no longer be trusted: the server stops and retries nothing.
+ */
+export interface Storage {
+  /** Reads the stored state. Called once, before any other method. */
+  recover(done: (result: StoredImage | Error) => void): void;
+  append(run: Run, done: Completion): void;
+  /**
+   * Removes every entry above `zxid`, and any damaged data above it, including a damaged snapshot.
+   * `zxid` is an entry of the log or the zxid of the snapshot below the log.
+   */
+  truncate(zxid: Zxid, done: Completion): void;
+  saveAcceptedEpoch(epoch: number, done: Completion): void;
+  saveCurrentEpoch(epoch: number, done: Completion): void;
+  /**
+   * Replaces the snapshot and the whole log with the leader's snapshot and the runs above it. This
+   * must be atomic across a crash, because the old log may hold committed txns that are in `runs`
+   * but not in the new snapshot.
+   */
+  installSnapshot(snapshot: Snapshot, runs: readonly Run[], done: Completion): void;
+  /**
+   * Atomically replaces the damaged part of the history. `runs` continue the history that `recover`
+   * returned, and include `Salvage.runs`. Called only if `recover` returned a `salvage`.
+   */
+  mend(runs: readonly Run[], done: Completion): void;
+  /** Saves the mark. `undefined` removes it, which happens before a damaged store is repaired. */
+  saveMark(mark: Mark | undefined, done: Completion): void;
+  /**
+   * Saves a local snapshot. Once it is durable, the store may drop the entries that it covers. The
+   * store reads the pieces at its own pace, so a large state need not be written in one turn. An
+   * `installSnapshot` call supersedes a save that is still in progress. The snapshot belongs to the
+   * history after all earlier calls, so it must not be recovered with a log that they replace.
+   */
+  saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
+  /**
+   * Returns true if the store needs a snapshot at `zxid` to free its log. The server asks after
+   * each delivery, so the answer must be cheap. Without it, only the server's own schedule counts.
+   */
+  wantsSnapshot?(zxid: Zxid): boolean;
+  /**
+   * Reads about `bytesMax` bytes of entries above `after`, oldest first, and at least one entry if
+   * any exists. The result reflects all earlier calls. It is undefined if `after` is neither an
+   * entry nor the base of the log, or if sending a snapshot would be cheaper.
+   */
+  readLog(after: Zxid, bytesMax: number, done: (result: readonly Run[] | undefined | Error) => void): void;
+  /** Closes the store. No callback runs afterwards. Pending writes may or may not survive. */
+  close(): void;
+}
+
+export type Completion = (error?: Error) => void;
+
+/** An application's exact state after the txn `zxid`. */
+export interface Snapshot {
+  readonly zxid: Zxid;
+  /** The snapshot's bytes, in order. The boundaries between pieces have no meaning. */
+  readonly pieces: readonly Uint8Array[];
+}
+
+/**
+ * The record that entitles a store's server to vote. A store without a mark is new, wiped or
+ * damaged. Its server follows without a vote until a leader has restored its history and vote.
+ */
+export interface Mark {
+  /** The ensemble's name, or empty. Servers of different ensembles never follow each other. */
+  readonly ensembleId: string;
+  /** The ensemble's voters when the mark was written, if known. */
+  readonly voters?: readonly number[];
+  /** The last zxid of the ensemble's initial history, if known. A store that ends here is new. */
+  readonly begins?: Zxid;
+  /**
+   * True if the server has no vote until all voters are founders too
+   * (docs/decisions/founding-by-unanimity.md).
+   */
+  readonly isPending?: boolean;
+}
+
+/** The contents of a store. */
+export interface StoredImage {
+  readonly acceptedEpoch: number;
+  readonly currentEpoch: number;
+  readonly snapshot: Snapshot | undefined;
+  /** The entries above the snapshot, in order. */
+  readonly runs: readonly Run[];
+  /** Undefined for a store that was never marked. */
+  readonly mark: Mark | undefined;
+  /**
+   * A description of what could not be read: an entry, a snapshot or an epoch. If it is set,
+   * `snapshot` and `runs` hold only the history below the damage. The store must repair nothing by
+   * itself; it waits for the history from another server.
+   */
+  readonly damage?: string;
+  /** The missing parts of a damaged store, if known, so that peers can supply them. */
+  readonly salvage?: Salvage;
+}
+
+/** The remains of a damaged history above its intact prefix. */
+export interface Salvage {
+  /** The gaps, in order. Empty if none of the unreadable data is needed. */
+  readonly gaps: readonly Gap[];
+  /** The readable entries above the damage, in order. */
+  readonly runs: readonly Run[];
+  /** True if the store can prove that no txn after these gaps and runs was ever durable. */
+  readonly endIsKnown: boolean;
+}
+
+/** An unreadable range of one or more txns. */
+export interface Gap {
+  /** The last txn before the gap, or the base of the log. */
+  readonly after: Zxid;
+  /** An exclusive upper bound on the zxids in the gap. */
+  readonly before: Zxid;
+  /** The checksum (`extendChain`) of the history before the gap. */
+  readonly chain: number;
+  /** The checksum of the history up to the end of the gap. */
+  readonly proof: number;
+}

@@ -1,0 +1,494 @@
+/**
+ * LOOKING: fast leader election (class `FastLeaderElection`).
+ *
+ * A round ends when a quorum votes for the same server, and either every voter that seems alive has
+ * voted or no better vote arrives within finalizeWait. If a leader is already established, a server
+ * learns of it from the votes of its followers and joins it.
+ */
+import { assert } from '@quorate/protocol';
+import { foreignReason, isForeign } from '../founding/ensemble-id.js';
+import { Founding, isBelowFounders } from '../founding/founding.js';
+import type { ChannelId, TimerName } from '../io.js';
+import type { EarlyLearner } from '../leader/learners.js';
+import type { Sid } from '../membership/config.js';
+import { Mending } from '../mending/mending.js';
+import type { Message, Notification, Vote } from '../messages.js';
+import type { Peer } from '../peer.js';
+import { clonePlain } from '../plain.js';
+import type { Role } from '../role.js';
+import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
+import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
+import { canElect, elect, isAheadOf, isApacheSuccessor, isCandidate, isPowerless, ownVote } from './candidates.js';
+import { compareVotes, sameLeadership, sameVote } from './vote.js';
+
+/** The number of resends, a little over a tick in all, before a server offers its history. */
+const RESENDS_BEFORE_OFFER = 3;
+
+/** The number of resends, about a tick and a half, within which a candidate must be heard. */
+const RESENDS_OF_HEARSAY = 4;
+
+interface LookingState {
+  vote: Vote;
+  /** The latest vote of each server in this round, whatever its state. */
+  readonly received: Map<Sid, Notification>;
+  /** The latest vote of each server that follows or leads, in any round. */
+  readonly decided: Map<Sid, Notification>;
+  /** Learners that connected before this server learned that it was elected. */
+  readonly early: Map<ChannelId, EarlyLearner>;
+  /** True while a quorum agrees and this server waits for a better vote. */
+  finalizing: boolean;
+  /** The number of times the vote was resent. It sets the back-off before the next resend. */
+  resends: number;
+  /** False during the back-off after a failed election, until the vote is first sent. */
+  announced: boolean;
+  /** The leader whose closed channel caused this election. It has probably crashed. */
+  readonly lostLeader: Sid | undefined;
+  readonly attendance: AttendanceState;
+}
+
+export class Looking implements Role {
+  readonly name = 'LOOKING';
+  readonly #peer: Peer;
+  readonly #mending: Mending;
+  readonly #founding: Founding;
+  readonly state: LookingState;
+
+  private constructor(peer: Peer, state: LookingState) {
+    this.#peer = peer;
+    this.#mending = new Mending(peer);
+    this.#founding = new Founding(peer);
+    this.state = state;
+  }
+
+  static begin(peer: Peer, lostLeader: Sid | undefined): Looking {
+    peer.state.offersHistory = false;
+    return new Looking(peer, {
+      vote: ownVote(peer),
+      received: new Map(),
+      decided: new Map(),
+      early: new Map(),
+      finalizing: false,
+      resends: 0,
+      announced: false,
+      lostLeader,
+      attendance: beginAttendance(),
+    });
+  }
+
+  clone(peer: Peer): Looking {
+    return new Looking(peer, clonePlain(this.state));
+  }
+
+  get vote(): Vote {
+    return this.state.vote;
+  }
+
+  enter(): void {
+    const { state, timing } = this.#peer;
+    state.electionEpoch++;
+    this.#peer.setStatus({ state: 'LOOKING', leader: undefined, epoch: state.currentEpoch, serving: false });
+    this.#countOwn();
+    // The first election starts at once. Retries back off, so that servers which cannot agree do
+    // not spin.
+    if (state.failedTries > 0) this.#peer.setTimer('election', backOffMs(timing, state.failedTries - 1));
+    else this.#announce();
+    state.failedTries++;
+    this.#mending.begin();
+    this.#decide();
+    this.#founding.begin();
+  }
+
+  leave(): void {
+    this.#peer.cancelTimer('election');
+    if (this.state.finalizing) this.#peer.cancelTimer('finalize');
+    this.#mending.end();
+    this.#founding.end();
+    for (const channel of this.state.early.keys()) this.#peer.effects.push({ type: 'closeToLearner', channel });
+  }
+
+  onNotification(from: Sid, notification: Notification): void {
+    const { config, membership, sid } = this.#peer;
+    const { state, vote } = notification;
+    const mayAnswer = this.#mayAnswer(from, notification);
+    // Tell the sender about a configuration that it has missed, even if this server has no vote.
+    if (mayAnswer && membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
+    if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
+    noteHeard(this.state.attendance, config, from, notification);
+    if (isApacheSuccessor(this.#peer, from, notification)) return this.#peer.becomeFollowing(vote);
+    // This message may have revealed that its sender is an Apache server. That can disqualify the
+    // candidate for which this server is voting.
+    const own = this.state.vote;
+    if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
+    const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
+    // Others may still vote for this server although it has lost its store.
+    if (vote.leader === sid && !this.#votes) return;
+    if (state === 'LOOKING' && this.#isHearsayOfSuspect(from, vote)) {
+      this.state.received.delete(from);
+      return this.#decide();
+    }
+    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
+    else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
+    else if (state !== 'OBSERVING') this.#onDecided(from, notification);
+  }
+
+  /**
+   * Returns false if an answer could start an endless exchange. Servers with different
+   * configurations disagree about whose vote counts, so they answer each other once per resend.
+   */
+  #mayAnswer(from: Sid, { configs }: Notification): boolean {
+    const { heard, calls } = this.state.attendance;
+    return heard.get(from)?.call !== calls || (configs === undefined && !this.#peer.membership.isDynamic);
+  }
+
+  /** Returns true if a suspect votes for a candidate that perhaps only the suspect can hear. */
+  #isHearsayOfSuspect(from: Sid, { leader }: Vote): boolean {
+    const { sid, state } = this.#peer;
+    return state.suspects.has(from) && leader !== sid && !this.state.attendance.heard.has(leader);
+  }
+
+  /** The vote to send. A non-voter only asks who leads, so it sends a vote that cannot win. */
+  get #publicVote(): Vote {
+    return this.#votes ? this.state.vote : ownVote(this.#peer);
+  }
+
+  /** The reasons why no leader is found; undefined while it is too early to say. */
+  get hindrance(): Hindrance | undefined {
+    const { standing, state } = this.#peer;
+    return hindranceOf(this.state.attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
+  }
+
+  get #votes(): boolean {
+    return this.#peer.votes;
+  }
+
+  /**
+   * True if this server keeps its own election round. An observer adopts the round of the last
+   * server that it heard. So does a founder that cannot be the first leader, until it has a
+   * candidate.
+   */
+  get #hasRound(): boolean {
+    const { founding, currentEpoch, log } = this.#peer.state;
+    return this.#votes && (this.state.vote.peerEpoch >= 0 || !isBelowFounders(founding, { currentEpoch, lastZxid: log.lastZxid }));
+  }
+
+  /**
+   * Answers a LOOKING server whose vote does not count: an observer, or a voter with an empty vote.
+   * This server answers only if its own vote counts. Otherwise two servers could answer each other
+   * forever (class `FastLeaderElection.WorkerReceiver`).
+   */
+  #answerVoteless(from: Sid, { state, electionEpoch }: Notification, mayAnswer: boolean): void {
+    const { vote } = this.state;
+    if (state !== 'LOOKING' || !this.#votes || vote.peerEpoch < 0) return;
+    // The round of a voter without weight counts, although its vote does not.
+    if (isPowerless(this.#peer, from) && electionEpoch > this.#peer.state.electionEpoch) this.#beginRound(electionEpoch);
+    else if (mayAnswer) this.#peer.notify(from, 'LOOKING', vote);
+  }
+
+  /** Handles the vote of another LOOKING server. */
+  #onLooking(from: Sid, notification: Notification, hadDecided: boolean): void {
+    const { state } = this.#peer;
+    if (notification.electionEpoch < state.electionEpoch && this.#hasRound) {
+      this.#peer.notify(from, 'LOOKING', this.state.vote);
+      return;
+    }
+    if (notification.electionEpoch !== state.electionEpoch) {
+      this.#beginRound(notification.electionEpoch, notification.vote);
+    } else if (this.#isBetter(notification.vote, this.state.vote)) {
+      this.#unfinalize();
+      this.state.vote = notification.vote;
+      this.#announceIfVoting();
+    } else if (this.#hasMissedOwnVote(from, notification.vote, hadDecided)) {
+      this.#peer.notify(from, 'LOOKING', this.state.vote);
+    }
+    this.#countOwn();
+    this.state.received.set(from, notification);
+    this.#decide();
+  }
+
+  /**
+   * Returns true if a server enters this round late, with another vote. It ignored our vote while
+   * it still followed, and would wait up to a tick for the next repetition.
+   */
+  #hasMissedOwnVote(sid: Sid, vote: Vote, hadDecided: boolean): boolean {
+    const { resends, received } = this.state;
+    return this.#votes && (hadDecided || resends > 0) && !received.has(sid) && !sameVote(vote, this.state.vote);
+  }
+
+  #isBetter(vote: Vote, than: Vote): boolean {
+    // If elected, an Apache server that is behind a follower would stall for its whole initLimit.
+    if (isAheadOf(this.#peer, vote)) return false;
+    // A leader that has just given up may have a stalled disk or a bad link. Try the others first.
+    if (vote.leader === this.state.lostLeader && this.state.resends === 0 && this.#peer.state.apaches.size === 0) return false;
+    return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
+  }
+
+  /** Starts a new round with the better of `vote` and this server's initial vote. */
+  #beginRound(electionEpoch: number, vote?: Vote): void {
+    this.#peer.state.electionEpoch = electionEpoch;
+    this.state.received.clear();
+    this.#unfinalize();
+    const own = ownVote(this.#peer);
+    this.state.vote = vote !== undefined && this.#isBetter(vote, own) ? vote : own;
+    this.#countOwn();
+    this.#announceIfVoting();
+  }
+
+  /**
+   * Announces a changed vote, unless this server has no round of its own. The answers would move it
+   * from one round to another for ever.
+   */
+  #announceIfVoting(): void {
+    if (this.#hasRound) this.#announce();
+  }
+
+  /** Handles the vote of a FOLLOWING or LEADING server. Joins its leader if that has a quorum. */
+  #onDecided(from: Sid, notification: Notification): void {
+    const { state } = this.#peer;
+    this.state.decided.set(from, notification);
+    if (notification.electionEpoch === state.electionEpoch) this.state.received.set(from, notification);
+    if (!this.#isLeaderConfirmed(notification)) return this.#decide();
+    state.electionEpoch = notification.electionEpoch;
+    this.state.vote = notification.vote;
+    this.#conclude();
+  }
+
+  /** Returns true if a quorum supports this vote's leader, and that leader reports LEADING. */
+  #isLeaderConfirmed({ electionEpoch, vote }: Notification): boolean {
+    const { sid, state } = this.#peer;
+    const { leader } = vote;
+    const isInRound = electionEpoch === state.electionEpoch;
+    // Votes from another round may predate this server's restart. It leads only if it is elected in
+    // its current round.
+    if (leader === sid && !isInRound) return false;
+    if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
+    const supporters = new Set<Sid>();
+    for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
+    // This server counts too, if it would vote for that leader in this round. An Apache leader
+    // gets that support in any round: it waits its whole initLimit before it votes again.
+    const maySupport = this.#votes && (isInRound || state.apaches.has(leader));
+    const own = this.state.vote;
+    if (maySupport && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
+    return elect(this.#peer, leader, supporters);
+  }
+
+  /** Ends the round if the votes allow it. */
+  #decide(): void {
+    const { membership, timing } = this.#peer;
+    if (this.#isFollowed()) return this.#lead();
+    if (this.#peer.participates && !this.#votes) this.#adoptElected();
+    const supporters = this.#supportersOf(this.state.vote);
+    // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
+    if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
+    if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
+      this.#conclude();
+      return;
+    }
+    if (this.state.finalizing) return;
+    this.state.finalizing = true;
+    this.#peer.setTimer('finalize', this.#awaitsFounders ? foundersWaitMs(timing) : finalizeWaitMs(timing));
+  }
+
+  /** True early in the first election after the founders have agreed. */
+  get #awaitsFounders(): boolean {
+    const { state, timing } = this.#peer;
+    return state.founding?.greatest !== undefined && state.failedTries === 1 && this.state.resends <= timing.syncLimit;
+  }
+
+  #supportersOf(vote: Vote): Set<Sid> {
+    const supporters = new Set<Sid>();
+    for (const [from, notification] of this.state.received) if (sameVote(notification.vote, vote)) supporters.add(from);
+    return supporters;
+  }
+
+  /**
+   * Adopts the voters' choice, even a suspect. A change in the candidate's log may make this server
+   * a voter. The candidate is then silent until enough such servers are connected at the same time.
+   */
+  #adoptElected(): void {
+    for (const { vote } of this.state.received.values())
+      if (elect(this.#peer, vote.leader, this.#supportersOf(vote))) this.state.vote = vote;
+  }
+
+  /**
+   * Follows the choice of the other voters during a change, and returns true if it does. Their
+   * candidate may need this server for its second quorum, and they would suspect it for waiting.
+   */
+  #yieldToElected(): boolean {
+    const { vote, announced } = this.state;
+    if (!this.#votes || !announced || this.#peer.membership.all.length === 1) return false;
+    this.#adoptElected();
+    if (sameVote(vote, this.state.vote)) return false;
+    this.#conclude();
+    return true;
+  }
+
+  /** Returns true for a leader that has just failed this server. Its vote is not worth a wait. */
+  #isGone(sid: Sid): boolean {
+    return sid === this.state.lostLeader || this.#peer.state.suspects.has(sid);
+  }
+
+  /**
+   * Returns true if a quorum has elected this server, in any round, and waits for LEADERINFO. Votes
+   * can be delayed or lost. A waiting follower's open channel proves its vote just as well.
+   */
+  #isFollowed(): boolean {
+    const { sid } = this.#peer;
+    if (this.state.early.size === 0 || ownVote(this.#peer).peerEpoch < 0) return false;
+    const followers = new Set([sid]);
+    for (const { from, info } of this.state.early.values()) if (info?.type === 'FOLLOWERINFO') followers.add(from);
+    return elect(this.#peer, sid, followers);
+  }
+
+  #conclude(): void {
+    const vote = this.state.vote;
+    // The mended txns are being written. A voter then starts over, and any other server decides
+    // again at the next notification.
+    if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();
+    if (vote.leader === this.#peer.sid) this.#lead();
+    else this.#peer.becomeFollowing(vote);
+  }
+
+  #lead(): void {
+    const early = new Map(this.state.early);
+    this.state.early.clear();
+    this.#peer.becomeLeading(ownVote(this.#peer), early);
+  }
+
+  #unfinalize(): void {
+    if (!this.state.finalizing) return;
+    this.state.finalizing = false;
+    this.#peer.cancelTimer('finalize');
+  }
+
+  onTimer(name: TimerName): void {
+    this.#mending.onTimer(name);
+    this.#founding.onTimer(name);
+    if (name === 'finalize') {
+      assert(this.state.finalizing, 'the timer runs only while a quorum agrees');
+      this.#conclude();
+      return;
+    }
+    if (name !== 'election') return;
+    if (this.#yieldToElected()) return;
+    this.#ageSuspicions();
+    this.state.attendance.calls++;
+    if (this.#withdrawHearsay()) return;
+    // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
+    this.#offerHistory();
+    if (this.state.announced) this.state.resends++;
+    this.#announce();
+  }
+
+  /**
+   * Starts a new round if this server votes for a candidate that it has never heard. The
+   * candidate may be mute, while others pass on its vote. Returns true if it has sent a new vote.
+   */
+  #withdrawHearsay(): boolean {
+    const { sid, state } = this.#peer;
+    const { vote, attendance, finalizing } = this.state;
+    if (!this.#votes || finalizing || state.apaches.size > 0 || attendance.calls < RESENDS_OF_HEARSAY) return false;
+    if (vote.leader === sid || attendance.heard.has(vote.leader)) return false;
+    this.#peer.suspect(vote.leader);
+    this.#beginRound(state.electionEpoch + 1);
+    return this.#hasRound;
+  }
+
+  /** Stands for election among Apache servers, once a better candidate has had time to appear. */
+  #offerHistory(): void {
+    const { sid, state } = this.#peer;
+    const hasLeader = this.state.vote.peerEpoch >= 0 && this.state.vote.leader !== sid;
+    if (state.apaches.size === 0 || state.offersHistory || hasLeader || this.state.resends < RESENDS_BEFORE_OFFER) return;
+    state.offersHistory = true;
+    this.state.vote = ownVote(this.#peer);
+    this.#countOwn();
+  }
+
+  /** Counts down all suspicions, because a suspect may be the only server that can lead. */
+  #ageSuspicions(): void {
+    const { suspects } = this.#peer.state;
+    for (const [sid, left] of suspects) {
+      if (left > 1) suspects.set(sid, left - 1);
+      else suspects.delete(sid);
+    }
+  }
+
+  /** Restarts the election if a completed write has given this server its vote. */
+  onDurable(): void {
+    if (this.#peer.votes !== this.#peer.status.votes) this.#peer.becomeLooking();
+  }
+
+  #announce(): void {
+    this.state.announced = true;
+    const vote = this.#publicVote;
+    for (const voter of this.#peer.membership.electors) if (voter !== this.#peer.sid) this.#peer.notify(voter, 'LOOKING', vote);
+    this.#peer.setTimer('election', backOffMs(this.#peer.timing, this.state.resends));
+  }
+
+  /** Counts this server's vote, if it has one. */
+  #countOwn(): void {
+    if (!this.#votes) return;
+    const { sid, state } = this.#peer;
+    this.state.received.set(sid, { state: 'LOOKING', electionEpoch: state.electionEpoch, vote: this.state.vote });
+  }
+
+  // Learners may connect before this server knows that it was elected.
+
+  onLearnerOpened(from: Sid, channel: ChannelId): void {
+    if (this.#votes) this.state.early.set(channel, { from, info: undefined });
+  }
+
+  onLearnerMessage(channel: ChannelId, message: Message): void {
+    const learner = this.state.early.get(channel);
+    if (learner !== undefined && (message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO') && learner.info === undefined) {
+      const { ensembleId } = this.#peer.state;
+      if (isForeign(ensembleId, message.ensembleId)) return this.#dismiss(channel, foreignReason(message, ensembleId));
+      // A removed Apache leader may have named this server. Its followers would wait for initLimit.
+      if (this.#peer.state.apaches.size > 0 && !isCandidate(this.#peer, this.#peer.sid)) return this.#dismiss(channel);
+      this.#dismissOlder(learner.from);
+      learner.info = message;
+      this.#decide();
+      return;
+    }
+    this.#dismiss(channel, `${message.type} is for a leader, but this server is still looking for one`);
+  }
+
+  /** Closes a server's previous channel, as a leader would. */
+  #dismissOlder(sid: Sid): void {
+    for (const [channel, { from, info }] of this.state.early) if (from === sid && info !== undefined) this.#dismiss(channel);
+  }
+
+  #dismiss(channel: ChannelId, reason?: string): void {
+    this.state.early.delete(channel);
+    this.#peer.effects.push({ type: 'closeToLearner', channel, reason });
+  }
+
+  onLearnerClosed(channel: ChannelId): void {
+    this.state.early.delete(channel);
+  }
+
+  // Answers to MEND arrive on an outgoing channel, so they look like messages from a leader.
+
+  onLeaderMessage(channel: ChannelId, message: Message): void {
+    this.#mending.onMessage(channel, message);
+    this.#founding.onMessage(channel, message);
+  }
+
+  onLeaderClosed(channel: ChannelId): void {
+    this.#mending.onClosed(channel);
+    this.#founding.onClosed(channel);
+  }
+
+  // There is no leader, so whatever was under way for a former role is dropped.
+
+  propose(): void {}
+  request(): void {}
+  revalidate(): void {}
+  answerRevalidate(): void {}
+  heartbeat(): void {}
+  sync(): void {}
+  onRoom(): void {}
+  onSnapshotRead(): void {}
+  onLogRead(): void {}
+  onPaused(): void {}
+  handOver(): void {}
+}

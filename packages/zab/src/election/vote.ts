@@ -1,0 +1,32 @@
+/** The order of votes (class `FastLeaderElection.totalOrderPredicate`). */
+import type { Vote } from '../messages.js';
+
+/** Compares by peerEpoch, then zxid, then leader. The result is negative if `a` loses. */
+export function compareVotes(a: Vote, b: Vote): number {
+  return a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader;
+}
+
+/** Returns true if two votes name the same leader and the same history. */
+export function sameVote(a: Vote, b: Vote): boolean {
+  return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
+}
+
+/**
+ * Returns the vote that a server reports once it has decided. The vote carries the leader's epoch
+ * as soon as that is known. Followers may have elected the same leader with different votes, but
+ * must give a LOOKING server the same answer (ZOOKEEPER-1732, `QuorumPeer.updateElectionVote`).
+ *
+ * @param epoch 0 while it is unknown.
+ */
+export function establishedVote(elected: Vote, epoch: number): Vote {
+  return epoch === 0 ? elected : { ...elected, peerEpoch: epoch };
+}
+
+/**
+ * Returns true if two votes name the same leader and epoch. It ignores the zxid, because a server
+ * that joined later saw a different zxid from the servers that held the election (ZOOKEEPER-1732,
+ * 1805).
+ */
+export function sameLeadership(a: Vote, b: Vote): boolean {
+  return a.leader === b.leader && a.peerEpoch === b.peerEpoch;
+}

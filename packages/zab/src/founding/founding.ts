@@ -1,0 +1,147 @@
+/**
+ * Founds an ensemble (docs/decisions/founding-by-unanimity.md). While it is LOOKING, a server with
+ * a new store asks each other voter in turn whether its store is new too. If all are, the server
+ * gains its vote.
+ *
+ * The answers arrive on channels that this server opened after it started. So if it has lost an
+ * earlier store, no answer can predate that loss.
+ */
+import type { Zxid } from '@quorate/protocol';
+import type { Mark } from '../driver/storage.js';
+import type { ChannelId, TimerName } from '../io.js';
+import type { Sid } from '../membership/config.js';
+import type { Message } from '../messages.js';
+import type { Peer } from '../peer.js';
+import { backOffMs } from '../timing.js';
+import { compareHistories, markOfAgreement, type Standing, unanimity } from './founding-plan.js';
+
+export interface FoundingState {
+  /** The answers in this round. Unreachable voters have no entry. */
+  readonly standings: Map<Sid, Standing>;
+  /** The number of failed rounds. It sets the back-off before the next round. */
+  rounds: number;
+  /** The index, among the other voters, of the server being asked. */
+  asked: number;
+  /** The channel to the server being asked, if any. */
+  channel: ChannelId | undefined;
+  /** The newest history among the founders, once all agree. The first leader must have it. */
+  greatest: Standing | undefined;
+}
+
+export function beginFounding(): FoundingState {
+  return { standings: new Map(), rounds: 0, asked: 0, channel: undefined, greatest: undefined };
+}
+
+export class Founding {
+  readonly #peer: Peer;
+
+  constructor(peer: Peer) {
+    this.#peer = peer;
+  }
+
+  /** The founding in progress; undefined if this server is not a founder or all have agreed. */
+  get #state(): FoundingState | undefined {
+    const { founding } = this.#peer.state;
+    return founding?.greatest === undefined && !this.#peer.membership.isDynamic ? founding : undefined;
+  }
+
+  get #others(): readonly Sid[] {
+    return this.#peer.config.voters.filter((sid) => sid !== this.#peer.sid);
+  }
+
+  begin(): void {
+    const state = this.#state;
+    if (state !== undefined && this.#peer.config.voters.includes(this.#peer.sid)) this.#beginRound(state);
+  }
+
+  end(): void {
+    const { founding } = this.#peer.state;
+    if (founding === undefined) return;
+    this.#peer.cancelTimer('mend');
+    this.#close(founding);
+  }
+
+  onTimer(name: TimerName): void {
+    const state = this.#state;
+    if (name !== 'mend' || state === undefined) return;
+    // Either the back-off is over or the request has timed out.
+    if (state.channel === undefined) this.#beginRound(state);
+    else this.#askNext(state);
+  }
+
+  /** Starts a new round at once if a voter appears that this round has failed to reach. */
+  onAppeared(sid: Sid): void {
+    const state = this.#state;
+    const index = this.#others.indexOf(sid);
+    if (state === undefined || index === -1 || index > state.asked || state.standings.has(sid)) return;
+    this.#close(state);
+    this.begin();
+  }
+
+  onClosed(channel: ChannelId): void {
+    const state = this.#state;
+    if (state?.channel === channel) this.#askNext(state);
+  }
+
+  onMessage(channel: ChannelId, message: Message): void {
+    const state = this.#state;
+    if (state === undefined || state.channel !== channel) return;
+    if (message.type !== 'FOUND') return this.#askNext(state, `${message.type} is not an answer to MEND`);
+    if (message.standing === undefined) return this.#askNext(state, 'FOUND does not say whether the store is new');
+    state.standings.set(this.#others[state.asked] as Sid, message.standing);
+    this.#askNext(state);
+  }
+
+  #beginRound(state: FoundingState): void {
+    state.standings.clear();
+    state.asked = 0;
+    this.#ask(state);
+  }
+
+  #ask(state: FoundingState): void {
+    const peer = this.#peer;
+    const to = this.#others[state.asked];
+    if (to === undefined) return this.#endRound(state);
+    state.channel = ++peer.state.channelsOpened;
+    peer.effects.push({ type: 'openToLeader', to, channel: state.channel });
+    const question: Message = { type: 'MEND', ensembleId: '', after: 0 as Zxid, before: 0 as Zxid, standing: peer.standing };
+    peer.effects.push({ type: 'sendToLeader', channel: state.channel, message: question });
+    // The timeout includes connecting. It grows, so that slow servers can found an ensemble too.
+    peer.setTimer('mend', Math.min(peer.timing.syncLimit, 1 + state.rounds) * peer.timing.tickTimeMs);
+  }
+
+  #askNext(state: FoundingState, reason?: string): void {
+    this.#close(state, reason);
+    state.asked++;
+    this.#ask(state);
+  }
+
+  #endRound(state: FoundingState): void {
+    const peer = this.#peer;
+    state.standings.set(peer.sid, peer.standing);
+    const greatest = unanimity(peer.config, state.standings);
+    if (greatest === undefined) {
+      peer.setTimer('mend', backOffMs(peer.timing, ++state.rounds));
+      return;
+    }
+    state.greatest = greatest;
+    // The first promise follows this write on the log lane, so the write is durable by then.
+    const mark = markOfAgreement(peer.state.mark as Mark, peer.config, { own: peer.standing, greatest });
+    if (mark !== peer.state.mark) peer.saveMark(mark);
+    // Reset the back-off: this server had no vote in its earlier elections.
+    peer.state.failedTries = 0;
+    peer.becomeLooking();
+  }
+
+  #close(state: FoundingState, reason?: string): void {
+    if (state.channel === undefined) return;
+    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
+    state.channel = undefined;
+  }
+}
+
+/** Returns true if a history is behind a founder's, so its server cannot be the first leader. */
+export function isBelowFounders(state: FoundingState | undefined, history: Pick<Standing, 'currentEpoch' | 'lastZxid'>): boolean {
+  const greatest = state?.greatest;
+  return greatest !== undefined && greatest.lastZxid > 0 && compareHistories(history, greatest) < 0;
+}

@@ -1,0 +1,130 @@
+/**
+ * SYNCHRONIZATION, the leader's side: sends the history to a learner (class `LearnerHandler`).
+ *
+ * The history goes out in pieces, each when the channel has room. So a heartbeat never queues
+ * behind a whole snapshot or a long log. The leader sends the last piece and starts forwarding in
+ * the same step, so the learner misses no proposal or commit.
+ */
+import type { Zxid } from '@quorate/protocol';
+import type { Input } from '../io.js';
+import { lastZxidOf, type Run } from '../log.js';
+import type { Message } from '../messages.js';
+import type { Peer } from '../peer.js';
+import type { Learner } from './learners.js';
+import { planSync } from './sync-plan.js';
+import type { Term } from './term.js';
+
+/** The maximum payload size of one piece of the in-memory log. A single txn may be larger. */
+const PIECE_BYTES_MAX = 64 * 1024;
+
+export class HistorySender {
+  readonly #term: Term;
+  readonly #peer: Peer;
+
+  constructor(term: Term) {
+    this.#term = term;
+    this.#peer = term.peer;
+  }
+
+  /** Starts to synchronize a learner that has reported its last zxid. */
+  begin(learner: Learner): void {
+    learner.planned = false;
+    learner.restores = false;
+    const plan = planSync(this.#peer.state.log, learner.lastZxid);
+    if (plan.mode === 'SNAP') return this.#beginSnapshot(learner);
+    learner.stage = 'LOG';
+    learner.sent = plan.from;
+    if (plan.mode !== 'LOG') this.#sendPlan(learner, plan.mode === 'DIFF' ? { type: 'DIFF' } : { type: 'TRUNC', zxid: plan.from });
+    this.#sendNext(learner);
+  }
+
+  /** Sends the next piece, now that the channel has room. */
+  onRoom(learner: Learner): void {
+    if (learner.stage === 'SNAPSHOT') this.#peer.effects.push({ type: 'readSnapshot', channel: learner.channel });
+    else if (learner.stage === 'LOG') this.#sendNext(learner);
+  }
+
+  // A snapshot
+
+  #beginSnapshot(learner: Learner): void {
+    learner.stage = 'SNAPSHOT';
+    learner.restores = true;
+    this.#peer.effects.push({ type: 'readSnapshot', channel: learner.channel });
+  }
+
+  onSnapshotRead(learner: Learner, { zxid, bytes, last }: Input & { readonly type: 'snapshotRead' }): void {
+    if (learner.stage !== 'SNAPSHOT') return;
+    if (!learner.planned) this.#sendPlan(learner, { type: 'SNAP', zxid });
+    this.#term.send(learner, { type: 'PIECE', bytes, last });
+    if (last) {
+      learner.stage = 'LOG';
+      learner.sent = zxid;
+    }
+    this.#awaitRoom(learner);
+  }
+
+  // The log: first the part that is only on storage, then the part in memory
+
+  onLogRead(learner: Learner, runs: readonly Run[] | undefined): void {
+    if (learner.stage !== 'LOG') return;
+    if (runs === undefined || runs.length === 0) {
+      // The storage does not have these txns. Fall back to a snapshot if nothing has been sent yet.
+      // Otherwise the learner has to reconnect.
+      if (learner.planned) this.#term.dismiss(learner);
+      else this.#beginSnapshot(learner);
+      return;
+    }
+    if (!learner.planned) this.#sendPlan(learner, { type: 'DIFF' });
+    for (const run of runs) {
+      // Stop at the base of the in-memory log. Txns above it may be uncommitted, and `#sendNext`
+      // decides which of them to send.
+      const part = upTo(run, this.#peer.state.log.base);
+      if (part === undefined) break;
+      this.#term.send(learner, { type: 'PROPOSAL', run: part });
+      learner.sent = lastZxidOf(part);
+    }
+    this.#awaitRoom(learner);
+  }
+
+  #sendNext(learner: Learner): void {
+    const { log, lastCommitted } = this.#peer.state;
+    if (!log.contains(learner.sent)) {
+      this.#peer.effects.push({ type: 'readLog', channel: learner.channel, after: learner.sent });
+      return;
+    }
+    // An established leader sends an observer only committed txns. In all other cases it sends the
+    // whole log.
+    const toCommitted = learner.observes && this.#term.state.established;
+    const through = toCommitted ? (Math.max(lastCommitted, learner.sent) as Zxid) : log.lastZxid;
+    const next = log.reach(learner.sent, through, PIECE_BYTES_MAX);
+    for (const run of log.runs(learner.sent, next)) this.#term.send(learner, { type: 'PROPOSAL', run });
+    learner.sent = next;
+    if (next === through) this.#startForwarding(learner);
+    else this.#awaitRoom(learner);
+  }
+
+  /**
+   * Ends the history and starts forwarding: proposals to a follower, committed txns to an observer
+   * (`Leader.startForwarding`).
+   */
+  #startForwarding(learner: Learner): void {
+    this.#term.send(learner, { type: 'COMMIT', zxid: this.#peer.state.lastCommitted });
+    this.#term.send(learner, { type: 'NEWLEADER', epoch: this.#term.state.epoch });
+    learner.stage = 'SYNCHRONIZING';
+  }
+
+  #sendPlan(learner: Learner, message: Message): void {
+    learner.planned = true;
+    this.#term.send(learner, message);
+  }
+
+  #awaitRoom(learner: Learner): void {
+    this.#peer.effects.push({ type: 'awaitRoom', channel: learner.channel });
+  }
+}
+
+/** Returns the part of a run up to and including `zxid`, or undefined if that part is empty. */
+function upTo(run: Run, zxid: Zxid): Run | undefined {
+  if (lastZxidOf(run) <= zxid) return run;
+  return run.zxid > zxid ? undefined : { zxid: run.zxid, payloads: run.payloads.slice(0, zxid - run.zxid + 1) };
+}

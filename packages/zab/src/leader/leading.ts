@@ -1,0 +1,407 @@
+/**
+ * LEADING: the leader's side of discovery, synchronization and broadcast (classes `Leader`,
+ * `LearnerHandler`). This file routes each input to the part that handles it:
+ *
+ * - `establishment.ts` and `history-sender.ts` begin an epoch.
+ * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
+ * - `succession.ts` ends an epoch without an election.
+ */
+import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol';
+import { establishedVote } from '../election/vote.js';
+import { foreignReason, isForeign } from '../founding/ensemble-id.js';
+import type { ChannelId, Input, TimerName } from '../io.js';
+import type { Run } from '../log.js';
+import type { Sid } from '../membership/config.js';
+import type { Message, Notification, Vote } from '../messages.js';
+import type { Peer } from '../peer.js';
+import { clonePlain } from '../plain.js';
+import type { Role } from '../role.js';
+import { followersWaitMs } from '../timing.js';
+import { Broadcast } from './broadcast.js';
+import { Establishment } from './establishment.js';
+import { HistorySender } from './history-sender.js';
+import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner, mayPromise } from './learners.js';
+import { ReadBarrier } from './read-barrier.js';
+import { Succession } from './succession.js';
+import { type LeaderStage, newTermState, Term, type TermState } from './term.js';
+
+export class Leading implements Role {
+  readonly name = 'LEADING';
+  readonly state: TermState;
+  readonly #peer: Peer;
+  readonly #term: Term;
+  readonly #history: HistorySender;
+  readonly #establishment: Establishment;
+  readonly #broadcast: Broadcast;
+  readonly #barrier: ReadBarrier;
+  readonly #succession: Succession;
+
+  private constructor(peer: Peer, state: TermState) {
+    this.state = state;
+    this.#peer = peer;
+    this.#term = new Term(peer, state);
+    this.#history = new HistorySender(this.#term);
+    this.#establishment = new Establishment(this.#term, this.#history, () => this.#onEstablished());
+    this.#broadcast = new Broadcast(this.#term);
+    this.#barrier = new ReadBarrier(this.#term);
+    this.#succession = new Succession(this.#term, this.#establishment);
+  }
+
+  static begin(peer: Peer, elected: Vote, early: ReadonlyMap<ChannelId, EarlyLearner>): Leading {
+    const role = new Leading(peer, newTermState(elected));
+    for (const [channel, { from, info }] of early) {
+      const learner = role.#term.learners.add(from, channel);
+      if (info !== undefined) role.#establishment.noteInfo(learner, info);
+    }
+    return role;
+  }
+
+  clone(peer: Peer): Leading {
+    return new Leading(peer, clonePlain(this.state));
+  }
+
+  get vote(): Vote {
+    return establishedVote(this.state.elected, this.state.epoch);
+  }
+
+  enter(): void {
+    const { sid, state, timing } = this.#peer;
+    this.#peer.setStatus({ state: 'LEADING', leader: sid, epoch: state.currentEpoch, serving: false });
+    this.#peer.setTimer('init', followersWaitMs(timing, state.failedTries));
+    this.#advance();
+  }
+
+  leave(): void {
+    this.#peer.cancelTimer('init');
+    this.#peer.cancelTimer('tick');
+    for (const { channel } of this.#term.learners.all) this.#peer.effects.push({ type: 'closeToLearner', channel });
+  }
+
+  // Learners come and go
+
+  onLearnerOpened(from: Sid, channel: ChannelId): void {
+    this.#term.learners.add(from, channel);
+  }
+
+  onLearnerClosed(channel: ChannelId): void {
+    const learner = this.#term.learners.at(channel);
+    if (learner === undefined) return;
+    this.#term.learners.remove(channel);
+    if (!this.#succession.follow(learner)) this.#checkQuorum();
+  }
+
+  /**
+   * Closes a server's previous channel. A server follows on at most one channel: the last on which
+   * it sent FOLLOWERINFO or OBSERVERINFO. A channel that was merely opened may belong to an
+   * abandoned MEND request.
+   */
+  #dismissOlder({ sid }: Learner): void {
+    const older = this.#term.learners.of(sid);
+    if (older !== undefined) this.#term.dismiss(older);
+  }
+
+  /** Closes the channel of a learner that has broken the protocol. */
+  #reject(learner: Learner, reason: string): void {
+    this.#term.dismiss(learner, reason);
+    this.#checkQuorum();
+  }
+
+  #rejectOutOfOrder(learner: Learner, type: Message['type']): void {
+    this.#reject(learner, `${type} is out of order: the learner is in stage ${learner.stage}`);
+  }
+
+  /** Steps down because a learner is ahead of this leader. */
+  #stepDownFor(learner: Learner, reason: string): void {
+    this.#term.dismiss(learner, `${reason}, so this leader steps down`);
+    this.#peer.becomeLooking();
+  }
+
+  /**
+   * Steps down at once if the quorum is lost. If this leader waited, it could serve data that a new
+   * leader has overwritten. Until it is established, every voter that has introduced itself counts.
+   */
+  #checkQuorum(): void {
+    const { established, stage } = this.state;
+    if (stage === 'DISCOVERY') return;
+    // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
+    if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
+    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#peer.becomeLooking();
+  }
+
+  onLearnerMessage(channel: ChannelId, message: Message): void {
+    const learner = this.#term.learners.at(channel);
+    if (learner === undefined) return;
+    learner.silentHalfTicks = 0;
+    if (!isSynchronized(learner)) this.#noteProgress();
+    switch (message.type) {
+      case 'FOLLOWERINFO':
+      case 'OBSERVERINFO':
+        if (learner.stage !== 'OPENED') return this.#rejectOutOfOrder(learner, message.type);
+        if (isForeign(this.#peer.state.ensembleId, message.ensembleId))
+          return this.#reject(learner, foreignReason(message, this.#peer.state.ensembleId));
+        this.#dismissOlder(learner);
+        this.#establishment.noteInfo(learner, message);
+        this.#advance();
+        // Without a heartbeat, the learner would wait initLimit for a leader that falls silent.
+        if (isJoining(learner)) this.#barrier.repeatRound(learner);
+        return;
+      case 'ACKEPOCH':
+        this.#onAckEpoch(learner, message.currentEpoch, message.lastZxid);
+        return;
+      case 'ACK':
+        this.#onAck(learner, message.zxid);
+        return;
+      case 'PING':
+        this.#onPing(learner, message.round, message.payload);
+        return;
+      case 'REQUEST':
+        if (learner.serves) this.#peer.effects.push({ type: 'request', from: learner.sid, payload: message.payload });
+        return;
+      case 'REVALIDATE':
+        if (learner.serves) this.#peer.effects.push({ type: 'revalidate', from: learner.sid, payload: message.payload });
+        return;
+      case 'SYNC':
+        if (learner.serves) this.#barrier.begin(channel, message.tag);
+        return;
+      case 'LEADERINFO':
+      case 'DIFF':
+      case 'TRUNC':
+      case 'SNAP':
+      case 'PIECE':
+      case 'PROPOSAL':
+      case 'COMMIT':
+      case 'INFORM':
+      case 'NEWLEADER':
+      case 'UPTODATE':
+      case 'HANDOVER':
+      case 'MEND':
+      case 'FOUND':
+        this.#reject(learner, `${message.type} is not a message that a learner sends`);
+        return;
+      default:
+        unreachable(message);
+    }
+  }
+
+  // Discovery and synchronization
+
+  #onAckEpoch(learner: Learner, currentEpoch: number, lastZxid: Zxid): void {
+    if (learner.stage !== 'INVITED') return this.#rejectOutOfOrder(learner, 'ACKEPOCH');
+    if (!this.#establishment.notePromise(learner, currentEpoch, lastZxid))
+      return this.#stepDownFor(learner, `ACKEPOCH reports a newer history (epoch ${currentEpoch}, zxid ${formatZxid(lastZxid)})`);
+    this.#advance();
+  }
+
+  /** Advances the establishment of the epoch as far as possible. */
+  #advance(): void {
+    // A voter that has promised a later epoch cannot follow this one. If this leader is not yet
+    // established, it steps down. The next election yields an epoch above that promise.
+    const { epoch, established, stage } = this.state;
+    const ahead = this.#term.learners.all.find((learner) => this.#establishment.mustWait(learner));
+    if (epoch > 0 && !established && ahead !== undefined)
+      return this.#stepDownFor(ahead, `FOLLOWERINFO reports epoch ${ahead.acceptedEpoch}, which is above ${epoch}`);
+    this.#establishment.advance();
+    this.#succession.pauseIfReconfigured();
+    if (stage === 'DISCOVERY') this.#noteProgress();
+    // Send the first heartbeat right after the first LEADERINFO. A learner that has seen a
+    // heartbeat detects a silent leader sooner.
+    if (!invites(stage) && invites(this.state.stage) && !established) this.#peer.setTimer('tick', 0);
+  }
+
+  /** Restarts the initLimit timer. Synchronization may take any time while it makes progress. */
+  #noteProgress(): void {
+    const { timing } = this.#peer;
+    if (!this.state.established && this.state.stage !== 'DISCOVERY') this.#peer.setTimer('init', timing.initLimit * timing.tickTimeMs);
+  }
+
+  #onEstablished(): void {
+    const { sid, state } = this.#peer;
+    this.#peer.cancelTimer('init');
+    this.state.established = true;
+    this.state.pausing = false;
+    this.#broadcast.commit(state.log.lastZxid);
+    this.#deliver();
+    this.#peer.setStatus({ state: 'LEADING', leader: sid, epoch: this.state.epoch, serving: true });
+  }
+
+  onRoom(channel: ChannelId): void {
+    const learner = this.#term.learners.at(channel);
+    if (learner !== undefined) this.#history.onRoom(learner);
+  }
+
+  onSnapshotRead(piece: Input & { readonly type: 'snapshotRead' }): void {
+    const learner = this.#term.learners.at(piece.channel);
+    if (learner !== undefined) this.#history.onSnapshotRead(learner, piece);
+  }
+
+  onLogRead(channel: ChannelId, runs: readonly Run[] | undefined): void {
+    const learner = this.#term.learners.at(channel);
+    if (learner !== undefined) this.#history.onLogRead(learner, runs);
+  }
+
+  // Broadcast
+
+  propose(payloads: readonly Uint8Array[]): void {
+    if (this.state.stage !== 'BROADCAST' || payloads.length === 0) return;
+    // The application has ignored the pause and kept proposing. Step down before the counter
+    // overflows into the epoch.
+    if (!this.#broadcast.hasRoomFor(payloads.length)) return this.#peer.becomeLooking();
+    this.#broadcast.propose(payloads);
+    if (this.#broadcast.txns >= this.#peer.limits.epochTxnsMax) this.#succession.pause();
+  }
+
+  /** The zxid of the next proposal. */
+  get nextZxid(): Zxid {
+    return this.#broadcast.nextZxid;
+  }
+
+  #onAck(learner: Learner, zxid: Zxid): void {
+    const { epoch } = this.state;
+    // The learner sent this before it heard of this leader's next epoch.
+    if (learner.serves && epochOf(zxid) < epoch) return;
+    if (!isForwarded(learner)) return this.#rejectOutOfOrder(learner, 'ACK');
+    if (epochOf(zxid) !== epoch) return this.#reject(learner, `ACK ${formatZxid(zxid)} is not in epoch ${epoch}`);
+    if (zxid <= learner.acked) return this.#reject(learner, `ACK ${formatZxid(zxid)} is not above the last, ${formatZxid(learner.acked)}`);
+    if (learner.stage === 'SYNCHRONIZING') {
+      this.#onNewLeaderAck(learner, zxid);
+    } else if (this.#broadcast.onAck(learner, zxid)) {
+      this.#deliver();
+    } else {
+      this.#reject(learner, `ACK names ${formatZxid(zxid)}, which was never proposed`);
+    }
+  }
+
+  #onNewLeaderAck(learner: Learner, zxid: Zxid): void {
+    // ACK(NEWLEADER) comes before the ACK of any proposal (ZOOKEEPER-4685).
+    if (counterOf(zxid) !== 0) return this.#reject(learner, `ACK ${formatZxid(zxid)} came before the ACK of NEWLEADER`);
+    learner.stage = 'SYNCHRONIZED';
+    learner.acked = zxid;
+    if (this.state.stage === 'SYNCHRONIZATION') this.#advance();
+    else this.#establishment.admit(learner);
+    // Begin the epoch that marks a new server now, and not at the next heartbeat. Skip this if
+    // other learners are still being synchronized, because a new epoch dismisses them.
+    if (this.#peer.membership.isDynamic && !this.#term.learners.some(isJoining)) this.#pauseIfDue();
+  }
+
+  onDurable(count: number): void {
+    if (this.state.historyOrders > 0) this.state.historyOrders = Math.max(0, this.state.historyOrders - count);
+    this.#broadcast.commitAcked();
+    if (this.state.established) this.#deliver();
+    if (this.state.stage !== 'BROADCAST') this.#advance();
+  }
+
+  #deliver(): void {
+    this.#peer.deliver();
+    this.#barrier.answer();
+    if (this.state.reconfigured) this.#succession.pauseIfReconfigured();
+    this.#succession.drain();
+  }
+
+  // Epoch change and hand-over
+
+  onPaused(): void {
+    this.#succession.onPaused();
+  }
+
+  handOver(to: Sid | undefined): void {
+    this.#succession.handOver(to);
+  }
+
+  /** Returns true if server `to` can take over, or any server if `to` is undefined. */
+  canHandOver(to: Sid | undefined): boolean {
+    return this.#succession.canHandOver(to);
+  }
+
+  /** The synchronized voters that count in quorums, including this server. */
+  get members(): readonly Sid[] {
+    return this.state.established ? this.#term.learners.members : [];
+  }
+
+  /** The servers that could vote in a new configuration, including this server. */
+  get ready(): readonly Sid[] {
+    return this.#term.learners.ready;
+  }
+
+  /** The number of learners that have the history of this epoch. */
+  get synchronized(): { readonly followers: number; readonly observers: number } {
+    const all = this.#term.learners.all.filter(isSynchronized);
+    const observers = all.filter((learner) => learner.observes || !this.#term.isVoter(learner)).length;
+    return { followers: all.length - observers, observers };
+  }
+
+  // Heartbeats and syncs
+
+  onTimer(name: TimerName): void {
+    if (name === 'init') this.#peer.becomeLooking();
+    else if (name === 'tick') this.#onHalfTick();
+  }
+
+  #onHalfTick(): void {
+    const { timing, state } = this.#peer;
+    for (const learner of this.#term.learners.all) {
+      learner.silentHalfTicks++;
+      // A learner may stall while its application restores a snapshot. An Apache learner answers no
+      // heartbeats until it serves.
+      const isBusy = !learner.serves && (learner.restores || state.apaches.has(learner.sid));
+      const limit = isBusy ? timing.initLimit : timing.syncLimit;
+      if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);
+    }
+    this.#barrier.beginRound();
+    this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    this.#callAbsentMembers();
+    this.#pauseIfDue();
+    this.#checkQuorum();
+  }
+
+  #pauseIfDue(): void {
+    if (this.state.stage === 'BROADCAST' && this.#succession.isDue()) this.#succession.pause();
+  }
+
+  /**
+   * Notifies the members that do not follow this leader. Such a member cannot find the ensemble by
+   * itself if all the servers that it knows have been replaced.
+   */
+  #callAbsentMembers(): void {
+    const { membership, config, sid } = this.#peer;
+    if (!membership.isDynamic) return;
+    for (const member of membersOf(config))
+      if (member !== sid && this.#term.learners.of(member) === undefined) this.#peer.notify(member, 'LEADING', this.vote);
+  }
+
+  #onPing(learner: Learner, round: number, payload: Uint8Array): void {
+    if (round > this.state.round) return this.#reject(learner, `PING answers round ${round}, but the latest is ${this.state.round}`);
+    learner.round = Math.max(learner.round, round);
+    if (!learner.serves) return;
+    if (payload.length > 0) this.#peer.effects.push({ type: 'heartbeatReceived', from: learner.sid, payload });
+    this.#barrier.answer();
+  }
+
+  sync(tag: number): void {
+    if (this.state.established) this.#barrier.begin(undefined, tag);
+  }
+
+  request(payload: Uint8Array): void {
+    if (this.state.established) this.#peer.effects.push({ type: 'request', from: this.#peer.sid, payload });
+  }
+
+  answerRevalidate(to: Sid, payload: Uint8Array): void {
+    const learner = this.#term.learners.of(to);
+    if (learner?.serves === true) this.#term.send(learner, { type: 'REVALIDATE', payload });
+  }
+
+  onNotification(from: Sid, notification: Notification): void {
+    if (notification.state === 'LOOKING') this.#peer.notify(from, 'LEADING', this.vote);
+  }
+
+  // The leader follows nobody.
+
+  onLeaderMessage(): void {}
+  onLeaderClosed(): void {}
+  revalidate(): void {}
+  heartbeat(): void {}
+}
+
+/** Returns true if the leader has reached the stage in which it sends LEADERINFO. */
+function invites(stage: LeaderStage): boolean {
+  return stage !== 'DISCOVERY' && stage !== 'PROMISING';
+}

@@ -1,0 +1,196 @@
+/** The leader's records of its learners (the fields of class `LearnerHandler`). */
+import type { Zxid } from '@quorate/protocol';
+import type { ChannelId } from '../io.js';
+import { type Config, hasQuorum, quorumValue, type Sid } from '../membership/config.js';
+import type { Membership } from '../membership/membership.js';
+import type { Message } from '../messages.js';
+
+/** A learner that connected before this server learned that it was elected. */
+export interface EarlyLearner {
+  readonly from: Sid;
+  /** Its first message, once that has arrived. */
+  info: LearnerInfo | undefined;
+}
+
+/** The message with which a learner introduces itself. */
+export type LearnerInfo = Message & { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' };
+
+/**
+ * A learner's progress in the current epoch, as the leader sees it.
+ *
+ * - OPENED: no message has arrived yet.
+ * - INFORMED: FOLLOWERINFO has arrived. An epoch change resets a learner to this stage.
+ * - INVITED: the leader has sent LEADERINFO.
+ * - PROMISED: ACKEPOCH has arrived.
+ * - SNAPSHOT: the leader is sending a snapshot.
+ * - LOG: the leader is sending txns from its log.
+ * - SYNCHRONIZING: the leader has sent the whole history and forwards new txns.
+ * - SYNCHRONIZED: ACK(NEWLEADER) has arrived.
+ */
+export type LearnerStage = 'OPENED' | 'INFORMED' | 'INVITED' | 'PROMISED' | 'SNAPSHOT' | 'LOG' | 'SYNCHRONIZING' | 'SYNCHRONIZED';
+
+export interface Learner {
+  readonly sid: Sid;
+  readonly channel: ChannelId;
+  stage: LearnerStage;
+  acceptedEpoch: number;
+  /** True if its ACKEPOCH counts toward the quorum. */
+  promised: boolean;
+  /** The end of its history, from ACKEPOCH. */
+  lastZxid: Zxid;
+  /** The last zxid that it has acknowledged in this epoch; counter 0 is NEWLEADER. */
+  acked: Zxid;
+  /** The last round of heartbeats that it has answered. */
+  round: number;
+  /** The member list last sent to it. Empty if none was sent. */
+  told: readonly Sid[];
+  /** True once this leader has sent it UPTODATE, in any epoch. Its requests are then accepted. */
+  serves: boolean;
+  /** True while it receives only committed txns, because it joined with OBSERVERINFO. */
+  observes: boolean;
+  /**
+   * True if quorums count it whenever it is a voter. After OBSERVERINFO, this stays false until the
+   * learner has joined the leader's next epoch.
+   */
+  counts: boolean;
+  /** True once its mark is known to be durable: it sent FOLLOWERINFO or acknowledged a txn. */
+  marked: boolean;
+  /** True once it has been sent DIFF, TRUNC or SNAP in this epoch. */
+  planned: boolean;
+  /** True if it is sent a snapshot in this epoch. It may stall while it restores the snapshot. */
+  restores: boolean;
+  /** The last txn that it has or was sent. Maintained during LOG, and always for an observer. */
+  sent: Zxid;
+  /** Half ticks since its last message. */
+  silentHalfTicks: number;
+}
+
+/** Returns true if the learner has been sent the whole history and now receives new txns. */
+export function isForwarded({ stage }: Learner): boolean {
+  return stage === 'SYNCHRONIZING' || stage === 'SYNCHRONIZED';
+}
+
+export function isSynchronized({ stage }: Learner): boolean {
+  return stage === 'SYNCHRONIZED';
+}
+
+/** Returns true if the learner is invited to this epoch but has not acknowledged NEWLEADER. */
+export function isJoining({ stage }: Learner): boolean {
+  return stage === 'INVITED' || stage === 'PROMISED' || stage === 'SNAPSHOT' || stage === 'LOG' || stage === 'SYNCHRONIZING';
+}
+
+/** Returns true if the learner's ACKEPOCH counts, or has yet to arrive. */
+export function mayPromise({ stage, promised }: Learner): boolean {
+  return promised || stage === 'INFORMED' || stage === 'INVITED';
+}
+
+/** All open learner channels. Quorums also count the leader, if it is a voter. */
+export class Learners {
+  readonly #self: Sid;
+  readonly #membership: Membership;
+  readonly #byChannel: Map<ChannelId, Learner>;
+  /** The values of `#byChannel`, cached because every broadcast iterates over them. */
+  #all: readonly Learner[];
+  /** Scratch space for `reachedByQuorum`: one value per voter. */
+  #values = new Float64Array(0);
+
+  constructor(self: Sid, membership: Membership, byChannel: Map<ChannelId, Learner>) {
+    this.#self = self;
+    this.#membership = membership;
+    this.#byChannel = byChannel;
+    this.#all = [...byChannel.values()];
+  }
+
+  /** The current learners. The array is never modified, so a loop over it may remove learners. */
+  get all(): readonly Learner[] {
+    return this.#all;
+  }
+
+  at(channel: ChannelId): Learner | undefined {
+    return this.#byChannel.get(channel);
+  }
+
+  /** Returns the learner of server `sid`, ignoring channels that have sent nothing yet. */
+  of(sid: Sid): Learner | undefined {
+    for (const learner of this.#all) if (learner.sid === sid && learner.stage !== 'OPENED') return learner;
+    return undefined;
+  }
+
+  add(sid: Sid, channel: ChannelId): Learner {
+    const learner: Learner = {
+      sid,
+      channel,
+      stage: 'OPENED',
+      acceptedEpoch: 0,
+      promised: false,
+      lastZxid: 0 as Zxid,
+      acked: -1 as Zxid,
+      round: 0,
+      told: [],
+      serves: false,
+      observes: false,
+      counts: false,
+      marked: false,
+      planned: false,
+      restores: false,
+      sent: 0 as Zxid,
+      silentHalfTicks: 0,
+    };
+    this.#byChannel.set(channel, learner);
+    this.#all = [...this.#byChannel.values()];
+    return learner;
+  }
+
+  remove(channel: ChannelId): boolean {
+    const was = this.#byChannel.delete(channel);
+    this.#all = [...this.#byChannel.values()];
+    return was;
+  }
+
+  /** The synchronized voters that count in quorums, including the leader. */
+  get members(): readonly Sid[] {
+    return [
+      this.#self,
+      ...this.#all.filter((learner) => learner.counts && learner.serves && isSynchronized(learner)).map(({ sid }) => sid),
+    ].filter((sid) => this.#membership.isVoter(sid));
+  }
+
+  /** The servers that could vote in a new configuration, even after a restart. */
+  get ready(): readonly Sid[] {
+    return [this.#self, ...this.#all.filter(({ serves, counts, marked }) => serves && counts && marked).map(({ sid }) => sid)];
+  }
+
+  some(isMeant: (learner: Learner) => boolean): boolean {
+    for (const learner of this.#all) if (isMeant(learner)) return true;
+    return false;
+  }
+
+  /** Returns true if the leader and the learners that satisfy `isCounted` form a quorum. */
+  quorumOf(isCounted: (learner: Learner) => boolean): boolean {
+    const counted = new Set([this.#self]);
+    for (const learner of this.#all) if (learner.counts && isCounted(learner)) counted.add(learner.sid);
+    return this.#membership.quorums.every((config) => hasQuorum(config, (sid) => counted.has(sid)));
+  }
+
+  /**
+   * Returns the highest value that a quorum has reached. The leader's value is `own`, and a
+   * learner's is `valueOf(learner)`. A disconnected voter has no value.
+   */
+  reachedByQuorum(own: number, valueOf: (learner: Learner) => number): number {
+    const { committed, history } = this.#membership;
+    const reached = this.#reachedIn(committed, own, valueOf);
+    return history.pending === undefined ? reached : Math.min(reached, this.#reachedIn(history.pending, own, valueOf));
+  }
+
+  #reachedIn(config: Config, own: number, valueOf: (learner: Learner) => number): number {
+    const { voters } = config;
+    if (this.#values.length !== voters.length) this.#values = new Float64Array(voters.length);
+    for (let i = 0; i < voters.length; i++) {
+      const sid = voters[i] as Sid;
+      const learner = this.of(sid);
+      if (sid === this.#self) this.#values[i] = own;
+      else this.#values[i] = learner?.counts === true ? valueOf(learner) : Number.NEGATIVE_INFINITY;
+    }
+    return quorumValue(config, this.#values);
+  }
+}

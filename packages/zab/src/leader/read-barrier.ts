@@ -1,0 +1,113 @@
+/**
+ * Heartbeat rounds, and the syncs that wait for them.
+ *
+ * The leader answers a sync once two conditions hold:
+ *
+ * - Every txn proposed before the sync arrived is committed.
+ * - A quorum has answered a heartbeat round that began after the sync arrived. This proves that no
+ *   other leader had taken over by then (compare ZOOKEEPER-1675).
+ */
+import type { Zxid } from '@quorate/protocol';
+import type { ChannelId } from '../io.js';
+import type { Sid } from '../membership/config.js';
+import type { Message } from '../messages.js';
+import type { Peer } from '../peer.js';
+import { isForwarded, isJoining, type Learner, type Learners } from './learners.js';
+import type { Term } from './term.js';
+
+/** A sync that the leader has not answered. */
+export interface PendingSync {
+  /** The learner's channel, or undefined if the leader's own application asked. */
+  readonly channel: ChannelId | undefined;
+  readonly tag: number;
+  /** The last zxid proposed before the sync arrived. */
+  readonly zxid: Zxid;
+  /** The first round that begins after the sync arrived. */
+  readonly round: number;
+}
+
+/** The part of the leader's state that belongs to the barrier. */
+export interface ReadBarrierState {
+  /** The number of the latest round. */
+  round: number;
+  /** The pending syncs, oldest first. Their zxids and rounds ascend, so they complete in order. */
+  readonly syncs: PendingSync[];
+}
+
+const NOTHING = new Uint8Array();
+
+export class ReadBarrier {
+  readonly #peer: Peer;
+  readonly #learners: Learners;
+  readonly #state: ReadBarrierState;
+
+  constructor({ peer, learners, state }: Term) {
+    this.#peer = peer;
+    this.#learners = learners;
+    this.#state = state;
+  }
+
+  /**
+   * Sends a heartbeat to every learner. The replies confirm that they still follow, and a
+   * synchronizing learner sees that its leader is alive. The member list is included only if it has
+   * changed.
+   */
+  beginRound(): void {
+    this.#state.round++;
+    const { round } = this.#state;
+    const { members } = this.#learners;
+    const message: Message = { type: 'PING', round, payload: NOTHING };
+    const news: Message = { type: 'PING', round, payload: Uint8Array.from(members) };
+    for (const learner of this.#learners.all) {
+      if (!(learner.serves || isJoining(learner) || isForwarded(learner))) continue;
+      const knows = isSame(learner.told, members);
+      learner.told = members;
+      this.#peer.effects.push({ type: 'sendToLearner', channel: learner.channel, message: knows ? message : news });
+    }
+  }
+
+  /** Sends the current heartbeat to a learner that has just connected. */
+  repeatRound({ channel }: Learner): void {
+    const { round } = this.#state;
+    if (round > 0) this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'PING', round, payload: NOTHING } });
+  }
+
+  /** Queues a sync from a learner, or from the local application if `channel` is undefined. */
+  begin(channel: ChannelId | undefined, tag: number): void {
+    this.#state.syncs.push({ channel, tag, zxid: this.#peer.state.log.lastZxid, round: this.#state.round + 1 });
+    if (this.#confirmedRound() >= this.#state.round) this.beginRound();
+    this.answer();
+  }
+
+  /** Answers the completed syncs. Called after every delivery and every heartbeat reply. */
+  answer(): void {
+    if (this.#state.syncs.length === 0) return;
+    const confirmed = this.#confirmedRound();
+    while (this.#isDone(this.#state.syncs[0], confirmed)) this.#answerOne(this.#state.syncs.shift() as PendingSync);
+    // Syncs that arrived during a round need the next round. Start it once the current round is
+    // confirmed.
+    const newest = this.#state.syncs[this.#state.syncs.length - 1];
+    if (newest === undefined || newest.round <= this.#state.round || confirmed < this.#state.round) return;
+    this.beginRound();
+    this.answer();
+  }
+
+  #isDone(sync: PendingSync | undefined, confirmed: number): boolean {
+    return sync !== undefined && sync.zxid <= this.#peer.state.lastDelivered && sync.round <= confirmed;
+  }
+
+  #answerOne({ channel, tag }: PendingSync): void {
+    if (channel === undefined) this.#peer.effects.push({ type: 'synced', tag });
+    else if (this.#learners.at(channel) !== undefined) {
+      this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'SYNC', tag } });
+    }
+  }
+
+  #confirmedRound(): number {
+    return this.#learners.reachedByQuorum(this.#state.round, ({ serves, round }) => (serves ? round : Number.NEGATIVE_INFINITY));
+  }
+}
+
+function isSame(some: readonly Sid[], others: readonly Sid[]): boolean {
+  return some.length === others.length && some.every((sid, index) => sid === others[index]);
+}

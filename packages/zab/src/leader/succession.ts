@@ -1,0 +1,128 @@
+/**
+ * Ends an epoch without an election. The leader either begins its next epoch or hands over to a
+ * voter that has the whole history. In both cases it first pauses the application and commits all
+ * pending proposals.
+ *
+ * The leader begins a new epoch in four cases:
+ *
+ * - The quorums have changed. A txn of the next epoch proves in each log that the change is
+ *   complete. If the leader may no longer lead, it hands over instead.
+ * - The txn counter is about to run out.
+ * - A voter has promised a later epoch and cannot follow this one.
+ * - A voter has returned without its store. It has forgotten its promises, so it counts again only
+ *   in an epoch that a quorum of other servers promised after its return. In a dynamic ensemble,
+ *   this applies to every server that joins without a mark.
+ */
+import type { Zxid } from '@quorate/protocol';
+import type { Sid } from '../membership/config.js';
+import type { Establishment } from './establishment.js';
+import { isJoining, type Learner } from './learners.js';
+import type { Term } from './term.js';
+
+export class Succession {
+  readonly #term: Term;
+  readonly #establishment: Establishment;
+
+  constructor(term: Term, establishment: Establishment) {
+    this.#term = term;
+    this.#establishment = establishment;
+  }
+
+  /** Tells the application to stop proposing. */
+  pause(): void {
+    const { state, peer } = this.#term;
+    if (state.pausing) return;
+    state.pausing = true;
+    peer.setStatus({ state: 'LEADING', leader: peer.sid, epoch: state.epoch, serving: false });
+  }
+
+  /** Pauses if a new configuration demands another epoch or another leader. */
+  pauseIfReconfigured(): void {
+    const { state, peer } = this.#term;
+    if (state.stage === 'BROADCAST' && (state.reconfigured || !peer.membership.mayLead(peer.sid))) this.pause();
+  }
+
+  /** Starts to drain the pending proposals, now that the application has paused. */
+  onPaused(): void {
+    const { state, peer } = this.#term;
+    if (!state.pausing || state.stage !== 'BROADCAST') return;
+    state.stage = 'DRAINING';
+    // Give up after syncLimit. An election is faster than waiting longer.
+    peer.setTimer('init', peer.timing.syncLimit * peer.timing.tickTimeMs);
+    this.drain();
+  }
+
+  /** Hands over or begins the next epoch, once every proposal has been delivered locally. */
+  drain(): void {
+    const { state, learners, peer } = this.#term;
+    if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;
+    // A change may have removed the requested successor, or this leader.
+    if (state.reconfigured && !learners.some((learner) => this.#maySucceed(learner, state.handOver?.to))) state.handOver = undefined;
+    if (!peer.membership.mayLead(peer.sid)) state.handOver ??= { to: undefined };
+    if (state.handOver !== undefined) return this.#chooseSuccessor(state.handOver.to);
+    for (const learner of learners.all) {
+      if (isJoining(learner)) this.#term.dismiss(learner);
+      else if (learner.serves) this.#resetForNextEpoch(learner);
+    }
+    this.#establishment.beginEpoch();
+  }
+
+  /** Resets a learner for the next epoch. If it is to earn a mark, it now receives proposals. */
+  #resetForNextEpoch(learner: Learner): void {
+    learner.stage = 'INFORMED';
+    learner.promised = false;
+    learner.acked = -1 as Zxid;
+    if (this.#term.peer.shouldParticipate(learner.sid)) learner.observes = false;
+  }
+
+  /** Returns true if a learner needs a new epoch in order to follow or to earn its mark. */
+  isDue(): boolean {
+    return this.#term.learners.some(
+      (learner) =>
+        this.#establishment.mustWait(learner) || (learner.serves && learner.observes && this.#term.peer.shouldParticipate(learner.sid)),
+    );
+  }
+
+  /** Starts a hand-over if a server can take over. */
+  handOver(to: Sid | undefined): void {
+    if (!this.canHandOver(to)) return;
+    this.#term.state.handOver = { to };
+    this.pause();
+  }
+
+  /** Returns true if server `to` can take over, or any server if `to` is undefined. */
+  canHandOver(to: Sid | undefined): boolean {
+    const { state, learners } = this.#term;
+    return state.stage === 'BROADCAST' && learners.some((learner) => this.#maySucceed(learner, to));
+  }
+
+  #maySucceed({ sid, serves, counts }: Learner, to: Sid | undefined): boolean {
+    return serves && counts && this.#term.peer.membership.mayLead(sid) && (to === undefined || to === sid);
+  }
+
+  /** Hands over to a server that has acknowledged everything. If none has, the next ACK retries. */
+  #chooseSuccessor(to: Sid | undefined): void {
+    const { state, learners, peer } = this.#term;
+    for (const learner of learners.all) {
+      if (!this.#maySucceed(learner, to) || learner.acked < peer.state.log.lastZxid) continue;
+      state.stage = 'HANDOVER';
+      state.successor = learner.sid;
+      this.#term.send(learner, { type: 'HANDOVER', leader: learner.sid });
+      return;
+    }
+  }
+
+  /**
+   * Follows the successor and redirects the other learners to it. The successor has closed its
+   * channel, so it either leads or has failed. Returns false if the closed channel was not the
+   * successor's.
+   */
+  follow({ sid }: Learner): boolean {
+    const { state, learners, peer } = this.#term;
+    const leader = state.successor;
+    if (state.stage !== 'HANDOVER' || sid !== leader) return false;
+    for (const learner of learners.all) if (learner.serves) this.#term.send(learner, { type: 'HANDOVER', leader });
+    peer.acceptSuccessor(leader);
+    return true;
+  }
+}

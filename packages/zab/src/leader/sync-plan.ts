@@ -1,0 +1,30 @@
+/** Decides how to bring a learner up to the leader's history (`LearnerHandler.syncFollower`). */
+import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
+import type { Log } from '../log.js';
+
+/**
+ * - DIFF: all entries above `from` follow.
+ * - TRUNC: the learner drops its entries above `from`. Then the leader's follow.
+ * - LOG: as DIFF, if the log on the storage still has the entry `from`; else as SNAP.
+ * - SNAP: a snapshot follows, and all entries above it.
+ */
+export type SyncPlan = { readonly mode: 'DIFF' | 'TRUNC' | 'LOG'; readonly from: Zxid } | { readonly mode: 'SNAP' };
+
+/**
+ * Chooses a plan from the learner's last zxid alone.
+ *
+ * - DIFF if the leader has that zxid. Two histories that share a zxid share everything below it.
+ * - LOG if the zxid is below the in-memory log. The storage may still have it.
+ * - TRUNC if the leader's txns of that epoch end earlier. The learner has all of them and more.
+ * - SNAP if the leader has no txn of that epoch, so it cannot tell where the histories diverge.
+ *   ZooKeeper's TRUNC(max) may then name a zxid that the learner lacks. A snapshot is always safe.
+ */
+export function planSync(log: Log, learnerLastZxid: Zxid): SyncPlan {
+  if (log.contains(learnerLastZxid)) return { mode: 'DIFF', from: learnerLastZxid };
+  if (learnerLastZxid < log.base) return { mode: 'LOG', from: learnerLastZxid };
+  const last = log.lastOfEpoch(epochOf(learnerLastZxid));
+  // An Apache snapshot may end at counter 0 of an epoch. A learner that received that epoch as txns
+  // does not have this zxid, and would reject the TRUNC.
+  if (last !== undefined && last < learnerLastZxid && counterOf(last) > 0) return { mode: 'TRUNC', from: last };
+  return { mode: 'SNAP' };
+}

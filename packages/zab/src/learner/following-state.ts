@@ -1,0 +1,88 @@
+/** The state of the FOLLOWING and OBSERVING roles, as a plain record. */
+import type { Zxid } from '@quorate/protocol';
+import type { ChannelId } from '../io.js';
+import type { Sid } from '../membership/config.js';
+import type { Vote } from '../messages.js';
+import type { Replacement } from './replacement.js';
+
+/**
+ * A learner's progress in the current epoch.
+ *
+ * - DISCOVERY: it has sent FOLLOWERINFO.
+ * - PROMISING: it is saving acceptedEpoch.
+ * - SYNCHRONIZATION: it has sent ACKEPOCH and is receiving the history.
+ * - HISTORY: it has received NEWLEADER and is saving the history.
+ * - EPOCH: it is saving currentEpoch.
+ * - ACKED: it has sent ACK(NEWLEADER).
+ * - BROADCAST: it has received UPTODATE.
+ */
+export type Stage = 'DISCOVERY' | 'PROMISING' | 'SYNCHRONIZATION' | 'HISTORY' | 'EPOCH' | 'ACKED' | 'BROADCAST';
+
+export interface FollowingState {
+  /** The vote with which this server's election ended. */
+  readonly elected: Vote;
+  readonly channel: ChannelId;
+  stage: Stage;
+  /** True if this server introduced itself with OBSERVERINFO. */
+  readonly joinedAsObserver: boolean;
+  /** The leader's epoch; 0 until LEADERINFO arrives. */
+  epoch: number;
+  /** False if this server had already promised this epoch. A promise must not count twice. */
+  counted: boolean;
+  /** True once DIFF, TRUNC or SNAP has arrived. */
+  planned: boolean;
+  /** True if the leader is an Apache server, whose LEADERINFO has no ensemble name. */
+  isApaches: boolean;
+  /** The synchronized voters, as last reported in a heartbeat. Empty under an Apache leader. */
+  members: readonly Sid[];
+  /** True once the first UPTODATE has arrived. */
+  serving: boolean;
+  replacement: Replacement | undefined;
+  /** In HISTORY: the number of writes that must complete before currentEpoch is saved. */
+  historyOrders: number;
+  /** The last zxid that was acknowledged. */
+  lastAcked: Zxid;
+  /** True once a heartbeat from this leader has arrived. */
+  beats: boolean;
+  /** Half ticks since the leader's last message. */
+  silentHalfTicks: number;
+  /** The servers that no longer hear the leader. Undefined while this server still hears it. */
+  doubters: Set<Sid> | undefined;
+  /** SYNC replies that wait until the txns committed before them are delivered. */
+  syncs: SyncReply[];
+  /** The reason for leaving the leader, if this server has rejected one of its messages. */
+  rejection: string | undefined;
+}
+
+/**
+ * A SYNC reply that is passed on once `zxid` is delivered. `zxid` is undefined while this server is
+ * still receiving the history of a new epoch.
+ */
+export interface SyncReply {
+  readonly tag: number;
+  readonly zxid: Zxid | undefined;
+}
+
+/** Returns the state of a learner that has just opened its channel. */
+export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserver: boolean): FollowingState {
+  return {
+    elected,
+    channel,
+    stage: 'DISCOVERY',
+    joinedAsObserver,
+    epoch: 0,
+    counted: true,
+    planned: false,
+    isApaches: false,
+    members: [],
+    serving: false,
+    replacement: undefined,
+    historyOrders: 0,
+    lastAcked: 0 as Zxid,
+    beats: false,
+    silentHalfTicks: 0,
+    doubters: undefined,
+    syncs: [],
+    rejection: undefined,
+  };
+}

@@ -1,0 +1,522 @@
+/**
+ * FOLLOWING and OBSERVING: the learner's side of discovery, synchronization and broadcast (classes
+ * `Learner`, `Follower`, `Observer`).
+ *
+ * Each step below waits until the write before it is durable:
+ *
+ * - acceptedEpoch → ACKEPOCH
+ * - history → currentEpoch → ACK(NEWLEADER)
+ * - a proposal → its ACK, and its delivery once it is committed
+ *
+ * An observer has no vote. It receives committed txns by INFORM and acknowledges only NEWLEADER.
+ * Like a follower, it flushes a txn before it applies it. A voter with an unmarked store observes
+ * until its leader begins the next epoch. If the members can change, every server earns a mark in
+ * that way, and then acknowledges proposals. The leader alone decides whose ACKs count.
+ *
+ * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
+ * while this server keeps serving.
+ */
+import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
+import { establishedVote } from '../election/vote.js';
+import { foreignReason, isForeign } from '../founding/ensemble-id.js';
+import { countsBy } from '../founding/founding-plan.js';
+import type { ChannelId, TimerName } from '../io.js';
+import { lastZxidOf, type Run } from '../log.js';
+import { hasQuorum, type Sid } from '../membership/config.js';
+import type { Message, Notification, Vote } from '../messages.js';
+import type { Peer } from '../peer.js';
+import { clonePlain } from '../plain.js';
+import type { Role } from '../role.js';
+import { doubtHalfTicks, leaderWaitMs } from '../timing.js';
+import { beginFollowing, type FollowingState } from './following-state.js';
+import { beginReplacement } from './replacement.js';
+
+export class Following implements Role {
+  readonly #peer: Peer;
+  readonly state: FollowingState;
+
+  private constructor(peer: Peer, state: FollowingState) {
+    this.#peer = peer;
+    this.state = state;
+  }
+
+  static begin(peer: Peer, elected: Vote): Following {
+    peer.state.channelsOpened++;
+    return new Following(peer, beginFollowing(elected, peer.state.channelsOpened, !peer.participates));
+  }
+
+  clone(peer: Peer): Following {
+    return new Following(peer, clonePlain(this.state));
+  }
+
+  get name(): 'FOLLOWING' | 'OBSERVING' {
+    return this.#peer.votes ? 'FOLLOWING' : 'OBSERVING';
+  }
+
+  get vote(): Vote {
+    return establishedVote(this.state.elected, this.state.epoch);
+  }
+
+  get #leader(): Sid {
+    return this.state.elected.leader;
+  }
+
+  enter(): void {
+    const { state, timing, participates } = this.#peer;
+    this.#peer.setStatus({ state: this.name, leader: this.#leader, epoch: state.currentEpoch, serving: false });
+    this.#peer.effects.push({ type: 'openToLeader', to: this.#leader, channel: this.state.channel });
+    const { acceptedEpoch, ensembleId } = state;
+    this.#send({ type: participates ? 'FOLLOWERINFO' : 'OBSERVERINFO', acceptedEpoch, ensembleId });
+    this.#peer.setTimer('init', leaderWaitMs(timing, state.failedTries));
+  }
+
+  leave(): void {
+    this.#peer.cancelTimer('init');
+    this.#peer.cancelTimer('tick');
+    this.#peer.effects.push({ type: 'closeToLeader', channel: this.state.channel, reason: this.state.rejection });
+  }
+
+  onLeaderMessage(channel: ChannelId, message: Message): void {
+    if (channel !== this.state.channel) return;
+    this.state.silentHalfTicks = 0;
+    this.state.doubters = undefined;
+    if (message.type === 'PING') this.state.beats = true;
+    switch (message.type) {
+      case 'LEADERINFO':
+        this.#onLeaderInfo(message);
+        return;
+      case 'DIFF':
+      case 'TRUNC':
+      case 'SNAP':
+        this.#onPlan(message);
+        return;
+      case 'PIECE':
+        this.#onPiece(message.bytes, message.last);
+        return;
+      case 'PROPOSAL':
+        this.#onProposal(message.run);
+        return;
+      case 'INFORM':
+        this.#onInform(message.run);
+        return;
+      case 'NEWLEADER':
+        this.#onNewLeader(message.epoch);
+        return;
+      case 'COMMIT':
+        this.#onCommit(message.zxid);
+        return;
+      case 'UPTODATE':
+        this.#onUpToDate();
+        return;
+      case 'PING':
+        // A heartbeat lists the members only if they have changed.
+        if (message.payload.length > 0) this.state.members = [...message.payload];
+        this.#peer.effects.push({ type: 'heartbeat', round: message.round });
+        return;
+      case 'SYNC':
+        this.#onSync(message.tag);
+        return;
+      case 'REVALIDATE':
+        this.#peer.effects.push({ type: 'revalidate', from: this.#leader, payload: message.payload });
+        return;
+      case 'HANDOVER':
+        this.#onHandOver(message.leader);
+        return;
+      case 'FOLLOWERINFO':
+      case 'OBSERVERINFO':
+      case 'ACKEPOCH':
+      case 'ACK':
+      case 'REQUEST':
+      case 'MEND':
+      case 'FOUND':
+        this.#reject(`${message.type} is not a message that a leader sends`);
+        return;
+      default:
+        unreachable(message);
+    }
+  }
+
+  #onLeaderInfo({ epoch, ensembleId, isApache }: Message & { readonly type: 'LEADERINFO' }): void {
+    const { state, participates, timing } = this.#peer;
+    const { stage } = this.state;
+    if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#rejectOutOfOrder('LEADERINFO');
+    if (isForeign(state.ensembleId, ensembleId)) return this.#reject(foreignReason({ type: 'LEADERINFO', ensembleId }, state.ensembleId));
+    // A leader whose epoch is below this server's promise has been superseded. An observer's
+    // promise is not binding, so it follows any leader that is not older than its history.
+    const epochMin = Math.max(participates ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
+    if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
+    if (ensembleId !== '') state.ensembleId = ensembleId;
+    this.state.isApaches = isApache === true;
+    if (stage === 'DISCOVERY') {
+      this.#peer.cancelTimer('init');
+      this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    }
+    this.state.epoch = epoch;
+    this.state.stage = 'PROMISING';
+    this.state.planned = false;
+    this.state.counted = epoch > state.acceptedEpoch;
+    // A repaired store looks intact although it has lost data. Remove the mark first, so that the
+    // server cannot vote with it.
+    if (state.damaged && state.durable.marked) this.#peer.saveMark(undefined);
+    this.#advance();
+  }
+
+  #onPlan(message: Message & { readonly type: 'DIFF' | 'TRUNC' | 'SNAP' }): void {
+    const { log, lastDelivered } = this.#peer.state;
+    if (this.state.stage !== 'SYNCHRONIZATION' || this.state.planned) return this.#rejectOutOfOrder(message.type);
+    if (this.#hasAbandonedId) return this.#adoptId();
+    this.state.planned = true;
+    if (message.type === 'SNAP') {
+      this.state.replacement = beginReplacement(message.zxid);
+    } else if (message.type === 'TRUNC') {
+      // A leader that has the committed history never truncates to an unknown zxid, or below a
+      // delivered txn.
+      if (!log.contains(message.zxid)) return this.#reject(`TRUNC names ${formatZxid(message.zxid)}, which is not in the log`);
+      if (message.zxid < lastDelivered) return this.#reject(`TRUNC would drop the delivered txn ${formatZxid(lastDelivered)}`);
+      this.#peer.truncate(message.zxid);
+    }
+  }
+
+  /** True if the mark has the founding id of an earlier leader that never served. */
+  get #hasAbandonedId(): boolean {
+    const { mark, ensembleId } = this.#peer.state;
+    return countsBy(mark) && isForeign(mark?.ensembleId ?? '', ensembleId);
+  }
+
+  /**
+   * Saves the leader's founding id, and reconnects. A crash must not leave this leader's txns under
+   * the abandoned id. The id cannot be saved sooner: only a leader that sends its history has the
+   * promises of a quorum.
+   */
+  #adoptId(): void {
+    this.#peer.saveMark(this.#peer.ownMark);
+    this.#peer.becomeFollowing(this.vote);
+  }
+
+  #onPiece(bytes: Uint8Array, last: boolean): void {
+    const { replacement } = this.state;
+    if (replacement === undefined || replacement.complete) return this.#rejectOutOfOrder('PIECE');
+    replacement.pieces.push(bytes);
+    replacement.complete = last;
+  }
+
+  #onProposal(run: Run): void {
+    const { planned, epoch, replacement } = this.state;
+    const log = replacement?.log ?? this.#peer.state.log;
+    if (!planned || replacement?.complete === false) return this.#rejectOutOfOrder('PROPOSAL');
+    if (run.payloads.length === 0) return this.#reject('PROPOSAL has no txns');
+    if (epochOf(run.zxid) > epoch) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} is beyond epoch ${epoch}`);
+    if (!log.continues(run.zxid)) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} does not follow ${formatZxid(log.lastZxid)}`);
+    if (replacement === undefined) this.#peer.append(run);
+    else log.append(run);
+  }
+
+  /** Appends and commits a run. An observer receives txns only once they are committed. */
+  #onInform(run: Run): void {
+    const { log } = this.#peer.state;
+    const { stage } = this.state;
+    const hasHistory = stage === 'HISTORY' || stage === 'EPOCH' || stage === 'ACKED' || stage === 'BROADCAST';
+    if (this.name !== 'OBSERVING') return this.#reject('INFORM is for observers, but this server votes');
+    if (!hasHistory) return this.#rejectOutOfOrder('INFORM');
+    if (run.payloads.length === 0) return this.#reject('INFORM has no txns');
+    if (epochOf(run.zxid) !== this.state.epoch) return this.#reject(`INFORM ${formatZxid(run.zxid)} is not in epoch ${this.state.epoch}`);
+    if (!log.continues(run.zxid)) return this.#reject(`INFORM ${formatZxid(run.zxid)} does not follow ${formatZxid(log.lastZxid)}`);
+    this.#peer.append(run);
+    this.#peer.commit(lastZxidOf(run));
+  }
+
+  #onNewLeader(epoch: number): void {
+    const { stage, planned, replacement } = this.state;
+    if (stage !== 'SYNCHRONIZATION' || !planned || replacement?.complete === false) return this.#rejectOutOfOrder('NEWLEADER');
+    if (epoch !== this.state.epoch) return this.#reject(`NEWLEADER names epoch ${epoch}, but LEADERINFO named ${this.state.epoch}`);
+    if (replacement !== undefined) {
+      const { zxid, pieces, log, lastCommitted } = replacement;
+      this.state.replacement = undefined;
+      this.#peer.replaceHistory({ zxid, pieces }, log.runs(log.base, log.lastZxid));
+      this.#peer.commit(lastCommitted);
+    }
+    this.state.stage = 'HISTORY';
+    this.state.historyOrders = this.#peer.state.lane.length;
+    this.#advance();
+  }
+
+  #onCommit(zxid: Zxid): void {
+    const { planned, replacement } = this.state;
+    const log = replacement?.log ?? this.#peer.state.log;
+    if (!planned) return this.#rejectOutOfOrder('COMMIT');
+    // Everything below the log's base is already committed. Any other zxid must be in the log.
+    if (zxid >= log.base && !log.contains(zxid)) return this.#reject(`COMMIT names ${formatZxid(zxid)}, which is not in the log`);
+    if (replacement !== undefined) {
+      if (zxid > replacement.lastCommitted) replacement.lastCommitted = zxid;
+      return;
+    }
+    this.#peer.commit(zxid);
+    this.#deliver();
+    this.#reportVote();
+  }
+
+  /**
+   * Queues a SYNC reply, which arrives after every COMMIT sent before it. While a new epoch's
+   * history is on its way, the reply waits for UPTODATE.
+   */
+  #onSync(tag: number): void {
+    this.state.syncs.push({ tag, zxid: this.state.stage === 'BROADCAST' ? this.#peer.state.lastCommitted : undefined });
+    this.#answerSyncs();
+  }
+
+  #onUpToDate(): void {
+    if (this.state.stage !== 'ACKED') return this.#rejectOutOfOrder('UPTODATE');
+    const { state } = this.#peer;
+    assert(state.durable.currentEpoch === this.state.epoch, 'a server serves in the epoch that it has acknowledged');
+    this.state.stage = 'BROADCAST';
+    this.state.syncs = this.state.syncs.map(({ tag, zxid }) => ({ tag, zxid: zxid ?? state.lastCommitted }));
+    // A quorum of other servers established this epoch after this server joined. Any promise that
+    // this server has forgotten is now obsolete, so it may vote again.
+    if (this.state.serving) this.#mark();
+    this.state.serving = true;
+    this.#markUnderApache();
+    this.#deliver();
+    this.#reportServing();
+  }
+
+  #mark(): void {
+    const { state, sid } = this.#peer;
+    if (!countsBy(state.mark) && this.#peer.shouldParticipate(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
+  }
+
+  /** Marks a synchronized store at once, because an Apache leader begins no epoch for that. */
+  #markUnderApache(): void {
+    if (this.state.isApaches && this.#peer.founding !== undefined) this.#mark();
+  }
+
+  /** Reports that a durable mark or a new configuration has given or taken this server's vote. */
+  #reportVote(): void {
+    if (this.state.stage === 'BROADCAST' && this.#peer.votes !== this.#peer.status.votes) this.#reportServing();
+  }
+
+  /** Takes over the leadership, or follows the server that has taken it over. */
+  #onHandOver(leader: Sid): void {
+    const { sid, membership } = this.#peer;
+    // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead.
+    if (this.state.isApaches) return this.#peer.becomeLooking();
+    if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
+    if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
+    if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');
+    this.#peer.acceptSuccessor(leader);
+  }
+
+  onDurable(count: number): void {
+    if (this.state.stage === 'HISTORY') this.state.historyOrders = Math.max(0, this.state.historyOrders - count);
+    this.#advance();
+    this.#deliver();
+  }
+
+  /** Moves to the next stage if the write that it depends on is durable. */
+  #advance(): void {
+    const { durable, damaged, acceptedEpoch, lane } = this.#peer.state;
+    const current = this.state;
+    switch (current.stage) {
+      case 'PROMISING':
+        // Write nothing to a damaged store, not even a promise, until its mark is durably removed.
+        if (damaged && durable.marked) return;
+        if (current.counted && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);
+        if (durable.acceptedEpoch < current.epoch) return;
+        // An adopted founding id is durable before this leader's history arrives.
+        if (lane.some(({ type }) => type === 'saveMark')) return;
+        current.stage = 'SYNCHRONIZATION';
+        this.#send({
+          type: 'ACKEPOCH',
+          currentEpoch: current.counted ? this.#peer.state.currentEpoch : -1,
+          lastZxid: this.#takeLastZxid(),
+        });
+        return;
+      case 'HISTORY':
+        if (current.historyOrders > 0) return;
+        // Save currentEpoch after the history is durable and before ACK(NEWLEADER): Zab 1.0 phase
+        // 2, ZOOKEEPER-4643, 4646.
+        current.stage = 'EPOCH';
+        this.#peer.saveCurrentEpoch(current.epoch);
+        return;
+      case 'EPOCH':
+        if (durable.currentEpoch !== current.epoch) return;
+        current.stage = 'ACKED';
+        current.lastAcked = makeZxid(current.epoch, 0);
+        this.#send({ type: 'ACK', zxid: current.lastAcked });
+        this.#acknowledge();
+        return;
+      case 'ACKED':
+        this.#acknowledge();
+        return;
+      case 'BROADCAST':
+        this.#acknowledge();
+        this.#markUnderApache();
+        // An Apache leader counts this server only after it reconnects with its mark.
+        if (current.isApaches && current.joinedAsObserver && this.#peer.participates) this.#peer.becomeLooking();
+        else this.#reportVote();
+        return;
+      case 'DISCOVERY':
+      case 'SYNCHRONIZATION':
+        return;
+      default:
+        unreachable(current.stage);
+    }
+  }
+
+  /**
+   * Returns the last zxid to report in ACKEPOCH. To force a snapshot, a server reports a zxid that
+   * no history contains. It does so only in an epoch in which it has already served. That leader is
+   * established, so it does not need this server's history to learn what is committed.
+   */
+  #takeLastZxid(): Zxid {
+    const { state } = this.#peer;
+    const renews = state.renewsIn === this.state.epoch;
+    state.renewsIn = 0;
+    return renews ? makeZxid(this.state.epoch + 1, 0) : state.log.lastZxid;
+  }
+
+  /** Reconnects to the same leader to get a full snapshot. */
+  renew(): void {
+    if (this.state.stage !== 'BROADCAST') return;
+    this.#peer.state.renewsIn = this.state.epoch;
+    this.#peer.becomeFollowing(this.vote);
+  }
+
+  /**
+   * Acknowledges the durable proposals. Called only after ACK(NEWLEADER) (ZOOKEEPER-4685, 3911).
+   */
+  #acknowledge(): void {
+    const { lastZxid } = this.#peer.state.durable;
+    if (!this.#peer.participates) return;
+    if (lastZxid <= this.state.lastAcked) return;
+    this.state.lastAcked = lastZxid;
+    this.#send({ type: 'ACK', zxid: lastZxid });
+  }
+
+  #deliver(): void {
+    if (!this.state.serving) return;
+    this.#peer.deliver();
+    this.#answerSyncs();
+  }
+
+  #answerSyncs(): void {
+    const { syncs } = this.state;
+    while (syncs[0]?.zxid !== undefined && syncs[0].zxid <= this.#peer.state.lastDelivered) {
+      this.#peer.effects.push({ type: 'synced', tag: syncs[0].tag });
+      syncs.shift();
+    }
+  }
+
+  #reportServing(): void {
+    this.#peer.setStatus({ state: this.name, leader: this.#leader, epoch: this.state.epoch, serving: true });
+  }
+
+  heartbeat(round: number, payload: Uint8Array): void {
+    // After a hand-over, this may be the reply to the former leader's PING. The new leader would
+    // reject it.
+    if (!this.state.beats) return;
+    this.#send({ type: 'PING', round, payload });
+  }
+
+  request(payload: Uint8Array): void {
+    if (this.state.serving) this.#send({ type: 'REQUEST', payload });
+  }
+
+  revalidate(payload: Uint8Array): void {
+    if (this.state.serving) this.#send({ type: 'REVALIDATE', payload });
+  }
+
+  sync(tag: number): void {
+    if (this.state.serving) this.#send({ type: 'SYNC', tag });
+  }
+
+  onTimer(name: TimerName): void {
+    const { timing } = this.#peer;
+    if (name === 'init') this.#leaveSilentLeader();
+    else if (name === 'tick') {
+      this.state.silentHalfTicks++;
+      if (this.state.beats && !this.state.isApaches && this.state.silentHalfTicks >= doubtHalfTicks(timing)) this.#doubt();
+      if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
+      else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    }
+  }
+
+  /**
+   * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
+   * other notification unasked (docs/decisions/the-next-leader.md).
+   */
+  #doubt(): void {
+    const { sid, config, votes } = this.#peer;
+    if (!votes) return;
+    this.state.doubters ??= new Set([sid]);
+    for (const voter of config.voters) if (voter !== sid && voter !== this.#leader) this.#peer.notify(voter, this.name, this.vote);
+  }
+
+  /**
+   * Starts an election and suspects the silent leader. A server whose link works in only one
+   * direction could otherwise win every election.
+   */
+  #leaveSilentLeader(): void {
+    this.#peer.suspect(this.#leader);
+    this.#peer.becomeLooking();
+  }
+
+  /**
+   * The number of ticks for which the leader may be silent. Apache leaders and Quorate 0.1.0
+   * leaders send no heartbeats until this server serves. While they send the history, they get
+   * initLimit per message. There is no limit while this server writes the history to disk.
+   */
+  get #silentTicksMax(): number {
+    const { syncLimit, initLimit } = this.#peer.timing;
+    const { serving, beats, planned, stage } = this.state;
+    if (serving || beats || !planned) return syncLimit;
+    return stage === 'HISTORY' || stage === 'EPOCH' ? Number.POSITIVE_INFINITY : initLimit;
+  }
+
+  onLeaderClosed(channel: ChannelId): void {
+    if (channel === this.state.channel) this.#peer.becomeLooking(this.state.serving || this.state.beats ? this.#leader : undefined);
+  }
+
+  onNotification(from: Sid, notification: Notification): void {
+    if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
+    const { doubters } = this.state;
+    if (doubters === undefined || from === this.#leader) return;
+    doubters.add(from);
+    // The leader can commit nothing without these servers, and they can elect another.
+    if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) this.#leaveSilentLeader();
+  }
+
+  /** Closes the channel at once, so that the sender learns that this server does not lead. */
+  onLearnerMessage(channel: ChannelId, { type }: Message): void {
+    this.#peer.effects.push({
+      type: 'closeToLearner',
+      channel,
+      reason: `${type} is for a leader, but this server follows ${this.#leader}`,
+    });
+  }
+
+  /** Leaves a leader that broke the protocol or must not be followed, and starts an election. */
+  #reject(reason: string): void {
+    this.state.rejection = reason;
+    this.#peer.becomeLooking();
+  }
+
+  #rejectOutOfOrder(type: Message['type']): void {
+    this.#reject(`${type} is out of order: this server is in stage ${this.state.stage}`);
+  }
+
+  #send(message: Message): void {
+    this.#peer.effects.push({ type: 'sendToLeader', channel: this.state.channel, message });
+  }
+
+  // Only the leader has learners and takes proposals.
+
+  onLearnerOpened(): void {}
+  onLearnerClosed(): void {}
+  propose(): void {}
+  answerRevalidate(): void {}
+  onRoom(): void {}
+  onSnapshotRead(): void {}
+  onLogRead(): void {}
+  onPaused(): void {}
+  handOver(): void {}
+}

@@ -1,0 +1,162 @@
+/**
+ * One end of a learner channel in ZooKeeper's wire format. It delivers packets in order. The first
+ * fault closes the channel and is reported once.
+ */
+import { isProtocolError, type JuteWriter, NO_ZXID, ProtocolError } from '@quorate/protocol';
+import type { Sid } from '../../membership/config.js';
+import type { Message } from '../../messages.js';
+import { ByteQueue } from '../byte-queue.js';
+import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
+import { cutRun, RUN_BYTES_MAX } from '../framed-channel.js';
+import { decodeMessage, encodeMessage } from '../message-codec.js';
+import type { WireFault, WireViolation } from '../violation.js';
+import { NO_IDS, PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
+
+/** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
+export interface PacketHandler {
+  onPacket(packet: QuorumPacket): void;
+  /** Consumes raw bytes between packets. Returns false if a packet comes next. */
+  takeOther?(queue: ByteQueue): boolean;
+  /** Reports that every complete packet received so far has been handled. */
+  onTaken?(): void;
+  onClose(): void;
+}
+
+/** The state that all links of a server share. */
+export interface PacketContext {
+  readonly writer: JuteWriter;
+  /** Links that are not closed. */
+  readonly links: Set<PacketLink>;
+  onViolation(violation: WireViolation): void;
+}
+
+export class PacketLink implements ByteChannelHandler {
+  readonly #context: PacketContext;
+  readonly #queue = new ByteQueue();
+  readonly #handler: PacketHandler;
+  #stream: ByteChannel | undefined;
+  #closed = false;
+  /** The server at the other end; undefined until an incoming peer has identified itself. */
+  peer: Sid | undefined;
+
+  constructor(context: PacketContext, handler: PacketHandler, peer: Sid | undefined) {
+    this.#context = context;
+    this.#handler = handler;
+    this.peer = peer;
+    context.links.add(this);
+  }
+
+  /** Attaches the open stream that carries this link. */
+  carry(stream: ByteChannel): void {
+    this.#stream = stream;
+  }
+
+  get isClosed(): boolean {
+    return this.#closed;
+  }
+
+  /** @throws RangeError if the data are larger than `PACKET_DATA_BYTES_MAX`. */
+  send(packet: QuorumPacket): void {
+    if (this.#closed) return;
+    const { writer } = this.#context;
+    writer.clear();
+    writePacket(writer, packet);
+    this.#stream?.send(writer.finish());
+  }
+
+  /** Sends raw snapshot bytes between packets. */
+  sendRaw(bytes: Uint8Array): void {
+    if (!this.#closed) this.#stream?.send(bytes);
+  }
+
+  /**
+   * Sends a message to a Quorate server, splitting a large run.
+   *
+   * @throws RangeError if a single payload is too large.
+   */
+  sendMessage(message: Message): void {
+    if (message.type !== 'PROPOSAL' && message.type !== 'INFORM') return this.#sendOne(message);
+    for (const run of cutRun(message.run, RUN_BYTES_MAX)) this.#sendOne({ type: message.type, run });
+  }
+
+  awaitRoom(ready: () => void): void {
+    if (this.#closed) return;
+    this.#stream?.awaitRoom(() => {
+      if (!this.#closed) ready();
+    });
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#markClosed();
+    this.#stream?.close();
+  }
+
+  /** Closes the link and notifies its owner. */
+  giveUp(): void {
+    if (this.#closed) return;
+    this.close();
+    this.#handler.onClose();
+  }
+
+  /** Drops the link silently. Used when all streams are about to be closed. */
+  abandon(): void {
+    if (!this.#closed) this.#markClosed();
+  }
+
+  /** Reports a violation, closes the link and notifies its owner. */
+  fail(fault: WireFault): void {
+    if (this.#closed) return;
+    this.#context.onViolation({ ...fault, peer: this.peer, purpose: 'LEARNER' });
+    this.giveUp();
+  }
+
+  onBytes(bytes: Uint8Array): void {
+    if (this.#closed) return;
+    this.#queue.push(bytes);
+    try {
+      while (!this.#closed && this.#takeNext());
+      if (!this.#closed) this.#handler.onTaken?.();
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      const rule = error.code === 'FRAME_TOO_LONG' ? 'FRAME_TOO_LARGE' : 'BAD_MESSAGE';
+      this.fail({ rule, message: error.message });
+    }
+  }
+
+  onClose(): void {
+    if (this.#closed) return;
+    this.#markClosed();
+    this.#handler.onClose();
+  }
+
+  /** Handles the next packet or raw bytes. Returns false if it needs more input. */
+  #takeNext(): boolean {
+    if (this.#handler.takeOther?.(this.#queue) === true) return this.#queue.length > 0;
+    const packet = takePacket(this.#queue);
+    if (packet !== undefined) this.#handler.onPacket(packet);
+    return packet !== undefined;
+  }
+
+  #sendOne(message: Message): void {
+    if (this.#closed) return;
+    this.send({ type: PacketType.QUORATE, zxid: NO_ZXID, data: encodeMessage(message, this.#context.writer), authinfo: NO_IDS });
+  }
+
+  #markClosed(): void {
+    this.#closed = true;
+    this.#queue.clear();
+    this.#context.links.delete(this);
+  }
+}
+
+/**
+ * Decodes the message in a packet from a Quorate server.
+ *
+ * @throws ProtocolError if the packet holds no such message.
+ */
+export function messageOf({ type, data }: QuorumPacket): Message {
+  if (type !== PacketType.QUORATE || data === null)
+    throw new ProtocolError('BAD_VALUE', `expected a Quorate message, but got a packet of type ${type}`);
+  return decodeMessage(data);
+}

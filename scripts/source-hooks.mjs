@@ -28,7 +28,8 @@ export function resolve(specifier, context, next) {
     const url = new URL(specifier.replace(/js$/, 'ts'), context.parentURL);
     if (existsSync(url)) return { url: url.href, shortCircuit: true };
   }
-  return next(specifier, { ...context, conditions: ['@quorate/source', ...context.conditions] });
+  // Each entry of the installed package, such as `quorate/node`, is a package of the workspace.
+  return next(specifier.replace(/^quorate\//, '@quorate/'), { ...context, conditions: ['@quorate/source', ...context.conditions] });
 }
 
 /** @type {import('node:module').LoadHook} */

@@ -5,9 +5,10 @@
  *     npm run example anywhere                                        three in-process servers
  *     npm run example anywhere -- 127.0.0.1:2181,127.0.0.1:2182/app   running servers
  */
-import { openEnsemble } from '@quorate/node';
-import { Lock } from '@quorate/recipes';
+
 import { CreateMode } from 'quorate';
+import { openEnsemble } from 'quorate/node';
+import { Lock } from 'quorate/recipes';
 
 const at = process.argv[2] ?? 'memory:3/app';
 await using place = await openEnsemble(at);

@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defineMachine } from '@quorate/machine';
-import { startMachine } from '@quorate/node';
+import { defineMachine } from 'quorate/machine';
+import { startMachine } from 'quorate/node';
 import { freePorts } from './processes/free-ports.ts';
 
 const bank = defineMachine({

@@ -1,11 +1,11 @@
 /**
- * Replicates a counter on three servers with only `@quorate/zab`, and crashes the leader.
+ * Replicates a counter on three servers with only `quorate/zab`, and crashes the leader.
  *
  * An application defines what a payload means (here, a number to add) and how to save and restore
  * its state.
  */
-import { realClock } from '@quorate/ports';
-import { type Application, type Config, MemoryNetwork, MemoryStorage, Replica, type Run, type Status } from '@quorate/zab';
+import { realClock } from 'quorate/ports';
+import { type Application, type Config, MemoryNetwork, MemoryStorage, Replica, type Run, type Status } from 'quorate/zab';
 
 class Counter implements Application {
   value = 0;

@@ -1,9 +1,9 @@
 /** Runs a node-cron job every second on exactly one of three instances. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { openCoordinator, runCoordinator } from '@quorate/service';
 import cron from 'node-cron';
 import { Ensemble } from 'quorate';
+import { openCoordinator, runCoordinator } from 'quorate/service';
 
 const SECONDS = 3;
 

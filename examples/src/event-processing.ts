@@ -4,10 +4,11 @@
  *
  * The queue delivers a reading at least once. It counts only once because one txn both updates the
  * total and removes the reading. Everything runs in this process. To run workers as separate
- * processes, use `connect` from `@quorate/node` instead of `ensemble.connect`.
+ * processes, use `connect` from `quorate/node` instead of `ensemble.connect`.
  */
-import { AckQueue, type Delivery, DoubleBarrier, persevere } from '@quorate/recipes';
+
 import { type Client, Ensemble, isRecipeError, isZooKeeperError } from 'quorate';
+import { AckQueue, type Delivery, DoubleBarrier, persevere } from 'quorate/recipes';
 
 const SENSORS = ['north', 'south', 'east', 'west'];
 const READINGS_PER_SENSOR = 75;

@@ -8,8 +8,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { listen, tcpConnector } from '@quorate/node';
 import { Client, Ensemble, Lock } from 'quorate';
+import { listen, tcpConnector } from 'quorate/node';
 
 const SESSION_TIMEOUT_MS = 600;
 

@@ -7,8 +7,8 @@
  * leader. Every call must still succeed within three tries.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect } from '@quorate/node';
-import { Discovery, VersionedConfig } from '@quorate/recipes';
+import { connect } from 'quorate/node';
+import { Discovery, VersionedConfig } from 'quorate/recipes';
 import { Load } from './http-service/load.ts';
 import {
   CONFIGURATION,

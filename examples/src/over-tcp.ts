@@ -2,8 +2,9 @@
  * A client over TCP. It works the same with Quorate and Apache ZooKeeper servers. `node …
  * over-tcp.ts HOST:PORT` connects to a running server.
  */
-import { connect, listen } from '@quorate/node';
+
 import { CreateMode, Ensemble } from 'quorate';
+import { connect, listen } from 'quorate/node';
 
 const given = process.argv[2];
 const ensemble = given === undefined ? await Ensemble.start({ servers: 3 }) : undefined;

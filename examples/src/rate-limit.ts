@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { openMachine } from '@quorate/machine';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import { Ensemble } from 'quorate';
+import { openMachine } from 'quorate/machine';
 import { rateLimits, sharedStore } from './rate-limit/shared-store.js';
 
 const LIMIT = 50;

@@ -5,8 +5,8 @@
  * Every line that the tour prints is the result of a real call.
  */
 import { parseArgs } from 'node:util';
-import { type Listener, listen } from '@quorate/node';
 import { CreateMode, Ensemble, formatSessionId, formatZxid, type WatchEvent } from 'quorate';
+import { type Listener, listen } from 'quorate/node';
 
 const HOST = '127.0.0.1';
 const USAGE =

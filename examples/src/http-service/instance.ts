@@ -6,9 +6,9 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { connect } from '@quorate/node';
-import { Discovery, type Hold, LeaderLatch, pause, VersionedConfig } from '@quorate/recipes';
 import { CreateMode } from 'quorate';
+import { connect } from 'quorate/node';
+import { Discovery, type Hold, LeaderLatch, pause, VersionedConfig } from 'quorate/recipes';
 import {
   CONFIGURATION,
   type Configuration,

@@ -1,5 +1,5 @@
 /** Calls the service in a loop. Calls are idempotent, so a failed one is retried elsewhere. */
-import type { ServiceView } from '@quorate/recipes';
+import type { ServiceView } from 'quorate/recipes';
 import type { Instance } from './places.ts';
 
 const CALLERS = 8;

@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import { joinEnsemble } from '@quorate/node';
 import { LeaderLatch, Lock, VersionedConfig } from 'quorate';
+import { joinEnsemble } from 'quorate/node';
 
 export interface Status {
   readonly price: number | undefined;

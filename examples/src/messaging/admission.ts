@@ -5,8 +5,9 @@
  * A candidate opens a voting among the current members, and needs a majority. Members that do not
  * vote in time are not counted.
  */
-import { pause, persevere, Voting } from '@quorate/recipes';
+
 import { type Client, isRecipeError, isZooKeeperError, joinPath } from 'quorate';
+import { pause, persevere, Voting } from 'quorate/recipes';
 import { Bell } from './bell.ts';
 
 /** The default time that members have to vote. */

@@ -2,7 +2,7 @@
  * A consumer process: `node … consume.ts ORDERS`, with ORDERS in JSON. It prints a line when it has
  * joined the group, and runs until it is killed or its parent exits.
  */
-import { connect } from '@quorate/node';
+import { connect } from 'quorate/node';
 import { Consumer } from './consumer.ts';
 import { EmbeddedBroker } from './embedded-broker.ts';
 import { Ledger } from './ledger.ts';

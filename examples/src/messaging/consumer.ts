@@ -3,8 +3,9 @@
  * a member joins or leaves. Each partition has its own lock, so two members never work on the same
  * one, even if they disagree about the membership.
  */
-import { type Joined, Membership, type OwnedPartition, Partitioner, pause } from '@quorate/recipes';
+
 import { type Client, joinPath } from 'quorate';
+import { type Joined, Membership, type OwnedPartition, Partitioner, pause } from 'quorate/recipes';
 import { askMembers, type Ballot, NotAdmittedError, VOTE_MS, type Vote, voteAlways } from './admission.ts';
 import type { Broker, Message } from './broker.ts';
 import { Discarding } from './discarding.ts';

@@ -1,6 +1,7 @@
 /** Discards the messages that every consumer group has handled. */
-import { persevere } from '@quorate/recipes';
+
 import { type Client, joinPath } from 'quorate';
+import { persevere } from 'quorate/recipes';
 import type { Broker, Partition } from './broker.ts';
 import type { Progress } from './progress.ts';
 import { pathOf } from './topics.ts';

@@ -5,8 +5,9 @@
  * Each message is a sequential child of its partition. The limits are low because every server
  * keeps all messages in memory, and a reader lists the partition after every change.
  */
-import { persevere } from '@quorate/recipes';
+
 import { type Client, CreateMode, isZooKeeperError, joinPath } from 'quorate';
+import { persevere } from 'quorate/recipes';
 import { Bell } from './bell.ts';
 import { type Broker, BrokerError, type BrokerOptions, type Message, type Partition, type Stored } from './broker.ts';
 

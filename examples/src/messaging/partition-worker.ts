@@ -9,8 +9,9 @@
  * message. If a successor finds such a record, it records every message until it has passed the one
  * that causes the crash.
  */
-import { pause } from '@quorate/recipes';
+
 import type { Client } from 'quorate';
+import { pause } from 'quorate/recipes';
 import type { Broker, Message, Partition, Stored } from './broker.ts';
 import { Notes } from './notes.ts';
 import { OwnProgress } from './progress.ts';

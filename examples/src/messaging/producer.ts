@@ -1,6 +1,7 @@
 /** The producers of a topic form a group, so that others can see when one fails. */
-import { hashText, type Joined, Membership } from '@quorate/recipes';
+
 import { type Client, joinPath } from 'quorate';
+import { hashText, type Joined, Membership } from 'quorate/recipes';
 import type { Broker, BrokerOptions, Message } from './broker.ts';
 import { type LiveTopic, pathOf, Topics } from './topics.ts';
 

@@ -4,8 +4,9 @@
  * Invariant: only the current owner of the partition changes the znode. Each owner starts with a
  * write, and every write checks the version. So any write of a former owner fails, however late.
  */
-import { persevere, RecipeError } from '@quorate/recipes';
+
 import { type CallOptions, type Client, isZooKeeperError } from 'quorate';
+import { persevere, RecipeError } from 'quorate/recipes';
 
 export interface Progress {
   /** The position up to which all messages are handled, or 0 if none is. */

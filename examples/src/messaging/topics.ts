@@ -9,8 +9,9 @@
  *       division                       the owners of the partitions
  *       progress/0                     its progress in partition 0
  */
-import { persevere } from '@quorate/recipes';
+
 import { type Client, CreateMode, isZooKeeperError, joinPath, ZooKeeperError } from 'quorate';
+import { persevere } from 'quorate/recipes';
 import { Bell } from './bell.ts';
 import type { Broker } from './broker.ts';
 

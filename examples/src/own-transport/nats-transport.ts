@@ -6,7 +6,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { NatsConnection, Subscription } from '@nats-io/transport-node';
-import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
+import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from 'quorate/zab';
 
 /** The size of the largest message. NATS allows 1 MiB by default. */
 const CHUNK_BYTES_MAX = 256 * 1024;

@@ -5,7 +5,7 @@
  * a closed port tells the other end that the channel is gone.
  */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
+import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from 'quorate/zab';
 
 /** The address book that all servers share: a port to the inbox of each running server. */
 export type Directory = Map<Sid, MessagePort>;

@@ -7,7 +7,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { formatStore } from '@quorate/node';
+import { formatStore } from 'quorate/node';
 import { Child } from './child.ts';
 import { freePorts } from './free-ports.ts';
 

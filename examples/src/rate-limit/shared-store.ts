@@ -1,6 +1,7 @@
 /** A store for express-rate-limit whose counts all instances of a service share. */
-import { defineMachine, type MachineReplica } from '@quorate/machine';
+
 import type { Store } from 'express-rate-limit';
+import { defineMachine, type MachineReplica } from 'quorate/machine';
 
 /** The hits of each key in the current window. All keys share one window, so old ones all go. */
 export const rateLimits = defineMachine({

@@ -1,6 +1,6 @@
 /**
- * Makes a release: updates the version and CHANGELOG.md from the changesets, commits, tags, and
- * publishes every package.
+ * Makes a release: gives every package the version of CHANGELOG.md's unreleased note, commits,
+ * tags, and publishes.
  *
  * `--dry-run` only builds and checks the packages, and leaves the repository unchanged.
  */
@@ -23,7 +23,7 @@ if ((await run(root, 'git', 'status', '--porcelain')) !== '') throw new Error('c
 
 const work = mkdtempSync(join(tmpdir(), 'quorate-release-'));
 try {
-  const version = await moveVersion();
+  const version = moveVersion();
   await run(root, process.execPath, 'scripts/build.mjs');
   const folders = await publishable(await packAll(work), { folder: work, address, version });
   for (const folder of folders) {
@@ -45,23 +45,19 @@ async function publish(folders: readonly string[], version: string): Promise<voi
   console.log(`Published ${version}. Now push the commit and its tag: git push origin HEAD v${version}`);
 }
 
-/** Bumps all versions and moves the changesets into CHANGELOG.md. Returns the new version. */
-async function moveVersion(): Promise<string> {
-  const folder = join(root, '.changeset');
-  const names = readdirSync(folder).filter((name) => name.endsWith('.md') && name !== 'README.md');
-  if (names.length === 0) throw new Error('there is nothing to release: no changeset was written since the last release');
-  const changes = names.map((name) =>
-    readFileSync(join(folder, name), 'utf8')
-      .replace(/^---\n[^]*?\n---\n/, '')
-      .trim(),
-  );
-  await run(root, join(root, 'node_modules/.bin/changeset'), 'version');
-  const { version } = JSON.parse(readFileSync(join(root, 'packages/quorate/package.json'), 'utf8'));
-  const log = join(root, 'CHANGELOG.md');
-  const section = `## ${version}\n\n${changes.map((change) => `- ${change.replaceAll('\n', '\n  ')}`).join('\n')}\n\n`;
-  writeFileSync(
-    log,
-    readFileSync(log, 'utf8').replace(/^## /m, () => `${section}## `),
-  );
+/** Writes the version of the unreleased note wherever a version stands, and returns it. */
+function moveVersion(): string {
+  const unreleased = /^## (\d+\.\d+\.\d+) \(unreleased\)$/m;
+  const version = unreleased.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'))?.[1];
+  if (version === undefined) throw new Error('there is nothing to release: CHANGELOG.md has no heading like "## 1.2.3 (unreleased)"');
+  replaceIn('CHANGELOG.md', unreleased, `## ${version}`);
+  for (const name of readdirSync(join(root, 'packages'))) replaceIn(`packages/${name}/package.json`, /(?<="version": ")[^"]+/, version);
+  replaceIn('packages/node/src/monitoring/server-version.ts', /(?<=-quorate-)[^']+/, version);
   return version;
+}
+
+function replaceIn(file: string, pattern: RegExp, replacement: string): void {
+  const text = readFileSync(join(root, file), 'utf8');
+  if (!pattern.test(text)) throw new Error(`${file} has no version that matches ${pattern}`);
+  writeFileSync(join(root, file), text.replace(pattern, replacement));
 }

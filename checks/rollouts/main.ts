@@ -20,7 +20,7 @@ import { until } from '../harness/until.ts';
 import type { Report } from './instance.ts';
 
 const PROGRAM = new URL('./instance.ts', import.meta.url);
-const RELEASE = '745a66e';
+const RELEASE = { name: '0.2.0', commit: '745a66e' };
 
 interface Pod {
   readonly child: ChildProcess;
@@ -123,7 +123,7 @@ await command(() => {
   const sizes = values.instances === undefined ? [3, 5] : [whole('instances', values.instances, 3)];
   return inTemporaryFolder(async (folder) => {
     const current = await bundle(PROGRAM, { folder });
-    const first = values.upgrade ? await releasedProgram(RELEASE, PROGRAM, join(folder, 'release')) : current;
+    const first = values.upgrade ? await releasedProgram(RELEASE.commit, PROGRAM, join(folder, 'release')) : current;
     const deploy = async (size: number): Promise<Deployment> => {
       const deployment = new Deployment(folder);
       await Promise.all(Array.from({ length: size }, () => deployment.start(first)));
@@ -137,12 +137,12 @@ await command(() => {
       }
       for (let update = 0; update < updates; update++) await deployment.update(current, update % 2 === 0);
       await deployment.finish(
-        `${size} instances, ${values.upgrade ? `upgraded from ${RELEASE} in place, ` : ''}${updates} rolling updates`,
+        `${size} instances, ${values.upgrade ? `upgraded from ${RELEASE.name} in place, ` : ''}${updates} rolling updates`,
       );
       if (!values.upgrade) continue;
       const replaced = await deploy(size);
       await replaced.update(current, true, 'SIGTERM');
-      await replaced.finish(`${size} instances of ${RELEASE}, replaced by a rolling update`);
+      await replaced.finish(`${size} instances of ${RELEASE.name}, replaced by a rolling update`);
     }
     return true;
   });

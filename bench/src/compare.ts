@@ -1,5 +1,5 @@
 /**
- * `npm run bench:compare` puts Quorate and its peers under the same load, in alternating rounds,
+ * `npm run bench compare` puts Quorate and its peers under the same load, in alternating rounds,
  * and prints Markdown tables. Each server is a process. Needs Linux, and Debian's zookeeper and
  * default-jre-headless.
  *

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:timeline` shows where the time of one durable write goes in three server
+ * `npm run bench timeline` shows where the time of one durable write goes in three server
  * processes. Lower bounds are measured in alternation with it. Needs Linux.
  *
  *     --writes 3000    the number of measured writes through each of two servers

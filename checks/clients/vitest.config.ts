@@ -1,5 +1,5 @@
 /**
- * `npm run test:clients` tests third-party clients against our servers. They need Debian's
+ * `npm run check clients` tests third-party clients against our servers. They need Debian's
  * packages, so `npm test` leaves them out.
  */
 import { defineConfig } from 'vitest/config';

@@ -2,8 +2,8 @@
  * Tests the contract suites: broken implementations must fail with the right rule, and correct ones
  * must never fail.
  *
- *     npm run test:contracts
- *     npm run test:contracts -- --runs 10000 --real-runs 300 [--seed 7] [--only REGEXP]
+ *     npm run check contracts
+ *     npm run check contracts -- --runs 10000 --real-runs 300 [--seed 7] [--only REGEXP]
  */
 import { parseArgs } from 'node:util';
 import { firstFailure, type Suite } from '../../packages/testkit/test/support/run-suite.ts';

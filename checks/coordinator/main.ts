@@ -1,11 +1,11 @@
 /**
- * `npm run test:coordinator`: the coordinator of `quorate/service` under faults, and over time.
+ * `npm run check coordinator`: the coordinator of `quorate/service` under faults, and over time.
  *
  *     --schedules N   runs a service under N schedules of faults; 100 if absent
  *     --seed N        the seed of the schedules; 1 if absent
  *     --leaks N       takes N locks with new names and abandons N waits; 10,000 if absent
  *
- * With 0, a part is left out. `npm run test:recipes -- --only service` runs the same service under
+ * With 0, a part is left out. `npm run check recipes -- --only service` runs the same service under
  * the simulator's faults, with each request interrupted, or against Apache ZooKeeper.
  */
 import { parseArgs } from 'node:util';

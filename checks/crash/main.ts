@@ -1,5 +1,5 @@
 /**
- * `npm run test:crash` kills one, a quorum or all of three server processes with SIGKILL under
+ * `npm run check crash` kills one, a quorum or all of three server processes with SIGKILL under
  * load. The servers use files and TLS, and must recover without help.
  *
  *     --rounds 1000   the number of rounds

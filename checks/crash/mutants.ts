@@ -1,4 +1,4 @@
-/** The bugs that `npm run test:crash -- --mutants` must find. */
+/** The bugs that `npm run check crash -- --mutants` must find. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {

@@ -1,9 +1,9 @@
 /**
- * `npm run test:deploy` follows the deployment guides on machines that are network namespaces.
+ * `npm run check deploy` follows the deployment guides on machines that are network namespaces.
  * Needs Linux, iproute2, and root or user namespaces.
  *
- *     npm run test:deploy              docs/operating/three-servers.md, line by line
- *     npm run test:deploy -- --image   the Dockerfile and compose.yaml; needs root
+ *     npm run check deploy              docs/operating/three-servers.md, line by line
+ *     npm run check deploy -- --image   the Dockerfile and compose.yaml; needs root
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -63,7 +63,7 @@ async function runCampaign(range: Range): Promise<boolean> {
   const summaries = await playSeeds(range, undefined, ({ history, violation }) => {
     if (violation === undefined) return;
     console.log(`seed ${history.seed} (${history.steps.map(([name]) => name).join('; ')}): ${violation.property}: ${violation.message}`);
-    console.log(`  npm run sim:deployments -- --seed ${history.seed} --shrink`);
+    console.log(`  npm run check deployments -- --seed ${history.seed} --shrink`);
   });
   const counts = new Map<string, number>();
   for (const { history } of summaries) for (const [name] of history.steps) counts.set(name, (counts.get(name) ?? 0) + 1);

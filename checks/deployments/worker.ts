@@ -1,4 +1,4 @@
-/** The child process of `npm run sim:deployments`: plays each seed that it is sent. */
+/** The child process of `npm run check deployments`: plays each seed that it is sent. */
 import { drawHistory, type Outcome, play } from './history.ts';
 
 export type Summary = Omit<Outcome, 'record'>;

@@ -1,5 +1,5 @@
 /**
- * `npm run test:differential` sends the same random histories of several sessions to Apache
+ * `npm run check differential` sends the same random histories of several sessions to Apache
  * ZooKeeper 3.8 and to Quorate over TCP. Replies, events, their order and closed connections must
  * match, except as docs/reference/compatibility.md lists. Finally Apache's log is replayed on our
  * tree, which must have the logged digest after each txn. Needs Debian's zookeeper and
@@ -121,7 +121,7 @@ async function run(options: Options): Promise<boolean> {
       return checkCells(emptyCells(tally), options.runs);
     }
     const again = `--steps ${options.stepsMax} --servers ${options.servers}${options.model ? ' --model' : ''}${options.alone ? ' --alone' : ''} --seed ${seed} --path ${found.path}`;
-    console.log(`\nA history differs. To repeat it: npm run test:differential -- ${again}\n`);
+    console.log(`\nA history differs. To repeat it: npm run check differential -- ${again}\n`);
     if (!found.again.differs) console.log('It was run once more, and did not differ.');
     for (const line of columns(found.outcome.laps, options.model ? 'model' : undefined)) console.log(line);
     return false;

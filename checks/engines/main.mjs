@@ -1,7 +1,7 @@
-// `npm run check:engines` checks that the simulator's traces are the same on this Node and Node 24.
+// `npm run check engines` checks that the simulator's traces are the same on this Node and Node 24.
 //
-//     npm run check:engines                                      seeds 1 to 3 of each level
-//     npm run check:engines -- --seeds 60 --from 100 --node 22   other seeds, another Node
+//     npm run check engines                                      seeds 1 to 3 of each level
+//     npm run check engines -- --seeds 60 --from 100 --node 22   other seeds, another Node
 //
 // Exits with 1 if a trace differs.
 import { spawn } from 'node:child_process';

@@ -1,5 +1,5 @@
 /**
- * `npm run test:flood` floods a server process with connections. Some are mute, some send one byte
+ * `npm run check flood` floods a server process with connections. Some are mute, some send one byte
  * at a time, some never read, some send as fast as they can, and many share one address.
  * Well-behaved clients must not notice. A second server must keep working with fewer file
  * descriptors than connections.

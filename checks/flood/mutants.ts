@@ -1,4 +1,4 @@
-/** Each mutant removes one defence, which `npm run test:flood -- --mutants` must detect. */
+/** Each mutant removes one defence, which `npm run check flood -- --mutants` must detect. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {

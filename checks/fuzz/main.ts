@@ -1,16 +1,16 @@
 /**
- * `npm run test:fuzz` feeds random and mutated bytes to every reader of external data. A reader may
- * throw only its own error type, usually `ProtocolError`. It may allocate at most twice the input
- * size plus 64 KiB, even if the input claims 2^31 elements. Large valid inputs then test how
+ * `npm run check fuzz` feeds random and mutated bytes to every reader of external data. A reader
+ * may throw only its own error type, usually `ProtocolError`. It may allocate at most twice the
+ * input size plus 64 KiB, even if the input claims 2^31 elements. Large valid inputs then test how
  * allocation grows.
  *
  * Next, a process with every kind of port gets malformed requests, frames, datagrams and WebSocket
  * messages. It must answer or close each connection, keep serving its clients, and leak no memory.
  *
- *     npm run test:fuzz     a million inputs to readers, six thousand to ports
- *     npm run test:fuzz -- --inputs 1e8 --seed 7
- *     npm run test:fuzz -- --only peer
- *     npm run test:fuzz -- --only ports --port-inputs 1e5
+ *     npm run check fuzz     a million inputs to readers, six thousand to ports
+ *     npm run check fuzz -- --inputs 1e8 --seed 7
+ *     npm run check fuzz -- --only peer
+ *     npm run check fuzz -- --only ports --port-inputs 1e5
  *
  * Exits with 1 if an input breaks a rule, and prints that input in hex.
  */

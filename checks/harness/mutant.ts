@@ -29,7 +29,7 @@ export interface Mutant {
    */
   readonly rule?: number;
   /**
-   * A test that must fail, for a bug that the simulator seldom triggers. `npm run check:rules`
+   * A test that must fail, for a bug that the simulator seldom triggers. `npm run check rules`
    * verifies that it does.
    */
   readonly test?: { readonly file: string; readonly name: string };

@@ -1,6 +1,6 @@
 /**
- * `npm run sim:machines`: a replicated machine under schedules of faults, on Zab alone and through
- * a client. Every third schedule runs during a rolling upgrade.
+ * `npm run check machine-faults`: a replicated machine under schedules of faults, on Zab alone and
+ * through a client. Every third schedule runs during a rolling upgrade.
  *
  *     --runs 2000       the number of schedules for each of the two places; 200 by default
  *     --first N         the seed of the first schedule; 1 by default
@@ -57,7 +57,7 @@ async function runCampaign({ through, first, runs, picture }: Campaign): Promise
       run = await underFaults(schedules, { ...ledgerOptions, through, upgrade: seed % 3 === 0, runs: 1, seed });
     } catch (error) {
       if (!(error instanceof ViolationError)) throw error;
-      console.log(`${error.message}\n\nTo repeat it: npm run sim:machines -- --only ${through} --first ${seed} --runs 1`);
+      console.log(`${error.message}\n\nTo repeat it: npm run check machine-faults -- --only ${through} --first ${seed} --runs 1`);
       if (picture !== undefined) writeFileSync(picture, error.run.html);
       return false;
     }

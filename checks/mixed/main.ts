@@ -1,5 +1,5 @@
 /**
- * `npm run test:mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper 3.8 servers
+ * `npm run check mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper 3.8 servers
  * (docs/decisions/peers-in-zookeepers-bytes.md). Its tree must match Apache's log by digest.
  * Needs Debian's zookeeper and default-jre-headless, and about two minutes.
  *

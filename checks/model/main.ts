@@ -1,5 +1,5 @@
 /**
- * `npm run check:model` explores every interleaving of small ensembles of the shipped core
+ * `npm run check model` explores every interleaving of small ensembles of the shipped core
  * (docs/internals/model-checking.md). By default it runs all scopes, in two processes.
  *
  *     --short     all scopes but the four largest

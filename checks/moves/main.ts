@@ -1,11 +1,11 @@
 /**
- * `npm run test:moves` moves random trees from Apache ZooKeeper 3.8 to Quorate and back: by import,
- * backup and restore, export, and in a mixed ensemble. After each move every znode must have the
- * same data, ACL and Stat, and the session that owns the ephemerals must be alive.
+ * `npm run check moves` moves random trees from Apache ZooKeeper 3.8 to Quorate and back: by
+ * import, backup and restore, export, and in a mixed ensemble. After each move every znode must
+ * have the same data, ACL and Stat, and the session that owns the ephemerals must be alive.
  *
- *     npm run test:moves                 one tree
- *     npm run test:moves -- --seeds 50   seeds 1 to 50
- *     npm run test:moves -- --seed 7     one seed
+ *     npm run check moves                 one tree
+ *     npm run check moves -- --seeds 50   seeds 1 to 50
+ *     npm run check moves -- --seed 7     one seed
  *
  * Needs Debian's zookeeper and default-jre-headless. Exits with 1 if anything differs.
  */
@@ -29,7 +29,7 @@ await command(async () => {
         console.log(`seed ${at}: ${run.znodes} znodes are the same (${((performance.now() - begun) / 1000).toFixed(1)} s)`);
       } catch (error) {
         failed++;
-        console.log(`seed ${at}: ${(error as Error).message}\n  npm run test:moves -- --seed ${at}`);
+        console.log(`seed ${at}: ${(error as Error).message}\n  npm run check moves -- --seed ${at}`);
         if (seed !== undefined) console.log(error);
       }
     });

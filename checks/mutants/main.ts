@@ -1,12 +1,12 @@
 /**
- * `npm run mutants` puts known bugs back into the source, one at a time. The simulator must catch
- * each of them (docs/internals/mutants.md).
+ * `npm run check mutants` puts known bugs back into the source, one at a time. The simulator must
+ * catch each of them (docs/internals/mutants.md).
  *
- *     npm run mutants                        up to 1,000 seeds for each mutant
- *     npm run mutants -- --all               also those that are known to survive the simulator
- *     npm run mutants -- --only ZK-4646,E1   only these
- *     npm run mutants -- --seeds 300 --jobs 1
- *     npm run mutants -- --list              describes the mutants without running them
+ *     npm run check mutants                        up to 1,000 seeds for each mutant
+ *     npm run check mutants -- --all               also the known survivors
+ *     npm run check mutants -- --only ZK-4646,E1   only these
+ *     npm run check mutants -- --seeds 300 --jobs 1
+ *     npm run check mutants -- --list              describes the mutants without running them
  *
  * Exits with 1 if a mutant survives unexpectedly or the unchanged source fails, and with 2 if the
  * command line is invalid.

@@ -60,7 +60,7 @@ export function table(sections: readonly Section[], outcomes: readonly MutantOut
 function row({ mutant, property, seeds, message }: MutantOutcome): string {
   const what = `| ${mutant.id} | ${mutant.origin} | ${mutant.title} |`;
   if (property === undefined) {
-    // `npm run check:rules` verifies that this test fails.
+    // `npm run check rules` verifies that this test fails.
     const test = mutant.rule === undefined ? mutant.test?.name : `of rule ${mutant.rule}`;
     return `${what} **survives**${test === undefined ? '' : `; the test ${mutant.rule === undefined ? `“${test}”` : test} fails`} | ${seeds} |`;
   }

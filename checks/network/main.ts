@@ -1,5 +1,5 @@
 /**
- * `npm run test:network` runs five server processes on a faulty network. It cuts connections in
+ * `npm run check network` runs five server processes on a faulty network. It cuts connections in
  * mid-message, silently stalls one or both directions, and adds delay. The servers must form one
  * ensemble again in time, and all acknowledged writes must form one history.
  *

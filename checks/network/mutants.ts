@@ -1,4 +1,4 @@
-/** The simulator's mutants that `npm run test:network -- --mutants` must also find. */
+/** The simulator's mutants that `npm run check network -- --mutants` must also find. */
 
 import type { Mutant } from '../harness/mutant.ts';
 import { mutantOf } from '../mutants/catalogue.ts';

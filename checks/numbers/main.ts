@@ -1,5 +1,5 @@
 /**
- * `npm run check:numbers` compares the formulas of docs/operating/numbers.md with simulations and
+ * `npm run check numbers` compares the formulas of docs/operating/numbers.md with simulations and
  * counts. With `--tables` it regenerates the tables of that page instead.
  *
  * Exits with 1 if a formula disagrees, and with 2 if the command line is invalid.

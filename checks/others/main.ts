@@ -1,5 +1,5 @@
 /**
- * `npm run test:others` runs the test suites of ZooKeeper's C client (`zktest-mt`) and of the Go
+ * `npm run check others` runs the test suites of ZooKeeper's C client (`zktest-mt`) and of the Go
  * client, against Quorate and against Apache ZooKeeper 3.8. It takes about twenty minutes.
  *
  *     --only c --server ours   one suite against one kind of server

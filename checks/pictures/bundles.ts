@@ -9,7 +9,7 @@ export const VIEWER_MODULE = fileURLToPath(new URL('src/picture/generated-viewer
 
 /** Returns the text that `VIEWER_MODULE` must have. */
 export async function viewerModule(): Promise<string> {
-  return `// Generated from packages/testkit/browser/viewer by \`npm run check:pictures\`. Do not edit.
+  return `// Generated from packages/testkit/browser/viewer by \`npm run check pictures\`. Do not edit.
 export const VIEWER_STYLE: string = ${JSON.stringify(await bundleForBrowser('viewer/viewer.css'))};
 export const VIEWER_SCRIPT: string = ${JSON.stringify(await bundleForBrowser('viewer/main.ts'))};
 `;

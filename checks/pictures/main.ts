@@ -1,5 +1,5 @@
 /**
- * `npm run check:pictures`: rebuilds the embedded viewer, drives a picture and the playground in
+ * `npm run check pictures`: rebuilds the embedded viewer, drives a picture and the playground in
  * Chromium, and takes their screenshots. `--screenshots docs/testing` updates those in the docs.
  */
 import assert from 'node:assert/strict';

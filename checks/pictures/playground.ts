@@ -1,4 +1,4 @@
-/** `npm run playground [-- --port N]`: serves the playground on loopback. 0 picks a free port. */
+/** `npm run check playground [-- --port N]`: serves the playground on loopback. Port 0 is any. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

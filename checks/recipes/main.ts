@@ -1,15 +1,15 @@
 /**
- * `npm run test:recipes`: every recipe under simulated faults.
+ * `npm run check recipes`: every recipe under simulated faults.
  *
- *     npm run test:recipes -- --seeds 200               seeds 1 to 200, and once with each request
+ *     npm run check recipes -- --seeds 200               seeds 1 to 200, and once with each request
  *                                                       interrupted
- *     npm run test:recipes -- --only lock,semaphore     only these scenarios
- *     npm run test:recipes -- --only lock --seed 42     one seed, twice, with its events
- *     npm run test:recipes -- --only lock --interrupt   only interruptions
- *     npm run test:recipes -- --apache                  against Apache ZooKeeper, in real time
- *     npm run test:recipes -- --odd 60                  60 minutes of odd values, names and numbers
+ *     npm run check recipes -- --only lock,semaphore     only these scenarios
+ *     npm run check recipes -- --only lock --seed 42     one seed, twice, with its events
+ *     npm run check recipes -- --only lock --interrupt   only interruptions
+ *     npm run check recipes -- --apache                  against Apache ZooKeeper, in real time
+ *     npm run check recipes -- --odd 60                  60 minutes of odd values and names
  *                                                       of participants, and of tasks that throw
- *     npm run test:recipes -- --odd-seed 42             one run of these
+ *     npm run check recipes -- --odd-seed 42             one run of these
  *
  * A run of all recipes ends with a minute of odd use.
  *

@@ -53,7 +53,7 @@ function ordersOf({ names, from, count, every }: ScenariosRun): PlayOrder[] {
 }
 
 function explain({ name, which, violation, interrupted }: PlayOutcome): string {
-  const again = interrupted ? '' : `\n  see it: npm run test:recipes -- --only ${name} --${which}`;
+  const again = interrupted ? '' : `\n  see it: npm run check recipes -- --only ${name} --${which}`;
   return `${name}, ${which}: ${violation?.property}: ${violation?.message}${again}`;
 }
 

@@ -1,5 +1,5 @@
 /**
- * `npm run test:reconfig` changes the members of ensembles of server processes while they serve.
+ * `npm run check reconfig` changes the members of ensembles of server processes while they serve.
  *
  *     --only turnover     3 servers grow to 5, are all replaced, and shrink to 3; Apache too
  *     --only shell        zkCli.sh gets the same answers from Apache and Quorate

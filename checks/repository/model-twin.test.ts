@@ -10,7 +10,7 @@ import { startModel } from '../differential/model.ts';
 import { startVirtual } from '../differential/ours.ts';
 import { runs } from '../harness/runs.ts';
 
-// The long form is `npm run test:differential -- --model --runs N`.
+// The long form is `npm run check differential -- --model --runs N`.
 test.each([
   { servers: 1, seed: 1, runs: runs(50) },
   { servers: 3, seed: 2, runs: runs(50) },

@@ -1,6 +1,6 @@
 /**
  * Runs each recipe once with unusual values, names and numbers of participants, and with tasks that
- * throw. `npm run test:recipes -- --odd 60` runs for an hour.
+ * throw. `npm run check recipes -- --odd 60` runs for an hour.
  */
 import { expect, it } from 'vitest';
 import { GAMES, gameOf } from '../recipes/odd/odd-run.ts';

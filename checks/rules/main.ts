@@ -1,9 +1,9 @@
 /**
- * `npm run check:rules` breaks each rule of docs/internals/zab.md in the source, and checks that a
+ * `npm run check rules` breaks each rule of docs/internals/zab.md in the source, and checks that a
  * test with that rule's number fails. It does the same for every mutant that names its own test.
  *
- *     npm run check:rules                        all mutants
- *     npm run check:rules -- --only ZK-4646,E1   only these
+ *     npm run check rules                        all mutants
+ *     npm run check rules -- --only ZK-4646,E1   only these
  *
  * Exits with 1 if a rule has no mutant, or if a mutant does not make its test fail.
  */

@@ -1,4 +1,4 @@
-/** `npm run sim`: simulates ensembles under random faults. `--help` lists the options. */
+/** `npm run check sim`: simulates ensembles under random faults. `--help` lists the options. */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -9,9 +9,9 @@ import { runSeeds, type SeedOptions, type Share, simulationOf } from './seeds.ts
 
 const USAGE = `Simulates ensembles under random faults, and checks the servers and everything that their clients see.
 
-  npm run sim -- --seeds 1000          seeds 1 to 1000 (default: 100)
-  npm run sim -- --minutes 10          as many seeds as fit in that time
-  npm run sim -- --seed 42             one seed, twice
+  npm run check sim -- --seeds 1000          seeds 1 to 1000 (default: 100)
+  npm run check sim -- --minutes 10          as many seeds as fit in that time
+  npm run check sim -- --seed 42             one seed, twice
 
 Simulation:
   --from N          start at seed N instead of 1

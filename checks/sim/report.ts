@@ -99,7 +99,7 @@ export class Tally {
 
 /** Returns the command that repeats a simulation. */
 export function replayCommand({ seed, servers, level = 'server', onlyFaults, knobs }: SimulationOptions): string {
-  const words = [`npm run sim -- --seed ${seed}`];
+  const words = [`npm run check sim -- --seed ${seed}`];
   if (servers !== undefined) words.push(`--servers ${servers}`);
   if (level !== 'server') words.push(`--level ${level}`);
   if (onlyFaults !== undefined) words.push(`--faults ${[...onlyFaults].join(',') || '0'}`);

@@ -1,10 +1,10 @@
 /**
- * `npm run test:sizes` writes values of every magnitude to three durable servers, while it restarts
- * and replaces them.
+ * `npm run check sizes` writes values of every magnitude to three durable servers, while it
+ * restarts and replaces them.
  *
- *     npm run test:sizes -- --seeds 200               seeds 1 to 200; the default is 20
- *     npm run test:sizes -- --seeds 100 --first 101   seeds 101 to 200
- *     npm run test:sizes -- --seed 7                  one seed, with its steps
+ *     npm run check sizes -- --seeds 200               seeds 1 to 200; the default is 20
+ *     npm run check sizes -- --seeds 100 --first 101   seeds 101 to 200
+ *     npm run check sizes -- --seed 7                  one seed, with its steps
  *
  * Exits with 1 if a server fails or differs from the acknowledged writes, and with 2 if the command
  * line is invalid.
@@ -26,7 +26,7 @@ await command(async () => {
     } catch (error) {
       failed++;
       console.log(`seed ${at}: ${(error as Error).message}`);
-      console.log(`  npm run test:sizes -- --seed ${at}`);
+      console.log(`  npm run check sizes -- --seed ${at}`);
       if (seed !== undefined) console.log((error as Error).cause ?? error);
     }
     if (seed !== undefined) console.log(run.steps.join('\n'));

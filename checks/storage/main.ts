@@ -2,9 +2,9 @@
  * Puts `LogStorage` through power losses, bit rot, failing disk calls and damage on several servers
  * (docs/decisions/what-a-store-can-tell.md).
  *
- *     npm run test:storage
- *     npm run test:storage -- --only power --enough 1000000 [--seed 7] [--jobs 4]
- *     npm run test:storage -- --mutants       injects bugs, each of which must be found
+ *     npm run check storage
+ *     npm run check storage -- --only power --enough 1000000 [--seed 7] [--jobs 4]
+ *     npm run check storage -- --mutants       injects bugs, each of which must be found
  *
  * The exit status is 1 if the store does not start, loses a completed call or overlooks damage. It
  * is 2 for an invalid command line.

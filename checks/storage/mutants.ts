@@ -1,4 +1,4 @@
-/** Known and likely bugs of a store. A part of `npm run test:storage` must find each. */
+/** Known and likely bugs of a store. A part of `npm run check storage` must find each. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 const LOG = 'packages/log/src/';

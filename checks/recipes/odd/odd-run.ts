@@ -20,7 +20,7 @@ export const GAMES = games.length;
 export async function playSeed(seed: number): Promise<boolean> {
   const game = gameOf(seed);
   const wrong = await playOdd(game, seed);
-  if (wrong !== undefined) console.log(`${game.name}, ${wrong}\n  see it: npm run test:recipes -- --odd-seed ${seed}`);
+  if (wrong !== undefined) console.log(`${game.name}, ${wrong}\n  see it: npm run check recipes -- --odd-seed ${seed}`);
   return wrong === undefined;
 }
 

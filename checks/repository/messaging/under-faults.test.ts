@@ -1,5 +1,5 @@
 /**
- * Simulates the messaging example with one seed. `npm run test:recipes -- --only messaging` tries
+ * Simulates the messaging example with one seed. `npm run check recipes -- --only messaging` tries
  * more, and also interrupts its requests.
  */
 import { runSimulated } from '@quorate/testkit';

@@ -1,4 +1,4 @@
-/** The scenario of every recipe, for a few seeds. `npm run test:recipes` makes the long runs. */
+/** The scenario of every recipe, for a few seeds. `npm run check recipes` makes the long runs. */
 import { recipeScenarios, runSimulated, runWithInterruptions } from '@quorate/testkit';
 import { describe, expect, it } from 'vitest';
 import { runs, stride } from '../../../checks/harness/runs.ts';

@@ -5,7 +5,7 @@ import { runs } from '../../../checks/harness/runs.ts';
 import { type Level, type SimulationOptions, type SimulationResult, shrink, simulate } from '../src/index.ts';
 import { altered, earlyCompletions, forgetful, lyingOnceUsed } from './support/unfaithful-ports.ts';
 
-/** Short runs of a few seeds. `npm run sim` covers many long ones. */
+/** Short runs of a few seeds. `npm run check sim` covers many long ones. */
 const short = { runMs: 8000 };
 
 function simulateSeeds(count: number, options: Omit<SimulationOptions, 'seed'>): SimulationResult[] {

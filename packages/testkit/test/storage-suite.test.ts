@@ -7,7 +7,7 @@ import { runs } from '../../../checks/harness/runs.ts';
 import { firstFailure } from './support/run-suite.js';
 import { BROKEN_STORES, CORRECT_STORES, changedStore, inEveryFile } from './support/sample-stores.js';
 
-// `npm run test:contracts` tries more seeds.
+// `npm run check contracts` tries more seeds.
 describe.each(Object.entries(CORRECT_STORES))('%s', (_, suite) => suite({ describe, test, runs: 1 }));
 
 describe('a store that uses promises, and whose appends may survive in part', () =>

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { firstFailure, override } from './support/run-suite.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, notifying, sending } from './support/sample-transports.js';
 
-// `npm run test:contracts` tries more seeds.
+// `npm run check contracts` tries more seeds.
 describe.each(Object.entries(CORRECT_TRANSPORTS))('%s', (_, suite) => suite({ describe, test, runs: 1 }));
 
 test.each(Object.entries(BROKEN_TRANSPORTS))('names the rule if a transport %s', async (_, [suite, message]) => {

@@ -1,6 +1,6 @@
 /**
  * Tests each numbered rule of docs/internals/zab.md on the smallest history that would expose a
- * violation. `npm run check:rules` breaks each rule in the source and expects one of its tests to
+ * violation. `npm run check rules` breaks each rule in the source and expects one of its tests to
  * fail.
  */
 import { COUNTER_MAX, makeZxid } from '@quorate/protocol';

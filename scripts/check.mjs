@@ -1,0 +1,138 @@
+// `npm run check` lists the checks, `npm run check NAME -- OPTIONS` runs one, and
+// `npm run check help NAME` shows its options.
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { constants } from 'node:os';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const NODE = process.execPath;
+const FROM_SOURCE = ['--import', './scripts/from-source.mjs'];
+const APACHE = 'zookeeper default-jre-headless';
+
+/**
+ * @typedef {object} Check
+ * @property {string} shows
+ * @property {string} [needs] Debian's packages, or other things beside Node.
+ * @property {string} [file] The file that begins with the help. Default: the main file of its folder.
+ * @property {readonly [string, ...string[]]} [command] Default: Node runs the file from source.
+ * @property {boolean} [hasHelp] Whether the program answers `--help` itself.
+ */
+
+/** @type {Record<string, Record<string, Check>>} */
+const GROUPS = {
+  'In virtual time': {
+    sim: { shows: 'the guarantees hold under random faults', hasHelp: true },
+    deployments: { shows: 'a service with joinEnsemble survives deployments and disasters' },
+    'machine-faults': { shows: 'a replicated machine stays correct under faults' },
+    recipes: { shows: 'every recipe keeps its guarantees', needs: `for --apache: ${APACHE}` },
+    coordinator: { shows: 'a service runs no job twice, has no two holders, and recovers' },
+    model: { shows: 'Zab is safe in every interleaving of small ensembles' },
+    storage: { shows: 'a store survives or reports lost power, flipped bits and failing calls' },
+    mutants: { shows: 'the simulator catches known bugs that are put back' },
+    rules: { shows: 'breaking a rule of Zab fails the test with its number' },
+    numbers: { shows: 'the formulas of the manual agree with simulations' },
+    engines: {
+      shows: 'a seed gives the same trace on another version of Node',
+      needs: 'the npm registry',
+      file: 'checks/engines/main.mjs',
+      command: [NODE, 'checks/engines/main.mjs'],
+    },
+  },
+  'With real processes, sockets and files': {
+    contracts: { shows: 'the contract suites pass correct transports and stores, and fail broken ones' },
+    fuzz: { shows: 'malformed input crashes nothing and allocates little' },
+    sizes: { shows: 'values of every size survive restarts and replaced disks' },
+    crash: { shows: 'killed servers lose no acknowledged write', needs: 'for --trace: strace' },
+    network: { shows: 'five servers recover from cut and stalled connections', needs: 'for --netns: root, iproute2' },
+    flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
+    abandoned: {
+      shows: 'abandoned waits leave no znode, watch or heap behind',
+      needs: `for --apache: ${APACHE}`,
+      command: [NODE, '--expose-gc', ...FROM_SOURCE, 'checks/abandoned/main.ts'],
+    },
+    rollouts: { shows: 'rolling updates of a service lose no write', needs: 'Linux; for --upgrade: the git history, the npm registry' },
+    machines: { shows: 'a replicated bank counts each transfer once', needs: `Linux; for --place apache: ${APACHE}` },
+    service: { shows: 'one service works in every place and under process managers', needs: `Linux, the npm registry, ${APACHE}` },
+    deploy: { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
+  },
+  'Beside Apache ZooKeeper': {
+    differential: { shows: "random histories get Apache's answers", needs: `unless --model: ${APACHE}` },
+    mixed: { shows: 'a Quorate server works among Apache servers', needs: APACHE },
+    moves: { shows: 'a tree moves from Apache to Quorate and back unchanged', needs: APACHE },
+    reconfig: {
+      shows: 'replacing every server under load loses no write and no session',
+      needs: 'unless --only turnover --ours: zookeeper python3-kazoo libcurator-recipes-java default-jdk-headless',
+    },
+    clients: {
+      shows: "other makers' clients work with our servers",
+      needs: 'the packages that .ci/run installs',
+      file: 'checks/clients/vitest.config.ts',
+      command: ['node_modules/.bin/vitest', 'run', '--config', 'checks/clients/vitest.config.ts'],
+    },
+    others: { shows: 'the tests of the C and Go clients pass as they do against Apache', needs: 'root, the packages that its help names' },
+  },
+  'What is shipped': {
+    packages: { shows: 'the packed packages install and work', needs: 'npm run build, the npm registry' },
+    upgrade: {
+      shows: 'a rolling restart from an earlier release loses no write and no session',
+      needs: 'the git history, the npm registry',
+      file: 'checks/repository/releases/rolling-restart.ts',
+    },
+    examples: { shows: 'every example runs to its end', file: 'scripts/run-examples.mjs', command: [NODE, 'scripts/run-examples.mjs'] },
+    pictures: { shows: 'a picture and the playground work in a browser', needs: 'chromium' },
+    playground: { shows: 'serves the playground, for a check by eye', file: 'checks/pictures/playground.ts' },
+    unused: {
+      shows: 'no file, export or dependency is unused',
+      file: '.config/knip.json',
+      command: ['node_modules/.bin/knip', '--config', '.config/knip.json', '--no-config-hints'],
+    },
+  },
+};
+
+const checks = new Map(Object.values(GROUPS).flatMap((group) => Object.entries(group)));
+
+function list() {
+  const lines = ['npm run check NAME -- OPTIONS   runs a check', 'npm run check help NAME         shows its options and what it needs'];
+  for (const [title, group] of Object.entries(GROUPS))
+    lines.push('', title, ...Object.entries(group).map(([name, { shows }]) => `  ${name.padEnd(16)}${shows}`));
+  return lines.join('\n');
+}
+
+/** @param {string} name */
+function find(name) {
+  const check = checks.get(name);
+  if (check === undefined) {
+    console.error(`There is no check "${name}".\n\n${list()}`);
+    process.exit(2);
+  }
+  const file = check.file ?? `checks/${name}/main.ts`;
+  return { file, command: /** @type {const} */ ([NODE, ...FROM_SOURCE, file]), ...check };
+}
+
+/** @param {string} name */
+function help(name) {
+  const { shows, needs = 'only Node', file } = find(name);
+  const [comment = ''] = /^\/\*\*[^]*?\*\/|^(\/\/.*\n)+/.exec(readFileSync(root + file, 'utf8')) ?? [];
+  return `${name}: ${shows}\nneeds: ${needs}\n\n${comment.replace(/^(\/\*\*| \*\/?|\/\/) ?| \*\/$/gm, '').trim()}`.trim();
+}
+
+/**
+ * Runs a check, passes signals on to it, and ends with its status.
+ * @param {string} name
+ * @param {readonly string[]} options
+ */
+async function run(name, options) {
+  const [program, ...args] = find(name).command;
+  await import('./install.mjs');
+  const child = spawn(program, [...args, ...options], { cwd: root, stdio: 'inherit' });
+  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => child.kill(signal));
+  child.on('exit', (status, signal) => process.exit(signal === null ? status : 128 + constants.signals[signal]));
+}
+
+const words = process.argv.slice(2);
+const [name, ...options] = words.filter((word, index) => word !== '--help' && !(word === 'help' && index === 0));
+if (name === undefined) console.log(list());
+else if (options.length + 1 === words.length) await run(name, options);
+else if (find(name).hasHelp) await run(name, ['--help']);
+else console.log(help(name));

@@ -27,69 +27,27 @@ importers:
         specifier: ^8.21.1
         version: 8.23.0
     devDependencies:
-      '@biomejs/biome':
-        specifier: 2.6.8
-        version: 2.6.8
       '@noble/hashes':
         specifier: ^2.0.0
         version: 2.4.0
-      '@peculiar/x509':
-        specifier: ^2.2.0
-        version: 2.2.0
       '@types/node':
         specifier: ^20.19.0
         version: 20.19.43
-      '@types/node-zookeeper-client':
-        specifier: 1.1.0
-        version: 1.1.0
       '@types/ws':
         specifier: ^8.18.1
         version: 8.18.2
       esbuild:
         specifier: 0.27.7
         version: 0.27.7
-      eslint:
-        specifier: ^10.15.0
-        version: 10.15.0(jiti@2.7.0)
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
-      knip:
-        specifier: ^6.44.0
-        version: 6.44.2
       msgpackr:
         specifier: ^2.1.4
         version: 2.1.4
-      node-zookeeper-client:
-        specifier: 1.1.3
-        version: 1.1.3
-      oxlint:
-        specifier: 1.99.0
-        version: 1.99.0(oxlint-tsgolint@7.1.2000)
-      oxlint-tsgolint:
-        specifier: 7.1.2000
-        version: 7.1.2000
-      pnpm:
-        specifier: 10.34.9
-        version: 10.34.9
-      reflect-metadata:
-        specifier: ^0.2.2
-        version: 0.2.2
-      tsup:
-        specifier: 8.5.1
-        version: 8.5.1(jiti@2.7.0)(postcss@8.5.33)(tsx@4.23.15)(typescript@5.9.3)(yaml@2.9.1)
-      tsx:
-        specifier: ^4.20.0
-        version: 4.23.15
       typescript:
         specifier: 5.9.3
         version: 5.9.3
-      typescript-eslint:
-        specifier: ^8.73.0
-        version: 8.73.0(eslint@10.15.0(jiti@2.7.0))(typescript@5.9.3)
-      vitest:
-        specifier: 4.1.12
-        version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.27.7)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   bench:
     dependencies:
@@ -611,15 +569,57 @@ importers:
       '@arethetypeswrong/core':
         specifier: 0.18.5
         version: 0.18.5
+      '@biomejs/biome':
+        specifier: 2.6.8
+        version: 2.6.8
+      '@peculiar/x509':
+        specifier: ^2.2.0
+        version: 2.2.0
+      '@types/node-zookeeper-client':
+        specifier: 1.1.0
+        version: 1.1.0
+      eslint:
+        specifier: ^10.15.0
+        version: 10.15.0(jiti@2.7.0)
+      knip:
+        specifier: ^6.44.0
+        version: 6.44.2
+      node-zookeeper-client:
+        specifier: 1.1.3
+        version: 1.1.3
+      oxlint:
+        specifier: 1.99.0
+        version: 1.99.0(oxlint-tsgolint@7.1.2000)
+      oxlint-tsgolint:
+        specifier: 7.1.2000
+        version: 7.1.2000
+      pnpm:
+        specifier: 10.34.9
+        version: 10.34.9
       publint:
         specifier: 0.3.25
         version: 0.3.25
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
+      tsup:
+        specifier: 8.5.1
+        version: 8.5.1(jiti@2.7.0)(postcss@8.5.33)(tsx@4.23.15)(typescript@5.9.3)(yaml@2.9.1)
+      tsx:
+        specifier: ^4.20.0
+        version: 4.23.15
       typedoc:
         specifier: ^0.28.20
         version: 0.28.20(typescript@5.9.3)
       typescript:
         specifier: 5.9.3
         version: 5.9.3
+      typescript-eslint:
+        specifier: ^8.73.0
+        version: 8.73.0(eslint@10.15.0(jiti@2.7.0))(typescript@5.9.3)
+      vitest:
+        specifier: 4.1.12
+        version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.27.7)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
 packages:
 

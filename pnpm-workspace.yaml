@@ -8,3 +8,21 @@ packages:
 # The only packages whose install scripts may run; each only checks that its prebuilt binary came along.
 onlyBuiltDependencies:
   - esbuild
+
+# An installation from git installs the root's devDependencies, so those are only what building needs.
+# The other tools are listed in scripts/package.json, and this makes them reachable from everywhere.
+publicHoistPattern:
+  - '@biomejs/biome'
+  - '@peculiar/x509'
+  - '@types/node-zookeeper-client'
+  - eslint
+  - knip
+  - node-zookeeper-client
+  - oxlint
+  - oxlint-tsgolint
+  - pnpm
+  - reflect-metadata
+  - tsup
+  - tsx
+  - typescript-eslint
+  - vitest

@@ -1,22 +1,16 @@
 /**
- * Builds the root package for `npm install git+…`; the `prepare` script runs this. It combines all
- * packages of the workspace: `quorate` is the main export, and the others are subpaths such as
- * `quorate/node`.
+ * Builds the root package into `dist`. It combines all packages of the workspace: `quorate` is the
+ * main export, and the others are subpaths such as `quorate/node`.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
-import { filesIn, folders, run, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
+import { filesIn, folders, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 import { embedThread } from './embed-thread.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
-
-// Development runs from source and needs no build. `install.mjs` sets this variable.
-if (process.env.QUORATE_WORKSPACE !== undefined) process.exit(0);
-// If npm installs a local folder, it does not install the build tools.
-if (!existsSync('node_modules/esbuild') || !existsSync('node_modules/typescript')) run('scripts/install.mjs');
 
 rmSync('dist', { recursive: true, force: true });
 await buildCode();
@@ -65,7 +59,8 @@ function buildTypes() {
     const text = withImports(file, (specifier) => {
       if (sources[specifier] === undefined) return specifier;
       const path = relative(dirname(file), join(types, specifier.replace('@quorate/', ''), 'src/index.js'));
-      return path.startsWith('.') ? path : `./${path}`;
+      // A specifier has slashes on Windows, too.
+      return (path.startsWith('.') ? path : `./${path}`).replaceAll(sep, '/');
     });
     writeFileSync(file, text);
   }

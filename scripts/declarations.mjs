@@ -4,7 +4,9 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The folder names of all packages. */
-export const folders = readdirSync(new URL('../packages', import.meta.url)).sort();
+export const folders = readdirSync(new URL('../packages', import.meta.url))
+  .filter((name) => !name.startsWith('.'))
+  .sort();
 
 /** The additional entry points of packages, such as `@quorate/testkit/fast-check`. */
 export const subpaths = [{ folder: 'testkit', name: 'fast-check', source: './packages/testkit/src/fast-check/index.ts' }];
@@ -48,9 +50,10 @@ export function writeDeclarations(outDir) {
   }
 }
 
-/** Lists the files below a folder. @param {string} folder @returns {string[]} */
+/** Lists a folder's files, without node_modules. @param {string} folder @returns {string[]} */
 export function filesIn(folder) {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (entry.name === 'node_modules') return [];
     const path = join(folder, entry.name);
     return entry.isDirectory() ? filesIn(path) : [path];
   });

@@ -1,11 +1,12 @@
 // Installs the workspace with only Node and npm. Prints nothing if it is already installed.
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { runTool } from './run-tool.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { packageManager } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
+// A `packageManager` field would stop every other pnpm that installs this repository from git.
+const packageManager = `pnpm@${JSON.parse(readFileSync(`${root}scripts/package.json`, 'utf8')).dependencies.pnpm}`;
 const stampFile = `${root}node_modules/.quorate-installed`;
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
@@ -21,22 +22,7 @@ const stamp = hash.digest('hex');
 
 if (installedStamp() !== stamp) {
   console.log(`Installing the workspace with ${packageManager} …`);
-  const install = spawnSync(
-    'npx',
-    ['-y', packageManager, 'install', '--frozen-lockfile', '--reporter=append-only', '--config.confirmModulesPurge=false'],
-    {
-      cwd: root,
-      env: { ...withoutNpmSettings(process.env), QUORATE_WORKSPACE: '1' },
-      encoding: 'utf8',
-      shell: process.platform === 'win32',
-      stdio: ['ignore', 'pipe', 'pipe'],
-    },
-  );
-  if (install.status !== 0) {
-    console.error(install.stdout + install.stderr);
-    console.error(install.error?.message ?? `The installation ended with status ${install.status ?? install.signal}.`);
-    process.exit(1);
-  }
+  runTool(root, 'npx', ['-y', packageManager, 'install', '--frozen-lockfile', '--reporter=append-only', '--config.confirmModulesPurge=false']);
   writeFileSync(stampFile, stamp);
 }
 
@@ -46,14 +32,4 @@ function installedStamp() {
   } catch {
     return undefined;
   }
-}
-
-/**
- * Removes the npm_config_* variables that npm passes to scripts, because pnpm would read them as
- * its own settings. Keeps those that say how to reach the registry.
- * @param {NodeJS.ProcessEnv} env
- */
-function withoutNpmSettings(env) {
-  const kept = /^npm_config_(.*registry|userconfig|globalconfig|cache|.*proxy|cafile|ca|strict_ssl|\/\/.*)$/i;
-  return Object.fromEntries(Object.entries(env).filter(([name]) => !/^npm_config_/i.test(name) || kept.test(name)));
 }

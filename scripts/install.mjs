@@ -22,7 +22,14 @@ const stamp = hash.digest('hex');
 
 if (installedStamp() !== stamp) {
   console.log(`Installing the workspace with ${packageManager} …`);
-  runTool(root, 'npx', ['-y', packageManager, 'install', '--frozen-lockfile', '--reporter=append-only', '--config.confirmModulesPurge=false']);
+  runTool(root, 'npx', [
+    '-y',
+    packageManager,
+    'install',
+    '--frozen-lockfile',
+    '--reporter=append-only',
+    '--config.confirmModulesPurge=false',
+  ]);
   writeFileSync(stampFile, stamp);
 }
 

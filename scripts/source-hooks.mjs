@@ -1,6 +1,7 @@
 /**
  * Node's module hooks for the TypeScript of this repository. esbuild compiles each file once, and
- * all processes share the result. docs/decisions/where-tests-live.md compares other loaders.
+ * all processes share the result.
+ * That takes less processor time than `tsx` or Vitest's module runner.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,9 @@
-/** Runs many histories against two servers or ensembles, and shrinks the first that differs. */
+/**
+ * Runs many histories against two servers or ensembles, and shrinks the first that differs.
+ *
+ * On a busy machine an answer can be late, so a history that differs after one is run again. An
+ * intermittent bug can be missed in such a history.
+ */
 import fc from 'fast-check';
 import type { Way } from '../harness/way.ts';
 import { histories } from './arbitrary.ts';

@@ -317,7 +317,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'bulk-at-once',
     title: 'a learner is sent a whole log at once',
-    origin: 'docs/decisions/bulk-by-credit.md',
+    origin: 'rule 28 of zab.md',
     level: 'zab',
     rule: 28,
     edits: [
@@ -328,7 +328,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'room-not-asked',
     title: 'only the first piece of a snapshot or log is sent',
-    origin: 'docs/decisions/bulk-by-credit.md',
+    origin: 'rule 28 of zab.md',
     level: 'zab',
     rule: 28,
     edits: [

@@ -1,4 +1,9 @@
-/** Bundles the code in packages/testkit/browser. */
+/**
+ * Bundles the code in packages/testkit/browser.
+ *
+ * The viewer's bundle is committed as a string, because the test kit may not read files. A text
+ * import would need a loader in every tool, and `Function.toString` has the helpers of bundlers.
+ */
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 

@@ -14,7 +14,8 @@ export const SESSION_TIMEOUT_MS = 10_000;
 
 /**
  * The time that `Client.connect` takes at most if its options do not say otherwise, in
- * milliseconds.
+ * milliseconds. Only time tells a wrong address from a server that is starting. An election takes
+ * one or two seconds, and a person will still wait for four.
  */
 export const CONNECT_TIMEOUT_MS = 4000;
 

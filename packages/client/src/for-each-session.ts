@@ -1,6 +1,9 @@
 /**
- * Runs a program on one session after the other
- * (docs/decisions/a-client-ends-with-its-session.md).
+ * Runs a program on one session after the other.
+ *
+ * A client never opens a new session by itself, as Curator's does. After an expiry another client
+ * may hold its locks, and code that missed the news would go on without an error. Here every call
+ * of the old client fails.
  */
 import { isZooKeeperError } from '@quorate/protocol';
 import { type CallOptions, checkFunction, signalOf, takes } from './calls/arguments.js';

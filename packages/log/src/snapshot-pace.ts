@@ -1,5 +1,5 @@
 /**
- * Lets a snapshot keep up with the log (docs/decisions/snapshots-by-size.md).
+ * Lets a snapshot keep up with the log.
  *
  * A snapshot makes one disk call per turn of the event loop, and a busy server logs thousands of
  * txns in a turn. So the size of each call grows with the bytes logged since the last call.

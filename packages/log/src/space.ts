@@ -1,8 +1,10 @@
 /**
- * Sizes the log by the volume and by the data (docs/decisions/snapshots-by-size.md).
+ * Sizes the log by the volume and by the data.
  *
  * Only a snapshot frees the log. So the log leaves room for the next snapshot, and asks for it long
  * before the volume is full.
+ *
+ * The data limit the log too, because a file system does not report a quota.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { fileName } from './file-names.js';

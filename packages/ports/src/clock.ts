@@ -2,7 +2,7 @@
  * Time, as a port. Nothing in a core reads the clock of the platform; it is given one of these.
  *
  * Monotonic time drives every timeout. Wall time may jump. It is read for timestamps such as
- * `ctime`, for session ids, and to notice that the machine was suspended.
+ * `ctime`, for TTLs and schedules, for session ids, and to notice that the machine was suspended.
  */
 export interface Clock {
   /** Returns the monotonic milliseconds since an arbitrary origin. They may have a fraction. */
@@ -17,7 +17,8 @@ export interface Clock {
   /**
    * Calls `task` after the current call stack has unwound, and before any timer that is not yet
    * due. Tasks run in the order in which they were deferred. This is how a batch ends: messages
-   * that are sent in one turn travel together.
+   * that are sent in one turn travel together. A timer would cost a millisecond, and a simulator
+   * could not order a promise.
    */
   defer(task: () => void): void;
 }

@@ -4,6 +4,9 @@
  * They have the same format as ours but different rules: Apache servers skip whatever a txn cannot
  * do. The mark makes every server decode and apply them by those rules, even after a restart or if
  * another Quorate server passed them on.
+ *
+ * Our strict rules would stop a server: an Apache leader predicts some digests wrongly, and may
+ * write none. Asking who leads would not do, because a txn's author is unknown after a restart.
  */
 import { OpCode } from './opcode.js';
 

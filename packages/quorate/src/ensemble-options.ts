@@ -40,7 +40,10 @@ export interface EnsembleOptions extends ChosenOptions {
   readonly observers?: number | undefined;
   /** The unit of all times, in milliseconds, 1 to 60,000; 50 when absent. */
   readonly tickTimeMs?: number | undefined;
-  /** Ticks that discovery and synchronization of a server may take, 1 to 10,000; 20 when absent. */
+  /**
+   * Ticks that discovery and synchronization of a server may go without progress, 1 to 10,000; 20
+   * when absent.
+   */
   readonly initLimit?: number | undefined;
   /** Ticks of silence after which a server counts as gone, 1 to 10,000; 10 when absent. */
   readonly syncLimit?: number | undefined;

@@ -4,8 +4,7 @@
  *
  * Each new znode splits one bucket. So there are as many buckets as there ever were znodes at once,
  * and growing never takes a long pause. A path is looked up component by component.
- * docs/decisions/tree-layout.md has measurements with a million znodes in a thousand
- * directories.
+ * docs/decisions/tree-layout.md gives the reasons.
  */
 import { assert } from '@quorate/protocol';
 import type { NameHash } from './name-hash.js';

@@ -1,4 +1,13 @@
-/** The state of a server that every role shares, as one plain record. */
+/**
+ * The state of a server that every role shares, as one plain record.
+ *
+ * Completed writes update one record, `durable`, whatever the role is by then. A callback per write
+ * would belong to a role that may have ended, as in ZOOKEEPER-4712.
+ *
+ * After a crash, the log may be ahead of currentEpoch. That is safe: the log is a prefix of a later
+ * leader's history, which has every earlier commit. The server votes with its old currentEpoch, so
+ * it ranks below every server of the later epoch.
+ */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
 import { beginFounding, type FoundingState } from './founding/founding.js';

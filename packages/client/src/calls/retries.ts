@@ -1,5 +1,5 @@
 /**
- * Decides which failed calls are retried, and when (docs/decisions/what-is-repeated.md).
+ * Decides which failed calls are retried, and when.
  *
  * - After CONNECTION_LOSS the outcome is unknown. So only three kinds of calls are retried: reads,
  *   `sync`, and writes that the caller allows to be done twice.
@@ -7,6 +7,9 @@
  *
  * A call is retried a limited number of times, within a limited time, after pauses that grow and
  * are partly random.
+ *
+ * A version does not make a write safe to retry: the caller would mistake its own success for a
+ * conflict. The attempts are limited, because a request may itself be what closes the connection.
  */
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
 import { OpCode, type Request, unreachable } from '@quorate/protocol';

@@ -3,6 +3,9 @@
  * ZooKeeper 3.8 to 3.10. The tables in docs/operating/zoo-cfg.md are generated from this file.
  *
  * A key is ignored only if that lets nobody in whom ZooKeeper keeps out. Otherwise it is refused.
+ *
+ * Harmless keys are accepted, because the file often comes from an image and cannot be edited. An
+ * unknown key is refused, because it is usually a typo: `datadir` would lose data.
  */
 
 export interface KeyGroup {

@@ -11,6 +11,9 @@
  * and some negative ones, so that nobody knows who came first. (A Quorate server counts on from
  * −2147483648.) A client that gets such a number leaves at once. So the line becomes empty, the
  * ensemble removes its directory, which is a container, and the next line begins at 0.
+ *
+ * Two programs that do not recognise each other's names can both hold. `rollingUpgradeFrom` selects
+ * the names of 0.1.0, because a znode under each name would double the cost for ever.
  */
 import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';

@@ -1,4 +1,9 @@
-/** Runs the commands of `quorate shell` (docs/decisions/playground.md). */
+/**
+ * Runs the commands of `quorate shell`.
+ *
+ * It imports the command table from the sources of `cli`. A copy would drift, and an export would
+ * be public for the sake of one page that is not published.
+ */
 import type { Client } from '@quorate/client';
 import { type Call, type Command, commands } from '../../../cli/src/shell-commands.js';
 import { errorText, eventText } from '../../../cli/src/shell-text.js';

@@ -2,6 +2,9 @@
  * Shrinks a schedule while the same rule keeps failing: fewer faults first, then earlier and
  * shorter ones, at round times. No single fault can be removed from the result, unless the limit of
  * runs was reached.
+ *
+ * fast-check would bisect every time down to the millisecond. That takes many whole simulations,
+ * and leaves a fragile regression test.
  */
 import type { FaultRun } from './run-schedule.js';
 import type { Fault, FaultSchedule } from './schedule.js';

@@ -7,6 +7,9 @@
  *     picture(trace.recorder.record({ title, test }));
  *
  * The recorder draws no random number and sets no timer, so it does not change the run.
+ *
+ * It finds faults by inspecting processes, links and disks. If each fault reported itself, a
+ * forgotten report would draw a broken server as healthy.
  */
 import type { Connector } from '@quorate/client';
 import type { Clock } from '@quorate/ports';

@@ -2,8 +2,7 @@
  * Decides when a server saves a snapshot (`SyncRequestProcessor.shouldSnapshot`).
  *
  * The txns since the last snapshot stay in memory, so their number and their size are limited. Both
- * limits grow with the state. Otherwise the cost of snapshots per txn would grow without bound
- * (docs/decisions/snapshots-by-size.md).
+ * limits grow with the state. Otherwise the cost of snapshots per txn would grow without bound.
  */
 
 const TXNS_DEFAULT = 100_000;

@@ -5,6 +5,9 @@
  * - `establishment.ts` and `history-sender.ts` begin an epoch.
  * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
  * - `succession.ts` ends an epoch without an election.
+ *
+ * A leader whose quorum is gone steps down in the same turn, not at its next tick. Its followers
+ * are electing already, and with its vote their first round ends without a wait.
  */
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol';
 import { establishedVote } from '../election/vote.js';

@@ -4,6 +4,8 @@
  * The record is only written over the version from which the step was planned. So each scheduled
  * time is claimed once, whatever the clocks say. The same txn creates the marker, and nobody plans
  * while there is one, so runs do not overlap.
+ *
+ * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
 import type { Client } from '@quorate/client';
 import { type Acl, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';

@@ -4,6 +4,9 @@
  * They advance in rounds. A round sends its calls together, so it takes one round trip: it makes
  * the directory, creates the missing entries, and lists the line. A request is granted only if a
  * listing shows its entry among the holders, and the lease of the session is good afterwards.
+ *
+ * The recipes' locks would not do: they belong to one session, and a new name takes them several
+ * round trips.
  */
 import type { Client } from '@quorate/client';
 import { randomBelow, type Timer } from '@quorate/ports';

@@ -1,4 +1,9 @@
-/** The contract of `Storage`, as tests. */
+/**
+ * The contract of `Storage`, as tests.
+ *
+ * The suite fails a sample of the disk calls, because failing each takes longer than test runners
+ * allow. `StorageFaults` has the exhaustive form.
+ */
 import { MemoryDisk, oneIn, randomBelow, VirtualClock } from '@quorate/ports';
 import { formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';

@@ -79,7 +79,7 @@ const deterministicFolders = Object.entries(packages).flatMap(([folder, { determ
 function importsOf(folder, { kind, imports, libraries = [] }, relative = String.raw`\.\.?/`) {
   const allowed = [
     relative,
-    ...imports.map((name) => `${npmName(name)}$`),
+    ...imports.map((name) => `${npmName(name)}(/internal)?$`),
     ...libraries.map((name) => `${name}(/|$)`),
     ...(kind === 'node' ? ['node:'] : []),
   ];

@@ -58,7 +58,7 @@ function buildTypes() {
   for (const file of filesIn(types)) {
     const text = withImports(file, (specifier) => {
       if (sources[specifier] === undefined) return specifier;
-      const path = relative(dirname(file), join(types, specifier.replace('@quorate/', ''), 'src/index.js'));
+      const path = relative(dirname(file), join(types, sources[specifier].replace('./packages/', '').replace(/ts$/, 'js')));
       // A specifier has slashes on Windows, too.
       return (path.startsWith('.') ? path : `./${path}`).replaceAll(sep, '/');
     });

@@ -2,10 +2,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, transform } from 'esbuild';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
-import { folders, subpaths, withImports, writeDeclarations } from './declarations.mjs';
+import { folders, subpaths, withImports, withInternal, writeDeclarations } from './declarations.mjs';
 import { embedThread } from './embed-thread.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -21,6 +21,8 @@ async function buildPackage(folder) {
   const home = join('packages', folder);
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
   const imported = ['index', ...subpaths.filter((subpath) => subpath.folder === folder).map(({ name }) => `${name}/index`)];
+  const hasInternal = withInternal.includes(folder);
+  if (hasInternal) imported.push('internal');
   /** @type {import('esbuild').BuildOptions} */
   const options = {
     bundle: true,
@@ -34,15 +36,22 @@ async function buildPackage(folder) {
     outdir: join(home, 'dist'),
   };
   rmSync(join(home, 'dist'), { recursive: true, force: true });
-  await build({ ...options, entryPoints: imported.map((name) => join(home, 'src', `${name}.ts`)), format: 'esm', splitting: true });
+  const entryPoints = imported.map((name) => join(home, 'src', `${name}.ts`));
+  const { metafile } = await build({ ...options, entryPoints, format: 'esm', splitting: true, metafile: true });
   await build({
     ...options,
-    entryPoints: imported.map((name) => join(home, 'src', `${name}.ts`)),
+    entryPoints,
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     // Jest cannot run `import()` in CommonJS.
     supported: { 'dynamic-import': false },
   });
+  if (hasInternal) {
+    // CommonJS has no shared chunks, and each class must exist once. So one entry loads the other.
+    const names = metafile.outputs[`packages/${folder}/dist/index.js`]?.exports;
+    const { code } = await transform(`export { ${names} } from './internal.cjs';`, { format: 'cjs', platform: 'node' });
+    writeFileSync(join(home, 'dist/index.cjs'), code);
+  }
   copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'), imported);
 }
 

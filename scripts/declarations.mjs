@@ -1,6 +1,6 @@
 /** Emits all declarations in one compiler run. One run per package takes ten times as long. */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The folder names of all packages. */
@@ -11,10 +11,14 @@ export const folders = readdirSync(new URL('../packages', import.meta.url))
 /** The additional entry points of packages, such as `@quorate/testkit/fast-check`. */
 export const subpaths = [{ folder: 'testkit', name: 'fast-check', source: './packages/testkit/src/fast-check/index.ts' }];
 
-/** The entry point of every package, by npm name. */
-export const sources = Object.fromEntries(
-  folders.map((folder) => [folder === 'quorate' ? folder : `@quorate/${folder}`, `./packages/${folder}/src/index.ts`]),
-);
+/** The packages that have an entry `internal` for the other packages. */
+export const withInternal = folders.filter((folder) => existsSync(new URL(`../packages/${folder}/src/internal.ts`, import.meta.url)));
+
+/** The entry points that packages import from each other, by specifier. */
+export const sources = Object.fromEntries([
+  ...folders.map((folder) => [folder === 'quorate' ? folder : `@quorate/${folder}`, `./packages/${folder}/src/index.ts`]),
+  ...withInternal.map((folder) => [`@quorate/${folder}/internal`, `./packages/${folder}/src/internal.ts`]),
+]);
 
 /**
  * Writes the declarations of every package to `OUT_DIR/FOLDER/src`. It does not check types; `npm

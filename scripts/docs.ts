@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Application, type Context, Converter, type DocumentReflection, type ProjectReflection } from 'typedoc';
 import { subpaths } from './declarations.mjs';
+import { exportedNames } from './exported-names.ts';
 
 const SITE = 'docs/dist';
 
@@ -23,6 +24,7 @@ const application = await Application.bootstrapWithPlugins({
   readme: 'README.md',
   projectDocuments: ['docs/**/*.md', 'packages/*/README.md', 'packages/*/docs/*.md', 'examples/**/README.md', '*.md'],
   exclude: ['**/node_modules/**', '**/dist/**', 'README.md'],
+  intentionallyNotExported: ['MemberHost'],
   out: SITE,
   disableSources: true,
   githubPages: false,
@@ -30,7 +32,7 @@ const application = await Application.bootstrapWithPlugins({
   validation: { invalidPath: false },
 });
 
-// A guide is listed by its heading, and a package by its name.
+// A guide is listed by its heading, and a package by its name, without its deprecated names.
 application.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_, document: DocumentReflection) => {
   const heading = /^# (.*)$/m.exec(document.content.map(({ text }) => text).join(''))?.[1];
   if (heading !== undefined) document.name = heading.replaceAll('`', '');
@@ -38,6 +40,8 @@ application.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_, document: Document
 application.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) => {
   for (const module of project.children ?? []) {
     const name = module.name.replace('/src', '');
+    const deprecated = new Set(exportedNames(`${name}/src/deprecated.ts`).map((each) => each.name));
+    for (const child of module.children?.filter((each) => deprecated.has(each.name)) ?? []) project.removeReflection(child);
     module.name = name === 'quorate' ? name : `@quorate/${name}`;
   }
 });

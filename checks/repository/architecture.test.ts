@@ -99,7 +99,9 @@ describe.each(folders)('files of %s', (folder) => {
         .map((target) => `${relative(root, file)} imports ${target}`),
     );
     expect(strays).toEqual([]);
-    expect(files.filter((file) => importsOf(file).some((target) => /^(@quorate\/[^/]+|quorate)\//.test(target)))).toEqual([]);
+    expect(files.filter((file) => importsOf(file).some((target) => /^(@quorate\/[^/]+\/(?!internal$)|quorate\/)/.test(target)))).toEqual(
+      [],
+    );
   });
 
   test('are named for their one idea', () => {
@@ -125,5 +127,5 @@ test('the root package exports every package and depends on all their libraries'
   const entries = folders.flatMap((folder) =>
     Object.keys(manifestOf(folder).exports).map((entry) => (folder === 'quorate' ? entry : `./${folder}${entry.slice(1)}`)),
   );
-  expect(Object.keys(exports).sort()).toEqual(entries.sort());
+  expect(Object.keys(exports).sort()).toEqual(entries.filter((entry) => !entry.endsWith('/internal')).sort());
 });

@@ -17,6 +17,7 @@ import { connect, formatStore, type JoinedEnsemble, type RunningServer } from '@
 import { ErrorCode } from '@quorate/protocol';
 import { Lock } from '@quorate/recipes';
 import { type Client, CREATOR_ALL_ACL, CreateMode } from 'quorate';
+import { exportedNames } from '../../../scripts/exported-names.ts';
 import { contentOf } from './content.ts';
 import { helpOf } from './help.ts';
 import { crash, KeptService, SIDS, startServers } from './kept-ensembles.ts';
@@ -156,15 +157,8 @@ async function writeNames(): Promise<void> {
     const values = Object.keys(await import(npmName))
       .filter(isNew)
       .sort();
-    const source = readFileSync(join(root, `packages/${name}/src/index.ts`), 'utf8');
-    const types = [...source.matchAll(/^export (type )?\{([^}]*)\}/gm)].flatMap(([, all, list = '']) =>
-      list
-        .split(',')
-        .map((each) => each.trim())
-        .filter((each) => each !== '' && (all !== undefined || each.startsWith('type '))),
-    );
-    const typeNames = types
-      .map((each) => each.replace(/^type /, '').replace(/^.* as /, ''))
+    const typeNames = exportedNames(`${name}/src/index.ts`)
+      .flatMap((each) => (each.isType ? [each.name] : []))
       .filter(isNew)
       .sort();
     const lines = [

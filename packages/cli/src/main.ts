@@ -1,5 +1,5 @@
 /** `quorate COMMAND …`: finds the command, runs it, and turns its errors into an exit code. */
-import { FULL_VERSION } from '@quorate/node';
+import { FULL_VERSION } from '@quorate/node/internal';
 import { COMPLETION_HELP, completionScript } from './completion.js';
 import { DOCTOR_HELP, doctor, doctorOptions } from './doctor.js';
 import { EXPORT_HELP, exportDirectory, exportOptions } from './export.js';

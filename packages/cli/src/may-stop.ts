@@ -1,7 +1,7 @@
 /** `quorate may-stop`: checks that a server is safe to stop, for scripts and pre-stop hooks. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { hostPort } from '@quorate/protocol';
+import { hostPort } from '@quorate/protocol/internal';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 

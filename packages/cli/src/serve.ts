@@ -11,7 +11,7 @@ import {
   type ServerConfig,
   startServer,
   type ZooCfg,
-} from '@quorate/node';
+} from '@quorate/node/internal';
 import { formatZxid } from '@quorate/protocol';
 import { checkDataDirectory } from './given-directory.js';
 import { numberOf, placeOf } from './given-numbers.js';

@@ -1,7 +1,7 @@
 /** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
-import { FULL_VERSION, permissionLetters } from '@quorate/node';
+import { FULL_VERSION, permissionLetters } from '@quorate/node/internal';
 import { type Acl, CreateMode, isZooKeeperError, type Stat, WatcherType } from '@quorate/protocol';
 import { UsageError } from './io.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';

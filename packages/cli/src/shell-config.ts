@@ -1,6 +1,6 @@
 /** The shell's `config` and `reconfig` (ZooKeeper: `GetConfigCommand`, `ReconfigCommand`). */
 import type { ConfigChange, StoredConfig } from '@quorate/client';
-import { formatConfig, hostPort, parseConfig } from '@quorate/protocol';
+import { formatConfig, hostPort, parseConfig } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
 import type { Answer, Call } from './shell-commands.js';
 import { statJson, statText } from './shell-text.js';

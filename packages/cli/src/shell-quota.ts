@@ -3,7 +3,7 @@
  * `/zookeeper/quota/PATH`: one holds the limits, and the servers keep the usage in the other.
  */
 import type { Client } from '@quorate/client';
-import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node';
+import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { UsageError } from './io.js';
 import type { Answer, Call } from './shell-commands.js';

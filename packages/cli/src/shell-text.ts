@@ -1,6 +1,6 @@
 /** Formats the shell's output as zkCli.sh does. */
 import type { WatchEvent } from '@quorate/client';
-import { permissionLetters, permissionsOf } from '@quorate/node';
+import { permissionLetters, permissionsOf } from '@quorate/node/internal';
 import { type Acl, type ErrorName, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
 
 export function statText(stat: Stat): string {

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { type Client, isFinal } from '@quorate/client';
+import { type Client, isFinal } from '@quorate/client/internal';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { ExitCode, type Io, UsageError } from './io.js';

@@ -7,7 +7,7 @@
  * - `tracing:quorate:client.call:start`, `:asyncEnd`, `:error` and so on (a `TracingChannel`) have
  *   messages for each call, with its `operation`, `path` and `sessionId`.
  */
-import { diagnosticsChannel, tracingChannel } from '@quorate/ports';
+import { diagnosticsChannel, tracingChannel } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol';
 import { messageOf } from './connection/failure-reasons.js';
 import type { ClientState } from './machine/client-state.js';

@@ -1,18 +1,7 @@
-export { hostPort } from '@quorate/protocol';
 export { CertificateError, type CertificateErrorCode } from './certificate-error.js';
-export { fileText } from './file-text.js';
-export { FrameWriter, type FrameWriterOptions } from './frame-writer.js';
-export { HostAddresses } from './host-addresses.js';
+export * from './deprecated.js';
 export { HostResolver, type HostResolverOptions } from './host-resolver.js';
-export { type ConnectorTls, connect, connectBy, type TcpConnectorOptions, tcpConnector, unixConnector } from './tcp-connector.js';
-export {
-  identityOf,
-  type RenewableTls,
-  renewed,
-  type TlsFiles,
-  type TlsPart,
-  tlsFiles,
-  withCurrentTls,
-} from './tls-files.js';
-export { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
+export { type ConnectorTls, connect, type TcpConnectorOptions, tcpConnector } from './tcp-connector.js';
+export { type RenewableTls, type TlsFiles, tlsFiles } from './tls-files.js';
+export type { TlsProtocols } from './tls-options.js';
 export type { TlsIdentity } from './usable-identity.js';

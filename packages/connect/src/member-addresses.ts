@@ -2,7 +2,7 @@
  * Gives each member's client address an index in a TCP connector
  * (docs/decisions/clients-follow-the-ensemble.md).
  */
-import type { ServerAddress } from '@quorate/client';
+import type { ServerAddress } from '@quorate/client/internal';
 import type { EnsembleConfig } from '@quorate/protocol';
 
 /** The index of the first learned address. The indexes below it belong to the connect string. */

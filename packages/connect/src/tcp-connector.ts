@@ -19,9 +19,9 @@ import {
   RESPONSE_BYTES_MAX,
   type ServerAddress,
   ServerMessageReader,
-} from '@quorate/client';
+} from '@quorate/client/internal';
 import { realRandom } from '@quorate/ports';
-import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage } from '@quorate/protocol';
+import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';

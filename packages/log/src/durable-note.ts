@@ -6,7 +6,7 @@
  * previous one remains. Each slot has its own sector, so a bad sector destroys at most one note and
  * never a note together with records.
  */
-import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid } from '@quorate/protocol';
+import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid } from '@quorate/protocol/internal';
 import type { SegmentEnd } from './manifest.js';
 
 /** The index of a note's slot in the head of a segment. */

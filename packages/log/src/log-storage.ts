@@ -9,7 +9,16 @@
  */
 import { type Clock, type Disk, DiskError } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
-import { type Completion, follows, lastZxidOf, type Mark, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
+import {
+  type Completion,
+  follows,
+  lastZxidOf,
+  type Mark,
+  type Run,
+  type Snapshot,
+  type Storage,
+  type StoredImage,
+} from '@quorate/zab/internal';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, SNAPSHOTS_KEPT } from './limits.js';
 import { cutSegment, readLog } from './log-reader.js';

@@ -3,7 +3,7 @@
  *
  * Writing a new manifest is the atomic commit point of any change that spans several files.
  */
-import { crc32, isProtocolError, type JuteReader, JuteWriter, JuteReader as Reader, type Zxid } from '@quorate/protocol';
+import { crc32, isProtocolError, type JuteReader, JuteWriter, JuteReader as Reader, type Zxid } from '@quorate/protocol/internal';
 import type { Mark } from '@quorate/zab';
 import { MANIFEST_BYTES_MAX } from './limits.js';
 

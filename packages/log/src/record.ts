@@ -13,8 +13,18 @@
  * `durableTo` tells a torn write from corruption. It is the offset up to which the file had been
  * flushed when this record was written. So unreadable data below it was once durable.
  */
-import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
-import { extendChain } from '@quorate/zab';
+import {
+  CRC32_START,
+  counterOf,
+  crc32Of,
+  crc32OfBytes,
+  crc32OfInt,
+  EPOCH_MAX,
+  epochOf,
+  makeZxid,
+  type Zxid,
+} from '@quorate/protocol/internal';
+import { extendChain } from '@quorate/zab/internal';
 
 export interface Record {
   readonly offset: number;

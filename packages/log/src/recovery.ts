@@ -7,7 +7,7 @@
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { formatZxid, type Zxid } from '@quorate/protocol';
-import { follows, type Run, type Salvage, type StoredImage } from '@quorate/zab';
+import { follows, type Run, type Salvage, type StoredImage } from '@quorate/zab/internal';
 import { fileName, MANIFEST_NAMES, parseFileName } from './file-names.js';
 import { EMPTY_MANIFEST, type Manifest, type SegmentEnd, type SegmentEntry, type SnapshotEntry } from './manifest.js';
 import type { ManifestStore } from './manifest-store.js';

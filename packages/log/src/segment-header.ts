@@ -2,7 +2,7 @@
  * The beginning of a segment. It has a header with the segment's number and length, one sector for
  * each of its two notes, and then the records.
  */
-import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
+import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { NoteSlot } from './durable-note.js';
 import type { Place } from './record.js';
 

@@ -1,7 +1,7 @@
 /** Writes the last segment of the log, which grows. */
 import type { Disk, DiskFile } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Run } from '@quorate/zab';
+import { lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, RECORD_BYTES_MAX } from './limits.js';

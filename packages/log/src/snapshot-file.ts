@@ -3,7 +3,7 @@
  * chunk covers the number of the file, the place of the chunk, and the chunks before it.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import { CRC32_START, counterOf, crc32, crc32Of, crc32OfBytes, crc32OfInt, epochOf, type Zxid } from '@quorate/protocol';
+import { CRC32_START, counterOf, crc32, crc32Of, crc32OfBytes, crc32OfInt, epochOf, type Zxid } from '@quorate/protocol/internal';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';

@@ -4,7 +4,7 @@
  * A snapshot makes one disk call per turn of the event loop, and a busy server logs thousands of
  * txns in a turn. So the size of each call grows with the bytes logged since the last call.
  */
-import { concatBytes } from '@quorate/protocol';
+import { concatBytes } from '@quorate/protocol/internal';
 
 /** The growth of the log that earns one more chunk, in bytes: the size of a piece of the tree. */
 const LOG_BYTES_PER_CHUNK = 32 * 1024;

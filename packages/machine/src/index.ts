@@ -23,6 +23,6 @@ export {
 } from './machine-replica.js';
 export { MachineMember, type MemberStatus } from './zab/machine-member.js';
 export type { MemberChange } from './zab/member-changes.js';
-export type { MachineMemberOptions, MemberHost, MemberSettings } from './zab/member-options.js';
+export type { MachineMemberOptions, MemberSettings } from './zab/member-options.js';
 export { type OpenMachineOptions, openMachine } from './znodes/open-machine.js';
 export type { CurrentClient } from './znodes/znode-log.js';

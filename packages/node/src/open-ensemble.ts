@@ -1,6 +1,6 @@
 /** Opens an ensemble by a string, so that one program works in process and over the network. */
-import { type CallOptions, type Client, type ClientOptions, type Connector, isFinal, parseConnectString } from '@quorate/client';
-import { connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect';
+import { type CallOptions, type Client, type ClientOptions, type Connector, isFinal, parseConnectString } from '@quorate/client/internal';
+import { connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { Ensemble, EnsembleError, type EnsembleOptions, SERVERS_MAX } from 'quorate';
 

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/connect';
-import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol';
+import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol/internal';
 import type { Config, StoredImage } from '@quorate/server';
 import { type JoinConfig, joinOf, type ServerAddress, type ServerConfig } from './config/server-config.js';
 import { silent } from './monitoring/server-log.js';

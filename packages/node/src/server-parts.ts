@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LogStorage, type Notice } from '@quorate/log';
 import { type Random, realClock, realRandom } from '@quorate/ports';
-import { epochOf, formatConfig, isProtocolError, type Zxid } from '@quorate/protocol';
+import { epochOf, formatConfig, isProtocolError, type Zxid } from '@quorate/protocol/internal';
 import {
   type Completion,
   type Config,
@@ -17,8 +17,8 @@ import {
   type StoredImage,
   type Transport,
   zookeeperPayloads,
-} from '@quorate/server';
-import { nameOf } from '@quorate/zab';
+} from '@quorate/server/internal';
+import { nameOf } from '@quorate/zab/internal';
 import { checkImported } from './apache/unimported-data.js';
 import { isStandalone, NO_ADDRESS, type ServerConfig } from './config/server-config.js';
 import type { Logger } from './monitoring/server-log.js';

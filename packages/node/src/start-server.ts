@@ -3,7 +3,7 @@
  * `QuorumPeerMain`).
  */
 import { type Clock, realClock, realRandom, type Timer } from '@quorate/ports';
-import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol';
+import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
   type ClientPort,
@@ -15,7 +15,7 @@ import {
   type Sid,
   type Transport,
   VotersAbandonedError,
-} from '@quorate/server';
+} from '@quorate/server/internal';
 import { checkImported } from './apache/unimported-data.js';
 import { GOODBYE_MS, HAND_OVER_TICKS_MAX } from './clients/limits.js';
 import type { Listener } from './clients/listen.js';

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
-import { tlsOptionsOf } from '@quorate/connect';
+import { tlsOptionsOf } from '@quorate/connect/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeAll, beforeEach, expect, type MockInstance, onTestFinished, test, vi } from 'vitest';

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import tls from 'node:tls';
-import { tlsOptionsOf } from '@quorate/connect';
+import { tlsOptionsOf } from '@quorate/connect/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../../../checks/harness/admission.ts';

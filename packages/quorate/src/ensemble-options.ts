@@ -1,6 +1,6 @@
 /** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
-import { SID_MAX } from '@quorate/protocol';
+import { SID_MAX } from '@quorate/protocol/internal';
 import {
   type ChosenOptions,
   checkChosenOption,
@@ -9,7 +9,7 @@ import {
   type Sid,
   type Storage,
   type Transport,
-} from '@quorate/server';
+} from '@quorate/server/internal';
 
 /** The greatest number of servers: one for each sid. */
 export const SERVERS_MAX = SID_MAX;

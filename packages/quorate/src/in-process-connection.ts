@@ -21,7 +21,7 @@ import {
   OpCode,
   type ServerMessage,
 } from '@quorate/protocol';
-import { type ClientLink, type ClientPort, serverMessageBytes } from '@quorate/server';
+import { type ClientLink, type ClientPort, serverMessageBytes } from '@quorate/server/internal';
 import type { ProcessHold } from './process-hold.js';
 
 /** The size of unread replies and events at which the server stops reading from a client. */

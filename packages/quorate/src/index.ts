@@ -16,7 +16,6 @@ export {
   type Created,
   type CreateOptions,
   type Data,
-  EventStream,
   forEachSession,
   InvalidValueError,
   jsonCodec,
@@ -75,7 +74,6 @@ export {
 export {
   AckQueue,
   type AcquireOptions,
-  ASIDE_MS,
   anyOfThem,
   type Balancer,
   Barrier,
@@ -94,14 +92,12 @@ export {
   DoubleBarrier,
   type DoubleBarrierOptions,
   divide,
-  FAILURES_MAX,
   type FollowOptions,
   type GroupChange,
   GroupView,
   Hold,
   type Holder,
   type Instance,
-  ITEMS_MAX,
   isRecipeError,
   Joined,
   type JoinOptions,
@@ -149,7 +145,6 @@ export {
   TwoPhaseCommit,
   type UpgradeOptions,
   type UseOptions,
-  VERSIONS_KEPT,
   VersionedConfig,
   type VersionedConfigOptions,
   type VersionedValue,
@@ -170,6 +165,7 @@ export {
   type Transport,
 } from '@quorate/server';
 export type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
+export * from './deprecated.js';
 export { Ensemble } from './ensemble.js';
 export { EnsembleError, type EnsembleErrorCode } from './ensemble-error.js';
 export { type EnsembleOptions, SERVERS_MAX, SESSION_TIMEOUT_MAX_MS, TICK_TIME_MS } from './ensemble-options.js';

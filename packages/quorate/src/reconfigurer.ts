@@ -8,8 +8,8 @@
  */
 import type { CallOptions } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
-import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol';
-import { type Config, checkOption, checkWholeOption, hasSameQuorums, type Server, type Sid } from '@quorate/server';
+import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { type Config, checkOption, checkWholeOption, hasSameQuorums, type Server, type Sid } from '@quorate/server/internal';
 import type { AddOptions } from './call-options.js';
 import { EnsembleError } from './ensemble-error.js';
 import { SERVERS_MAX, TICK_TIME_MS } from './ensemble-options.js';

@@ -1,7 +1,7 @@
 /** The servers of an in-process ensemble: starts and stops them, and reports their changes. */
-import { EventStream } from '@quorate/client';
+import { EventStream } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
-import { membersOf } from '@quorate/protocol';
+import { membersOf } from '@quorate/protocol/internal';
 import {
   type Config,
   chosenOptions,
@@ -12,7 +12,7 @@ import {
   Server,
   type Sid,
   type Status,
-} from '@quorate/server';
+} from '@quorate/server/internal';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { type EnsembleOptions, INIT_LIMIT, SERVERS, SESSION_TIMEOUT_MAX_MS, SYNC_LIMIT, TICK_TIME_MS } from './ensemble-options.js';
 import { newestLeader } from './newest-leader.js';

@@ -1,6 +1,6 @@
 /** A barrier: a znode that holds clients back while it exists (ZooKeeper's recipe "Barriers"). */
 import type { CallOptions, Client } from '@quorate/client';
-import { CreateMode, isZooKeeperError, validatePath } from '@quorate/protocol';
+import { CreateMode, isZooKeeperError, validatePath } from '@quorate/protocol/internal';
 import { checkOptions } from './parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from './parts/parents.js';

@@ -1,6 +1,6 @@
 /** Services and their instances. */
 import type { CallOptions, Client } from '@quorate/client';
-import { joinPath, validatePath } from '@quorate/protocol';
+import { joinPath, validatePath } from '@quorate/protocol/internal';
 import { type Joined, Membership } from './membership.js';
 import { checkComponent, checkOptions } from './parts/arguments.js';
 import type { ZnodeOptions } from './parts/parents.js';

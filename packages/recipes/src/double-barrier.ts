@@ -18,7 +18,16 @@
  */
 import { type CallOptions, type Client, MultiError, type Operation, type WatchOptions } from '@quorate/client';
 import { randomBelow } from '@quorate/ports';
-import { decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, NO_ZXID, type Stat, validatePath, type Zxid } from '@quorate/protocol';
+import {
+  decodeUtf8,
+  encodeUtf8,
+  isZooKeeperError,
+  joinPath,
+  NO_ZXID,
+  type Stat,
+  validatePath,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { checkOptions, checkWhole } from './parts/arguments.js';
 import { inBackground } from './parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';

@@ -2,6 +2,7 @@ export { AckQueue } from './ack-queue.js';
 export { Barrier } from './barrier.js';
 export { Counter } from './counter.js';
 export { type DelayOptions, DelayQueue } from './delay-queue.js';
+export * from './deprecated.js';
 export { Discovery, type RegisterOptions } from './discovery.js';
 export { DoubleBarrier, type DoubleBarrierOptions } from './double-barrier.js';
 export { LeaderLatch, type LeadershipListener } from './leader-latch.js';
@@ -11,15 +12,14 @@ export { Lock, type LockOptions, ReadWriteLock } from './lock.js';
 export { Joined, type JoinOptions, Membership } from './membership.js';
 export { MultiHold, MultiLock, type SingleLock } from './multi-lock.js';
 export { type OwnedPartition, type PartitionChange, Partitioner, type PartitionerOptions } from './partitioner.js';
-export { ITEMS_MAX, type QueueOptions } from './parts/backlog.js';
+export type { QueueOptions } from './parts/backlog.js';
 export type { DecisionOptions } from './parts/ballot.js';
 export { divide, hashText, memberFor } from './parts/consistent-hash.js';
 export type { WaitOptions } from './parts/deadline.js';
 export type { Delivery } from './parts/delivery.js';
 export type { CandidateOptions } from './parts/electorate.js';
 export { type GroupChange, GroupView, type MemberInfo } from './parts/group-view.js';
-export { Hold, type HoldOptions } from './parts/hold.js';
-export { ASIDE_MS, FAILURES_MAX } from './parts/instance-health.js';
+export { Hold } from './parts/hold.js';
 export { type AcquireOptions, LineLock } from './parts/line-lock.js';
 export { anyOfThem, type Balancer, byKey, type Candidate, type Choice, leastLoaded, roundRobin } from './parts/load-balancing.js';
 export type { ZnodeOptions } from './parts/parents.js';
@@ -38,7 +38,6 @@ export {
   type ConfigVersion,
   type FollowOptions,
   type PublishOptions,
-  VERSIONS_KEPT,
   VersionedConfig,
   type VersionedConfigOptions,
 } from './versioned-config.js';

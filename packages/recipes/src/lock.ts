@@ -1,6 +1,6 @@
 /** Locks between processes: exclusive ones, and locks that readers share. */
 import type { Client, Data } from '@quorate/client';
-import { validatePath } from '@quorate/protocol';
+import { validatePath } from '@quorate/protocol/internal';
 import { checkOptions } from './parts/arguments.js';
 import { Line, type LineNames } from './parts/line.js';
 import { LineLock, LOCK_NAMES } from './parts/line-lock.js';

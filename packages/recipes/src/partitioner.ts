@@ -2,8 +2,8 @@
  * Partitions that are divided among the members of a group. Each partition has one owner at a time,
  * and few partitions move when members come and go.
  */
-import { type CallOptions, type Client, EventStream } from '@quorate/client';
-import { joinPath, validatePath, type Zxid } from '@quorate/protocol';
+import { type CallOptions, type Client, EventStream } from '@quorate/client/internal';
+import { joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { Lock } from './lock.js';
 import { type Joined, Membership } from './membership.js';
 import { checkFunction, checkOptions } from './parts/arguments.js';

@@ -1,6 +1,6 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
-import { type CallOptions, type Client, type Data, isFinal } from '@quorate/client';
-import { CreateMode, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol';
+import { type CallOptions, type Client, type Data, isFinal } from '@quorate/client/internal';
+import { CreateMode, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
 import { checkOptions, ownData } from './parts/arguments.js';
 import { Background } from './parts/background.js';
 import { quietly } from './parts/clean-up.js';

@@ -1,6 +1,6 @@
 /** A semaphore: a limited number of permits. */
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { joinPath, validatePath } from '@quorate/protocol';
+import { joinPath, validatePath } from '@quorate/protocol/internal';
 import { Lock, type LockOptions } from './lock.js';
 import { checkOptions, checkWhole, ownData } from './parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';

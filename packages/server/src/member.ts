@@ -15,7 +15,7 @@ import {
   membersOf,
   OpCode,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
 import type { Application, Config, Run, Sid, Status } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';

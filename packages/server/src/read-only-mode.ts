@@ -12,7 +12,7 @@
  */
 import type { Clock, Timer } from '@quorate/ports';
 import type { ConnectRequest } from '@quorate/protocol';
-import { passwordMatches } from '@quorate/session';
+import { passwordMatches } from '@quorate/session/internal';
 import type { ServerState } from '@quorate/zab';
 import type { ClientPort } from './connections/client-port.js';
 import { LocalSessions } from './connections/local-sessions.js';

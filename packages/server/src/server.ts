@@ -3,8 +3,8 @@
  * does no I/O itself; the clock, transport and storage are passed in.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { ErrorCode, membersOf, type Zxid } from '@quorate/protocol';
-import { SessionIds } from '@quorate/session';
+import { ErrorCode, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
 import {
   type Config,

@@ -5,7 +5,7 @@
  * also carries a `stamp` that orders competing claims. This is needed because connections survive a
  * leader change, and the new leader does not know which server owns which session.
  */
-import { JuteReader, JuteWriter, ProtocolError, unreachable, type Zxid } from '@quorate/protocol';
+import { JuteReader, JuteWriter, ProtocolError, unreachable, type Zxid } from '@quorate/protocol/internal';
 
 /**
  * The logical time at which a session moved to its server: the leader's epoch, then the number of

@@ -2,9 +2,9 @@
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
 import { realClock } from '@quorate/ports';
-import { type Acl, joinPath, validatePath } from '@quorate/protocol';
+import { type Acl, joinPath, validatePath } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import { onAbort } from './coordinator/aborts.js';
 import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';

@@ -7,7 +7,7 @@
  * per millisecond and if its wall clock did not go back. Otherwise an id could be given twice, so
  * the leader checks that before it proposes a createSession.
  */
-import { assert, CONTAINER_OWNER, SID_MAX } from '@quorate/protocol';
+import { assert, CONTAINER_OWNER, SID_MAX } from '@quorate/protocol/internal';
 
 /** The ids that one server gives from its start to its end. */
 export class SessionIds {

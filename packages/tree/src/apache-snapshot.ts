@@ -8,7 +8,7 @@
  * The znodes are captured at different moments, because txns are applied while the snapshot is
  * written. `replay.ts` brings such a tree to one moment.
  */
-import { type Acl, type JuteReader, OPEN_ACL_UNSAFE, ProtocolError, readAclList } from '@quorate/protocol';
+import { type Acl, type JuteReader, OPEN_ACL_UNSAFE, ProtocolError, readAclList } from '@quorate/protocol/internal';
 import { isBuiltIn } from './built-in-znodes.js';
 import { Int, Long, type NodeHandle } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';

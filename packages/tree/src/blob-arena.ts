@@ -18,7 +18,7 @@
  * At worst, as many bytes are unused as are in use. Emptying a chunk copies at most 32 KiB. On
  * average no more bytes are copied than written.
  */
-import { assert, decodeUtf8, encodeUtf8 } from '@quorate/protocol';
+import { assert, decodeUtf8, encodeUtf8 } from '@quorate/protocol/internal';
 
 /** The place that means "no blob". */
 export const NO_BLOB = -1;

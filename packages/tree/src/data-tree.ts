@@ -31,7 +31,7 @@ import {
   ttlOwner,
   unreachable,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { readApacheTree } from './apache-snapshot.js';
 import { builtInZnodes, isBuiltIn } from './built-in-znodes.js';
 import { NO_OWNER } from './ephemeral-index.js';

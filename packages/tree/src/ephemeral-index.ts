@@ -5,7 +5,7 @@
  * Outside this file an owner is a `bigint`, as in `StatPersisted.ephemeralOwner`. A znode stores
  * only a small number for it. TTLs are numbered too, because few distinct ones occur.
  */
-import { assert, CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol';
+import { assert, CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol/internal';
 import type { NodeHandle } from './znode-pages.js';
 
 /** The owner number of a znode that stays until it is deleted. */

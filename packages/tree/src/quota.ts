@@ -13,7 +13,7 @@
  * ZooKeeper counts the stats anew when it loads a snapshot. Here they are ordinary data, so that
  * they are the same on all servers.
  */
-import { encodeUtf8 } from '@quorate/protocol';
+import { encodeUtf8 } from '@quorate/protocol/internal';
 
 /** The root of the quota subtree. */
 export const QUOTA_PATH = '/zookeeper/quota';

@@ -8,7 +8,7 @@
  * have no part in it. The znodes below `/zookeeper` have no part in it either, because servers may
  * differ there.
  */
-import { CRC32_START, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText, type TxnDigest } from '@quorate/protocol';
+import { CRC32_START, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText, type TxnDigest } from '@quorate/protocol/internal';
 
 /** The version of these digests. Other versions are computed in other ways. */
 export const DIGEST_VERSION = 2;

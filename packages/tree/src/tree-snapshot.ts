@@ -33,7 +33,7 @@ import {
   type TxnDigest,
   writeAclList,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS, isBuiltIn } from './built-in-znodes.js';
 import { NO_OWNER } from './ephemeral-index.js';
 import { Int, Long, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';

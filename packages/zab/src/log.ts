@@ -5,7 +5,7 @@
  * payloads and the first zxid of each epoch. A txn's index follows from its zxid, and a hole cannot
  * be represented.
  */
-import { assert, COUNTER_MAX, counterOf, epochOf, type Zxid } from '@quorate/protocol';
+import { assert, COUNTER_MAX, counterOf, epochOf, type Zxid } from '@quorate/protocol/internal';
 
 /** Consecutive txns of one epoch: the i-th payload has the zxid `zxid + i`. Never empty. */
 export interface Run {

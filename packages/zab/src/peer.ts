@@ -7,7 +7,7 @@
  * LearnerHandler and Learner.
  */
 
-import { assert, unreachable, type Zxid } from '@quorate/protocol';
+import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
 import type { Status } from './driver/application.js';
 import { empty } from './driver/empty.js';
 import type { Mark, Snapshot, StoredImage } from './driver/storage.js';

@@ -5,7 +5,7 @@
  * `ZooKeeperError` that a server would answer. If a value has a wrong type, the error is a
  * `TypeError`. The message of both names the rule.
  */
-import { allowManyListeners } from '@quorate/ports';
+import { allowManyListeners } from '@quorate/ports/internal';
 import {
   type Acl,
   type CreateMode,
@@ -18,7 +18,7 @@ import {
   validatePath,
   WatcherType,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { Watcher } from '../watches/watch-registry.js';
 import type { RetryPolicy } from './retries.js';
 

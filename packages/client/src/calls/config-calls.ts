@@ -13,7 +13,7 @@ import {
   type Response,
   type Stat,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { Watcher } from '../watches/watch-registry.js';
 import { checkNames, checkString, checkWhole } from './arguments.js';
 import { PromiseCall } from './promise-call.js';

@@ -9,7 +9,7 @@ import {
   type Stat,
   unreachable,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { checkNames, checkPath } from './arguments.js';
 import { eachOf } from './multi.js';
 import { readableData, readableStat, type ZnodeData } from './readable.js';

@@ -15,7 +15,7 @@ import {
   type Stat,
   unreachable,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { type CreateOptions, checkNames, type Data } from './arguments.js';
 import { readableStat } from './readable.js';
 import { checkRequest, createRequest, deleteRequest, setDataRequest } from './requests.js';

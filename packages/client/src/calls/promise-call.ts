@@ -1,5 +1,5 @@
 /** A call whose outcome is a promise. */
-import { bindContext } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import {
   ErrorCode,
   type ErrorName,
@@ -9,7 +9,7 @@ import {
   type Request,
   type Response,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { SkippedReply } from '../connection/server-message-reader.js';
 import { Call } from '../machine/call.js';
 import { shownPath } from '../machine/chroot.js';

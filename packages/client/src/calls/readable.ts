@@ -4,7 +4,7 @@
  * Data stay plain `Uint8Array`s, and a Stat stays a plain object with a bigint. The added methods
  * are not enumerable. So comparisons, copies and messages to workers do not see them.
  */
-import { decodeUtf8, type Stat } from '@quorate/protocol';
+import { decodeUtf8, type Stat } from '@quorate/protocol/internal';
 import type { SessionIdentity } from '../machine/client-session.js';
 
 /** The encodings that `toString` of data knows. */

@@ -22,7 +22,7 @@ import {
   WatcherType,
   ZooKeeperError,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import {
   type CreateOptions,
   checkAcl,

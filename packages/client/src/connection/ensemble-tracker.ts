@@ -4,7 +4,7 @@
  * A server is named by its index in the connector.
  */
 import type { Random } from '@quorate/ports';
-import { type EnsembleConfig, membersOf, type Zxid } from '@quorate/protocol';
+import { type EnsembleConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Call } from '../machine/call.js';
 import { ConfigWatch, type ConfigWatchOptions } from '../watches/config-watch.js';
 import type { Connector } from './connection.js';

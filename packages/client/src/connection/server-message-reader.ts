@@ -9,7 +9,7 @@ import {
   type ReplyMessage,
   type ServerMessage,
   type SkippedFrame,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 
 /** The length of the header of a reply: xid, zxid and error. */
 const REPLY_HEADER_BYTES = 16;

@@ -2,7 +2,7 @@
  * The lease of a session as an AbortSignal. A program can bind everything to it that depends on the
  * session.
  */
-import { allowManyListeners } from '@quorate/ports';
+import { allowManyListeners } from '@quorate/ports/internal';
 import { ZooKeeperError } from '@quorate/protocol';
 
 export class LeaseSignal {

@@ -15,7 +15,7 @@
  * Invariant: `#renewedAt` is the time at which an answered request was sent.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { ErrorCode, Xid } from '@quorate/protocol';
+import { ErrorCode, Xid } from '@quorate/protocol/internal';
 
 /** A moment, by the monotonic clock and by the wall clock. */
 export interface Moment {

@@ -15,7 +15,7 @@ import {
   type Response,
   type ServerMessage,
   unreachable,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 
 /**

@@ -32,7 +32,7 @@ import {
   type WatcherRequest,
   Xid,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 import { EnsembleTracker } from '../connection/ensemble-tracker.js';

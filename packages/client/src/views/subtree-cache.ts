@@ -10,7 +10,7 @@
  * - The changes that a loop gets, applied in order to the copy at the beginning of the loop, give
  *   the current copy.
  */
-import { bindContext } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol';
 import { type CallOptions, checkPath, checkWhole, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';

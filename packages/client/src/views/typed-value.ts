@@ -1,7 +1,7 @@
 /** The data of a znode as a value that a schema describes. */
 
 import { randomBelow } from '@quorate/ports';
-import { decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol';
+import { decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
 import { type CallOptions, type CreateCallOptions, checkFunction, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
 import type { Created } from '../calls/protected-create.js';
 import type { Client } from '../client.js';

@@ -5,7 +5,7 @@
  * A dynamic ensemble is watched. A static one is read once per connection and epoch, because it may
  * become dynamic. If the znode is unreadable or malformed, the client keeps the servers it has.
  */
-import { type EnsembleConfig, ErrorCode, epochOf, OpCode, parseConfig, type ReplyMessage, type Zxid } from '@quorate/protocol';
+import { type EnsembleConfig, ErrorCode, epochOf, OpCode, parseConfig, type ReplyMessage, type Zxid } from '@quorate/protocol/internal';
 import * as select from '../calls/results.js';
 import { Call } from '../machine/call.js';
 import type { Watcher } from './watch-registry.js';

@@ -1,5 +1,5 @@
 /** A persistent watch, as its owner sees it (ZooKeeper: `addWatch`). */
-import { bindContext } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import { type CallOptions, signalOf, takes } from '../calls/arguments.js';
 import { EVENTS_KEPT_MAX, EventStream } from './event-stream.js';
 import type { WatchEvent, Watcher } from './watch-registry.js';

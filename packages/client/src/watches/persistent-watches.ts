@@ -15,7 +15,7 @@ import {
   type WatcherRequest,
   WatcherType,
   ZooKeeperError,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
 import { type AddWatchOptions, checkBoolean, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
 import { PromiseCall } from '../calls/promise-call.js';

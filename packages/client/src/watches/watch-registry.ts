@@ -20,7 +20,7 @@ import {
   type Request,
   WatcherType,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { OUTER_CONFIG_PATH, shownPath } from '../machine/chroot.js';
 
 /**

@@ -16,7 +16,7 @@ import {
   type WatcherRequest,
   WatcherType,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
 import type { Call } from '../machine/call.js';
 import { UnwantedWatches } from './unwanted-watches.js';

@@ -1,5 +1,5 @@
 /** Builds a value from its tokens, which may arrive in parts. It shares nothing with them. */
-import { platformValues } from '@quorate/ports';
+import { platformValues } from '@quorate/ports/internal';
 import { isMarker, Kind, type Token } from './tokens.js';
 
 /** A container that still lacks some of its contents. */

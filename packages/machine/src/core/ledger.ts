@@ -2,7 +2,7 @@
  * Everything that the log determines besides the user's state. It is plain data, so the default
  * codec stores it.
  */
-import { CRC32_START } from '@quorate/protocol';
+import { CRC32_START } from '@quorate/protocol/internal';
 import { type Outcome, sizeOfOutcome } from './outcome.js';
 import { dropOldIds, ID_WINDOW_MS, noIds, type UsedIds } from './used-ids.js';
 

@@ -3,7 +3,7 @@
  * of the log alone, so it is the same at every replica.
  */
 import { SeededRandom } from '@quorate/ports';
-import { concatBytes, crc32Of } from '@quorate/protocol';
+import { concatBytes, crc32Of } from '@quorate/protocol/internal';
 import { assemble } from './assembler.js';
 import { type CommandContext, type Machine, versionsOf } from './definition.js';
 import { expire, keepAnswer, type Ledger, newLedger, type Session } from './ledger.js';

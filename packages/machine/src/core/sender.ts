@@ -3,7 +3,7 @@
  * that it finds due. The log may lose any of them, so each is repeated until it has been applied.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { concatBytes } from '@quorate/protocol';
+import { concatBytes } from '@quorate/protocol/internal';
 import type { Comparison } from './comparison.js';
 import { type Machine, versionsOf } from './definition.js';
 import type { Ledger, Session } from './ledger.js';

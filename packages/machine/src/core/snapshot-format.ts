@@ -3,7 +3,7 @@
  * the ledger and the state. A section is pieces, each after its length as an int32, and then the
  * length −1.
  */
-import { concatBytes, JuteReader, JuteWriter } from '@quorate/protocol';
+import { concatBytes, JuteReader, JuteWriter } from '@quorate/protocol/internal';
 import { MachineError } from './machine-error.js';
 import { decodeFormatted } from './records.js';
 

@@ -2,7 +2,7 @@
  * Encodes, decodes and measures a state, with the machine's codec or the default one. The work is
  * done by generators, so that the caller can spread it over many turns of the event loop.
  */
-import { CRC32_START, crc32Of } from '@quorate/protocol';
+import { CRC32_START, crc32Of } from '@quorate/protocol/internal';
 import { Assembler } from './assembler.js';
 import type { Machine, StateCodec } from './definition.js';
 import { Flattener } from './flattener.js';

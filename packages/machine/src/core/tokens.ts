@@ -2,7 +2,7 @@
  * A value as a flat list of tokens. The list is a private copy, can be cut anywhere, and holds only
  * what MessagePack keeps exactly. `msgpackr` turns it into bytes and back.
  */
-import { crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText } from '@quorate/protocol';
+import { crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText } from '@quorate/protocol/internal';
 import { Packr } from 'msgpackr/pack';
 
 /** A leaf stands for itself. An array is a marker, whose first element is its `Kind`. */

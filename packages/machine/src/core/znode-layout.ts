@@ -5,7 +5,7 @@
  * `head` is the number of that segment, and is called the generation. One txn publishes a snapshot
  * and begins the next segment. So a check of this version keeps entries out of older segments.
  */
-import { baseNameOf, decodeUtf8, joinPath, type Stat } from '@quorate/protocol';
+import { baseNameOf, decodeUtf8, joinPath, type Stat } from '@quorate/protocol/internal';
 import { MachineError } from './machine-error.js';
 
 /** The format of these znodes. */

@@ -1,6 +1,6 @@
 /** A store as a machine uses it: it bears the machine's name, and gets only complete snapshots. */
 import type { Zxid } from '@quorate/protocol';
-import { type Completion, type Mark, nameOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
+import { type Completion, type Mark, nameOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { decodeSnapshot, decodeTxn } from './payloads.js';

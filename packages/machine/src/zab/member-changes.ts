@@ -4,7 +4,7 @@
  * answers with what stands in its way.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { epochOf, SID_MAX, type Zxid } from '@quorate/protocol';
+import { epochOf, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Replica, Sid } from '@quorate/zab';
 import { type Call, rejectCall, resolveCall } from '../core/call.js';
 import { badCall, MachineError } from '../core/machine-error.js';

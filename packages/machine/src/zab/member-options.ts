@@ -1,4 +1,4 @@
-import { type MemberAddress, SID_MAX } from '@quorate/protocol';
+import { type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
 import type { Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import type { MachineReplicaOptions } from '../machine-replica.js';
 import { isSids } from './member-changes.js';

@@ -1,6 +1,6 @@
 /** The txns and the snapshots of a machine on Zab (docs/reference/data-formats.md). */
-import { concatBytes, formatConfig } from '@quorate/protocol';
-import { type Config, readConfig, type Snapshot } from '@quorate/zab';
+import { concatBytes, formatConfig } from '@quorate/protocol/internal';
+import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';
 import { MachineError } from '../core/machine-error.js';
 import { decodeFormatted, FORMAT } from '../core/records.js';
 import { SectionReader, writeSections } from '../core/snapshot-format.js';

@@ -1,6 +1,6 @@
 /** Replaces the older part of a log with a snapshot. Several replicas may try that at once. */
 import type { Operation } from '@quorate/client';
-import { concatBytes, joinPath } from '@quorate/protocol';
+import { concatBytes, joinPath } from '@quorate/protocol/internal';
 import { versionOfSnapshot } from '../core/snapshot-format.js';
 import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
 import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';

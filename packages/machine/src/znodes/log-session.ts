@@ -2,7 +2,7 @@
  * The work of a replica during one session of a client: it registers, watches, reads, appends and
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
-import { isFinal, MultiError, type Operation, type PersistentWatch, type WatchEvent } from '@quorate/client';
+import { isFinal, MultiError, type Operation, type PersistentWatch, type WatchEvent } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
 import { pause, persevere } from '@quorate/recipes';
 import { messageOf } from '../core/machine-error.js';

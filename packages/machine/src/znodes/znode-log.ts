@@ -1,6 +1,6 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import { type Client, isFinal } from '@quorate/client';
-import { allowManyListeners } from '@quorate/ports';
+import { type Client, isFinal } from '@quorate/client/internal';
+import { allowManyListeners } from '@quorate/ports/internal';
 import { type Acl, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { pause } from '@quorate/recipes';
 import { type MachineError, messageOf } from '../core/machine-error.js';

@@ -18,9 +18,9 @@ import {
   type TxnDigest,
   type Zxid,
   zxidFromBigInt,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { Database } from '@quorate/server';
-import { agree, formatDigest } from '@quorate/tree';
+import { agree, formatDigest } from '@quorate/tree/internal';
 import type { OnProgress } from '../store/work-progress.js';
 import { ApacheFileError } from './file-error.js';
 import { type LogEnd, type LoggedTxn, readLogFile } from './log-file.js';

@@ -6,7 +6,7 @@
  * follows it: then the log is corrupt.
  */
 import { type FileHandle, open } from 'node:fs/promises';
-import { type DecodedTxn, decodeApacheTxn, isProtocolError } from '@quorate/protocol';
+import { type DecodedTxn, decodeApacheTxn, isProtocolError } from '@quorate/protocol/internal';
 import { adler32 } from './adler32.js';
 import { ApacheFileError } from './file-error.js';
 

@@ -1,6 +1,6 @@
 /** Writes an Apache ZooKeeper snapshot file in pieces (`FileSnap.serialize`). */
 import { JuteWriter, type TxnDigest } from '@quorate/protocol';
-import { apacheState, type Database } from '@quorate/server';
+import { apacheState, type Database } from '@quorate/server/internal';
 import { Adler32 } from './adler32.js';
 
 const MAGIC = 0x5a4b_534e;

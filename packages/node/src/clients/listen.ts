@@ -3,8 +3,8 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
-import { hostPort } from '@quorate/protocol';
-import { type ClientLink, checkWholeOption } from '@quorate/server';
+import { hostPort } from '@quorate/protocol/internal';
+import { type ClientLink, checkWholeOption } from '@quorate/server/internal';
 import type { Logger } from '../monitoring/server-log.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
 import { listenAt } from '../sockets/listen-port.js';

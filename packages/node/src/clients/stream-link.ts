@@ -7,7 +7,7 @@
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { FrameWriter } from '@quorate/connect';
+import { FrameWriter } from '@quorate/connect/internal';
 import {
   type ConnectResponse,
   decodeConnectRequest,
@@ -19,7 +19,7 @@ import {
   readClientMessage,
   type ServerMessage,
   writeServerMessage,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort } from '@quorate/server';
 import { plainAddress } from '../sockets/plain-address.js';
 import { certificateIds } from './client-tls.js';

@@ -3,7 +3,7 @@
  * from the content.
  */
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
-import { fileText } from '@quorate/connect';
+import { fileText } from '@quorate/connect/internal';
 import type * as Forge from 'node-forge';
 import { elements } from '../clients/der.js';
 import { loadForge, loadJks } from '../libraries.cjs';

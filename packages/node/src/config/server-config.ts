@@ -1,6 +1,6 @@
 /** The options of `startServer`, and their validation. */
 import type { ConnectorTls } from '@quorate/connect';
-import { formatServerLine, type MemberAddress, parseServerLine, SID_MAX } from '@quorate/protocol';
+import { formatServerLine, type MemberAddress, parseServerLine, SID_MAX } from '@quorate/protocol/internal';
 import {
   type ChosenOptions,
   type Config,
@@ -11,7 +11,7 @@ import {
   type Sid,
   type Storage,
   type Transport,
-} from '@quorate/server';
+} from '@quorate/server/internal';
 import type { ClientTls } from '../clients/client-tls.js';
 import type { ListenOptions } from '../clients/listen.js';
 import type { WebsocketListenOptions } from '../clients/listen-websocket.js';

@@ -1,7 +1,7 @@
 /** Reads the servers of an ensemble from zoo.cfg, and this server's id from `myid`. */
 import { join } from 'node:path';
-import { fileText } from '@quorate/connect';
-import { parseServerLine, SID_MAX } from '@quorate/protocol';
+import { fileText } from '@quorate/connect/internal';
+import { parseServerLine, SID_MAX } from '@quorate/protocol/internal';
 import type { Group, Sid } from '@quorate/server';
 import type { ServerAddress, ServerConfig } from './server-config.js';
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';

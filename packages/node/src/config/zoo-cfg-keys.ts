@@ -2,7 +2,7 @@
  * The keys of a zoo.cfg and the files that it names. Each key is consumed once. Errors are
  * collected, so that the operator sees all of them together.
  */
-import { fileText } from '@quorate/connect';
+import { fileText } from '@quorate/connect/internal';
 import { assert } from '@quorate/protocol';
 import { type Property, parseProperties } from './java-properties.js';
 import { KEY_TABLE, keysOf } from './zoo-cfg-table.js';

@@ -1,6 +1,6 @@
 /** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
-import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, type TlsProtocols, tlsOptionsOf } from '@quorate/connect';
+import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, type TlsProtocols, tlsOptionsOf } from '@quorate/connect/internal';
 import type { ClientTls } from '../clients/client-tls.js';
 import type { PeerTls, QuorumTls } from '../peers/peer-tls.js';
 import { readKeyStore, readTrustStore } from './key-store.js';

@@ -1,5 +1,5 @@
 /** The leader's part: observes the members, and carries out what `planMembership` decides. */
-import { ErrorCode, epochOf, membersOf } from '@quorate/protocol';
+import { ErrorCode, epochOf, membersOf } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type Server, type Sid } from '@quorate/server';
 import type { Directory } from './directory.js';
 import type { Phase, Settled } from './greeting.js';

@@ -3,7 +3,7 @@
  * followed by JSON. The connection then ends, or carries other bytes, such as a channel of Zab.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { concatBytes, decodeUtf8, encodeUtf8, frame, isProtocolError } from '@quorate/protocol';
+import { concatBytes, decodeUtf8, encodeUtf8, frame, isProtocolError } from '@quorate/protocol/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import type { SocketHandler } from './host.js';
 

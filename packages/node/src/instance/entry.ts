@@ -1,7 +1,7 @@
 /** Brings an instance from an empty directory to a sid, as `planEntry` decides. */
-import { formatConfig } from '@quorate/protocol';
+import { formatConfig } from '@quorate/protocol/internal';
 import type { Config } from '@quorate/server';
-import { readConfig } from '@quorate/zab';
+import { readConfig } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import { type EntryPlan, planEntry, planUnfounded } from './entry-plan.js';
 import type { Host, Settings } from './host.js';

@@ -1,7 +1,7 @@
 /** The durable identity of an instance (docs/reference/data-formats.md). */
 import type { Random } from '@quorate/ports';
 import type { Sid } from '@quorate/server';
-import { readConfig } from '@quorate/zab';
+import { readConfig } from '@quorate/zab/internal';
 import { type Check, isBoolean, isCount, isString, listOf, oneOf, optional, parsed, recordOf, type Shape } from './shape.js';
 import { TERMS_MAX, type Term } from './timeline.js';
 

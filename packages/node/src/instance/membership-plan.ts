@@ -8,7 +8,7 @@
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
  */
 
-import { SID_MAX } from '@quorate/protocol';
+import { SID_MAX } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
 
 /** The fewest voters that survive a failure. */

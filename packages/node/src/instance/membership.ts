@@ -2,9 +2,9 @@
  * Keeps an instance a member of its ensemble. Each `step` moves it toward a running server: it
  * gets a sid, and starts the server. If it is removed or outdated, it applies for a sid again.
  */
-import { epochOf, formatConfig, formatZxid, parseConfig, type Zxid } from '@quorate/protocol';
+import { epochOf, formatConfig, formatZxid, parseConfig, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Server, Sid } from '@quorate/server';
-import { readConfig } from '@quorate/zab';
+import { readConfig } from '@quorate/zab/internal';
 import { Directory } from './directory.js';
 import { Entry } from './entry.js';
 import { whyNoLeader } from './explanations.js';

@@ -3,7 +3,7 @@
  * `server.4=5f0a61c2d3e49b07.invalid:1:2`. So one txn both adds a member and assigns its sid, and a
  * change of address needs no quorum. The domain `invalid` never resolves (RFC 6761).
  */
-import { type MemberAddress, membersOf } from '@quorate/protocol';
+import { type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
 import type { Identity } from './identity.js';
 import { type MembershipPlan, oddAtMost } from './membership-plan.js';

@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { formatZxid } from '@quorate/protocol';
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 import { readBackup, restoredName } from '../store/backup-file.js';
 import { InstanceFiles, sync } from './instance-files.js';
 import type { InstanceAccess, JoinOptions } from './join-options.js';

@@ -1,8 +1,8 @@
 /** The promises, clients and signals around the core of an instance. */
 
-import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client';
+import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
-import { membersOf } from '@quorate/protocol';
+import { membersOf } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
 import { inProcessConnector } from 'quorate';
 import { Instance } from '../instance/instance.js';

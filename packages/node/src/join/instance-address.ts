@@ -1,5 +1,5 @@
 /** The address of an instance: `host:port`, with an IPv6 address in brackets. */
-import { parseConnectString, type ServerAddress } from '@quorate/client';
+import { parseConnectString, type ServerAddress } from '@quorate/client/internal';
 
 export function isAddress(value: unknown): value is string {
   try {

@@ -6,7 +6,7 @@
 import { hkdfSync } from 'node:crypto';
 import net, { type Server, type Socket } from 'node:net';
 import tls from 'node:tls';
-import type { ServerAddress } from '@quorate/client';
+import type { ServerAddress } from '@quorate/client/internal';
 import { HostResolver } from '@quorate/connect';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { isLoopback } from '../peers/peer-address.js';

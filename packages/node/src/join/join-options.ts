@@ -1,8 +1,8 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
 import type { ClientOptions } from '@quorate/client';
-import { SID_MAX } from '@quorate/protocol';
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { SID_MAX } from '@quorate/protocol/internal';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import { checkServerConfig, type ServerConfig } from '../config/server-config.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard } from '../peers/peer-address.js';

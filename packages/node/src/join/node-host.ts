@@ -1,7 +1,7 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
 import { lookup } from 'node:dns/promises';
 import { realClock, realRandom } from '@quorate/ports';
-import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol';
+import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Completion, Server } from '@quorate/server';
 import type { ByteChannel } from '@quorate/zab';
 import type { Files, Host, LocalServer, LocalServerOptions, SocketHandler } from '../instance/host.js';

@@ -3,7 +3,7 @@
  * themselves. A voter's own word does not count: a second process that was started with its sid
  * could otherwise follow the leader, and two stores would share one vote.
  */
-import { hostPort } from '@quorate/protocol';
+import { hostPort } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
 
 export class AddressBook {

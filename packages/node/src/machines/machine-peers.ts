@@ -3,7 +3,7 @@
  * it is and where it listens (docs/reference/data-formats.md), so that a newcomer can be answered.
  */
 import { realClock } from '@quorate/ports';
-import { SID_MAX } from '@quorate/protocol';
+import { SID_MAX } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from '@quorate/zab';
 import type { SocketHandler } from '../instance/host.js';

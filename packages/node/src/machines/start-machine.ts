@@ -1,5 +1,5 @@
 /** Runs a replica of a machine in this process, over TCP and files. */
-import { type Machine, MachineMember, type MemberHost } from '@quorate/machine';
+import { type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { framed } from '@quorate/zab';
 import { silent } from '../monitoring/server-log.js';

@@ -7,9 +7,9 @@
  * of foreign web pages are refused. Session ids are hexadecimal strings.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol';
+import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
-import { formatDigest } from '@quorate/tree';
+import { formatDigest } from '@quorate/tree/internal';
 import { ensembleConfigOf } from '../server-parts.js';
 import type { HttpAnswer } from '../sockets/http-port.js';
 import { writeBackup } from '../store/backup-file.js';

@@ -14,8 +14,8 @@ import {
   type MultiOp,
   OpCode,
   unreachable,
-} from '@quorate/protocol';
-import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server';
+} from '@quorate/protocol/internal';
+import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server/internal';
 import { permissionLetters } from './permission-letters.js';
 
 export interface AuditEntry {

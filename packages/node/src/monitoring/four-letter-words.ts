@@ -6,9 +6,9 @@
  * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
-import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol';
+import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo, WatchEntry } from '@quorate/server';
-import { formatDigest } from '@quorate/tree';
+import { formatDigest } from '@quorate/tree/internal';
 import { operationName } from './operation-names.js';
 import { FULL_VERSION } from './server-version.js';
 import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';

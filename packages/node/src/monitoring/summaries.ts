@@ -3,7 +3,7 @@
  * the start.
  */
 import type { Clock } from '@quorate/ports';
-import { type LatencyReading, quantileMs } from '@quorate/server';
+import { type LatencyReading, quantileMs } from '@quorate/server/internal';
 import { type Registry, Summary } from './prom-client.js';
 
 const PERCENTILES = [0.5, 0.9, 0.99];

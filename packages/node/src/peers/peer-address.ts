@@ -2,7 +2,7 @@
  * Peer addresses in ZooKeeper's format: `server.N=host:quorumPort:electionPort`, with IPv6
  * addresses in brackets.
  */
-import { formatConfig, membersOf } from '@quorate/protocol';
+import { formatConfig, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
 
 export interface PeerAddress {

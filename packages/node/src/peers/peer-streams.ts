@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { HostResolver } from '@quorate/connect';
 import type { Clock, Random } from '@quorate/ports';
-import { hostPort } from '@quorate/protocol';
+import { hostPort } from '@quorate/protocol/internal';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
 import { ownNameKnown } from './own-name.js';

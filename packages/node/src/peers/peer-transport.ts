@@ -1,4 +1,4 @@
-import { hostPort } from '@quorate/protocol';
+import { hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
 import { type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab';
 import { configText } from './peer-address.js';

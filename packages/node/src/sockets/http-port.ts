@@ -4,7 +4,7 @@ import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } fro
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { hostPort } from '@quorate/protocol';
+import { hostPort } from '@quorate/protocol/internal';
 import type { HttpPort } from '../config/server-config.js';
 import { listenAt } from './listen-port.js';
 

@@ -9,7 +9,7 @@
  *     int     CRC-32 of everything before it
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { CRC32_START, crc32Of, crc32OfBytes, formatZxid, isProtocolError, JuteReader, type Zxid } from '@quorate/protocol';
+import { CRC32_START, crc32Of, crc32OfBytes, formatZxid, isProtocolError, JuteReader, type Zxid } from '@quorate/protocol/internal';
 import type { Snapshot } from '@quorate/server';
 
 const MAGIC = 0x5142_414b;

@@ -7,7 +7,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { HostResolver } from '@quorate/connect';
-import { hostPort, type MemberAddress } from '@quorate/protocol';
+import { hostPort, type MemberAddress } from '@quorate/protocol/internal';
 import type { Config, Sid, StoredImage } from '@quorate/server';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';

@@ -2,9 +2,9 @@
  * Reconciles a store's recorded configuration with its server's options
  * (docs/decisions/joining-servers.md).
  */
-import { epochOf, membersOf } from '@quorate/protocol';
-import { type Config, configReader, type Snapshot, type Storage, type StoredImage } from '@quorate/server';
-import { configsOf, nameOf } from '@quorate/zab';
+import { epochOf, membersOf } from '@quorate/protocol/internal';
+import { type Config, configReader, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
+import { configsOf, nameOf } from '@quorate/zab/internal';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import { silent } from '../monitoring/server-log.js';
 import { completed, ensembleConfigOf, founderMark } from '../server-parts.js';

@@ -1,5 +1,14 @@
 /** Reads the database of a store outside a server, and detaches it from its ensemble. */
-import { CONFIG_PATH, decodeTxn, type EnsembleConfig, formatZxid, isApacheTxn, OpCode, parseConfig, type Zxid } from '@quorate/protocol';
+import {
+  CONFIG_PATH,
+  decodeTxn,
+  type EnsembleConfig,
+  formatZxid,
+  isApacheTxn,
+  OpCode,
+  parseConfig,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { Database, type StoredImage } from '@quorate/server';
 
 /**

@@ -8,7 +8,7 @@
  * never changed again.
  */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
-import { type Acl, decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol';
+import { type Acl, decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
 import { checkOneOf, checkOptions, checkText, ownData } from './arguments.js';
 import { beforeDeadline } from './deadline.js';
 import { withParents, type ZnodeOptions } from './parents.js';

@@ -2,7 +2,7 @@
  * A znode whose data several clients change. Each change is made exactly once, and none is lost.
  */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
-import { CreateMode, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol';
+import { CreateMode, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
 import { follow, unlessAborted } from './deadline.js';
 import type { ZnodeOptions } from './parents.js';
 import { backOffMs, catchUp, pause, persevere } from './persevere.js';

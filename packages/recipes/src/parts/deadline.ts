@@ -1,6 +1,6 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 import type { CallOptions, Client } from '@quorate/client';
-import { allowManyListeners, bindContext } from '@quorate/ports';
+import { allowManyListeners, bindContext } from '@quorate/ports/internal';
 import { checkMs } from './arguments.js';
 import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
 

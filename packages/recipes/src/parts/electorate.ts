@@ -1,6 +1,6 @@
 /** The candidates of an election at one path. Latches and selectors share this part. */
 import type { CallOptions, Client } from '@quorate/client';
-import { decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol';
+import { decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
 import { checkText } from './arguments.js';
 import type { Hold } from './hold.js';
 import { Line, type LineNames } from './line.js';

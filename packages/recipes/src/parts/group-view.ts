@@ -1,5 +1,5 @@
 /** The members of a group, kept up to date. */
-import { type CallOptions, type Client, EventStream, isFinal, type PersistentWatch, type WatchEvent } from '@quorate/client';
+import { type CallOptions, type Client, EventStream, isFinal, type PersistentWatch, type WatchEvent } from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
 import { childrenOf } from './children.js';
 import { quietly } from './clean-up.js';

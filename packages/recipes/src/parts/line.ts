@@ -15,7 +15,7 @@
  * Two programs that do not recognise each other's names can both hold. `rollingUpgradeFrom` selects
  * the names of 0.1.0, because a znode under each name would double the cost for ever.
  */
-import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client';
+import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { withParents, type ZnodeOptions } from './parents.js';

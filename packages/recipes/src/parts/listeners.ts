@@ -1,5 +1,5 @@
 /** Functions of the application that a recipe calls at each change. */
-import { bindContext, type Clock } from '@quorate/ports';
+import { bindContext, type Clock } from '@quorate/ports/internal';
 import { checkFunction } from './arguments.js';
 
 /**

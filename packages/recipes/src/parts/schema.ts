@@ -1,6 +1,6 @@
 /** Conversion between values and the JSON in their znodes, checked by a schema. */
 import type { SchemaIssue, StandardSchema } from '@quorate/client';
-import { decodeUtf8 } from '@quorate/protocol';
+import { decodeUtf8 } from '@quorate/protocol/internal';
 import { RecipeError } from './recipe-error.js';
 
 /**

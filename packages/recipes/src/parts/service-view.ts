@@ -1,6 +1,6 @@
 /** The instances of a service, as one caller sees and uses them. */
 import type { Client, StandardSchema } from '@quorate/client';
-import { bindContext } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import { joinPath, type Zxid } from '@quorate/protocol';
 import { checkFunction, checkOptions, checkWhole } from './arguments.js';
 import type { GroupView, MemberInfo } from './group-view.js';

@@ -1,6 +1,6 @@
 /** The common part of the queues whose items are removed when they are taken. */
 import type { CallOptions, Client } from '@quorate/client';
-import { CreateMode, validatePath } from '@quorate/protocol';
+import { CreateMode, validatePath } from '@quorate/protocol/internal';
 import { Backlog, type QueueOptions } from './backlog.js';
 import { beforeDeadline, type WaitOptions } from './deadline.js';
 import { catchUp } from './persevere.js';

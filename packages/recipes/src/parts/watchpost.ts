@@ -2,7 +2,7 @@
  * Waiting for changes of znodes. Each wait has a watcher of its own, and removes it at its end. So
  * a caller that stops waiting leaves nothing behind, in the client or on the server.
  */
-import { type CallOptions, type Client, isFinal, type WatchEvent, type Watcher } from '@quorate/client';
+import { type CallOptions, type Client, isFinal, type WatchEvent, type Watcher } from '@quorate/client/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { firstOf } from './first-of.js';
 import { pause, persevere } from './persevere.js';

@@ -6,7 +6,16 @@
  * leader answers a request from any other server with an error txn. It answers a sync without
  * consulting a quorum.
  */
-import { decodeTxn, isApacheTxn, isReconfigTxn, JuteReader, JuteWriter, markApacheTxn, OpCode, ProtocolError } from '@quorate/protocol';
+import {
+  decodeTxn,
+  isApacheTxn,
+  isReconfigTxn,
+  JuteReader,
+  JuteWriter,
+  markApacheTxn,
+  OpCode,
+  ProtocolError,
+} from '@quorate/protocol/internal';
 import type { ZookeeperPayloads } from '@quorate/zab';
 import { splitForwardedRequest } from '../requests/forwarded-request.js';
 import { decodeSessionMessage, encodeSessionMessage } from '../session-messages.js';

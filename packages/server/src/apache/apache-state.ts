@@ -2,7 +2,7 @@
  * Serializes a server's state in Apache ZooKeeper's format (`SerializeUtils.serializeSnapshot`,
  * `DataTree.serialize`), for snapshot files and for followers that need a snapshot.
  */
-import { type Acl, JuteWriter, OPEN_ACL_UNSAFE, writeAclList } from '@quorate/protocol';
+import { type Acl, JuteWriter, OPEN_ACL_UNSAFE, writeAclList } from '@quorate/protocol/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';
 import type { Database } from '../state/database.js';
 

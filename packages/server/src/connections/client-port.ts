@@ -27,7 +27,7 @@ import {
   type SyncRequest,
   type Zxid,
 } from '@quorate/protocol';
-import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session';
+import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
 import type { AuthIds } from '../access/auth-ids.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { type ConnectionInfo, ConnectionTraffic, type Traffic } from '../monitoring/traffic.js';

@@ -11,7 +11,7 @@ import {
   type Response,
   type ServerMessage,
   unreachable,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 
 /** The overhead of every message: the object, its queue slot, a header and a Stat. */
 export const MESSAGE_BYTES_MIN = 128;

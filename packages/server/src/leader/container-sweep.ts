@@ -8,7 +8,7 @@
  * deleting it. mtime and TTL use the leader's wall clock, so a leader whose clock is ahead deletes
  * znodes early.
  */
-import { CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol';
+import { CONTAINER_OWNER, sessionOf, ttlOf } from '@quorate/protocol/internal';
 import type { DataTree } from '@quorate/tree';
 
 /** The default time between scans (`znode.container.checkIntervalMs`). */

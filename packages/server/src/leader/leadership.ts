@@ -25,7 +25,7 @@ import {
   type TxnDigest,
   type TxnHeader,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { SessionTracker } from '@quorate/session';
 import type { Config, Sid } from '@quorate/zab';
 import type { Broadcast } from '../broadcast.js';

@@ -23,7 +23,7 @@ import {
   type Usage,
   usageOf,
   znodeDigest,
-} from '@quorate/tree';
+} from '@quorate/tree/internal';
 
 /** The state of a znode after its latest txn, as needed for validation and for the digest. */
 export interface ChangeRecord extends PersistedStat {

@@ -38,8 +38,8 @@ import {
   ttlOwner,
   unreachable,
   type Zxid,
-} from '@quorate/protocol';
-import { freed, type Usage, usageOf } from '@quorate/tree';
+} from '@quorate/protocol/internal';
+import { freed, type Usage, usageOf } from '@quorate/tree/internal';
 import { permits, resolveAcl } from '../access/acl.js';
 import type { AuthIds } from '../access/auth-ids.js';
 import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from '../requests/sizes.js';

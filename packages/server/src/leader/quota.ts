@@ -16,7 +16,7 @@ import {
   statsAfter,
   statsPathOf,
   type Usage,
-} from '@quorate/tree';
+} from '@quorate/tree/internal';
 import type { PendingChanges } from './pending-changes.js';
 
 /** A change that brings a subtree above a limit. */

@@ -7,8 +7,8 @@ import {
   membersOf,
   type ReconfigRequest,
   SID_MAX,
-} from '@quorate/protocol';
-import { type Config, readConfig } from '@quorate/zab';
+} from '@quorate/protocol/internal';
+import { type Config, readConfig } from '@quorate/zab/internal';
 
 /** A leader's settings for reconfiguration, and the state of Zab that the checks need. */
 export interface ReconfigPolicy {

@@ -15,7 +15,7 @@ import {
   type Txn,
   type TxnHeader,
   unreachable,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { TxnResult } from '@quorate/tree';
 import { isWrite } from './forwarded-request.js';
 import type { PendingRequest } from './pending-request.js';

@@ -19,8 +19,8 @@ import {
   type TxnHeader,
   unreachable,
   type Zxid,
-} from '@quorate/protocol';
-import type { SessionIds } from '@quorate/session';
+} from '@quorate/protocol/internal';
+import type { SessionIds } from '@quorate/session/internal';
 import type { TxnResult } from '@quorate/tree';
 import type { Status } from '@quorate/zab';
 import type { AuthIds } from '../access/auth-ids.js';

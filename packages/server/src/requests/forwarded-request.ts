@@ -17,7 +17,7 @@ import {
   type Request,
   unreachable,
   writeRequest,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { AuthIds } from '../access/auth-ids.js';
 import type { TreeWrite } from '../leader/prepare.js';
 

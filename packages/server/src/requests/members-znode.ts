@@ -5,7 +5,7 @@
  * Until the history records a configuration, each server answers from its own. So imported data
  * does not send clients back to the old ensemble.
  */
-import { CONFIG_PATH, OpCode, type Request } from '@quorate/protocol';
+import { CONFIG_PATH, OpCode, type Request } from '@quorate/protocol/internal';
 import type { LocalAnswer } from './reads.js';
 
 /** Substitutes `members`, if known, for the data in a reply to getData of that znode. */

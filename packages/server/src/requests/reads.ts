@@ -23,7 +23,7 @@ import {
   unreachable,
   type WatcherRequest,
   WatcherType,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { WatchKind } from '@quorate/session';
 import type { DataTree } from '@quorate/tree';
 import { maskDigests, permits } from '../access/acl.js';

@@ -8,8 +8,16 @@
  * - A client frame: `FRAME_BYTES_MAX` (`jute.maxbuffer`), which is far lower. But an in-process
  *   client may send more, and a txn can outgrow its request when an `auth` ACL is expanded.
  */
-import { type Acl, encodeClientMessage, encodeUtf8, idCodec, JuteWriter, type Request, UTF8_BYTES_PER_UNIT_MAX } from '@quorate/protocol';
-import { FRAME_BODY_BYTES_MAX } from '@quorate/zab';
+import {
+  type Acl,
+  encodeClientMessage,
+  encodeUtf8,
+  idCodec,
+  JuteWriter,
+  type Request,
+  UTF8_BYTES_PER_UNIT_MAX,
+} from '@quorate/protocol/internal';
+import { FRAME_BODY_BYTES_MAX } from '@quorate/zab/internal';
 import type { AuthIds } from '../access/auth-ids.js';
 import { requestBytes } from '../connections/message-bytes.js';
 

@@ -14,10 +14,10 @@ import {
   type TxnDigest,
   type TxnHeader,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { SessionTable } from '@quorate/session';
-import { agree, type ChangeListener, DataTree, type DataTreeOptions, formatDigest, type TxnResult } from '@quorate/tree';
-import { type Config, readConfig, type Snapshot } from '@quorate/zab';
+import { agree, type ChangeListener, DataTree, type DataTreeOptions, formatDigest, type TxnResult } from '@quorate/tree/internal';
+import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';
 import { readPayload } from '../payload.js';
 import { headOf, joined, piecesOf } from './pieces.js';
 

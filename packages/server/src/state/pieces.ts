@@ -1,5 +1,5 @@
 /** Splits and joins snapshots, which are never sent or written as one block. */
-import { concatBytes } from '@quorate/protocol';
+import { concatBytes } from '@quorate/protocol/internal';
 
 const PIECE_BYTES = 64 * 1024;
 

@@ -19,7 +19,7 @@ import {
   type Txn,
   unreachable,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { type WatchKind, WatchTable } from '@quorate/session';
 import type { ChangeListener, DataTree } from '@quorate/tree';
 import { permits } from '../access/acl.js';

@@ -1,5 +1,5 @@
 /** Checks of what callers pass. Each throws a TypeError that says what would be right. */
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 
 /** The options of a call that only takes a signal. */
 export interface AbortOptions {

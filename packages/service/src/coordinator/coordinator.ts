@@ -3,7 +3,7 @@ import type { StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import { joinPath } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 import { cronSchedule } from '../cron-schedule.js';
 import { unlessAborted } from './aborts.js';
 import { type AbortOptions, checkFunction, checkName, checkOptionalBoolean, checkOptionalMs, checkOptions } from './arguments.js';

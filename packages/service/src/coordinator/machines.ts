@@ -3,7 +3,7 @@ import type { Client } from '@quorate/client';
 import { type Machine, type MachineOptions, type MachineReplica, openMachine } from '@quorate/machine';
 import { joinPath } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 import { unlessAborted } from './aborts.js';
 import { type AbortOptions, checkOptions } from './arguments.js';
 import type { Context } from './context.js';

@@ -1,6 +1,6 @@
 /** The sessions of a coordinator, one after the other. */
-import { type Client, forEachSession, isFinal } from '@quorate/client';
-import { type Clock, inRootContext } from '@quorate/ports';
+import { type Client, forEachSession, isFinal } from '@quorate/client/internal';
+import { type Clock, inRootContext } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { pause, persevere, RecipeError } from '@quorate/recipes';
 import { onAbort, unlessAborted, withSignals } from './aborts.js';

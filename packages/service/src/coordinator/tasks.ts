@@ -1,6 +1,6 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
 import type { Client } from '@quorate/client';
-import { bindContext } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes';
 import { onAbort } from './aborts.js';
 

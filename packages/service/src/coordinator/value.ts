@@ -1,6 +1,6 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
-import { type Client, EventStream, type StandardSchema } from '@quorate/client';
-import { bindContext } from '@quorate/ports';
+import { type Client, EventStream, type StandardSchema } from '@quorate/client/internal';
+import { bindContext } from '@quorate/ports/internal';
 import { joinPath, type Zxid } from '@quorate/protocol';
 import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue } from '@quorate/recipes';
 import { withSignals } from './aborts.js';

@@ -1,6 +1,6 @@
 /** Connects to the server of this machine, whichever process runs it. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
-import { unixConnector } from '@quorate/connect';
+import { unixConnector } from '@quorate/connect/internal';
 import { SocketDirectory } from './socket-directory.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */

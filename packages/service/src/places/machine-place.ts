@@ -1,7 +1,7 @@
 /** `file:` and `join`: a server that the processes of one machine share. */
 import { resolve } from 'node:path';
-import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client';
-import { type JoinOptions, retireOnSignals } from '@quorate/node';
+import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
+import { type JoinOptions, retireOnSignals } from '@quorate/node/internal';
 import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { safeLogger } from '../logger.js';

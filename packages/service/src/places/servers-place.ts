@@ -1,6 +1,6 @@
 /** Separate servers, ours or Apache's. */
-import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client';
-import { connectBy, tcpConnector } from '@quorate/connect';
+import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client/internal';
+import { connectBy, tcpConnector } from '@quorate/connect/internal';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import type { SecuredServers } from './where.js';
 

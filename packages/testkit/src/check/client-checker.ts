@@ -18,7 +18,7 @@ import {
   type WatcherRequest,
   Xid,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import type { Sometimes } from '../simulation/sometimes.js';
 import { CalmChecker, type ServerAccount } from './calm-checker.js';

@@ -8,7 +8,7 @@
  *   while it runs, and keeps up with its own history.
  * - EpochEnds: a leader pauses once it has applied new quorums, or its own removal.
  */
-import { epochOf, formatConfig, formatZxid, type Zxid } from '@quorate/protocol';
+import { epochOf, formatConfig, formatZxid, type Zxid } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type Sid } from '@quorate/zab';
 import { changesQuorums, isEligible, provenConfig } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';

@@ -7,7 +7,7 @@
  * break in that chain. `PrimaryChecker` checks that the proposer itself leaves no gap.
  */
 import { epochOf, formatZxid, type Zxid } from '@quorate/protocol';
-import { hasQuorum, lastZxidOf, type Run, type Sid, type Snapshot } from '@quorate/zab';
+import { hasQuorum, lastZxidOf, type Run, type Sid, type Snapshot } from '@quorate/zab/internal';
 import { describeQuorum } from './describe-quorum.js';
 import { type Entry, holds, nameTxn, type ServerView, sameBytes, type Witness } from './witness.js';
 

@@ -5,7 +5,7 @@
  *   not unsafe, because discovery then fails, but it wastes an election.
  * - VoteHonesty: a server votes only if the store on its disk is undamaged and marked.
  */
-import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab';
+import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab/internal';
 import { isEligible } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import type { Witness } from './witness.js';

@@ -2,7 +2,7 @@
  * The identities of simulated clients: credentials and the resulting ids in the `digest` scheme.
  * The ids are precomputed, so they also test the server's own SHA-1.
  */
-import { encodeUtf8 } from '@quorate/protocol';
+import { encodeUtf8 } from '@quorate/protocol/internal';
 
 export interface Identity {
   readonly auth: Uint8Array;

@@ -4,7 +4,7 @@
  * the checker also detects a storage that signals completion too early.
  */
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab';
+import { lastZxidOf, type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, type Witness } from './witness.js';
 

@@ -7,7 +7,7 @@
  *
  * So the stats always equal a fresh count of the subtree.
  */
-import { encodeUtf8 } from '@quorate/protocol';
+import { encodeUtf8 } from '@quorate/protocol/internal';
 
 const QUOTAS = '/zookeeper/quota';
 const STATS = '/zookeeper_stats';

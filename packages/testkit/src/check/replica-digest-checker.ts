@@ -2,7 +2,7 @@
  * Checks ReplicaDigest: at a given zxid all servers have the same state, byte for byte, whether
  * they applied txns or restored a snapshot.
  */
-import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol';
+import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Sid, Snapshot } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 import { sameBytes } from './witness.js';

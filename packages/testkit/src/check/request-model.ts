@@ -23,7 +23,7 @@ import {
   type SetAclRequest,
   type SetDataRequest,
   type Txn,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { aclOf, isSameAcl, mayDo } from './acl-model.js';
 import type { ProvedIds } from './identities.js';
 import { isRefused, limitsPathOf, quotaOver, statsPathOf, type Usage } from './quota-model.js';

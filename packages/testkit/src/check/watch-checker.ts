@@ -24,7 +24,7 @@ import {
   type SetWatchesRequest,
   type WatcherRequest,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { mayDo } from './acl-model.js';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory, type WireConnection } from './client-history.js';
 import type { ProvedIds } from './identities.js';

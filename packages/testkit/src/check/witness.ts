@@ -6,7 +6,7 @@
  * equal pointers mean equal histories, and a prefix test is a short walk. Unlike a comparison of
  * hashes, this is exact.
  */
-import { counterOf, epochOf, formatZxid, membersOf, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, formatZxid, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type ServerState, type Sid } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 

@@ -1,4 +1,4 @@
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import * as fc from 'fast-check';
 import { checkFaultType } from '../faults/check-schedule.js';
 import { RUN_MS, SERVERS, SERVERS_MAX } from '../faults/run-schedule.js';

@@ -1,5 +1,5 @@
 /** Arbitraries of the messages between servers. The tests of Zab's codecs use them too. */
-import { formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol';
+import { formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Message, Notification, Run } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { unicodeText } from './unicode-text.js';

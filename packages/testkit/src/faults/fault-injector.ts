@@ -1,5 +1,5 @@
 /** Applies a schedule to a simulated world. */
-import { unreachable } from '@quorate/protocol';
+import { unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import type { PartRunner } from '../scenario/part-runner.js';
 import type { FaultSource, ScenarioSimulator } from '../scenario/scenario-simulator.js';

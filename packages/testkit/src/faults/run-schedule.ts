@@ -1,5 +1,5 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import type { Violation } from '../check/verdict.js';
 import { picture } from '../picture/picture.js';
 import type { RunEvent, RunRecord } from '../picture/run-record.js';

@@ -16,7 +16,7 @@ import {
   JuteWriter,
   type ServerMessage,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort } from '@quorate/server';
 import type { Sid } from '@quorate/zab';
 import type { ServerAccount } from '../check/calm-checker.js';

@@ -10,8 +10,8 @@ import {
   JuteWriter,
   parseConfig,
   type Zxid,
-} from '@quorate/protocol';
-import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab';
+} from '@quorate/protocol/internal';
+import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab/internal';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */

@@ -15,7 +15,7 @@ import {
   Permission,
   type Request,
   WatcherType,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { ANN, BOB } from '../check/identities.js';
 import { limitsPathOf, quotaPathOf, statsPathOf } from '../check/quota-model.js';
 import { between, chance, pick } from '../world/random-streams.js';

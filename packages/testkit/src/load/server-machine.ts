@@ -1,5 +1,5 @@
 /** Runs the real `Server` on simulated ports and connects it to the simulated clients. */
-import { decodeTxn, decodeUtf8, JuteReader, OpCode, parseConfig, type Zxid } from '@quorate/protocol';
+import { decodeTxn, decodeUtf8, JuteReader, OpCode, parseConfig, type Zxid } from '@quorate/protocol/internal';
 import { Server } from '@quorate/server';
 import type { Config, Input, Sid, Status } from '@quorate/zab';
 import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';

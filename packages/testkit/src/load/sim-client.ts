@@ -1,5 +1,5 @@
 /** A simulated client: the real `ClientMachine`, with its workload and its faults. */
-import { Call, ClientMachine, type SessionIdentity } from '@quorate/client';
+import { Call, ClientMachine, type SessionIdentity } from '@quorate/client/internal';
 import type { Random, VirtualClock } from '@quorate/ports';
 import { type AuthRequest, type ErrorName, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';

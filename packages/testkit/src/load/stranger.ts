@@ -3,7 +3,7 @@
  * must be refused, without any effect on the session. With the right password it holds the session,
  * like a second process of the owner, until the owner takes it back.
  */
-import { ClientMachine, type SessionIdentity } from '@quorate/client';
+import { ClientMachine, type SessionIdentity } from '@quorate/client/internal';
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import type { Knobs } from '../simulation/knobs.js';

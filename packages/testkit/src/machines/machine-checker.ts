@@ -11,7 +11,7 @@ import {
   type ReadOptions,
   type SubmitOptions,
 } from '@quorate/machine';
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 import type { Verdict } from '../check/verdict.js';
 import { MachineHistory, type Submit } from './machine-history.js';
 import { describeError, type Effect, imageOfOutcome, restored, type Step, Trial } from './trials.js';

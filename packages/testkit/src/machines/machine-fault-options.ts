@@ -1,6 +1,6 @@
 /** The options with which `underFaults` and `replay` test a machine, and their validation. */
 import type { Machine } from '@quorate/machine';
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import { checkRunOption, type FaultOptions, SERVERS } from '../faults/run-schedule.js';
 import type { CommandArbitraries, MachineCall } from './machine-calls.js';
 

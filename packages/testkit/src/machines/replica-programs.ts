@@ -1,5 +1,5 @@
 /** The programs of a simulation as replicas of a machine whose log is kept in znodes. */
-import { type Client, isFinal } from '@quorate/client';
+import { type Client, isFinal } from '@quorate/client/internal';
 import { isMachineError, type MachineError, openMachine } from '@quorate/machine';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Actor } from '../scenario/scenario.js';

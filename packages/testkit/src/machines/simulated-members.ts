@@ -1,7 +1,7 @@
 /** The servers of a simulation as replicas of a machine on Zab alone. */
 import { MachineMember } from '@quorate/machine';
 import type { Zxid } from '@quorate/protocol';
-import { type Effect, lastZxidOf, type Status } from '@quorate/zab';
+import { type Effect, lastZxidOf, type Status } from '@quorate/zab/internal';
 import type { SimulatedServersOptions } from '../scenario/simulated-servers.js';
 import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../simulation/sim-ensemble.js';
 import type { Trace } from '../trace/trace.js';

@@ -1,7 +1,7 @@
 /** The replicas of a machine in one process, for a user's tests. A checker watches them. */
 import { type Machine, MachineMember, type MachineOptions } from '@quorate/machine';
 import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports';
-import { checkOption, checkWholeOption } from '@quorate/server';
+import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
 import { EagerClock } from '../scenario/eager-clock.js';

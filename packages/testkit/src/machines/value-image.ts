@@ -2,7 +2,7 @@
  * A value as texts by path. An image is a copy that needs no codec, so it can judge a codec. It
  * covers instances of classes too, except for their private and non-enumerable fields.
  */
-import { CRC32_START, crc32Of, crc32OfBytes } from '@quorate/protocol';
+import { CRC32_START, crc32Of, crc32OfBytes } from '@quorate/protocol/internal';
 
 export type Image = ReadonlyMap<string, string>;
 

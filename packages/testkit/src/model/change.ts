@@ -1,6 +1,6 @@
 /** The configurations of a scope with a change. A txn's content says whether it sets one. */
-import { decodeUtf8, encodeUtf8, formatConfig } from '@quorate/protocol';
-import { type Config, type ConfigReader, readConfig } from '@quorate/zab';
+import { decodeUtf8, encodeUtf8, formatConfig } from '@quorate/protocol/internal';
+import { type Config, type ConfigReader, readConfig } from '@quorate/zab/internal';
 import type { Scope } from './scope.js';
 import type { Entry } from './store.js';
 

@@ -13,7 +13,7 @@ import {
   Peer,
   type Sid,
   type TimerName,
-} from '@quorate/zab';
+} from '@quorate/zab/internal';
 import { configReader, initialConfig, snapshotBytes } from './change.js';
 import type { Printer } from './print.js';
 import {

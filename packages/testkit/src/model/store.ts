@@ -1,6 +1,6 @@
 /** The store of a server in the model. It is immutable, so worlds can share it. */
 import type { Zxid } from '@quorate/protocol';
-import { type Effect, extendChain, type Gap, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab';
+import { type Effect, extendChain, type Gap, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab/internal';
 import { fail } from './violation.js';
 
 /** A txn. Its content is a number that is unique within a world. */

@@ -4,7 +4,7 @@
  * Messages carry no identifier, and a transport may copy them. An arrival is therefore paired with
  * the oldest equal message on its channel, or with the newest equal vote of its sender.
  */
-import { type ChannelId, type Effect, type Input, lastZxidOf, type Message, type Sid } from '@quorate/zab';
+import { type ChannelId, type Effect, type Input, lastZxidOf, type Message, type Sid } from '@quorate/zab/internal';
 import { describeMessage, describeNotification } from '../trace/describe-message.js';
 import type { RunEvent } from './run-record.js';
 

@@ -13,8 +13,8 @@
  */
 import type { Connector } from '@quorate/client';
 import type { Clock } from '@quorate/ports';
-import { type ClientMessage, formatZxid, OpCode, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
-import { type Effect, type Input, lastZxidOf, type Run, type Sid, type Status, type StoredImage } from '@quorate/zab';
+import { type ClientMessage, formatZxid, OpCode, type ServerMessage, Xid, type Zxid } from '@quorate/protocol/internal';
+import { type Effect, type Input, lastZxidOf, type Run, type Sid, type Status, type StoredImage } from '@quorate/zab/internal';
 import type { Verdict } from '../check/verdict.js';
 import { describeClientMessage, describeServerMessage } from '../trace/describe-client-event.js';
 import { describeRun } from '../trace/describe-message.js';

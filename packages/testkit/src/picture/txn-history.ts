@@ -1,5 +1,5 @@
 /** Summarizes committed txns, so that a page can rebuild the znode tree without a codec. */
-import { decodeTxn, decodeUtf8, errorName, isProtocolError, OpCode, opCodeName, type Txn } from '@quorate/protocol';
+import { decodeTxn, decodeUtf8, errorName, isProtocolError, OpCode, opCodeName, type Txn } from '@quorate/protocol/internal';
 import type { RecordedTxn, ZnodeChange } from './run-record.js';
 
 const PREVIEW_BYTES_MAX = 60;

@@ -1,4 +1,4 @@
-import { decodeUtf8, type Zxid } from '@quorate/protocol';
+import { decodeUtf8, type Zxid } from '@quorate/protocol/internal';
 import { AckQueue, type Delivery, isRecipeError } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis } from '../world/random-streams.js';

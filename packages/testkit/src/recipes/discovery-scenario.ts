@@ -1,4 +1,4 @@
-import { isFinal } from '@quorate/client';
+import { isFinal } from '@quorate/client/internal';
 import { isZooKeeperError, joinPath } from '@quorate/protocol';
 import {
   anyOfThem,

@@ -1,4 +1,4 @@
-import { decodeUtf8 } from '@quorate/protocol';
+import { decodeUtf8 } from '@quorate/protocol/internal';
 import { type GroupView, Membership } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { millis } from '../world/random-streams.js';

@@ -1,6 +1,6 @@
 /** Znodes that a process keeps. */
 import type { Client } from '@quorate/client';
-import { decodeUtf8, isZooKeeperError } from '@quorate/protocol';
+import { decodeUtf8, isZooKeeperError } from '@quorate/protocol/internal';
 import { PersistentNode } from '@quorate/recipes';
 import type { Scenario, Stage } from '../scenario/scenario.js';
 import { chance, millis } from '../world/random-streams.js';

@@ -1,4 +1,4 @@
-import { isFinal } from '@quorate/client';
+import { isFinal } from '@quorate/client/internal';
 import { isRecipeError, type OwnedPartition, Partitioner } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis } from '../world/random-streams.js';

@@ -1,4 +1,4 @@
-import { decodeUtf8 } from '@quorate/protocol';
+import { decodeUtf8 } from '@quorate/protocol/internal';
 import { DelayQueue, isRecipeError, PriorityQueue, Queue, type TakingQueue } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';

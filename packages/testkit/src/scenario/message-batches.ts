@@ -4,7 +4,7 @@
  * Otherwise all promises would settle between any two messages. A real process has no such luck:
  * an event may come while the program is still in the middle of its reaction to a reply.
  */
-import { type Clock, oneIn, type Random, randomBelow } from '@quorate/ports';
+import { type Clock, oneIn, type Random, randomBelow } from '@quorate/ports/internal';
 
 /** The chance that a message begins a batch is one in this number. */
 const BATCH_ONE_IN = 4;

@@ -1,4 +1,4 @@
-import { macrotask } from '@quorate/ports';
+import { macrotask } from '@quorate/ports/internal';
 
 /** Resolves when the callbacks of all settled promises have run. Fake timers do not delay it. */
 export function nextTurn(): Promise<void> {

@@ -1,5 +1,5 @@
 /** One part of a scenario, which runs in one process after another until it returns. */
-import { Client, isFinal } from '@quorate/client';
+import { Client, isFinal } from '@quorate/client/internal';
 import type { Random, Timer } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
 import { millis } from '../world/random-streams.js';

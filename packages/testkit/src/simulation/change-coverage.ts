@@ -1,5 +1,5 @@
 /** Counts the coverage conditions of reconfiguration. It sees each event before the checkers. */
-import { epochOf, membersOf, type Zxid } from '@quorate/protocol';
+import { epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Effect, Sid } from '@quorate/zab';
 import { changesQuorums, isEligible, pendingChange } from '../check/config-timeline.js';
 import type { Change, Witness } from '../check/witness.js';

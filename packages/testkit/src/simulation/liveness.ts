@@ -10,7 +10,7 @@
  * change of the members is under way, the core has a quorum of both configurations.
  */
 import type { Random, VirtualClock } from '@quorate/ports';
-import { formatZxid, membersOf } from '@quorate/protocol';
+import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
 import { sameBytes } from '../check/witness.js';

@@ -2,7 +2,7 @@
  * The contract of `Disk`, as tests. Every call also goes to a `MemoryDisk`, and the results must be
  * equal. The tests cannot see whether a flush survives a power loss.
  */
-import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random } from '@quorate/ports';
+import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random } from '@quorate/ports/internal';
 import { between, magnitude, pick } from '../world/random-streams.js';
 import { show } from './difference.js';
 import { type Place, worldOf } from './place.js';

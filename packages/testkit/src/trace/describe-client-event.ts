@@ -1,5 +1,13 @@
 /** Describes the messages between a client and a server. */
-import { type ClientMessage, EventType, errorName, formatSessionId, formatZxid, opCodeName, type ServerMessage } from '@quorate/protocol';
+import {
+  type ClientMessage,
+  EventType,
+  errorName,
+  formatSessionId,
+  formatZxid,
+  opCodeName,
+  type ServerMessage,
+} from '@quorate/protocol/internal';
 
 export function describeClientMessage(message: ClientMessage): string {
   switch (message.kind) {

@@ -1,6 +1,6 @@
 /** Describes the messages between servers. */
 import { formatZxid, type Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Message, type Notification, type Run } from '@quorate/zab';
+import { lastZxidOf, type Message, type Notification, type Run } from '@quorate/zab/internal';
 
 /** Formats a zxid. The default is ZooKeeper's hexadecimal form. */
 export type WriteZxid = (zxid: Zxid) => string;

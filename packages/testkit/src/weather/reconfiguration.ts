@@ -2,7 +2,7 @@
  * An operator who changes the members. A change takes milliseconds, so random faults would rarely
  * hit one. Many changes therefore come with a fault that is aimed at them.
  */
-import { ErrorCode, formatConfig, membersOf } from '@quorate/protocol';
+import { ErrorCode, formatConfig, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/zab';
 import type { Condition } from '../simulation/sometimes.js';
 import { chance, millis, pick } from '../world/random-streams.js';

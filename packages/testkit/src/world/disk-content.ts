@@ -6,7 +6,7 @@
  * never gets wrong data.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
-import { extendChain, type Gap, type Mark, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab';
+import { extendChain, type Gap, type Mark, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab/internal';
 
 /** A write on the ordered lane of the `Storage` port. */
 export type DiskOrder =

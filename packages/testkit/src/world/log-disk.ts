@@ -8,7 +8,7 @@
 import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
-import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab';
+import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, type Part } from './disk-content.js';
 import { Flushes } from './flushes.js';
 import { between, chance, pick } from './random-streams.js';

@@ -7,7 +7,7 @@
  */
 
 import { type Random, randomBelow } from '@quorate/ports';
-import { concatBytes } from '@quorate/protocol';
+import { concatBytes } from '@quorate/protocol/internal';
 import {
   type ByteChannel,
   type ByteChannelHandler,

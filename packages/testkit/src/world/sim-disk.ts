@@ -8,7 +8,16 @@
  * The disk can also fail, fill up, slow down, rot, roll back or be wiped.
  */
 import { assert, type Zxid } from '@quorate/protocol';
-import { type Completion, lastZxidOf, type Mark, type Run, type Sid, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
+import {
+  type Completion,
+  lastZxidOf,
+  type Mark,
+  type Run,
+  type Sid,
+  type Snapshot,
+  type Storage,
+  type StoredImage,
+} from '@quorate/zab/internal';
 import { DiskContent, type DiskOrder, type Part } from './disk-content.js';
 import { Flushes, type FlushTimes } from './flushes.js';
 import { between, chance } from './random-streams.js';

@@ -9,7 +9,7 @@
  */
 
 import type { Clock, Timer } from '@quorate/ports';
-import { unreachable, type Zxid } from '@quorate/protocol';
+import { unreachable, type Zxid } from '@quorate/protocol/internal';
 import type { Hindrance } from '../election/attendance.js';
 import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input, TimerName } from '../io.js';

@@ -1,5 +1,5 @@
 /** BROADCAST, the leader's side: proposals, acknowledgements and commits (class `Leader`). */
-import { assert, COUNTER_MAX, counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
+import { assert, COUNTER_MAX, counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import { hasSameQuorums } from '../membership/config.js';
 import type { Message } from '../messages.js';
 import { isForwarded, type Learner } from './learners.js';

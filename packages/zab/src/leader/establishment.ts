@@ -5,7 +5,7 @@
  * The leader proposes nothing until a quorum, itself included, has stored its history and epoch. So
  * the new epoch's history contains every txn that an earlier epoch may have committed.
  */
-import { EPOCH_MAX, type Zxid } from '@quorate/protocol';
+import { EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { HistorySender } from './history-sender.js';
 import { isSynchronized, type Learner, type LearnerInfo } from './learners.js';
 import type { Term } from './term.js';

@@ -9,7 +9,7 @@
  * A leader whose quorum is gone steps down in the same turn, not at its next tick. Its followers
  * are electing already, and with its vote their first round ends without a wait.
  */
-import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';

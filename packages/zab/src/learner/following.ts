@@ -16,7 +16,7 @@
  * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
  * while this server keeps serving.
  */
-import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol';
+import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { countsBy } from '../founding/founding-plan.js';

@@ -1,4 +1,4 @@
-import { type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol';
+import { type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol/internal';
 
 export type { Group };
 

@@ -6,7 +6,7 @@
  * - The notifications of other servers. They tell a server that has missed changes whom to ask and
  *   whose votes to count.
  */
-import { formatConfig } from '@quorate/protocol';
+import { formatConfig } from '@quorate/protocol/internal';
 import type { Effect } from '../io.js';
 import type { ConfigNews, Vote } from '../messages.js';
 import type { PeerState } from '../peer-state.js';

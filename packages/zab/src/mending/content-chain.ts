@@ -3,7 +3,7 @@
  * split into runs, records and segments. A store that knows the checksum on both sides of a gap can
  * verify the txns that another server sends to fill it.
  */
-import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, epochOf, type Zxid } from '@quorate/protocol';
+import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, epochOf, type Zxid } from '@quorate/protocol/internal';
 
 /** Returns the checksum `chain` extended by one txn. Checksums are unsigned 32-bit integers. */
 export function extendChain(chain: number, zxid: Zxid, payload: Uint8Array): number {

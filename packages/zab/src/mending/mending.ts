@@ -7,7 +7,7 @@
  * the log is lost too, the server must also rule out that it helped to commit a later txn. It can
  * do so once every quorum includes a peer that reports no later txn.
  */
-import { membersOf, type Zxid } from '@quorate/protocol';
+import { membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { ChannelId, TimerName } from '../io.js';
 import type { Run } from '../log.js';
 import { hasQuorum, type Sid } from '../membership/config.js';

@@ -19,7 +19,7 @@
  * TLS underneath on an untrusted network.
  */
 import type { Random } from '@quorate/ports';
-import { crc32 } from '@quorate/protocol';
+import { crc32 } from '@quorate/protocol/internal';
 import { ByteQueue } from './byte-queue.js';
 import type { WireFault } from './violation.js';
 

@@ -19,7 +19,7 @@ import {
   SID_MAX,
   unreachable,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import type { ServerState } from '../driver/application.js';
 import type { Standing } from '../founding/founding-plan.js';
 import type { Run } from '../log.js';

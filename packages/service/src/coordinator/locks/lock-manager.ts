@@ -1,6 +1,6 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
 import { formatSessionId } from '@quorate/protocol';
-import { checkOption } from '@quorate/server';
+import { checkOption } from '@quorate/server/internal';
 import { dateOf } from '../../dates.js';
 import { type AbortOptions, checkFunction, checkName, checkOptionalBoolean, checkOptionalMs, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';

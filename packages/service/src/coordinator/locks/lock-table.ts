@@ -1,5 +1,5 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
-import { bindContext, inRootContext } from '@quorate/ports';
+import { bindContext, inRootContext } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes';
 import { onAbort } from '../aborts.js';

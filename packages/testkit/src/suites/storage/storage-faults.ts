@@ -7,7 +7,7 @@ import {
   randomBelow,
   SeededRandom,
   VirtualClock,
-} from '@quorate/ports';
+} from '@quorate/ports/internal';
 import { pick, shuffled } from '../../world/random-streams.js';
 import { ContractError } from '../contract-error.js';
 import { judgeRecovery } from './timeline.js';

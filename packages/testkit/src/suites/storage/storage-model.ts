@@ -1,7 +1,7 @@
 /** A store as a plain list of txns. A snapshot of the model is that list as text. */
 import { type Random, randomBelow } from '@quorate/ports';
-import { crc32, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
-import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
+import { crc32, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol/internal';
+import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 
 interface Entry {
   readonly zxid: Zxid;

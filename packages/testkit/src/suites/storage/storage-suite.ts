@@ -4,9 +4,9 @@
  * The suite fails a sample of the disk calls, because failing each takes longer than test runners
  * allow. `StorageFaults` has the exhaustive form.
  */
-import { MemoryDisk, oneIn, randomBelow, VirtualClock } from '@quorate/ports';
+import { MemoryDisk, oneIn, randomBelow, VirtualClock } from '@quorate/ports/internal';
 import { formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab';
+import { lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { show } from '../difference.js';
 import { type Place, worldOf } from '../place.js';
 import { randomBytes } from '../random-bytes.js';

@@ -9,7 +9,7 @@ import {
   randomBelow,
   SeededRandom,
   VirtualClock,
-} from '@quorate/ports';
+} from '@quorate/ports/internal';
 import type { Storage, StoredImage } from '@quorate/zab';
 import { runMicrotasks } from '../waiting.js';
 import { StorageModel } from './storage-model.js';

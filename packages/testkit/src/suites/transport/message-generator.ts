@@ -2,8 +2,8 @@
  * Draws messages from a seed, because the main entry does not depend on fast-check. A failing run
  * is not shrunk: over sockets, each attempt that loses a message would cost a timeout.
  */
-import { oneIn, type Random } from '@quorate/ports';
-import { EPOCH_MAX, formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol';
+import { oneIn, type Random } from '@quorate/ports/internal';
+import { EPOCH_MAX, formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Message, Notification, Run, Sid, Standing } from '@quorate/zab';
 import { between, magnitude, pick } from '../../world/random-streams.js';
 import { randomBytes } from '../random-bytes.js';

@@ -1,5 +1,5 @@
 /** The contract of `Transport`, as tests. The clauses cause traffic, and `Monitor` checks it. */
-import { type Clock, oneIn, realClock } from '@quorate/ports';
+import { type Clock, oneIn, realClock } from '@quorate/ports/internal';
 import { makeZxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { between, pick, shuffled } from '../../world/random-streams.js';

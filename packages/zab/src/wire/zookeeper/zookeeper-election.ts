@@ -2,7 +2,16 @@
  * The wire format of the election port: the hello (class `QuorumCnxManager`) and the
  * length-prefixed notifications (class `FastLeaderElection`).
  */
-import { decodeUtf8, EPOCH_MAX, encodeUtf8, JuteReader, type JuteWriter, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol';
+import {
+  decodeUtf8,
+  EPOCH_MAX,
+  encodeUtf8,
+  JuteReader,
+  type JuteWriter,
+  ProtocolError,
+  SID_MAX,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import type { ServerState } from '../../driver/application.js';
 import { readConfig, type Sid } from '../../membership/config.js';
 import type { Notification, Vote } from '../../messages.js';

@@ -6,7 +6,7 @@
  * LEADERINFO, two Quorate servers switch to their own packet type
  * (docs/decisions/peers-in-zookeepers-bytes.md).
  */
-import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol';
+import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Sid } from '../../membership/config.js';
 import type { Message } from '../../messages.js';
 import { readEnsembleId, readSid, writeEnsembleId } from '../message-codec.js';

@@ -1,5 +1,5 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { encodeUtf8, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol';
+import { encodeUtf8, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../../driver/transport.js';
 import type { Config, Sid } from '../../membership/config.js';
 import type { Notification } from '../../messages.js';

@@ -1,0 +1,27 @@
+// Every public name is promised for ever. To add one, document it and run this test with `-u`.
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { folders, subpaths } from '../../scripts/declarations.mjs';
+import { exportedNames } from '../../scripts/exported-names.ts';
+
+const namesIn = (file: string): string[] => exportedNames(file).map(({ name }) => name);
+
+test('public-api.txt lists every public name', async () => {
+  const entries = [...folders.map((folder) => `${folder}/src`), ...subpaths.map(({ folder, name }) => `${folder}/src/${name}`)];
+  const lines = entries.flatMap((entry) => {
+    // One line for each initial, so that a new name changes one short line.
+    const byInitial = new Map<string, string>();
+    for (const name of namesIn(`${entry}/index.ts`).sort((a, b) => a.localeCompare(b, 'en'))) {
+      const initial = name.charAt(0).toLowerCase();
+      byInitial.set(initial, `${byInitial.get(initial) ?? `${entry.replace('/src', '')}:`} ${name}`);
+    }
+    return [...byInitial.values()];
+  });
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('public-api.txt');
+});
+
+test.each(folders)('every deprecated name of %s is in a release', (folder) => {
+  const releases = readdirSync(new URL('releases', import.meta.url), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const released = releases.flatMap(({ name }) => namesIn(`../checks/repository/releases/${name}/names/${folder}.ts`));
+  expect(namesIn(`${folder}/src/deprecated.ts`).filter((name) => !released.includes(name))).toEqual([]);
+});

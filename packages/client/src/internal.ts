@@ -1,0 +1,11 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { CONNECT_TIMEOUT_MS } from './client-options.js';
+export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
+export { ServerMessageReader } from './connection/server-message-reader.js';
+export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
+export * from './index.js';
+export { Call } from './machine/call.js';
+export { ClientMachine } from './machine/client-machine.js';
+export { isFinal } from './machine/client-state.js';
+export { EventStream } from './watches/event-stream.js';

@@ -1,0 +1,4 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export * from './index.js';
+export type { MemberHost } from './zab/member-options.js';

@@ -1,0 +1,15 @@
+/** Released names that are not part of the documented API. They keep working. */
+
+export {
+  /** @deprecated */ formatQuotaNumbers,
+  /** @deprecated */ limitsPathOf,
+  /** @deprecated */ parseQuota,
+  /** @deprecated */ QUOTA_PATH,
+  /** @deprecated */ statsPathOf,
+} from '@quorate/tree';
+export { /** @deprecated */ hasUnimportedData } from './apache/unimported-data.js';
+export { /** @deprecated */ CLIENT_PORT } from './clients/listen.js';
+export type { /** @deprecated */ AuditEntry } from './monitoring/audit-log.js';
+export { /** @deprecated */ permissionLetters, /** @deprecated */ permissionsOf } from './monitoring/permission-letters.js';
+export { /** @deprecated */ FULL_VERSION } from './monitoring/server-version.js';
+export { /** @deprecated */ ensureFormatted } from './server-parts.js';

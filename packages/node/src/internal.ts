@@ -1,0 +1,10 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
+export { hasUnimportedData } from './apache/unimported-data.js';
+export { listenUnix } from './clients/listen-unix.js';
+export * from './index.js';
+export { onSignals as retireOnSignals } from './join/signals.js';
+export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';
+export { FULL_VERSION } from './monitoring/server-version.js';
+export { ensureFormatted } from './server-parts.js';

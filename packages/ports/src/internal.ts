@@ -1,0 +1,9 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export * from './index.js';
+export { bindContext, inRootContext } from './platform/async-context.js';
+export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
+export { allowManyListeners } from './platform/many-listeners.js';
+export { platformValues } from './platform/platform-values.js';
+export { macrotask } from './platform/real-clock.js';
+export { oneIn } from './random.js';

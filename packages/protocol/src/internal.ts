@@ -1,0 +1,25 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { idCodec, readAclList, writeAclList } from './acl.js';
+export { isApacheTxn, isReconfigTxn, markApacheTxn } from './apache-txn.js';
+export { unreachable } from './assert.js';
+export { readClientMessage, writeClientMessage } from './client-messages.js';
+export { concatBytes } from './concat-bytes.js';
+export { decodeConnectRequest, decodeConnectResponse, encodeConnectResponse } from './connect.js';
+export { CRC32_START, crc32, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText } from './crc32.js';
+export { createModeFromFlag, hasTtl } from './create-mode.js';
+export { CONFIG_LENGTH_MAX, CONFIG_PATH, formatConfig, membersOf, parseConfig, SID_MAX } from './ensemble-config.js';
+export { CONTAINER_OWNER, isTtl, sessionOf, TTL_MS_MAX, ttlOf, ttlOwner } from './ephemeral-owner.js';
+export { errorName } from './errors.js';
+export { FRAME_BYTES_MAX, FrameSplitter, type SkippedFrame } from './frame.js';
+export * from './index.js';
+export { Xid } from './messages.js';
+export { opCodeName } from './opcode.js';
+export { validatePath } from './path.js';
+export { decodeRequestBody, writeRequest } from './request-codec.js';
+export { AddWatchMode } from './requests.js';
+export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
+export { writeServerMessage } from './server-messages.js';
+export { type DecodedTxn, decodeApacheTxn, decodeTxn, encodeTxn } from './txn-codec.js';
+export { decodeUtf8, encodeUtf8, UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';
+export { COUNTER_MAX, EPOCH_MAX, zxidFromBigInt } from './zxid.js';

@@ -1,0 +1,12 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
+export { maskDigests } from './access/acl.js';
+export { zookeeperPayloads } from './apache/apache-payloads.js';
+export { apacheState } from './apache/apache-state.js';
+export { serverMessageBytes } from './connections/message-bytes.js';
+export * from './index.js';
+export { quantileMs } from './monitoring/latency-counts.js';
+export { checkChosenOption, checkOption, checkWholeOption, chosenOptions } from './options/option-rules.js';
+export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
+export { configReader } from './state/config-reader.js';

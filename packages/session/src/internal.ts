@@ -1,0 +1,5 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export * from './index.js';
+export { SessionIds } from './session-ids.js';
+export { passwordMatches, SESSION_PASSWORD_BYTES, sessionPassword } from './session-password.js';

@@ -1,0 +1,18 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export * from './index.js';
+export {
+  formatQuota,
+  formatQuotaNumbers,
+  freed,
+  limitsPathOf,
+  numberOf,
+  parseQuota,
+  QUOTA_PATH,
+  quotaOfStats,
+  quotaOver,
+  statsAfter,
+  statsPathOf,
+  usageOf,
+} from './quota.js';
+export { agree, contentRemainder, formatDigest, isDigested, TreeDigest, znodeDigest } from './tree-digest.js';

@@ -1,0 +1,11 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { compareVotes } from './election/vote.js';
+export { nameOf } from './founding/ensemble-id.js';
+export * from './index.js';
+export { DEFAULT_LIMITS } from './limits.js';
+export { follows, lastZxidOf } from './log.js';
+export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js';
+export { configsOf } from './membership/config-history.js';
+export { extendChain } from './mending/content-chain.js';
+export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';

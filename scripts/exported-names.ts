@@ -1,0 +1,26 @@
+import { existsSync, readFileSync } from 'node:fs';
+
+export interface ExportedName {
+  readonly name: string;
+  readonly isType: boolean;
+}
+
+const LIST = /^export (type )?\{([^}]*)\} from .*/gm;
+
+/**
+ * Returns the names that `packages/FILE` lists, or none if there is no such file.
+ *
+ * @throws if the file exports in another way, which would hide a name.
+ */
+export function exportedNames(file: string): ExportedName[] {
+  const url = new URL(`../packages/${file}`, import.meta.url);
+  const text = existsSync(url) ? readFileSync(url, 'utf8').replace(/\/\*.*?\*\//gs, '') : '';
+  const [other] = /^export (?!\* from '\.\/deprecated\.js').*/m.exec(text.replace(LIST, '')) ?? [];
+  if (other !== undefined) throw new Error(`${file} must have the form export { NAME } from 'FILE', not: ${other}`);
+  return [...text.matchAll(LIST)].flatMap(([, onlyTypes, list = '']) =>
+    (list.match(/\w[\w ]*/g) ?? []).map((item) => ({
+      name: item.trim().replace(/.* /, ''),
+      isType: onlyTypes !== undefined || item.startsWith('type '),
+    })),
+  );
+}

@@ -1,4 +1,9 @@
-/** Computes an ensemble's availability from failure and repair times, as a birth-death chain. */
+/**
+ * Computes an ensemble's availability from failure and repair times, as a birth-death chain.
+ *
+ * If k of n servers are up for the share π(k) of the time, and c can be repaired at once, then
+ * π(k) · k / MTBF = π(k − 1) · min(n − k + 1, c) / MTTR.
+ */
 
 /**
  * Servers with independent, exponentially distributed failure and repair times, in any one unit.

@@ -22,7 +22,7 @@ export const CONNECT_TIMEOUT_MS = 4000;
 /** The options of a client. */
 export interface ClientOptions {
   /**
-   * Connects to the servers: `ensemble.connector()` in process, `tcpConnector` of `@quorate/node`
+   * Connects to the servers: `ensemble.connector()` in process, `tcpConnector` of `quorate/node`
    * over TCP.
    */
   readonly connector: Connector;

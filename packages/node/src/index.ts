@@ -30,7 +30,7 @@ export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/jo
 export { startMachine } from './machines/start-machine.js';
 export type { StartMachineOptions } from './machines/start-machine-options.js';
 export type { Logger } from './monitoring/server-log.js';
-export type { Mode } from './monitoring/server-view.js';
+export type { Mode } from './monitoring/server-report.js';
 export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './open-ensemble.js';
 export type { PeerAddress } from './peers/peer-address.js';
 export type { PeerStreamsOptions } from './peers/peer-streams.js';

@@ -26,9 +26,10 @@ import { checkedServerConfig, isStandalone, type OwnTransportConfig, type Server
 import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import { channels, type Logger, silent } from './monitoring/server-log.js';
+import type { Mode } from './monitoring/server-report.js';
 import type { ServerTimings } from './monitoring/server-timings.js';
 import { FULL_VERSION } from './monitoring/server-version.js';
-import { isReady, type Mode, modeOf, type ServerView } from './monitoring/server-view.js';
+import { isReady, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
 import { withoutRepeats } from './monitoring/without-repeats.js';
 import { ServerJoin } from './server-join.js';

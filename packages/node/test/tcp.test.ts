@@ -208,7 +208,7 @@ describe('an invalid stream closes only its own connection', () => {
   test.each([
     ['a negative length', frame(-1)],
     ['a length beyond the limit', frame(0x100000)],
-    ['a four-letter word', Buffer.from('ruok')],
+    ['an unknown four-letter word', Buffer.from('ruko')],
     ['HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n')],
     ['a first frame that is no ConnectRequest', frame(3, 1, 2, 3)],
     ['an empty first frame', frame(0)],

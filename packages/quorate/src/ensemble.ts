@@ -1,7 +1,7 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type Connector, isFinal } from '@quorate/client/internal';
 import type { EnsembleConfig } from '@quorate/protocol';
-import { type ClientLink, type ClientPort, checkOption, type MemoryNetwork, type Sid } from '@quorate/server/internal';
+import { type ClientLink, type ClientPort, checkOption, type MemoryNetwork, type Server, type Sid } from '@quorate/server/internal';
 import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
@@ -63,6 +63,11 @@ export class Ensemble {
    */
   get leader(): Sid | undefined {
     return this.#group.leader?.sid;
+  }
+
+  /** @internal The leader, or else a server that only reads, for the four-letter words. */
+  get reportingServer(): Server | undefined {
+    return (this.#group.leader ?? this.#group.places.find(({ server }) => server?.isReadOnly))?.server;
   }
 
   /** Every server, by sid. */

@@ -2,7 +2,7 @@
  * The port through which a client reaches a server: one ordered stream of messages in each
  * direction.
  *
- * Within one process the messages are passed as they are. Over TCP (`@quorate/node`) they are
+ * Within one process the messages are passed as they are. Over TCP (`quorate/node`) they are
  * encoded. Messages are immutable: after a message was sent, nobody changes the bytes in it.
  */
 import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/protocol';

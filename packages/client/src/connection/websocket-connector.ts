@@ -50,7 +50,7 @@ export interface WebsocketConnectorOptions {
 
 /**
  * Returns a connector to servers that accept clients over WebSocket (`listenWebSocket` of
- * `@quorate/node`).
+ * `quorate/node`).
  *
  * @param urls the URL of each server: `['wss://zk1.example', 'wss://zk2.example']`.
  * @throws TypeError if a URL is not a WebSocket URL, or if the platform has no WebSocket.

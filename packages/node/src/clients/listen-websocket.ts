@@ -30,7 +30,7 @@ export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'wor
 }
 
 /**
- * Accepts clients over WebSocket: `websocketConnector` of `@quorate/client`, or any ZooKeeper
+ * Accepts clients over WebSocket: `websocketConnector` of `quorate/client`, or any ZooKeeper
  * client that sends its bytes in binary messages. The stream may be split anywhere into messages of
  * at most 1 MiB plus 4 bytes. The limits are those of `listen`.
  *

@@ -4,7 +4,8 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { hostPort } from '@quorate/protocol/internal';
-import { type ClientLink, checkWholeOption } from '@quorate/server/internal';
+import { type ClientLink, checkWholeOption, Server as QuorateServer } from '@quorate/server/internal';
+import { answerHarmlessWord } from '../monitoring/harmless-words.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
 import { listenAt } from '../sockets/listen-port.js';
@@ -62,7 +63,7 @@ export interface ListenOptions {
   readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
-   * unknown word. By default no word is answered.
+   * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered.
    */
   readonly words?: ((word: string) => string | undefined) | undefined;
 }
@@ -70,6 +71,8 @@ export interface ListenOptions {
 /** Anything that accepts clients, such as an `Ensemble` or a `Server`. */
 export interface Acceptor {
   accept(link: ClientLink): LinkPort;
+  /** @internal The server that the four-letter words describe. */
+  readonly reportingServer?: QuorateServer | undefined;
 }
 
 /**
@@ -88,7 +91,8 @@ export interface Acceptor {
 export async function listen(acceptor: Acceptor, options: ListenOptions = {}): Promise<Listener> {
   checkListenOptions(options);
   const share = newListenerShare(options);
-  return await bind(createServer(newSockets(acceptor, options, share)), options, share);
+  const { words = (word) => answerHarmlessWord(word, acceptor instanceof QuorateServer ? acceptor : acceptor.reportingServer) } = options;
+  return await bind(createServer(newSockets(acceptor, { ...options, words }, share)), options, share);
 }
 
 /** The state shared by all connections of a listener. */

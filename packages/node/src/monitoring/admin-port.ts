@@ -17,8 +17,9 @@ import { isCrossSite, namesThisServer } from './foreign-pages.js';
 import { configurationOf, confText, environmentOf, grouped } from './four-letter-words.js';
 import { answerMayStop } from './may-stop.js';
 import { operationName } from './operation-names.js';
+import { rounded } from './server-report.js';
 import { FULL_VERSION } from './server-version.js';
-import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
+import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from './server-view.js';
 
 interface AdminCommand {
   /** `OPEN` is always allowed. `READ` reveals data or clients. `CHANGE` changes state. */

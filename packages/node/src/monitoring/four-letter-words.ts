@@ -10,22 +10,21 @@ import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/pr
 import type { ConnectionInfo, WatchEntry } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
 import { operationName } from './operation-names.js';
+import { enviText, isroText, mntrText, NOT_RUNNING, notAllowedText, srvrText } from './server-report.js';
 import { FULL_VERSION } from './server-version.js';
-import { isEnsemble, isRunning, modeOf, monitorValues, rounded, type ServerView } from './server-view.js';
+import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from './server-view.js';
 import { isWordName, type WordName } from './word-names.js';
 
 /** The maximum number of connections, watches or ephemerals in a reply. */
 export const WORD_LINES_MAX = 10_000;
-
-const NOT_RUNNING = 'This ZooKeeper instance is not currently serving requests\n';
 
 type Answer = (view: ServerView) => string;
 
 /** Words that are answered even while the server is not serving. */
 const always: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
   ['ruok', () => 'imok'],
-  ['envi', () => environmentText()],
-  ['isro', (view) => (isRunning(view) ? (view.server.isReadOnly ? 'ro' : 'rw') : 'null')],
+  ['envi', () => enviText(environmentOf())],
+  ['isro', (view) => isroText(modeOf(view))],
   // Quorate has no trace mask.
   ['gtmk', () => '0'],
   ['stmk', () => '0'],
@@ -38,10 +37,10 @@ const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
   ['dirs', dirs],
   ['dump', dump],
   ['hash', hash],
-  ['mntr', mntr],
+  ['mntr', (view) => mntrText(monitorValues(view))],
   ['srst', srst],
-  ['srvr', (view) => serverText(view, '')],
-  ['stat', (view) => serverText(view, clientsText(view))],
+  ['srvr', (view) => srvrText(view.server, modeOf(view))],
+  ['stat', (view) => srvrText(view.server, modeOf(view), clientsText(view))],
   [
     'wchc',
     (view: ServerView) =>
@@ -66,7 +65,7 @@ const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
 /** Returns the reply to a word, or undefined for an unknown word. */
 export function answerWord(word: string, view: ServerView): string | undefined {
   if (!isWordName(word)) return undefined;
-  if (!isAllowed(word, view)) return `${word} is not executed because it is not in the whitelist.\n`;
+  if (!isAllowed(word, view)) return notAllowedText(word);
   const answer = always.get(word);
   if (answer !== undefined) return answer(view);
   return isRunning(view) ? (whileRunning.get(word) as Answer)(view) : NOT_RUNNING;
@@ -75,22 +74,6 @@ export function answerWord(word: string, view: ServerView): string | undefined {
 function isAllowed(word: WordName, { config: { words = [], readOnlyMode = false } }: ServerView): boolean {
   // `zkServer.sh status` needs `srvr`. Read-only clients use `isro` to find a read-write server.
   return word === 'srvr' || words.includes(word) || words.includes('*') || (word === 'isro' && readOnlyMode);
-}
-
-function serverText(view: ServerView, clients: string): string {
-  const { server } = view;
-  const { traffic } = server;
-  const lines = [
-    `Latency min/avg/max: ${Math.round(traffic.latencyMinMs)}/${decimal(traffic.latencyAverageMs)}/${Math.round(traffic.latencyMaxMs)}`,
-    `Received: ${traffic.received}`,
-    `Sent: ${traffic.sent}`,
-    `Connections: ${server.connectionCount}`,
-    `Outstanding: ${server.outstandingCount}`,
-    `Zxid: ${formatZxid(server.lastZxid)}`,
-    `Mode: ${modeOf(view)}`,
-    `Node count: ${server.tree.nodeCount}`,
-  ];
-  return `Zookeeper version: ${FULL_VERSION}\n${clients}${lines.join('\n')}\n`;
 }
 
 function clientsText({ server }: ServerView): string {
@@ -162,12 +145,6 @@ export function configurationOf(view: ServerView): readonly (readonly [name: str
   ];
 }
 
-function environmentText(): string {
-  return `Environment:\n${environmentOf()
-    .map(([name, value]) => `${name}=${value}\n`)
-    .join('')}`;
-}
-
 /** Returns the values for `envi` and `environment`, with Node's version instead of Java's. */
 export function environmentOf(): readonly (readonly [name: string, value: string])[] {
   const inMiB = (bytes: number): string => `${Math.floor(bytes / 1024 / 1024)}MB`;
@@ -213,12 +190,6 @@ function dirs(view: ServerView): string {
 function hash({ server }: ServerView): string {
   const { digest } = server.tree;
   return digest === undefined ? '' : `${formatZxid(server.lastZxid)}: ${formatDigest(digest)}\n`;
-}
-
-function mntr(view: ServerView): string {
-  let text = '';
-  for (const [name, value] of monitorValues(view)) text += `zk_${name}\t${name === 'avg_latency' ? decimal(value as number) : value}\n`;
-  return text;
 }
 
 function wchs({ server }: ServerView): string {
@@ -276,10 +247,4 @@ function groupText(groups: ReadonlyMap<string, ReadonlySet<string>>, behindKey: 
 
 function cutText(count: number, what: string): string {
   return count > WORD_LINES_MAX ? `(the first ${WORD_LINES_MAX} of ${count} ${what})\n` : '';
-}
-
-/** Formats a number as Java prints a double, always with a decimal point. */
-function decimal(value: number): string {
-  const number = rounded(value);
-  return Number.isInteger(number) ? `${number}.0` : String(number);
 }

@@ -5,7 +5,7 @@ import type { ListenerCounts } from '../clients/listener-counts.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import type { LastSnapshot } from '../store/server-store.js';
 import { SERVER_COUNTERS } from './server-counters.js';
-import { FULL_VERSION } from './server-version.js';
+import { type Mode, rounded, serverMode, serverValues } from './server-report.js';
 
 export interface ServerView {
   readonly server: Server;
@@ -26,9 +26,6 @@ export interface ServerView {
   links(): Readonly<ListenerCounts>;
 }
 
-/** The mode of a server, as `srvr` and `stat` name it. */
-export type Mode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';
-
 /** The values for `mntr`, `monitor` and Prometheus, keyed by ZooKeeper's names. */
 export type MonitorValues = ReadonlyMap<string, string | number>;
 
@@ -48,11 +45,7 @@ export function isReady({ status, config }: Pick<Server, 'status' | 'config'>, s
 
 /** Returns the mode of a server; undefined if it does not answer clients. */
 export function modeOf(view: ServerView): Mode | undefined {
-  if (!isRunning(view)) return undefined;
-  if (view.server.isReadOnly) return 'read-only';
-  if (!isEnsemble(view)) return 'standalone';
-  const { state } = view.server.status;
-  return state === 'LEADING' ? 'leader' : state === 'OBSERVING' ? 'observer' : 'follower';
+  return serverMode(view.server, !isEnsemble(view));
 }
 
 export function isEnsemble({ config }: ServerView): boolean {
@@ -62,24 +55,8 @@ export function isEnsemble({ config }: ServerView): boolean {
 /** Returns the values of `mntr`. Omits ZooKeeper's metrics that have no exact equivalent here. */
 export function monitorValues(view: ServerView): MonitorValues {
   const { server, startedMs } = view;
-  const { traffic, tree } = server;
-  const sessions = [...server.sessions].length;
   return new Map<string, string | number>([
-    ['version', FULL_VERSION],
-    ['server_state', modeOf(view) ?? 'null'],
-    ['ephemerals_count', tree.ephemeralCount],
-    ['num_alive_connections', server.connectionCount],
-    ['avg_latency', rounded(traffic.latencyAverageMs)],
-    ['outstanding_requests', server.outstandingCount],
-    ['znode_count', tree.nodeCount],
-    ['global_sessions', sessions],
-    ['local_sessions', server.localSessionCount],
-    ['packets_sent', traffic.sent],
-    ['packets_received', traffic.received],
-    ['watch_count', server.watchCount],
-    ['min_latency', Math.round(traffic.latencyMinMs)],
-    ['max_latency', Math.round(traffic.latencyMaxMs)],
-    ['approximate_data_size', tree.approximateDataSize],
+    ...serverValues(server, modeOf(view)),
     ['uptime', Math.round(performance.now() - startedMs)],
     ['connection_drop_probability', rounded(server.connectionThrottling?.share ?? 0)],
     ...SERVER_COUNTERS.map(({ name, read }) => [name, read(view)] as const),
@@ -121,9 +98,4 @@ function fileDescriptors(): (readonly [string, number])[] {
   } catch {
     return [];
   }
-}
-
-/** Rounds to four decimal places, as ZooKeeper rounds averages. */
-export function rounded(value: number): number {
-  return Math.round(value * 10_000) / 10_000;
 }

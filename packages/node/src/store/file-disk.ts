@@ -11,7 +11,7 @@ const ZEROS_BYTES = 1024 * 1024;
 
 /**
  * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
- * through `/proc/self/fd`.
+ * through `/proc/self/fd`. Other systems refuse them.
  */
 const SOCKET_DIRECTORY_BYTES_MAX = 90;
 
@@ -70,9 +70,17 @@ export class FileDisk implements Disk {
   }
 
   async #acquireLock(): Promise<void> {
+    const bytes = Buffer.byteLength(this.#directory);
+    const long = bytes > SOCKET_DIRECTORY_BYTES_MAX;
+    if (process.platform === 'win32')
+      throw new DiskError('IO', `cannot lock ${this.#directory} without Unix sockets: on Windows, use WSL or keep the data in memory`);
+    if (long && process.platform !== 'linux')
+      throw new DiskError(
+        'IO',
+        `cannot lock ${this.#directory}: the path has ${bytes} bytes, and this system allows ${SOCKET_DIRECTORY_BYTES_MAX}; choose a shorter one, or a symbolic link`,
+      );
     await makeDirectory(this.#directory);
     const descriptor = fs.openSync(this.#directory, 'r');
-    const long = Buffer.byteLength(this.#directory) > SOCKET_DIRECTORY_BYTES_MAX;
     try {
       this.#lock = await lockDirectory(long ? `/proc/self/fd/${descriptor}` : this.#directory);
       this.#descriptor = descriptor;

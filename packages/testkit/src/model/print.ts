@@ -1,5 +1,5 @@
 /**
- * Computes 64-bit fingerprints of plain values. It is like `Fingerprint` in `@quorate/zab`, but
+ * Computes 64-bit fingerprints of plain values. It is like `Fingerprint` in `quorate/zab`, but
  * accepts more kinds of values and is faster because it interns strings. Equal values have equal
  * fingerprints. The order of a record's fields matters; the order of a Map's entries does not.
  */

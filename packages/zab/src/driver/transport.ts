@@ -3,7 +3,7 @@ import type { Message, Notification } from '../messages.js';
 
 /**
  * A server's connection to its peers. Implement this interface to run an ensemble over your own
- * network, and test it with `transportSuite` from `@quorate/testkit`.
+ * network, and test it with `transportSuite` from `quorate/testkit`.
  *
  * Peers exchange two kinds of traffic:
  *

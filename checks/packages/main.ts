@@ -1,27 +1,30 @@
 /**
  * Tests the packages as users get them: packs them, installs them in empty folders, and uses them.
  *
- * `--all` tries every test runner, compiler and Node version that the documentation names. That
- * installs many packages and takes minutes.
+ * `--all` tries every test runner, compiler, Node version and way to install that the documentation
+ * names. That installs many packages and takes minutes.
+ *
+ * `--manual` tries only the code blocks of the manual.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
 import { tryBundlers } from './bundlers.ts';
 import { tryMachineGuide } from './machine-guide.ts';
+import { documentedLines, isQuick, tryManagers } from './managers.ts';
+import { tryManual } from './manual.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
-import { tryServices } from './services.ts';
-import { trySuitesAndGuides } from './suites.ts';
+import { SERVICE_DEPENDENCIES, tryServices } from './services.ts';
+import { trySuites } from './suites.ts';
 import { tryRepositoryTypes, tryTypes } from './types.ts';
 
 const root = join(import.meta.dirname, '../..');
-const { values } = parseArgs({ options: { all: { type: 'boolean', default: false } } });
+const { values } = parseArgs({ options: { all: { type: 'boolean', default: false }, manual: { type: 'boolean', default: false } } });
 const work = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
 process.on('exit', () => rmSync(work, { recursive: true, force: true }));
 
@@ -34,13 +37,27 @@ const NODE_TEST: Runner = {
   preamble: "const { afterEach, beforeEach, test } = require('node:test');\n",
 };
 
-const packed = await packAll(work);
-console.log(`${Object.keys(packed).length} packages packed; publint and attw find no fault.`);
-await tryAllTogether(packed);
-await tryConnectAlone(packed);
-await trySuitesAndGuides(join(work, 'suites'), packed);
-await tryRepository();
-if (values.all) await tryTools(packed);
+/** The packages that pages and examples import beside Quorate. */
+const IMPORTED = { ...SERVICE_DEPENDENCIES, '@opentelemetry/api': '1', 'fast-check': '4', 'node-cron': '4', vitest: '4' };
+
+const tarball = join(work, 'quorate.tgz');
+await run(root, process.execPath, 'scripts/tarball.mjs', tarball);
+if (values.manual) {
+  await tryManual((await install(join(work, 'manual'), { quorate: `file:${tarball}`, ...IMPORTED })).folder);
+} else {
+  await trySinglePackage();
+  await tryManagers(join(work, 'managers'), tarball, values.all ? documentedLines() : documentedLines().filter(isQuick));
+  await trySeparatePackages();
+}
+
+/** Uses the packages named `@quorate/…`, which `npm run build` has built. */
+async function trySeparatePackages(): Promise<void> {
+  const packed = await packAll(work);
+  console.log(`${Object.keys(packed).length} packages packed; publint and attw find no fault.`);
+  await tryAllTogether(packed);
+  await tryConnectAlone(packed);
+  if (values.all) await tryTools(packed);
+}
 
 async function tryAllTogether(packages: Packed): Promise<void> {
   const types = values.all ? { typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' } : {};
@@ -70,17 +87,15 @@ async function tryConnectAlone(packages: Packed): Promise<void> {
   console.log(`${name} alone installs ${count} packages, ${megabytes} MB.`);
 }
 
-/** Checks that the repository can be installed as a git dependency. */
-async function tryRepository(): Promise<void> {
-  const { folder, seconds } = await install(join(work, 'from-git'), {
-    quorate: `git+${pathToFileURL(root).href}`,
-    'fast-check': '4',
-    webpack: '5',
-  });
+/** Uses the package `quorate` of the tarball, which the manual describes. */
+async function trySinglePackage(): Promise<void> {
+  const tools = { webpack: '5', jest: '30', bun: '1' };
+  const { folder, seconds } = await install(join(work, 'single'), { quorate: `file:${tarball}`, ...IMPORTED, ...tools });
   await run(folder, 'npx', '--no-install', 'quorate', 'version');
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
-  console.log(`Installed from the repository in ${seconds} s, its command runs, and the README's example prints what it says.`);
+  console.log(`Installed from the tarball in ${seconds} s, its command runs, and the README's example prints what it says.`);
+  await Promise.all([trySuites(folder), tryManual(folder)]);
   await tryMachineGuide(folder);
   await tryServices(folder);
   await tryBundlers(folder, join(work, 'bundles'));

@@ -7,12 +7,11 @@ import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { freePorts } from '../harness/free-ports.ts';
 import { until } from '../harness/until.ts';
-import { install } from './project.ts';
 
 const root = join(import.meta.dirname, '../..');
 
 /** The packages that the examples need beside Quorate. */
-const DEPENDENCIES = {
+export const SERVICE_DEPENDENCIES = {
   '@nestjs/common': '12',
   '@nestjs/core': '12',
   '@nestjs/platform-express': '12',
@@ -21,11 +20,10 @@ const DEPENDENCIES = {
   zod: '4',
 };
 
-/** @param project a folder in which Quorate is installed. */
+/** @param project a folder in which Quorate and `SERVICE_DEPENDENCIES` are installed. */
 export async function tryServices(project: string): Promise<void> {
   const folder = join(project, 'services');
   cpSync(join(root, 'examples/services'), folder, { recursive: true });
-  await install(folder, DEPENDENCIES);
   const guide = readFileSync(join(root, 'docs/service/frameworks.md'), 'utf8');
   for (const file of ['fastify.mjs', 'nest.mts'])
     assert.ok(guide.includes(readFileSync(join(folder, file), 'utf8')), `the guide shows ${file}`);

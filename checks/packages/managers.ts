@@ -1,0 +1,111 @@
+/** Types the commands of docs/installing.md, each with its package manager in an empty project. */
+import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { run } from '../../scripts/run.ts';
+import { install } from './project.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+interface Manager {
+  /** Its package in the registry. */
+  readonly from: string;
+  /** Its executable, within that package. */
+  readonly bin: string;
+  /** True if it does not start on Node 20. */
+  readonly needsNode24?: boolean;
+  /** The command that runs a program in its projects; `node` by default. */
+  readonly node?: string;
+}
+
+const MANAGERS: Readonly<Record<string, Manager>> = {
+  'npm 11': { from: 'npm@11', bin: 'bin/npm-cli.js' },
+  'npm 12': { from: 'npm@12', bin: 'bin/npm-cli.js', needsNode24: true },
+  'pnpm 10': { from: 'pnpm@10', bin: 'bin/pnpm.cjs' },
+  'pnpm 12': { from: 'pnpm@12', bin: 'pnpm' },
+  'Yarn 1': { from: 'yarn@1', bin: 'bin/yarn.js' },
+  'Yarn 4': { from: '@yarnpkg/cli-dist@4', bin: 'bin/yarn.js', node: 'yarn node' },
+  'Bun 1': { from: 'bun@1', bin: 'bin/bun.exe' },
+};
+
+/** Writes through an ensemble on TCP, and loads the parts that have dependencies. */
+const PROGRAM = `import { Ensemble } from 'quorate';
+import { connect, listen, startServer } from 'quorate/node';
+import 'quorate/service';
+
+const ensemble = await Ensemble.start({ servers: 3 });
+const listener = await listen(ensemble, { port: 0 });
+const client = await connect(listener.address);
+await client.create('/config', 'blue');
+console.log((await client.getData('/config')).data.toString());
+const server = await startServer({ memory: true, client: { port: 0 }, webSocket: { port: 0 }, metrics: { port: 0 } });
+for (const part of [server, client, listener, ensemble]) await part.close();
+`;
+
+export interface Line {
+  readonly manager: string;
+  readonly source: 'a tarball' | 'a git URL';
+  readonly command: string;
+}
+
+/** Returns the rows of the page's tables of commands. */
+export function documentedLines(): readonly Line[] {
+  const page = readFileSync(join(root, 'docs/installing.md'), 'utf8');
+  const lines = [...page.matchAll(/^\| ([^|]+) \| `([^`]+)` \|$/gm)].map(
+    ([, manager = '', command = '']): Line => ({ manager, command, source: command.includes('URL') ? 'a git URL' : 'a tarball' }),
+  );
+  const withTarball = lines.filter(({ source }) => source === 'a tarball').map(({ manager }) => manager);
+  assert.deepEqual(withTarball, Object.keys(MANAGERS), 'the page has a tarball command for each package manager');
+  return lines;
+}
+
+/** Returns true for the lines of the short check. Its other projects are installed with npm. */
+export function isQuick({ manager, source }: Line): boolean {
+  return source === 'a tarball' && ['pnpm 10', 'Yarn 1', 'Bun 1'].includes(manager);
+}
+
+/** Installs with each line, and runs a program and the `quorate` command. */
+export async function tryManagers(work: string, tarball: string, lines: readonly Line[]): Promise<void> {
+  const tools = join(work, 'tools');
+  const needed = lines.map(({ manager }) => [aliasOf(manager), `npm:${managerOf(manager).from}`]);
+  if (lines.some(({ manager }) => managerOf(manager).needsNode24)) needed.push(['node', '24']);
+  await install(tools, Object.fromEntries(needed));
+  for (const [index, { manager, source, command }] of lines.entries()) {
+    const { bin, needsNode24, node = 'node' } = managerOf(manager);
+    const [project, path] = [join(work, `project-${index}`), join(work, `path-${index}`)];
+    for (const folder of [project, path]) mkdirSync(folder);
+    symlinkSync(join(tools, 'node_modules', aliasOf(manager), bin), join(path, command.split(' ')[0] as string));
+    if (needsNode24) symlinkSync(join(tools, 'node_modules/node/bin/node'), join(path, 'node'));
+    cpSync(tarball, join(project, 'quorate.tgz'));
+    writeFileSync(join(project, 'package.json'), '{ "name": "project", "private": true }');
+    writeFileSync(join(project, 'main.mjs'), PROGRAM);
+    const type = (line: string) => run(project, 'env', ...environment(path, work), 'sh', '-c', line);
+    const begun = performance.now();
+    await type(command.replaceAll('URL', `git+${pathToFileURL(root).href}`));
+    const seconds = Math.round((performance.now() - begun) / 1000);
+    assert.match(await type(`${node} main.mjs`), /^blue$/m);
+    await type(node === 'node' ? 'node_modules/.bin/quorate version' : 'yarn quorate version');
+    console.log(`${manager} installs from ${source} in ${seconds} s, and the package works.`);
+  }
+}
+
+/** Returns the arguments of `env` for a user's shell, which has none of our scripts' settings. */
+function environment(path: string, work: string): readonly string[] {
+  const ours = Object.keys(process.env).filter((name) => /^(npm_(?!config_.*(registry|cafile|proxy))|QUORATE_|INIT_CWD)/.test(name));
+  const others = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith('node_modules/.bin'));
+  return [
+    ...ours.flatMap((name) => ['-u', name]),
+    `PATH=${[path, ...others].join(delimiter)}`,
+    // Yarn would answer from its cache with an older tarball of the same name.
+    `YARN_CACHE_FOLDER=${join(work, 'yarn-cache')}`,
+  ];
+}
+
+function managerOf(name: string): Manager {
+  return MANAGERS[name] ?? assert.fail(`no such package manager is known: ${name}`);
+}
+
+function aliasOf(name: string): string {
+  return name.toLowerCase().replace(' ', '-');
+}

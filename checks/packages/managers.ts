@@ -71,6 +71,7 @@ export async function tryManagers(work: string, tarball: string, lines: readonly
   const needed = lines.map(({ manager }) => [aliasOf(manager), `npm:${managerOf(manager).from}`]);
   if (lines.some(({ manager }) => managerOf(manager).needsNode24)) needed.push(['node', '24']);
   await install(tools, Object.fromEntries(needed));
+  const commit = (await run(root, 'git', 'rev-parse', 'HEAD')).trim();
   for (const [index, { manager, source, command }] of lines.entries()) {
     const { bin, needsNode24, node = 'node' } = managerOf(manager);
     const [project, path] = [join(work, `project-${index}`), join(work, `path-${index}`)];
@@ -82,7 +83,7 @@ export async function tryManagers(work: string, tarball: string, lines: readonly
     writeFileSync(join(project, 'main.mjs'), PROGRAM);
     const type = (line: string) => run(project, 'env', ...environment(path, work), 'sh', '-c', line);
     const begun = performance.now();
-    await type(command.replaceAll('URL', `git+${pathToFileURL(root).href}`));
+    await type(command.replaceAll('URL', `git+${pathToFileURL(root).href}`).replaceAll('COMMIT', commit));
     const seconds = Math.round((performance.now() - begun) / 1000);
     assert.match(await type(`${node} main.mjs`), /^blue$/m);
     await type(node === 'node' ? 'node_modules/.bin/quorate version' : 'yarn quorate version');

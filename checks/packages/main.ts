@@ -70,7 +70,7 @@ async function tryAllTogether(packages: Packed): Promise<void> {
   await run(folder, process.execPath, '--input-type=module', '--eval', `for (const name of ${names}) await import(name);`);
   await run(folder, process.execPath, '--eval', `for (const name of ${names}) require(name);`);
   await tryReadme(folder);
-  console.log(`Installed together in ${seconds} s, every package loads, and the README's example prints what it says.`);
+  console.log(`Installed together in ${seconds} s, every package loads, and the README's examples print what they say.`);
   await tryTypes(folder, join(root, 'node_modules/typescript'), 5);
   if (values.all) for (const major of [6, 7]) await tryTypes(folder, join(folder, `node_modules/typescript${major}`), major);
   console.log(`Types are right with TypeScript ${values.all ? '5.9, 6 and 7' : '5.9'}, also in a browser.`);
@@ -94,7 +94,7 @@ async function trySinglePackage(): Promise<void> {
   await run(folder, 'npx', '--no-install', 'quorate', 'version');
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
-  console.log(`Installed from the tarball in ${seconds} s, its command runs, and the README's example prints what it says.`);
+  console.log(`Installed from the tarball in ${seconds} s, its command runs, and the README's examples print what they say.`);
   await Promise.all([trySuites(folder), tryManual(folder)]);
   await tryMachineGuide(folder);
   await tryServices(folder);

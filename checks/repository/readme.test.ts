@@ -7,18 +7,23 @@ import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
 import { afterAll, expect, test } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../..');
-const pages = ['README.md', ...pagesIn('docs'), ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`)];
-pages.push(...pagesIn('packages/recipes/docs'), ...pagesIn('docs/machines'), ...pagesIn('docs/service'));
-pages.push(...pagesIn('docs/client'), ...pagesIn('docs/reference'), 'docs/testing/in-your-tests.md');
+const pages = ['README.md', ...['docs', 'examples', 'packages'].flatMap(pagesIn)];
 
 function pagesIn(folder: string): string[] {
-  return readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : []));
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (entry.isDirectory()) return ['node_modules', 'dist'].includes(entry.name) ? [] : pagesIn(path);
+    return entry.name.endsWith('.md') ? [path] : [];
+  });
 }
+
+/** Searches under faults are slow and show only part of their output; checks/packages runs them. */
+const isSearch = (code: string): boolean => code.includes("'quorate/testkit/fast-check'");
 
 const examples = pages.flatMap((page) => {
   const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm);
   return [...blocks].map(([, code = ''], index) => {
-    const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1] as string);
+    const shown = isSearch(code) ? [] : [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1] as string);
     return { name: `${page.replaceAll('/', '-')}-${index}.mts`, code, shown };
   });
 });
@@ -30,9 +35,7 @@ afterAll(() => rmSync(place, { recursive: true, force: true }));
 /** Runs the programs in sequence in one child process, and returns the output of each. */
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
-  // In the workspace, each entry point of the installed package is a package of its own.
-  for (const { name, code } of programs)
-    writeFileSync(join(place, folder, name), `${code.replaceAll("from 'quorate/", "from '@quorate/")}\nexport {};\n`);
+  for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
   const flags = ['--import', './scripts/from-source.mjs', join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
   const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 170_000 });
   expect(stderr).toBe('');

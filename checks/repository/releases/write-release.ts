@@ -126,13 +126,14 @@ function writePrograms(): void {
   const packages = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`);
   const recipes = readdirSync(join(root, 'packages/recipes/docs')).map((name) => `packages/recipes/docs/${name}`);
   mkdirSync(join(folder, 'programs'), { recursive: true });
-  for (const page of ['README.md', ...packages, ...recipes]) {
+  const primitives = readdirSync(join(root, 'docs/primitives')).map((name) => `docs/primitives/${name}`);
+  for (const page of ['README.md', ...packages, ...recipes, ...primitives]) {
     const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm);
     let number = 0;
     for (const [, code = ''] of blocks) {
       if (!code.includes('// → ')) continue;
       const name = page
-        .replace(/^packages\//, '')
+        .replace(/^(packages|docs)\//, '')
         .replace(/(\/README)?\.md$/, '')
         .replaceAll('/', '-')
         .toLowerCase();

@@ -3,7 +3,6 @@
 export { /** @deprecated */ compareVotes, /** @deprecated */ sameLeadership, /** @deprecated */ sameVote } from './election/vote.js';
 export { /** @deprecated */ nameOf } from './founding/ensemble-id.js';
 export { /** @deprecated */ planSync, /** @deprecated */ type SyncPlan } from './leader/sync-plan.js';
-export { /** @deprecated */ DEFAULT_LIMITS } from './limits.js';
 export { /** @deprecated */ follows, /** @deprecated */ lastZxidOf } from './log.js';
 export {
   /** @deprecated */ checkConfig,

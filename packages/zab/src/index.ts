@@ -9,7 +9,7 @@ export type { Channel, ChannelHandler, Transport, TransportHandler } from './dri
 export type { Hindrance } from './election/attendance.js';
 export { type FoundingOptions, type Standing, VotersAbandonedError } from './founding/founding-plan.js';
 export type { ChannelId, Effect, Input, TimerName } from './io.js';
-export type { Limits } from './limits.js';
+export { DEFAULT_LIMITS, type Limits } from './limits.js';
 export { Log, type Run } from './log.js';
 export { type Config, type Group, hasQuorum, type Sid } from './membership/config.js';
 export type { ConfigReader } from './membership/config-history.js';

@@ -3,7 +3,6 @@
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export * from './index.js';
-export { DEFAULT_LIMITS } from './limits.js';
 export { follows, lastZxidOf } from './log.js';
 export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js';
 export { configsOf } from './membership/config-history.js';

@@ -1,6 +1,8 @@
 /** The options of a client, and their checks. */
+
 import type { Clock, Random } from '@quorate/ports';
-import { checkBoolean, checkNames, checkOptions, checkWhole, givenBytes } from './calls/arguments.js';
+import { checkBoolean, checkNames, checkWhole } from '@quorate/protocol/internal';
+import { checkOptions, givenBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
 import type { ClientLogger } from './client-log.js';

@@ -5,8 +5,8 @@
  * may hold its locks, and code that missed the news would go on without an error. Here every call
  * of the old client fails.
  */
-import { isZooKeeperError } from '@quorate/protocol';
-import { type CallOptions, checkFunction, signalOf, takes } from './calls/arguments.js';
+import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
+import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 
 /** The pause after a failed attempt to make a new client, in milliseconds. */

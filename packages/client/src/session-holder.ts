@@ -4,9 +4,9 @@
  * `Client` extends this class. It adds the requests to the servers.
  */
 import { bindContext, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { checkFunction, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
 import { callListener } from './call-listener.js';
-import { type CallOptions, checkFunction, signalGiven, signalOf, takes } from './calls/arguments.js';
+import { type CallOptions, signalGiven, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';

@@ -22,4 +22,5 @@ export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
 export { writeServerMessage } from './server-messages.js';
 export { type DecodedTxn, decodeApacheTxn, decodeTxn, encodeTxn } from './txn-codec.js';
 export { decodeUtf8, encodeUtf8, UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';
+export * from './validator.js';
 export { COUNTER_MAX, EPOCH_MAX, zxidFromBigInt } from './zxid.js';

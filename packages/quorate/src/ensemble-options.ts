@@ -1,15 +1,7 @@
 /** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
-import { SID_MAX } from '@quorate/protocol/internal';
-import {
-  type ChosenOptions,
-  checkChosenOption,
-  checkOption,
-  checkWholeOption,
-  type Sid,
-  type Storage,
-  type Transport,
-} from '@quorate/server/internal';
+import { checkFunction, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
+import { type ChosenOptions, checkChosenOption, type Sid, type Storage, type Transport } from '@quorate/server/internal';
 
 /** The greatest number of servers: one for each sid. */
 export const SERVERS_MAX = SID_MAX;
@@ -91,8 +83,8 @@ export function checkEnsembleOptions(options: EnsembleOptions): void {
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || checkChosenOption(name, value)) continue;
     const range = wholeNumbers.get(name);
-    if (range !== undefined) checkWholeOption(name, value, range);
-    else if (functions.has(name)) checkOption(typeof value === 'function', name, 'a function', value);
+    if (range !== undefined) checkWhole(name, value, ...range);
+    else if (functions.has(name)) checkFunction(name, value);
     else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
     else throw new TypeError(`${name} is not an option of an ensemble`);
   }

@@ -1,7 +1,7 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type Connector, isFinal } from '@quorate/client/internal';
-import type { EnsembleConfig } from '@quorate/protocol';
-import { type ClientLink, type ClientPort, checkOption, type MemoryNetwork, type Server, type Sid } from '@quorate/server/internal';
+import { checkOption, type EnsembleConfig } from '@quorate/protocol/internal';
+import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
 import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';

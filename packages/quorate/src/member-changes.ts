@@ -1,6 +1,6 @@
 /** The configurations that `add`, `remove` and `reconfigure` ask for. */
-import { type EnsembleConfig, formatConfig } from '@quorate/protocol/internal';
-import { type Config, checkConfig, checkOption, type Sid } from '@quorate/server/internal';
+import { checkOption, type EnsembleConfig, formatConfig } from '@quorate/protocol/internal';
+import { type Config, checkConfig, type Sid } from '@quorate/server/internal';
 import { EnsembleError } from './ensemble-error.js';
 
 /** All members of an ensemble, and its quorum rule. */

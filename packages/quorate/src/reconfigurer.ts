@@ -8,8 +8,8 @@
  */
 import type { CallOptions } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
-import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
-import { type Config, checkOption, checkWholeOption, hasSameQuorums, type Server, type Sid } from '@quorate/server/internal';
+import { checkBoolean, checkWhole, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { type Config, hasSameQuorums, type Server, type Sid } from '@quorate/server/internal';
 import type { AddOptions } from './call-options.js';
 import { EnsembleError } from './ensemble-error.js';
 import { SERVERS_MAX, TICK_TIME_MS } from './ensemble-options.js';
@@ -49,8 +49,8 @@ export class Reconfigurer {
   async add(options: AddOptions): Promise<Sid> {
     checkKeys('options', options, ['observer', 'sid', ...CALL_OPTIONS]);
     const { sid: chosen, observer = false, signal } = options;
-    if (chosen !== undefined) checkWholeOption('sid', chosen, [1, SERVERS_MAX]);
-    checkOption(typeof observer === 'boolean', 'observer', 'true or false', observer);
+    if (chosen !== undefined) checkWhole('sid', chosen, 1, SERVERS_MAX);
+    checkBoolean('observer', observer);
     return this.#inTurn(signal, async () => {
       const sid = chosen ?? this.#freeSid();
       if (roleOf(sid, this.#group.config) !== 'none')

@@ -1,7 +1,6 @@
 /** A queue whose items are delivered until a consumer has acknowledged them. */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
-import { CreateMode, isZooKeeperError, joinPath, type Stat, validatePath } from '@quorate/protocol/internal';
-import { checkOptions } from './parts/arguments.js';
+import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat, validatePath } from '@quorate/protocol/internal';
 import { Backlog, type Item, type Listing, type QueueOptions } from './parts/backlog.js';
 import { type Children, childrenOf } from './parts/children.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';

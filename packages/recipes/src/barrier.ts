@@ -1,7 +1,6 @@
 /** A barrier: a znode that holds clients back while it exists (ZooKeeper's recipe "Barriers"). */
 import type { CallOptions, Client } from '@quorate/client';
-import { CreateMode, isZooKeeperError, validatePath } from '@quorate/protocol/internal';
-import { checkOptions } from './parts/arguments.js';
+import { CreateMode, checkOptions, isZooKeeperError, validatePath } from '@quorate/protocol/internal';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from './parts/parents.js';
 import { persevere } from './parts/persevere.js';

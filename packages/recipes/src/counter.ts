@@ -1,7 +1,6 @@
 /** A number that several clients change. */
 import type { CallOptions, Client } from '@quorate/client';
-import { decodeUtf8 } from '@quorate/protocol/internal';
-import { checkOptions } from './parts/arguments.js';
+import { checkOptions, decodeUtf8 } from '@quorate/protocol/internal';
 import { Cell, type Content } from './parts/cell.js';
 import type { ZnodeOptions } from './parts/parents.js';
 import { RecipeError } from './parts/recipe-error.js';

@@ -1,6 +1,7 @@
 /** A queue whose items can be taken after a delay. */
+
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { checkMs, checkOptions } from './parts/arguments.js';
+import { checkMs, checkOptions } from '@quorate/protocol/internal';
 import type { QueueOptions } from './parts/backlog.js';
 import { TakingQueue } from './parts/taking-queue.js';
 

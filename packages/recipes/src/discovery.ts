@@ -1,8 +1,8 @@
 /** Services and their instances. */
 import type { CallOptions, Client } from '@quorate/client';
-import { joinPath, validatePath } from '@quorate/protocol/internal';
+import { checkOptions, joinPath, validatePath } from '@quorate/protocol/internal';
 import { type Joined, Membership } from './membership.js';
-import { checkComponent, checkOptions } from './parts/arguments.js';
+import { checkComponent } from './parts/arguments.js';
 import type { ZnodeOptions } from './parts/parents.js';
 import { encodeValue, type ValueSchema } from './parts/schema.js';
 import { ServiceView, type ServiceViewOptions } from './parts/service-view.js';

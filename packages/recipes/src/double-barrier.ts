@@ -19,6 +19,8 @@
 import { type CallOptions, type Client, MultiError, type Operation, type WatchOptions } from '@quorate/client';
 import { randomBelow } from '@quorate/ports';
 import {
+  checkOptions,
+  checkWhole,
   decodeUtf8,
   encodeUtf8,
   isZooKeeperError,
@@ -28,7 +30,6 @@ import {
   validatePath,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { checkOptions, checkWhole } from './parts/arguments.js';
 import { inBackground } from './parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { firstOf } from './parts/first-of.js';

@@ -1,6 +1,7 @@
 /** Leader election for programs that want to know whether they lead. */
+
 import type { CallOptions, Client } from '@quorate/client';
-import { checkOptions } from './parts/arguments.js';
+import { checkOptions } from '@quorate/protocol/internal';
 import { Background } from './parts/background.js';
 import { briefly } from './parts/clean-up.js';
 import { aborted, beforeDeadline, type WaitOptions } from './parts/deadline.js';

@@ -1,6 +1,7 @@
 /** Leader election for programs that have something to do while they lead. */
+
 import type { CallOptions, Client } from '@quorate/client';
-import { checkFunction, checkOptions } from './parts/arguments.js';
+import { checkFunction, checkOptions } from '@quorate/protocol/internal';
 import { Background } from './parts/background.js';
 import { follow } from './parts/deadline.js';
 import { type CandidateOptions, Electorate } from './parts/electorate.js';

@@ -1,8 +1,9 @@
 /** A lock that is held for a limited time. */
+
 import type { Client } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
+import { checkMs } from '@quorate/protocol/internal';
 import { Lock, type LockOptions } from './lock.js';
-import { checkMs } from './parts/arguments.js';
 import { follow } from './parts/deadline.js';
 import { Hold, runHolding } from './parts/hold.js';
 import type { AcquireOptions } from './parts/line-lock.js';

@@ -1,7 +1,6 @@
 /** Locks between processes: exclusive ones, and locks that readers share. */
 import type { Client, Data } from '@quorate/client';
-import { validatePath } from '@quorate/protocol/internal';
-import { checkOptions } from './parts/arguments.js';
+import { checkOptions, validatePath } from '@quorate/protocol/internal';
 import { Line, type LineNames } from './parts/line.js';
 import { LineLock, LOCK_NAMES } from './parts/line-lock.js';
 import type { ZnodeOptions } from './parts/parents.js';

@@ -1,7 +1,7 @@
 /** A group whose members know each other, and see when one of them has failed. */
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { CreateMode, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
-import { checkComponent, checkOptions, ownData } from './parts/arguments.js';
+import { CreateMode, checkOptions, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
+import { checkComponent, ownData } from './parts/arguments.js';
 import { inBackground } from './parts/clean-up.js';
 import { GroupView } from './parts/group-view.js';
 import { Hold, untilLeaseIsGood } from './parts/hold.js';

@@ -3,10 +3,9 @@
  * and few partitions move when members come and go.
  */
 import { type CallOptions, type Client, EventStream } from '@quorate/client/internal';
-import { joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
+import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { Lock } from './lock.js';
 import { type Joined, Membership } from './membership.js';
-import { checkFunction, checkOptions } from './parts/arguments.js';
 import { divide } from './parts/consistent-hash.js';
 import { aborted, boundController, follow } from './parts/deadline.js';
 import type { GroupView } from './parts/group-view.js';
@@ -84,7 +83,7 @@ export class Partitioner {
     validatePath(path);
     checkOptions('Partitioner', options, ['id', 'partitions', 'work', 'acl']);
     if (!Array.isArray(partitions)) throw new TypeError('partitions must be an array of names');
-    checkFunction('work', work, ' of an owned partition');
+    checkFunction('work', work, 'a function of an owned partition');
     this.path = path;
     this.#client = client;
     this.#options = options;

@@ -1,7 +1,7 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
 import { type CallOptions, type Client, type Data, isFinal } from '@quorate/client/internal';
-import { CreateMode, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
-import { checkOptions, ownData } from './parts/arguments.js';
+import { CreateMode, checkOptions, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
+import { ownData } from './parts/arguments.js';
 import { Background } from './parts/background.js';
 import { quietly } from './parts/clean-up.js';
 import { withParents, type ZnodeOptions } from './parts/parents.js';

@@ -1,6 +1,7 @@
 /** A queue whose items have priorities. */
+
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { checkOptions, checkWhole } from './parts/arguments.js';
+import { checkOptions, checkWhole } from '@quorate/protocol/internal';
 import type { QueueOptions } from './parts/backlog.js';
 import { TakingQueue } from './parts/taking-queue.js';
 

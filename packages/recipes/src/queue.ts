@@ -1,6 +1,7 @@
 /** A queue: first in, first out. */
+
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { checkOptions } from './parts/arguments.js';
+import { checkOptions } from '@quorate/protocol/internal';
 import type { QueueOptions } from './parts/backlog.js';
 import { TakingQueue } from './parts/taking-queue.js';
 

@@ -1,8 +1,8 @@
 /** A semaphore: a limited number of permits. */
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { joinPath, validatePath } from '@quorate/protocol/internal';
+import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { Lock, type LockOptions } from './lock.js';
-import { checkOptions, checkWhole, ownData } from './parts/arguments.js';
+import { ownData } from './parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { Hold, runHolding, untilLeaseIsGood } from './parts/hold.js';
 import { Line, type Place } from './parts/line.js';

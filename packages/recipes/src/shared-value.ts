@@ -1,6 +1,7 @@
 /** A value that several clients read, follow and change. */
+
 import type { CallOptions, Client, StandardSchema } from '@quorate/client';
-import { checkOptions } from './parts/arguments.js';
+import { checkOptions } from '@quorate/protocol/internal';
 import { Cell, type Content } from './parts/cell.js';
 import type { ZnodeOptions } from './parts/parents.js';
 import { decodeInput, decodeValue, encodeInput, encodeValue, type ValueSchema } from './parts/schema.js';

@@ -1,7 +1,6 @@
 /** A configuration that programs follow, and whose versions are kept. */
 import type { CallOptions, Client, Operation, StandardSchema } from '@quorate/client';
-import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
-import { checkOptions, checkWhole } from './parts/arguments.js';
+import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { Cell, type Content } from './parts/cell.js';
 import { childrenOf } from './parts/children.js';
 import { makeZnode, type ZnodeOptions } from './parts/parents.js';

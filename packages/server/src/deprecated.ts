@@ -1,5 +1,6 @@
 /** Released names that are not part of the documented API. They keep working. */
 
+export { /** @deprecated */ checkOption } from '@quorate/protocol/internal';
 export { /** @deprecated */ checkConfig, /** @deprecated */ hasSameQuorums } from '@quorate/zab';
 export { /** @deprecated */ maskDigests } from './access/acl.js';
 export { /** @deprecated */ zookeeperPayloads } from './apache/apache-payloads.js';
@@ -8,7 +9,6 @@ export { /** @deprecated */ serverMessageBytes } from './connections/message-byt
 export { /** @deprecated */ quantileMs } from './monitoring/latency-counts.js';
 export {
   /** @deprecated */ checkChosenOption,
-  /** @deprecated */ checkOption,
   /** @deprecated */ checkWholeOption,
   /** @deprecated */ chosenOptions,
 } from './options/option-rules.js';

@@ -7,6 +7,6 @@ export { apacheState } from './apache/apache-state.js';
 export { serverMessageBytes } from './connections/message-bytes.js';
 export * from './index.js';
 export { quantileMs } from './monitoring/latency-counts.js';
-export { checkChosenOption, checkOption, checkWholeOption, chosenOptions } from './options/option-rules.js';
+export { checkChosenOption, chosenOptions } from './options/option-rules.js';
 export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
 export { configReader } from './state/config-reader.js';

@@ -1,5 +1,5 @@
 /** Cron expressions, read by croner. */
-import { checkOption } from '@quorate/server/internal';
+import { checkOption } from '@quorate/protocol/internal';
 import { Cron } from 'croner';
 import type { Schedule } from './coordinator/jobs/job-plan.js';
 

@@ -2,9 +2,8 @@
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
 import { realClock } from '@quorate/ports';
-import { type Acl, joinPath, validatePath } from '@quorate/protocol/internal';
+import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import { onAbort } from './coordinator/aborts.js';
 import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';
@@ -98,7 +97,7 @@ function checkCoordinatorOptions(options: CoordinatorOptions): void {
     value === undefined || names.every((name) => typeof Object(value)[name] === 'function');
   checkOption(hasMethods(logger, 'info', 'warn', 'error'), 'logger', 'an object with info, warn and error, like pino or console', logger);
   checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
-  if (sessionTimeoutMs !== undefined) checkWholeOption('sessionTimeoutMs', sessionTimeoutMs, [1, 2 ** 31 - 1]);
+  if (sessionTimeoutMs !== undefined) checkWhole('sessionTimeoutMs', sessionTimeoutMs, 1, 2 ** 31 - 1);
   checkOptionalMs('closeTimeoutMs', options.closeTimeoutMs);
 }
 

@@ -1,6 +1,7 @@
 /** The `RunCoordinator` of node-cron 4. */
+
 import type { StandardSchema } from '@quorate/client';
-import { checkOption } from '@quorate/server/internal';
+import { checkOption } from '@quorate/protocol/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
 
 /** The keys of node-cron, such as `report:2026-01-31T03:00:00.000Z`. */

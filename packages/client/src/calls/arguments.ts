@@ -9,11 +9,17 @@ import { allowManyListeners } from '@quorate/ports/internal';
 import {
   type Acl,
   type CreateMode,
+  checkBoolean,
+  checkFunction,
+  checkNames,
+  checkString,
   createModeFromFlag,
+  describeValue,
   encodeUtf8,
   hasTtl,
   isSequential,
   isTtl,
+  refuse,
   TTL_MS_MAX,
   validatePath,
   WatcherType,
@@ -158,29 +164,19 @@ export function isProtected(options: CreateCallOptions | undefined): boolean {
 }
 
 /**
- * Returns a boolean.
- *
- * @throws TypeError for any other value.
- */
-export function checkBoolean(name: string, value: boolean): boolean {
-  if (typeof value !== 'boolean') throw new TypeError(`${name} must be true or false, not ${describe(value)}`);
-  return value;
-}
-
-/**
  * @throws ZooKeeperError BAD_ARGUMENTS if the mode does not exist, if a mode with a TTL has no
  * `ttlMs`, or if another mode has one.
  */
 export function checkMode(mode: CreateMode, ttlMs: number | undefined): void {
   if (createModeFromFlag(mode) === undefined)
-    throw new ZooKeeperError('BAD_ARGUMENTS', `mode must be one of CreateMode, 0 to 6, not ${describe(mode)}`);
+    throw new ZooKeeperError('BAD_ARGUMENTS', `mode must be one of CreateMode, 0 to 6, not ${describeValue(mode)}`);
   if (!hasTtl(mode)) {
     if (ttlMs !== undefined)
       throw new ZooKeeperError('BAD_ARGUMENTS', 'ttlMs goes with the modes PERSISTENT_WITH_TTL and PERSISTENT_SEQUENTIAL_WITH_TTL only');
   } else if (ttlMs === undefined || !isTtl(ttlMs)) {
     throw new ZooKeeperError(
       'BAD_ARGUMENTS',
-      `ttlMs must be a whole number of milliseconds from 1 to ${TTL_MS_MAX}, not ${describe(ttlMs)}`,
+      `ttlMs must be a whole number of milliseconds from 1 to ${TTL_MS_MAX}, not ${describeValue(ttlMs)}`,
     );
   }
 }
@@ -188,7 +184,10 @@ export function checkMode(mode: CreateMode, ttlMs: number | undefined): void {
 /** @throws ZooKeeperError BAD_ARGUMENTS if the version is neither −1 nor an int32 of 0 or more. */
 export function checkVersion(version: number): void {
   if (Number.isInteger(version) && version >= -1 && version <= 0x7fff_ffff) return;
-  throw new ZooKeeperError('BAD_ARGUMENTS', `version must be -1, for any, or a whole number from 0 to 2^31 - 1, not ${describe(version)}`);
+  throw new ZooKeeperError(
+    'BAD_ARGUMENTS',
+    `version must be -1, for any, or a whole number from 0 to 2^31 - 1, not ${describeValue(version)}`,
+  );
 }
 
 /**
@@ -196,13 +195,13 @@ export function checkVersion(version: number): void {
  * @throws TypeError if it is not a list of entries.
  */
 export function checkAcl(acl: readonly Acl[]): void {
-  if (!Array.isArray(acl)) throw new TypeError(`acl must be an array, not ${describe(acl)}`);
+  if (!Array.isArray(acl)) refuse('acl', 'an array', acl);
   if (acl.length === 0) throw new ZooKeeperError('INVALID_ACL', 'acl must have at least one entry');
   for (const entry of acl) {
     if (typeof entry?.id?.scheme !== 'string' || typeof entry.id.id !== 'string')
       throw new TypeError('an entry of acl must be { perms, id: { scheme, id } } with two strings');
     if (!Number.isInteger(entry.perms) || entry.perms < 0 || entry.perms > 31)
-      throw new ZooKeeperError('INVALID_ACL', `perms must be a combination of Permission, 0 to 31, not ${describe(entry.perms)}`);
+      throw new ZooKeeperError('INVALID_ACL', `perms must be a combination of Permission, 0 to 31, not ${describeValue(entry.perms)}`);
   }
 }
 
@@ -221,7 +220,7 @@ export function ownBytes(data: Data | undefined, name = 'data'): Uint8Array {
   // The constructor always copies, while the `slice` of a subclass may not. A Uint8Array of another
   // realm is not an instance of the one here, but has the same tag.
   if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
-  throw new TypeError(`${name} must be a Uint8Array or a string, not ${describe(data)}`);
+  refuse(name, 'a Uint8Array or a string', data);
 }
 
 /**
@@ -239,20 +238,10 @@ export function checkWatch(watch: Watcher | undefined): void {
   if (watch !== undefined) checkFunction('watch', watch);
 }
 
-/** @throws TypeError if the value is not a function. */
-export function checkFunction(name: string, value: unknown): void {
-  if (typeof value !== 'function') throw new TypeError(`${name} must be a function, not ${describe(value)}`);
-}
-
-/** @throws TypeError if the value is not a string. */
-export function checkString(name: string, value: unknown): void {
-  if (typeof value !== 'string') throw new TypeError(`${name} must be a string, not ${describe(value)}`);
-}
-
 /** @throws ZooKeeperError BAD_ARGUMENTS if the type does not exist. */
 export function checkWatcherType(type: WatcherType): void {
   if (Object.values(WatcherType).includes(type)) return;
-  throw new ZooKeeperError('BAD_ARGUMENTS', `type must be one of WatcherType, 1 to 5, not ${describe(type)}`);
+  throw new ZooKeeperError('BAD_ARGUMENTS', `type must be one of WatcherType, 1 to 5, not ${describeValue(type)}`);
 }
 
 /**
@@ -264,19 +253,8 @@ export function checkWatcherType(type: WatcherType): void {
 export function checkOptions(options: object | undefined): void {
   if (options === undefined) return;
   if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw new TypeError(`options must be an object like { version: 3 } or { signal }, not ${describe(options)}`);
+    refuse('options', 'an object like { version: 3 } or { signal }', options);
   if ('aborted' in options) throw new TypeError('options must be an object like { signal }, not the signal itself');
-}
-
-/**
- * Refuses an option that does not exist. A misspelt one would be ignored, and the program would not
- * do what its author meant.
- *
- * @throws TypeError that names the option and lists those that exist.
- */
-export function checkNames(what: string, options: object, names: readonly string[]): void {
-  const other = Object.keys(options).find((name) => !names.includes(name));
-  if (other !== undefined) throw new TypeError(`${other} is not an option of ${what}: these are ${names.join(', ')}`);
 }
 
 /** The names of the options that a call takes. */
@@ -303,7 +281,7 @@ export function signalGiven(options: CallOptions | undefined, taken: Takes): Abo
   checkNames(taken.call, options, taken.options);
   const { signal } = options;
   if (signal === undefined) return undefined;
-  if (typeof signal?.addEventListener !== 'function') throw new TypeError(`signal must be an AbortSignal, not ${describe(signal)}`);
+  if (typeof signal?.addEventListener !== 'function') refuse('signal', 'an AbortSignal', signal);
   allowManyListeners(signal);
   return signal;
 }
@@ -318,18 +296,4 @@ export function signalOf(options: CallOptions | undefined, taken: Takes): AbortS
   const signal = signalGiven(options, taken);
   if (signal?.aborted === true) throw signal.reason;
   return signal;
-}
-
-/** @throws TypeError if `value` is not a whole number from `min` to `max`. */
-export function checkWhole(name: string, value: number, min: number, max: number): void {
-  if (Number.isInteger(value) && value >= min && value <= max) return;
-  throw new TypeError(`${name} must be a whole number from ${min} to ${max}, not ${describe(value)}`);
-}
-
-/** Returns the text by which an error message shows a value. */
-function describe(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value);
-  if (typeof value === 'bigint') return `${value}n`;
-  if (typeof value === 'function') return 'a function';
-  return typeof value === 'object' && value !== null ? Object.prototype.toString.call(value) : String(value);
 }

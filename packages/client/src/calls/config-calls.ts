@@ -4,6 +4,9 @@
  */
 import {
   CONFIG_PATH,
+  checkNames,
+  checkString,
+  checkWhole,
   type EnsembleConfig,
   type ErrorName,
   OpCode,
@@ -15,7 +18,6 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol/internal';
 import type { Watcher } from '../watches/watch-registry.js';
-import { checkNames, checkString, checkWhole } from './arguments.js';
 import { PromiseCall } from './promise-call.js';
 import * as select from './results.js';
 

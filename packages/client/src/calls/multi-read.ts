@@ -1,5 +1,6 @@
 /** The reads and the results of `Client.multiRead`. */
 import {
+  checkNames,
   errorName,
   type MultiReadOp,
   type MultiReadRequest,
@@ -10,7 +11,7 @@ import {
   unreachable,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import { checkNames, checkPath } from './arguments.js';
+import { checkPath } from './arguments.js';
 import { eachOf } from './multi.js';
 import { readableData, readableStat, type ZnodeData } from './readable.js';
 

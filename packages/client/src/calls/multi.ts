@@ -3,6 +3,7 @@
  * transaction.
  */
 import {
+  checkNames,
   ErrorCode,
   type ErrorName,
   errorName,
@@ -16,7 +17,7 @@ import {
   unreachable,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import { type CreateOptions, checkNames, type Data } from './arguments.js';
+import { type CreateOptions, type Data } from './arguments.js';
 import { readableStat } from './readable.js';
 import { checkRequest, createRequest, deleteRequest, setDataRequest } from './requests.js';
 

@@ -12,8 +12,7 @@
  * conflict. The attempts are limited, because a request may itself be what closes the connection.
  */
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
-import { OpCode, type Request, unreachable } from '@quorate/protocol/internal';
-import { checkNames, checkWhole } from './arguments.js';
+import { checkNames, checkWhole, OpCode, type Request, unreachable } from '@quorate/protocol/internal';
 
 /** The limits and the pauses by which a call is retried. */
 export interface RetryPolicy {

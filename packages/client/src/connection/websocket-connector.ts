@@ -4,8 +4,8 @@
  * The bytes are those of ZooKeeper's client port. On the way to the server each WebSocket message
  * has one frame. On the way back the frames may be cut anywhere.
  */
-import { type ClientMessage, encodeClientMessage } from '@quorate/protocol';
-import { checkNames, checkOptions, checkWhole } from '../calls/arguments.js';
+import { type ClientMessage, checkNames, checkWhole, encodeClientMessage } from '@quorate/protocol/internal';
+import { checkOptions } from '../calls/arguments.js';
 import type { Connection, ConnectionHandler, Connector } from './connection.js';
 import { ServerMessageReader } from './server-message-reader.js';
 

@@ -3,8 +3,8 @@
  * them if that is safe.
  */
 import type { Clock, Random } from '@quorate/ports';
-import type { AuthRequest, Request } from '@quorate/protocol';
-import { type CallOptions, checkBoolean, signalOf } from '../calls/arguments.js';
+import { type AuthRequest, checkBoolean, type Request } from '@quorate/protocol/internal';
+import { type CallOptions, signalOf } from '../calls/arguments.js';
 import { type CallTerms, PromiseCall, type Select } from '../calls/promise-call.js';
 import { checkSize, operationOf, takenBy } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';

@@ -11,8 +11,8 @@
  *   the current copy.
  */
 import { bindContext } from '@quorate/ports/internal';
-import { baseNameOf, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol';
-import { type CallOptions, checkPath, checkWhole, signalOf, takes } from '../calls/arguments.js';
+import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol/internal';
+import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
 import type { Client } from '../client.js';

@@ -1,8 +1,8 @@
 /** The data of a znode as a value that a schema describes. */
 
 import { randomBelow } from '@quorate/ports';
-import { decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
-import { type CallOptions, type CreateCallOptions, checkFunction, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
+import { checkFunction, decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
+import { type CallOptions, type CreateCallOptions, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
 import type { Created } from '../calls/protected-create.js';
 import type { Client } from '../client.js';
 import { type Followed, follow, followedData, sameData } from './follow.js';

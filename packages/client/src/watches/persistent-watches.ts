@@ -8,6 +8,7 @@
 import {
   AddWatchMode,
   type AddWatchRequest,
+  checkBoolean,
   ErrorCode,
   type ErrorName,
   OpCode,
@@ -17,7 +18,7 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
-import { type AddWatchOptions, checkBoolean, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
+import { type AddWatchOptions, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
 import { PromiseCall } from '../calls/promise-call.js';
 import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';

@@ -1,4 +1,4 @@
-import { type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
+import { checkBoolean, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
 import type { Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import type { MachineReplicaOptions } from '../machine-replica.js';
 import { isSids } from './member-changes.js';
@@ -53,7 +53,7 @@ export function checkMemberOptions(options: MachineMemberOptions): void {
     throw new TypeError(`voters must list different sids from 1 to ${SID_MAX}, as in [1, 2, 3]`);
   if (typeof transport?.notify !== 'function') throw new TypeError('transport must be a Transport of quorate/zab');
   if (typeof storage?.recover !== 'function') throw new TypeError('storage must be a Storage of quorate/zab');
-  if (typeof autocreate !== 'boolean') throw new TypeError(`autocreate must be true or false, not ${String(autocreate)}`);
+  checkBoolean('autocreate', autocreate);
   for (const name of ['tickTimeMs', 'initLimit', 'syncLimit', 'snapshotEvery'] as const) {
     const { [name]: value = 1 } = options;
     if (!Number.isSafeInteger(value) || value < 1) throw new TypeError(`${name} must be a whole number from 1, not ${String(value)}`);

@@ -1,6 +1,6 @@
 /** Opens a replica of a machine whose log is kept in znodes. */
 import type { Client } from '@quorate/client';
-import { type Acl, formatSessionId, pathFault } from '@quorate/protocol';
+import { type Acl, checkOptions, formatSessionId, pathFault } from '@quorate/protocol/internal';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError, messageOf } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
@@ -76,9 +76,7 @@ function checkArguments(path: string, machine: Machine, options: OpenMachineOpti
   if (fault !== undefined) throw new TypeError(`the path of a machine must be that of a znode, such as '/bank': ${fault}`);
   if (path.length > PATH_LENGTH_MAX) throw new TypeError(`the path of a machine must have at most ${PATH_LENGTH_MAX} characters`);
   checkMachine(machine);
-  if (typeof options !== 'object' || options === null) throw new TypeError('the options of openMachine must be an object');
-  const other = Object.keys(options).find((name) => !OPTIONS.includes(name));
-  if (other !== undefined) throw new TypeError(`${other} is not an option of openMachine: these are ${OPTIONS.join(', ')}`);
+  checkOptions('openMachine', options, OPTIONS);
   limitsOf(options);
   const { acl, label, segmentBytes = SEGMENT_BYTES, signal } = options;
   if (!Number.isSafeInteger(segmentBytes) || segmentBytes < 1) throw new TypeError('segmentBytes must be a whole number from 1');

@@ -5,8 +5,7 @@
 import type { Socket } from 'node:net';
 import { type Server, TLSSocket, type TlsOptions } from 'node:tls';
 import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import type { Id } from '@quorate/protocol';
-import { checkOption } from '@quorate/server/internal';
+import { checkOption, type Id } from '@quorate/protocol/internal';
 import { plainAddress } from '../sockets/plain-address.js';
 import { subjectNames } from './x500-name.js';
 

@@ -3,8 +3,8 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
-import { hostPort } from '@quorate/protocol/internal';
-import { type ClientLink, checkWholeOption, Server as QuorateServer } from '@quorate/server/internal';
+import { checkWhole, hostPort } from '@quorate/protocol/internal';
+import { type ClientLink, Server as QuorateServer } from '@quorate/server';
 import { answerHarmlessWord } from '../monitoring/harmless-words.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
@@ -147,9 +147,9 @@ const wholeNumbers = {
 export function checkListenOptions(options: ListenOptions): void {
   const { host, tls } = options;
   if (host !== undefined && (typeof host !== 'string' || host === '')) throw new TypeError('host must be an address or a name');
-  for (const [name, range] of Object.entries(wholeNumbers)) {
+  for (const [name, [min, max]] of Object.entries(wholeNumbers)) {
     const value = options[name as keyof typeof wholeNumbers];
-    if (value !== undefined) checkWholeOption(name, value, range);
+    if (value !== undefined) checkWhole(name, value, min, max);
   }
   if (tls !== undefined) checkClientTls(tls);
 }

@@ -1,12 +1,19 @@
 /** The options of `startServer`, and their validation. */
 import type { ConnectorTls } from '@quorate/connect';
-import { formatServerLine, type MemberAddress, parseServerLine, SID_MAX } from '@quorate/protocol/internal';
+import {
+  checkBoolean,
+  checkFunction,
+  checkOption,
+  checkWhole,
+  formatServerLine,
+  type MemberAddress,
+  parseServerLine,
+  SID_MAX,
+} from '@quorate/protocol/internal';
 import {
   type ChosenOptions,
   type Config,
   checkChosenOption,
-  checkOption,
-  checkWholeOption,
   type Group,
   type Sid,
   type Storage,
@@ -180,9 +187,9 @@ const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peer
 export function checkServerConfig(config: ServerConfig): void {
   for (const [name, value] of Object.entries(config)) {
     if (value === undefined || checkChosenOption(name, value)) continue;
-    if (name === 'sid') checkWholeOption(name, value, [1, SID_MAX]);
-    else if (booleans.has(name)) checkOption(typeof value === 'boolean', name, 'true or false', value);
-    else if (functions.has(name)) checkOption(typeof value === 'function', name, 'a function', value);
+    if (name === 'sid') checkWhole(name, value, 1, SID_MAX);
+    else if (booleans.has(name)) checkBoolean(name, value);
+    else if (functions.has(name)) checkFunction(name, value);
     else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
     else if (name === 'client')
       checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value);
@@ -199,7 +206,7 @@ export function checkServerConfig(config: ServerConfig): void {
   if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config) && needsAddresses(config))
     checkRecordable(config);
   for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
-    if (port !== undefined) checkWholeOption(`${name}.port`, port.port, [0, 65_535]);
+    if (port !== undefined) checkWhole(`${name}.port`, port.port, 0, 65_535);
   const { hosts = [] } = config.admin ?? {};
   checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'admin.hosts', 'host names without ports', hosts);
 }
@@ -255,7 +262,7 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid, hasAddresses:
   checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'an array with every server of the ensemble', servers);
   const seen = new Set<Sid>();
   for (const server of servers) {
-    checkWholeOption('servers: sid', server.sid, [1, SID_MAX]);
+    checkWhole('servers: sid', server.sid, 1, SID_MAX);
     if (seen.has(server.sid)) throw new TypeError(`servers: server ${server.sid} is named twice`);
     seen.add(server.sid);
     if (!hasAddresses) continue;
@@ -265,10 +272,10 @@ function checkServers(servers: readonly ServerAddress[], sid: Sid, hasAddresses:
       'an address or a name',
       server.host,
     );
-    checkWholeOption(`servers: quorumPort of server ${server.sid}`, server.quorumPort, [1, 65_535]);
-    checkWholeOption(`servers: electionPort of server ${server.sid}`, server.electionPort, [1, 65_535]);
+    checkWhole(`servers: quorumPort of server ${server.sid}`, server.quorumPort, 1, 65_535);
+    checkWhole(`servers: electionPort of server ${server.sid}`, server.electionPort, 1, 65_535);
     for (const name of ['client', 'secureClient'] as const)
-      if (server[name] !== undefined) checkWholeOption(`servers: ${name}.port of server ${server.sid}`, server[name].port, [1, 65_535]);
+      if (server[name] !== undefined) checkWhole(`servers: ${name}.port of server ${server.sid}`, server[name].port, 1, 65_535);
   }
   if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
 }

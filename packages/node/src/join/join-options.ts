@@ -1,8 +1,7 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
 import type { ClientOptions } from '@quorate/client';
-import { SID_MAX } from '@quorate/protocol/internal';
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
+import { checkBoolean, checkFunction, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
 import { checkServerConfig, type ServerConfig } from '../config/server-config.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard } from '../peers/peer-address.js';
@@ -105,9 +104,9 @@ const SECRET_LENGTH_MIN = 32;
 type Rule = (name: string, value: unknown) => void;
 
 const text: Rule = (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'a string that is not empty', value);
-const flag: Rule = (name, value) => checkOption(typeof value === 'boolean', name, 'true or false', value);
+const flag: Rule = (name, value) => checkBoolean(name, value);
 const record: Rule = (name, value) => checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
-const duration: Rule = (name, value) => checkWholeOption(name, value, [1, 0x7fff_ffff]);
+const duration: Rule = (name, value) => checkWhole(name, value, 1, 0x7fff_ffff);
 
 const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
   name: text,
@@ -118,7 +117,7 @@ const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
   tls: checkTls,
   insecurePeers: flag,
   bindHost: text,
-  founders: (name, value) => checkWholeOption(name, value, [1, SID_MAX]),
+  founders: (name, value) => checkWhole(name, value, 1, SID_MAX),
   autocreate: flag,
   votersMax: checkVoters,
   votersMin: checkVoters,
@@ -126,7 +125,7 @@ const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
   leaveTimeoutMs: duration,
   autopilot: flag,
   handleSigterm: flag,
-  resolve: (name, value) => checkOption(typeof value === 'function', name, 'a function', value),
+  resolve: (name, value) => checkFunction(name, value),
   server: checkServer,
   client: record,
   log: record,

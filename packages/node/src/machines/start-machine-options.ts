@@ -1,7 +1,7 @@
 /** The options of `startMachine`, and their validation. */
 import type { MachineOptions, MemberSettings } from '@quorate/machine';
-import { SID_MAX } from '@quorate/protocol/internal';
-import { checkOption, checkWholeOption, type Sid } from '@quorate/server/internal';
+import { checkBoolean, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
+import { type Sid } from '@quorate/server';
 import { checkProtection, checkSharedOption } from '../join/join-options.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard, parseEndpoint } from '../peers/peer-address.js';
@@ -52,9 +52,9 @@ export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, str
     if (!Object.hasOwn(OTHERS, name) && !SHARED.some((shared) => shared === name))
       throw new TypeError(`${name} is not an option of startMachine`);
   const { sid, blockingFlush = false } = options;
-  checkWholeOption('sid', sid, [1, SID_MAX]);
+  checkWhole('sid', sid, 1, SID_MAX);
   for (const name of SHARED) if (name === 'dataDir' || options[name] !== undefined) checkSharedOption(name, options[name]);
-  checkOption(typeof blockingFlush === 'boolean', 'blockingFlush', 'true or false', blockingFlush);
+  checkBoolean('blockingFlush', blockingFlush);
   const { log = silent } = options;
   if (!(['info', 'warn', 'error'] as const).every((level) => typeof log[level] === 'function'))
     throw new TypeError('log must have the methods info, warn and error, like a logger of pino');
@@ -73,7 +73,7 @@ function addressesOf(peers: unknown): ReadonlyMap<Sid, string> {
   if (entries.length === 0) throw new TypeError(`peers must be ${PEERS_RULE}`);
   const addresses = new Map<Sid, string>();
   for (const [key, address] of entries) {
-    checkWholeOption('each key of peers', /^[1-9]\d*$/.test(key) ? Number(key) : key, [1, SID_MAX]);
+    checkWhole('each key of peers', /^[1-9]\d*$/.test(key) ? Number(key) : key, 1, SID_MAX);
     checkOption(isDialable(address), `peers[${key}]`, "the host:port at which the others reach it, like '10.0.0.7:7001'", address);
     if ([...addresses.values()].includes(address)) throw new TypeError(`peers has ${address} twice: each replica needs its own port`);
     addresses.set(Number(key), address);

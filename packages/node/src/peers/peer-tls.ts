@@ -3,9 +3,10 @@
  * handshake, so no byte reaches a state machine (CVE-2018-8012). The certificate must also name the
  * configured host of its server. That is a text comparison without DNS lookups (CVE-2026-24281).
  */
+
 import type { Server, TLSSocket, TlsOptions } from 'node:tls';
 import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import { checkOption } from '@quorate/server/internal';
+import { checkOption } from '@quorate/protocol/internal';
 import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
 import type { PeerAddress } from './peer-address.js';
 

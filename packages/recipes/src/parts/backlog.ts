@@ -1,7 +1,7 @@
 /** The items of a queue: znodes of one directory, in order. */
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { CreateMode, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
-import { checkOptions, checkWhole, ownData } from './arguments.js';
+import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol/internal';
+import { ownData } from './arguments.js';
 import { childrenOf } from './children.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
 import { persevere } from './persevere.js';

@@ -8,8 +8,18 @@
  * never changed again.
  */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
-import { type Acl, decodeUtf8, encodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
-import { checkOneOf, checkOptions, checkText, ownData } from './arguments.js';
+import {
+  type Acl,
+  checkOneOf,
+  checkOptions,
+  checkString,
+  decodeUtf8,
+  encodeUtf8,
+  isZooKeeperError,
+  joinPath,
+  validatePath,
+} from '@quorate/protocol/internal';
+import { ownData } from './arguments.js';
 import { beforeDeadline } from './deadline.js';
 import { withParents, type ZnodeOptions } from './parents.js';
 import { catchUp, persevere, readNewest } from './persevere.js';
@@ -122,8 +132,8 @@ export class Ballot {
    * @throws ZooKeeperError NO_NODE if the ballot is not open.
    */
   async cast(voter: string, choice: string, options?: CallOptions): Promise<void> {
-    checkText('voter', voter);
-    if (this.#rule.choices === undefined) checkText('choice', choice);
+    checkString('voter', voter);
+    if (this.#rule.choices === undefined) checkString('choice', choice);
     else checkOneOf('choice', choice, this.#rule.choices);
     await this.#changeTally((tally) => {
       const { voters, votes, decision } = tally;

@@ -1,7 +1,8 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
+
 import type { CallOptions, Client } from '@quorate/client';
 import { allowManyListeners, bindContext } from '@quorate/ports/internal';
-import { checkMs } from './arguments.js';
+import { checkMs, checkNames } from '@quorate/protocol/internal';
 import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
@@ -27,8 +28,7 @@ function checkWaitOptions(options: WaitOptions): void {
     throw new TypeError(
       `options must be an object like { timeoutMs: 1_000, signal }, not ${typeof options === 'object' ? 'that' : String(options)}`,
     );
-  const other = Object.keys(options).find((name) => !WAIT_OPTIONS.includes(name));
-  if (other !== undefined) throw new TypeError(`${other} is not an option of a call that waits: these are ${WAIT_OPTIONS.join(', ')}`);
+  checkNames('a call that waits', options, WAIT_OPTIONS);
   if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
 }
 

@@ -1,7 +1,6 @@
 /** The candidates of an election at one path. Latches and selectors share this part. */
 import type { CallOptions, Client } from '@quorate/client';
-import { decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
-import { checkText } from './arguments.js';
+import { checkString, decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
 import type { Hold } from './hold.js';
 import { Line, type LineNames } from './line.js';
 import { LineLock, LOCK_NAMES } from './line-lock.js';
@@ -30,7 +29,7 @@ export class Electorate {
 
   constructor(client: Client, path: string, kind: 'latch' | 'selector', { id = '', acl }: CandidateOptions) {
     validatePath(path);
-    checkText('id', id);
+    checkString('id', id);
     this.path = path;
     this.#client = client;
     this.#line = new Line(client, path, NAMES, { acl });

@@ -1,7 +1,6 @@
 /** A hold: a recipe gives it to one caller at a time, or to a limited number of callers. */
 import type { CallOptions, Client } from '@quorate/client';
-import type { Zxid } from '@quorate/protocol';
-import { checkFunction } from './arguments.js';
+import { checkFunction, type Zxid } from '@quorate/protocol/internal';
 import { briefly, inBackground, quietly } from './clean-up.js';
 import { boundController, follow, unlessAborted } from './deadline.js';
 import { backOffMs, pause, persevere } from './persevere.js';

@@ -1,6 +1,7 @@
 /** Functions of the application that a recipe calls at each change. */
+
 import { bindContext, type Clock } from '@quorate/ports/internal';
-import { checkFunction } from './arguments.js';
+import { checkFunction } from '@quorate/protocol/internal';
 
 /**
  * The listeners of one object. A function that is added twice is called twice. If a listener

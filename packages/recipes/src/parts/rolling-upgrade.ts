@@ -1,5 +1,5 @@
 /** Use of a recipe together with processes that still run an earlier version. */
-import { checkOneOf } from './arguments.js';
+import { checkOneOf } from '@quorate/protocol/internal';
 
 /** Options of a recipe whose znodes had other names in an earlier version. */
 export interface UpgradeOptions {

@@ -1,8 +1,7 @@
 /** The instances of a service, as one caller sees and uses them. */
 import type { Client, StandardSchema } from '@quorate/client';
 import { bindContext } from '@quorate/ports/internal';
-import { joinPath, type Zxid } from '@quorate/protocol';
-import { checkFunction, checkOptions, checkWhole } from './arguments.js';
+import { checkFunction, checkOptions, checkWhole, joinPath, type Zxid } from '@quorate/protocol/internal';
 import type { GroupView, MemberInfo } from './group-view.js';
 import { InstanceHealth } from './instance-health.js';
 import { type Balancer, type Candidate, roundRobin } from './load-balancing.js';

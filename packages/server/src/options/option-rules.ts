@@ -1,5 +1,7 @@
 /** Validates server options. An error names the option, its rule and the rejected value. */
+
 import type { Random } from '@quorate/ports';
+import { checkBoolean, checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
 import type { ServerOptions } from '../server.js';
 import type { ChosenOptions } from './chosen-options.js';
 
@@ -26,7 +28,7 @@ const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
   enforceQuota: checkBoolean,
   requestThrottle: positiveNumbers([], ['bytesMax', 'requestsMax', 'waitMsMax', 'largeRequestBytes', 'largeRequestsBytesMax']),
   connectionThrottle: positiveNumbers(['tokensMax', 'tokensPerSecond'], ['newSessionTokens', 'localSessionTokens', 'renewTokens']),
-  onQuotaExcess: (name, value) => checkOption(typeof value === 'function', name, 'a function', value),
+  onQuotaExcess: checkFunction,
   superDigest: checkSuperDigest,
 };
 
@@ -52,27 +54,13 @@ export function chosenOptions(options: ChosenOptions, random: Random): Partial<S
   };
 }
 
-/** @throws TypeError unless the condition holds. */
-export function checkOption(condition: boolean, name: string, rule: string, value: unknown): void {
-  if (!condition) throw new TypeError(`${name} must be ${rule}, not ${typeof value === 'string' ? JSON.stringify(value) : String(value)}`);
-}
-
 /** @throws TypeError unless the value is a whole number of that range. */
 export function checkWholeOption(name: string, value: unknown, [min, max]: readonly [min: number, max: number]): void {
-  checkOption(
-    Number.isInteger(value) && (value as number) >= min && (value as number) <= max,
-    name,
-    `a whole number from ${min} to ${max}`,
-    value,
-  );
+  checkWhole(name, value, min, max);
 }
 
 function wholeNumber(min: number, max: number): Rule {
-  return (name, value) => checkWholeOption(name, value, [min, max]);
-}
-
-function checkBoolean(name: string, value: unknown): void {
-  checkOption(typeof value === 'boolean', name, 'true or false', value);
+  return (name, value) => checkWhole(name, value, min, max);
 }
 
 /** Checks the digest without repeating it in the message, because it is a secret. */

@@ -1,5 +1,5 @@
-/** Checks of what callers pass. Each throws a TypeError that says what would be right. */
-import { checkOption } from '@quorate/server/internal';
+/** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
+import { checkNames, checkOption, checkString } from '@quorate/protocol/internal';
 
 /** The options of a call that only takes a signal. */
 export interface AbortOptions {
@@ -11,8 +11,7 @@ export interface AbortOptions {
 export function checkOptions(call: string, options: unknown, names: readonly string[]): void {
   const isObject = typeof options === 'object' && options !== null && !Array.isArray(options) && !('aborted' in options);
   checkOption(isObject, `the options of ${call}`, `an object like { ${names.join(', ')} }`, options);
-  const other = Object.keys(options as object).find((name) => !names.includes(name));
-  if (other !== undefined) throw new TypeError(`${other} is not an option of ${call}: these are ${names.join(', ')}`);
+  checkNames(call, options as object, names);
   const { signal } = options as AbortOptions;
   checkOption(signal === undefined || typeof signal?.throwIfAborted === 'function', 'signal', 'an AbortSignal', signal);
 }
@@ -24,17 +23,9 @@ export function signalOf(call: string, options: AbortOptions = {}): AbortSignal 
 }
 
 export function checkName(what: string, name: unknown): void {
-  checkOption(typeof name === 'string', `the name of ${what}`, 'a string', name);
-}
-
-export function checkFunction(what: string, value: unknown): void {
-  checkOption(typeof value === 'function', what, 'a function', value);
+  checkString(`the name of ${what}`, name);
 }
 
 export function checkOptionalMs(name: string, value: unknown): void {
   checkOption(value === undefined || (Number.isFinite(value) && (value as number) >= 0), name, 'milliseconds, 0 or more', value);
-}
-
-export function checkOptionalBoolean(name: string, value: unknown): void {
-  checkOption(value === undefined || typeof value === 'boolean', name, 'true or false', value);
 }

@@ -1,12 +1,11 @@
 /** The one object through which a service coordinates with its other instances. */
 import type { StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
-import { joinPath } from '@quorate/protocol';
+import { checkBoolean, checkFunction, checkOption, joinPath } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption } from '@quorate/server/internal';
 import { cronSchedule } from '../cron-schedule.js';
 import { unlessAborted } from './aborts.js';
-import { type AbortOptions, checkFunction, checkName, checkOptionalBoolean, checkOptionalMs, checkOptions } from './arguments.js';
+import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
 import { Candidate, type Leadership, type Term } from './candidate.js';
 import type { Context } from './context.js';
 import { type Job, type JobRun, ScheduledJob } from './jobs/job.js';
@@ -94,7 +93,7 @@ export class Coordinator implements AsyncDisposable {
     checkOptions('job', options, ['timeZone', 'catchUp', 'rerun']);
     const { timeZone = 'UTC', catchUp = false, rerun = false } = options;
     checkOption(typeof catchUp === 'boolean' || catchUp === 'all', 'catchUp', "false, true or 'all'", catchUp);
-    checkOptionalBoolean('rerun', rerun);
+    if (rerun !== undefined) checkBoolean('rerun', rerun);
     const schedule = cronSchedule(expression, timeZone, this.#context.sessions.clock.wallNow());
     this.#checkOpen();
     if (this.#jobs.has(name)) throw new TypeError(`the job ${quoted(name)} is scheduled already: choose another name, or await its stop()`);

@@ -1,9 +1,8 @@
 /** The replicas of a coordinator. They go on from one of its sessions to the next. */
 import type { Client } from '@quorate/client';
 import { type Machine, type MachineOptions, type MachineReplica, openMachine } from '@quorate/machine';
-import { joinPath } from '@quorate/protocol';
+import { checkOption, joinPath } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
-import { checkOption } from '@quorate/server/internal';
 import { unlessAborted } from './aborts.js';
 import { type AbortOptions, checkOptions } from './arguments.js';
 import type { Context } from './context.js';

@@ -1,10 +1,10 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
 import { type Client, EventStream, type StandardSchema } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { joinPath, type Zxid } from '@quorate/protocol';
+import { checkFunction, joinPath, type Zxid } from '@quorate/protocol/internal';
 import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue } from '@quorate/recipes';
 import { withSignals } from './aborts.js';
-import { type AbortOptions, checkFunction, signalOf } from './arguments.js';
+import { type AbortOptions, signalOf } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';
 

@@ -1,4 +1,4 @@
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
+import { checkBoolean, checkOption, checkWhole } from '@quorate/protocol/internal';
 import * as fc from 'fast-check';
 import { checkFaultType } from '../faults/check-schedule.js';
 import { RUN_MS, SERVERS, SERVERS_MAX } from '../faults/run-schedule.js';
@@ -29,10 +29,10 @@ export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrar
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined)
     throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, losesDisks, only and except`);
-  checkWholeOption('servers', servers, [1, SERVERS_MAX]);
-  checkWholeOption('faultsMax', faultsMax, [1, 1000]);
-  checkWholeOption('withinMs', withinMs, [0, 1e9]);
-  checkOption(typeof losesDisks === 'boolean', 'losesDisks', 'true or false', losesDisks);
+  checkWhole('servers', servers, 1, SERVERS_MAX);
+  checkWhole('faultsMax', faultsMax, 1, 1000);
+  checkWhole('withinMs', withinMs, 0, 1e9);
+  checkBoolean('losesDisks', losesDisks);
   for (const type of [...(only ?? []), ...except]) checkFaultType(type, 'each item of only and except');
   const fields = fieldsByType(servers);
   const all = (Object.keys(fields) as Fault['type'][]).filter((type) => losesDisks || type !== 'loseDisk');

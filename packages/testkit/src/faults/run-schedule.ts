@@ -1,5 +1,5 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
+import { checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
 import type { Violation } from '../check/verdict.js';
 import { picture } from '../picture/picture.js';
 import type { RunEvent, RunRecord } from '../picture/run-record.js';
@@ -62,7 +62,7 @@ export function checkFaultOptions(options: FaultOptions): void {
   checkOption((options?.play ?? options?.transport) !== undefined, 'options', 'an object with play, transport or both', options);
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined) continue;
-    if (name === 'play' || name === 'transport') checkOption(typeof value === 'function', name, 'a function', value);
+    if (name === 'play' || name === 'transport') checkFunction(name, value);
     else if (!checkRunOption(name, value))
       throw new TypeError(`${name} is not an option: there are play, transport, servers, runMs, runs and seed`);
   }
@@ -70,8 +70,8 @@ export function checkFaultOptions(options: FaultOptions): void {
 
 /** Validates an option that every kind of run has. Returns false for any other name. */
 export function checkRunOption(name: string, value: unknown): boolean {
-  if (name === 'servers') checkWholeOption(name, value, [1, SERVERS_MAX]);
-  else if (name === 'runMs' || name === 'runs') checkWholeOption(name, value, [1, 1e9]);
+  if (name === 'servers') checkWhole(name, value, 1, SERVERS_MAX);
+  else if (name === 'runMs' || name === 'runs') checkWhole(name, value, 1, 1e9);
   else if (name === 'seed') checkOption(Number.isFinite(value), name, 'a number', value);
   else return false;
   return true;

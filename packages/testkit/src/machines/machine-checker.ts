@@ -2,6 +2,7 @@
  * Watches the replicas of a machine from outside. It wraps the definition, to see each run of a
  * command, and the replica, to see each call. The number of a call travels with its argument.
  */
+
 import {
   type CommandContext,
   defineMachine,
@@ -11,7 +12,7 @@ import {
   type ReadOptions,
   type SubmitOptions,
 } from '@quorate/machine';
-import { checkOption } from '@quorate/server/internal';
+import { checkOption } from '@quorate/protocol/internal';
 import type { Verdict } from '../check/verdict.js';
 import { MachineHistory, type Submit } from './machine-history.js';
 import { describeError, type Effect, imageOfOutcome, restored, type Step, Trial } from './trials.js';

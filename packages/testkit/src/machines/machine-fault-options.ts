@@ -1,6 +1,7 @@
 /** The options with which `underFaults` and `replay` test a machine, and their validation. */
+
 import type { Machine } from '@quorate/machine';
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
+import { checkOption, checkWhole } from '@quorate/protocol/internal';
 import { checkRunOption, type FaultOptions, SERVERS } from '../faults/run-schedule.js';
 import type { CommandArbitraries, MachineCall } from './machine-calls.js';
 
@@ -63,8 +64,8 @@ export function checkMachineFaultOptions(options: MachineFaultOptions): void {
     return checkOption(Object.keys(commands).length > 0, 'commands', 'an object with an arbitrary for each command', options.commands);
   checkOption(Array.isArray(calls), 'calls', 'an array', calls);
   for (const [index, call] of calls.entries()) {
-    checkWholeOption(`calls[${index}].atMs`, call?.atMs, [0, 1e9]);
-    checkWholeOption(`calls[${index}].replica`, call.replica, [1, replicasOf(options)]);
+    checkWhole(`calls[${index}].atMs`, call?.atMs, 0, 1e9);
+    checkWhole(`calls[${index}].replica`, call.replica, 1, replicasOf(options));
     checkName(`calls[${index}].command`, call.command);
     for (const key of Object.keys(call))
       checkOption(CALL_FIELDS.includes(key), `each key of calls[${index}]`, `one of ${CALL_FIELDS.join(', ')}`, key);

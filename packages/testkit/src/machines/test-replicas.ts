@@ -1,7 +1,8 @@
 /** The replicas of a machine in one process, for a user's tests. A checker watches them. */
+
 import { type Machine, MachineMember, type MachineOptions } from '@quorate/machine';
 import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports';
-import { checkOption, checkWholeOption } from '@quorate/server/internal';
+import { checkOption, checkWhole } from '@quorate/protocol/internal';
 import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
 import { EagerClock } from '../scenario/eager-clock.js';
@@ -113,7 +114,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
   constructor(machine: Machine<State, C>, options: TestReplicasOptions<State>, ports: { readonly clock: Clock; readonly random: Random }) {
     const { replicas = 3, invariant, ...limits } = options;
     const { clock, random } = ports;
-    checkWholeOption('replicas', replicas, [1, REPLICAS_MAX]);
+    checkWhole('replicas', replicas, 1, REPLICAS_MAX);
     this.#checker = new MachineChecker({ verdict: this.#verdict, machine, invariant });
     for (const name of Object.keys(limits))
       checkOption(Object.hasOwn(LIMITS, name), 'each option', `one of replicas, invariant, ${Object.keys(LIMITS).join(', ')}`, name);
@@ -211,7 +212,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
 
   #seat(sid: Sid): Seat {
     if (this.#closing !== undefined) throw new TypeError('the replicas are closed');
-    checkWholeOption('sid', sid, [1, this.#seats.length]);
+    checkWhole('sid', sid, 1, this.#seats.length);
     return this.#seats[sid - 1] as Seat;
   }
 

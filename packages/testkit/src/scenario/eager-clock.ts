@@ -1,5 +1,5 @@
 import { type Clock, macrotask, type Timer, VirtualClock } from '@quorate/ports/internal';
-import { checkOption } from '@quorate/server/internal';
+import { checkOption } from '@quorate/protocol/internal';
 import { nextTurn } from './next-turn.js';
 
 const SETTLE_MS_MAX = 3_600_000;

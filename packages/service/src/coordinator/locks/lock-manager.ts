@@ -1,8 +1,7 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
-import { formatSessionId } from '@quorate/protocol';
-import { checkOption } from '@quorate/server/internal';
+import { checkBoolean, checkFunction, checkOption, formatSessionId } from '@quorate/protocol/internal';
 import { dateOf } from '../../dates.js';
-import { type AbortOptions, checkFunction, checkName, checkOptionalBoolean, checkOptionalMs, checkOptions } from '../arguments.js';
+import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';
 import { Deadlines } from './deadlines.js';
 import type { LockMode } from './entries.js';
@@ -124,6 +123,6 @@ function checkRequest(name: string, options: LockRequestOptions & { readonly ste
   ]);
   const { mode = 'exclusive' } = options;
   checkOption(mode === 'exclusive' || mode === 'shared', 'mode', "'exclusive' or 'shared'", mode);
-  checkOptionalBoolean('ifAvailable', options.ifAvailable);
+  if (options.ifAvailable !== undefined) checkBoolean('ifAvailable', options.ifAvailable);
   checkOptionalMs('timeoutMs', options.timeoutMs);
 }

@@ -1,0 +1,61 @@
+/**
+ * Checks the arguments and options of every package. Each check throws a TypeError that names the
+ * argument, its rule and the value that was given.
+ */
+
+/** Refuses a value unless the condition holds. The message has the value as text, a list too. */
+export function checkOption(condition: boolean, name: string, rule: string, value: unknown): void {
+  if (!condition) throw new TypeError(`${name} must be ${rule}, not ${typeof value === 'string' ? JSON.stringify(value) : String(value)}`);
+}
+
+/** Refuses anything but an object with some of the named options, or undefined. */
+export function checkOptions(what: string, options: object | undefined, names: readonly string[]): void {
+  if (options === undefined) return;
+  if (typeof options !== 'object' || options === null) refuse(`the options of ${what}`, 'an object', options);
+  checkNames(what, options, names);
+}
+
+/** Refuses an option that does not exist. A misspelt one would otherwise be ignored. */
+export function checkNames(what: string, options: object, names: readonly string[]): void {
+  const other = Object.keys(options).find((name) => !names.includes(name));
+  if (other !== undefined) throw new TypeError(`${other} is not an option of ${what}: these are ${names.join(', ')}`);
+}
+
+export function checkWhole(name: string, value: unknown, min: number, max?: number): void {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= (max ?? Number.MAX_SAFE_INTEGER)) return;
+  refuse(name, max === undefined ? `a whole number, ${min} or more` : `a whole number from ${min} to ${max}`, value);
+}
+
+export function checkMs(name: string, value: unknown): void {
+  if (typeof value !== 'number' || !Number.isFinite(value) || value < 0) refuse(name, 'a number of milliseconds, 0 or more', value);
+}
+
+/** Returns the value. */
+export function checkBoolean(name: string, value: unknown): boolean {
+  return typeof value === 'boolean' ? value : refuse(name, 'true or false', value);
+}
+
+export function checkString(name: string, value: unknown): void {
+  if (typeof value !== 'string') refuse(name, 'a string', value);
+}
+
+export function checkOneOf(name: string, value: string, words: readonly string[]): void {
+  if (!words.includes(value)) refuse(name, words.map((word) => JSON.stringify(word)).join(' or '), value);
+}
+
+export function checkFunction(name: string, value: unknown, rule = 'a function'): void {
+  if (typeof value !== 'function') refuse(name, rule, value);
+}
+
+/** Throws for a value of any kind. Its own `toString` is not called, because that may throw. */
+export function refuse(name: string, rule: string, value: unknown): never {
+  throw new TypeError(`${name} must be ${rule}, not ${describeValue(value)}`);
+}
+
+/** Returns the text by which an error message shows a value. */
+export function describeValue(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'bigint') return `${value}n`;
+  if (typeof value === 'function') return 'a function';
+  return typeof value === 'object' && value !== null ? Object.prototype.toString.call(value) : String(value);
+}

@@ -33,9 +33,9 @@ class Service {
   }
 
   async play(): Promise<void> {
-    await Promise.all(['x', 'y', 'z'].map((name) => this.#stage.cast(name, (actor) => this.#instance(actor))));
+    await Promise.all(['x', 'y', 'z'].map((name) => this.#stage.spawn(name, (actor) => this.#instance(actor))));
     for (const holders of this.#holders.values()) holders.judgeExclusion((a, b) => a === 'exclusive' || b === 'exclusive');
-    await this.#stage.cast('judge', (actor) => this.#judge(actor), { unharmed: true });
+    await this.#stage.spawn('judge', (actor) => this.#judge(actor), { unharmed: true });
   }
 
   async #instance(actor: Actor): Promise<void> {
@@ -58,7 +58,7 @@ class Service {
     });
     const count = await coordinator.value('count', NUMBER, { initial: 0 });
     const repeat = async (work: () => Promise<void>): Promise<void> => {
-      while (!actor.over.aborted) await work().then(() => actor.pause(randomBelow(actor.random, 1_000)));
+      while (!actor.finishSignal.aborted) await work().then(() => actor.pause(randomBelow(actor.random, 1_000)));
     };
     const request = (): Promise<void> => this.#request(actor, coordinator);
     await Promise.all([repeat(request), repeat(request), repeat(request), repeat(() => this.#add(count))]);

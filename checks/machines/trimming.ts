@@ -26,11 +26,11 @@ export async function trimUnderFaults(runs: number): Promise<string> {
   let snapshots = 0;
   const play = async (stage: Stage): Promise<void> => {
     const acknowledged = new Set<string>();
-    await Promise.all(PROGRAMS.map((name) => stage.cast(name, (actor) => add(stage, actor, acknowledged))));
+    await Promise.all(PROGRAMS.map((name) => stage.spawn(name, (actor) => add(stage, actor, acknowledged))));
     const last = async (actor: Actor): Promise<void> => {
       snapshots += await audit(stage, actor, acknowledged);
     };
-    await stage.cast('auditor', last, { unharmed: true });
+    await stage.spawn('auditor', last, { unharmed: true });
   };
   await underFaults(faultSchedules(), { play, runs });
   return `${runs} schedules with ${snapshots} snapshots in znodes: every command counts once, and the log is trimmed`;

@@ -33,7 +33,7 @@ const LOW_EPOCH: Edit = {
 /** Makes a learner conceal that it has promised this epoch before, possibly to another leader. */
 const PROMISES_AGAIN: Edit = {
   file: FOLLOWING,
-  find: 'currentEpoch: current.counted ? this.#peer.state.currentEpoch : -1,',
+  find: 'currentEpoch: current.isFirstPromise ? this.#peer.state.currentEpoch : -1,',
   replace: 'currentEpoch: this.#peer.state.currentEpoch,',
 };
 
@@ -58,9 +58,9 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: 'if (current.counted && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);',
+        find: 'if (current.isFirstPromise && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);',
         replace:
-          'if (current.counted && acceptedEpoch < current.epoch) this.#peer.state.acceptedEpoch = durable.acceptedEpoch = current.epoch;',
+          'if (current.isFirstPromise && acceptedEpoch < current.epoch) this.#peer.state.acceptedEpoch = durable.acceptedEpoch = current.epoch;',
       },
     ],
     expects: 'AckHonesty',
@@ -262,7 +262,11 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     origin: 'class FastLeaderElection',
     level: 'zab',
     edits: [
-      { file: LOOKING, find: '    if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();\n', replace: '' },
+      {
+        file: LOOKING,
+        find: '    if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();\n',
+        replace: '',
+      },
     ],
     expects: 'ElectionQuorum',
   },
@@ -297,8 +301,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: 'if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();',
-        replace: 'if (!elect(this.#peer, this.state.vote.leader, supporters)) return;',
+        find: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();',
+        replace: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return;',
       },
     ],
     expects: 'ElectionQuorum',
@@ -366,7 +370,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: '    return elect(this.#peer, leader, supporters);\n',
+        find: '    return hasElectionQuorum(this.#peer, leader, supporters);\n',
         replace: '    return supporters.size > 0;\n',
       },
     ],
@@ -497,7 +501,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     origin: 'docs/decisions/peers-in-zookeepers-bytes.md',
     level: 'zab',
     rule: 9,
-    edits: [{ file: CANDIDATES, find: 'apaches.size === 0 || ', replace: 'apaches.size >= 0 || ' }],
+    edits: [{ file: 'packages/zab/src/apache-policy.ts', find: 'apaches.size === 0 || ', replace: 'apaches.size >= 0 || ' }],
     survives: 'the simulator has no Apache server',
   },
   {

@@ -52,8 +52,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: '    this.state.planned = true;\n',
-        replace: '    this.state.planned = true;\n    this.#peer.saveCurrentEpoch(this.state.epoch);\n',
+        find: '    this.state.hasSyncPlan = true;\n',
+        replace: '    this.state.hasSyncPlan = true;\n    this.#peer.saveCurrentEpoch(this.state.epoch);\n',
       },
     ],
     expects: 'HistoryBeforeEpoch',
@@ -209,7 +209,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: '        if (current.historyOrders > 0) return;\n',
+        find: '        if (current.pendingHistoryWrites > 0) return;\n',
         replace: '        this.#peer.state.durable.lastZxid = this.#peer.state.log.lastZxid;\n',
       },
     ],
@@ -614,8 +614,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
       },
       {
         file: ESTABLISHMENT,
-        find: '(learner) => isSynchronized(learner) && !apaches.has(learner.sid)',
-        replace: "({ stage, sid }) => (stage === 'SYNCHRONIZING' || stage === 'SYNCHRONIZED') && !apaches.has(sid)",
+        find: '(learner) => isSynchronized(learner) && apache.canServeAsLearner(peer, learner.sid)',
+        replace: "({ stage, sid }) => (stage === 'SYNCHRONIZING' || stage === 'SYNCHRONIZED') && apache.canServeAsLearner(peer, sid)",
       },
     ],
     expects: 'QuorumSynchronization',
@@ -758,8 +758,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEADING,
-        find: '!learner.serves && (learner.restores || state.apaches.has(learner.sid))',
-        replace: '!learner.serves && state.apaches.size >= 0',
+        find: '!learner.serves && (learner.restores || !apache.canServeAsLearner(this.#peer, learner.sid))',
+        replace: '!learner.serves',
       },
     ],
     survives: 'it only costs time, and seldom more than the liveness check allows',
@@ -770,7 +770,13 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     origin: 'initLimit',
     level: 'zab',
     rule: 22,
-    edits: [{ file: LEADING, find: '(learner.restores || state.apaches.has(learner.sid))', replace: 'state.apaches.has(learner.sid)' }],
+    edits: [
+      {
+        file: LEADING,
+        find: '(learner.restores || !apache.canServeAsLearner(this.#peer, learner.sid))',
+        replace: '!apache.canServeAsLearner(this.#peer, learner.sid)',
+      },
+    ],
     survives: 'restoring a snapshot takes no time in the simulator',
   },
   {
@@ -806,8 +812,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: "if (stage !== 'SYNCHRONIZATION' || !planned",
-        replace: "if ((stage !== 'SYNCHRONIZATION' && stage !== 'BROADCAST') || !planned",
+        find: "if (stage !== 'SYNCHRONIZATION' || !hasSyncPlan",
+        replace: "if ((stage !== 'SYNCHRONIZATION' && stage !== 'BROADCAST') || !hasSyncPlan",
       },
     ],
     survives: 'no leader sends it twice',

@@ -48,7 +48,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
       { file: CONFIG, find: '!config.voters.includes(sid) || config.neverLead', replace: 'config.neverLead' },
       { file: PEER, find: ' && this.shouldParticipate(this.sid);', replace: ';' },
       { file: PEER, find: ' && this.membership.isVoter(this.sid);', replace: ';' },
-      { file: PEER_STATE, find: 'marked: mark === image.mark && countsBy(mark),', replace: 'marked: true,' },
+      { file: PEER_STATE, find: 'marked: mark === image.mark && grantsVote(mark),', replace: 'marked: true,' },
     ],
   },
   {
@@ -359,15 +359,15 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: ' || !planned || replacement?.complete === false)',
-        replace: ' || !planned)',
+        find: ' || !hasSyncPlan || replacement?.complete === false)',
+        replace: ' || !hasSyncPlan)',
       },
       {
         file: HISTORY_SENDER,
         find: "    if (last) {\n      learner.stage = 'LOG';",
-        replace: "    if (learner.planned) {\n      learner.stage = 'LOG';",
+        replace: "    if (learner.hasSyncPlan) {\n      learner.stage = 'LOG';",
       },
-      { file: FOLLOWING, find: 'if (!planned || replacement?.complete === false)', replace: 'if (!planned)' },
+      { file: FOLLOWING, find: 'if (!hasSyncPlan || replacement?.complete === false)', replace: 'if (!hasSyncPlan)' },
     ],
   },
   {

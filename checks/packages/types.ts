@@ -17,7 +17,7 @@ export const connector = websocketConnector(['wss://a'], { WebSocket });
 `;
 
 const UNDER_FAULTS = `import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
-export const run = underFaults(faultSchedules(), { play: ({ cast }) => cast('a', ({ pause }) => pause(1)) });
+export const run = underFaults(faultSchedules(), { play: ({ spawn }) => spawn('a', ({ pause }) => pause(1)) });
 `;
 
 const shared = { strict: true, skipLibCheck: false, skipDefaultLibCheck: true, noEmit: true, target: 'es2022' };

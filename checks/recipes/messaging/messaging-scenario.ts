@@ -62,17 +62,17 @@ function messagingOf(company: Company): Scenario {
 async function playMessaging(stage: Stage, company: Company): Promise<void> {
   const play = new Play(stage, company);
   const settings = { partitions: PARTITIONS, triesMax: TRIES_MAX, retryMs: RETRY_MS };
-  await stage.cast('opener', ({ client }) => topicsOf(client).open(TOPIC, settings));
+  await stage.spawn('opener', ({ client }) => topicsOf(client).open(TOPIC, settings));
   const consumers = [...play.groups.values()].flatMap((group) =>
-    (company.groups[group.name] ?? []).map((name) => stage.cast(name, (actor) => consume(play, actor, group))),
+    (company.groups[group.name] ?? []).map((name) => stage.spawn(name, (actor) => consume(play, actor, group))),
   );
   await Promise.all([
-    ...company.producers.map((name) => stage.cast(name, (actor) => produce(play, actor))),
+    ...company.producers.map((name) => stage.spawn(name, (actor) => produce(play, actor))),
     ...consumers,
-    stage.cast('operator', (actor) => alter(play, actor)),
-    stage.cast('overseer', (actor) => oversee(play, actor), { unharmed: true }),
+    stage.spawn('operator', (actor) => alter(play, actor)),
+    stage.spawn('overseer', (actor) => oversee(play, actor), { unharmed: true }),
   ]);
-  await stage.cast('judge', (actor) => judgeNothingLeft(play, actor), { unharmed: true });
+  await stage.spawn('judge', (actor) => judgeNothingLeft(play, actor), { unharmed: true });
 }
 
 /** The facts that all parts share. */

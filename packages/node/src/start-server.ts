@@ -215,8 +215,8 @@ export class RunningServer {
 
   get status(): RunningStatus {
     const { leader, epoch, serving } = this.#server.status;
-    const { hindrance } = this.#server;
-    const waitingFor = hindrance && waitingText(hindrance, this.config.voters.length);
+    const { noLeaderReasons } = this.#server;
+    const waitingFor = noLeaderReasons && waitingText(noLeaderReasons, this.config.voters.length);
     return {
       sid: this.sid,
       mode: modeOf(this.#view),

@@ -59,7 +59,7 @@ describe('local sessions', () => {
 });
 
 describe('a server that finds no leader', () => {
-  test('answers the reads of those who put up with it, until they find one that takes writes', async () => {
+  test('answers the reads of clients with canBeReadOnly, until they find a server that takes writes', async () => {
     const ensemble = await start({ readOnlyMode: true });
     const writer = await ensemble.connect({ server: ensemble.leader as Sid });
     await writer.create('/config', 'old');

@@ -1,6 +1,7 @@
 /** Released names that are not part of the documented API. They keep working. */
 
 export { /** @deprecated */ checkOption } from '@quorate/protocol/internal';
+export type { /** @deprecated Use `NoLeaderReasons`. */ NoLeaderReasons as Hindrance } from '@quorate/zab';
 export { /** @deprecated */ checkConfig, /** @deprecated */ hasSameQuorums } from '@quorate/zab';
 export { /** @deprecated */ maskDigests } from './access/acl.js';
 export { /** @deprecated */ zookeeperPayloads } from './apache/apache-payloads.js';

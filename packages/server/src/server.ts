@@ -10,10 +10,10 @@ import {
   type Config,
   type Effect,
   type FoundingOptions,
-  type Hindrance,
   hasQuorum,
   type Input,
   type Limits,
+  type NoLeaderReasons,
   type Rejection,
   Replica,
   type Sid,
@@ -223,8 +223,13 @@ export class Server {
   }
 
   /** Why this server finds no leader; undefined if it has one, or it is too early to say. */
-  get hindrance(): Hindrance | undefined {
-    return this.#replica.hindrance;
+  get noLeaderReasons(): NoLeaderReasons | undefined {
+    return this.#replica.noLeaderReasons;
+  }
+
+  /** @deprecated Use `noLeaderReasons`. */
+  get hindrance(): NoLeaderReasons | undefined {
+    return this.noLeaderReasons;
   }
 
   /** The last txn that is applied here. */

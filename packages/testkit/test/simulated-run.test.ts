@@ -16,18 +16,18 @@ describe('a simulated run', () => {
 
   it('fails if a part fails, hangs, or says so', async () => {
     const failing = (play: Scenario['play']) => runSimulated({ name: 'failing', play }, { seed: 1, turn, runMs: 500, calm: true });
-    const thrown = await failing((stage) => stage.cast('a', () => Promise.reject(new Error('mine'))));
+    const thrown = await failing((stage) => stage.spawn('a', () => Promise.reject(new Error('mine'))));
     expect(thrown.violation).toMatchObject({ property: 'UnexpectedException', message: expect.stringContaining('mine') });
-    const hanging = await failing((stage) => stage.cast('a', () => new Promise(() => {})));
+    const hanging = await failing((stage) => stage.spawn('a', () => new Promise(() => {})));
     expect(hanging.violation).toMatchObject({ property: 'Progress', message: expect.stringContaining('a#1') });
-    const saying = await failing((stage) => stage.cast('a', async () => stage.fail('Mine', 'no')));
+    const saying = await failing((stage) => stage.spawn('a', async () => stage.fail('Mine', 'no')));
     expect(saying.violation).toEqual({ property: 'Mine', message: 'no' });
   });
 
   it('runs a part again if its session has ended, until it returns', async () => {
     const lives: string[] = [];
     const play: Scenario['play'] = (stage) =>
-      stage.cast('a', async ({ id, client }) => {
+      stage.spawn('a', async ({ id, client }) => {
         lives.push(id);
         await client.create(`/${stage.now()}`);
       });
@@ -35,7 +35,7 @@ describe('a simulated run', () => {
     const { violation } = await runSimulated({ name: 'lives', play }, { seed: 1, turn, calm: true, interruption });
     expect(violation?.message).toContain('CONNECTION_LOSS');
     const patient: Scenario['play'] = (stage) =>
-      stage.cast('a', async ({ id, client }) => {
+      stage.spawn('a', async ({ id, client }) => {
         lives.push(id);
         await client.create('/a').catch(() => client.sync());
       });

@@ -30,20 +30,20 @@ describe('a lock', () => {
   type WithLock = (actor: Actor, work: (...signals: AbortSignal[]) => Promise<void>) => Promise<unknown>;
   const contest =
     (withLock: WithLock) =>
-    async ({ cast, always }: Stage) => {
+    async ({ spawn, always }: Stage) => {
       const holders = new Set<Actor>();
       always('one holder', () => [...holders].filter(({ isRunning }) => isRunning).length <= 1);
       const worker = async (actor: Actor): Promise<void> => {
-        while (!actor.over.aborted) {
+        while (!actor.finishSignal.aborted) {
           await withLock(actor, async (...signals) => {
             holders.add(actor);
-            await actor.pause(10_000, AbortSignal.any([actor.over, ...signals]));
+            await actor.pause(10_000, AbortSignal.any([actor.finishSignal, ...signals]));
             holders.delete(actor);
           });
           await actor.pause(250);
         }
       };
-      await Promise.all([cast('a', worker), cast('b', worker)]);
+      await Promise.all([spawn('a', worker), spawn('b', worker)]);
     };
   const schedules = faultSchedules({ except: ['expireSession'] });
   const naive = contest(({ client }, work) =>
@@ -87,7 +87,7 @@ describe('a lock', () => {
           { forMs: 4000 },
         );
       };
-      await Promise.all([stage.cast('a', ignoreLease), stage.cast('b', ignoreLease)]);
+      await Promise.all([stage.spawn('a', ignoreLease), stage.spawn('b', ignoreLease)]);
       holders.judgeExclusion();
     };
     const schedule: FaultSchedule = [
@@ -115,7 +115,7 @@ describe('a lock', () => {
 describe('a configuration', () => {
   const readers =
     (syncs: boolean) =>
-    async ({ cast, fail }: Stage) => {
+    async ({ spawn, fail }: Stage) => {
       let newest = -1;
       const reload = async ({ client, over, pause }: Actor): Promise<void> => {
         for (; !over.aborted; await pause(150)) {
@@ -129,7 +129,7 @@ describe('a configuration', () => {
       const publish = async ({ client, over, pause }: Actor): Promise<void> => {
         for (; !over.aborted; await pause(200)) await client.setData('/', 'new').catch(() => {});
       };
-      await Promise.all([cast('publisher', publish), cast('a', reload), cast('b', reload)]);
+      await Promise.all([spawn('publisher', publish), spawn('a', reload), spawn('b', reload)]);
     };
 
   test('goes back to an older version if it is read without sync', async () => {
@@ -177,8 +177,8 @@ describe('a program that writes at 1,500 ms', () => {
   ])('notices %s', async (_, schedule, expected) => {
     let observed = {};
     await replay(schedule, {
-      play: ({ cast, now }) =>
-        cast(program, async ({ id, client, pause }) => {
+      play: ({ spawn, now }) =>
+        spawn(program, async ({ id, client, pause }) => {
           await pause(1500 - now());
           const isLost = await client.create('/x').then(
             () => false,
@@ -238,7 +238,7 @@ describe('a custom transport', () => {
 });
 
 describe('mistakes in a test', () => {
-  const play = ({ cast }: Stage) => cast('a', async () => {});
+  const play = ({ spawn }: Stage) => spawn('a', async () => {});
 
   test.each([
     [{ atMs: 1, type: 'crahs' }, 'schedule[0].type must be one of crash,'],

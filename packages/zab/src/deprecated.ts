@@ -1,7 +1,9 @@
 /** Released names that are not part of the documented API. They keep working. */
 
+export type { /** @deprecated Use `NoLeaderReasons`. */ NoLeaderReasons as Hindrance } from './election/attendance.js';
 export { /** @deprecated */ compareVotes, /** @deprecated */ sameLeadership, /** @deprecated */ sameVote } from './election/vote.js';
 export { /** @deprecated */ nameOf } from './founding/ensemble-id.js';
+export type { /** @deprecated Use `FounderStanding`. */ FounderStanding as Standing } from './founding/founding-plan.js';
 export { /** @deprecated */ planSync, /** @deprecated */ type SyncPlan } from './leader/sync-plan.js';
 export { /** @deprecated */ follows, /** @deprecated */ lastZxidOf } from './log.js';
 export {

@@ -4,7 +4,7 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import type { ServerState } from './driver/application.js';
-import type { Standing } from './founding/founding-plan.js';
+import type { FounderStanding } from './founding/founding-plan.js';
 import type { Run } from './log.js';
 import type { Sid } from './membership/config.js';
 
@@ -41,7 +41,7 @@ export type Message =
    * first message on its channel. With `standing`, it comes from a founder and requests the
    * receiver's standing instead of txns.
    */
-  | { readonly type: 'MEND'; readonly ensembleId: string; readonly after: Zxid; readonly before: Zxid; readonly standing?: Standing }
+  | { readonly type: 'MEND'; readonly ensembleId: string; readonly after: Zxid; readonly before: Zxid; readonly standing?: FounderStanding }
   /**
    * The reply to MEND.
    *
@@ -50,7 +50,13 @@ export type Message =
    * - `end`: an upper bound on the zxids that the sender has stored; −1 if unknown.
    * - `standing`: the sender's standing, if a founder asked.
    */
-  | { readonly type: 'FOUND'; readonly runs: readonly Run[]; readonly more: boolean; readonly end: Zxid; readonly standing?: Standing }
+  | {
+      readonly type: 'FOUND';
+      readonly runs: readonly Run[];
+      readonly more: boolean;
+      readonly end: Zxid;
+      readonly standing?: FounderStanding;
+    }
   /**
    * learner → leader, DISCOVERY: the highest epoch that the learner has promised. `ensembleId` is
    * empty if the learner knows none.

@@ -11,7 +11,7 @@
 import { epochOf, type Zxid } from '@quorate/protocol';
 import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
 import { beginFounding, type FoundingState } from './founding/founding.js';
-import { countsBy } from './founding/founding-plan.js';
+import { grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
 import type { Sid } from './membership/config.js';
@@ -112,7 +112,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     lastDelivered: base,
     ensembleId: mark?.ensembleId ?? '',
     damaged,
-    mending: image.salvage !== undefined && countsBy(mark) ? beginMending(image.salvage) : undefined,
+    mending: image.salvage !== undefined && grantsVote(mark) ? beginMending(image.salvage) : undefined,
     mark,
     founding: mark?.isPending === true ? beginFounding() : undefined,
     questions: new Map(),
@@ -120,7 +120,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
       acceptedEpoch,
       currentEpoch: image.currentEpoch,
       lastZxid: log.lastZxid,
-      marked: mark === image.mark && countsBy(mark),
+      marked: mark === image.mark && grantsVote(mark),
     },
     lane: [],
     highestEpochSeen: 0,

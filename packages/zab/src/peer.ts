@@ -8,14 +8,15 @@
  */
 
 import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
+import * as apache from './apache-policy.js';
 import type { Status } from './driver/application.js';
 import { empty } from './driver/empty.js';
 import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
-import type { Hindrance } from './election/attendance.js';
+import type { NoLeaderReasons } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
-import { countsBy, type FoundingOptions, markAtStart, type Standing } from './founding/founding-plan.js';
+import { type FounderStanding, type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leader/leading.js';
 import type { EarlyLearner } from './leader/learners.js';
@@ -148,15 +149,20 @@ export class Peer {
    * This server's answer to a founder. The store is reported as new only while LOOKING. Only the
    * durable history is reported, because the founders wait for a leader that has it.
    */
-  get standing(): Standing {
+  get standing(): FounderStanding {
     const { mark, durable } = this.state;
     const isNew = this.isNew && this.role.name === 'LOOKING';
     return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch: durable.currentEpoch, lastZxid: durable.lastZxid };
   }
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
-  get hindrance(): Hindrance | undefined {
-    return this.#role instanceof Looking ? this.#role.hindrance : undefined;
+  get noLeaderReasons(): NoLeaderReasons | undefined {
+    return this.#role instanceof Looking ? this.#role.noLeaderReasons : undefined;
+  }
+
+  /** @deprecated Use `noLeaderReasons`. */
+  get hindrance(): NoLeaderReasons | undefined {
+    return this.noLeaderReasons;
   }
 
   /** The synchronized voters, as last reported by the leader. Empty without a leader. */
@@ -253,9 +259,8 @@ export class Peer {
   }
 
   #onNotification(from: Sid, notification: Notification): void {
-    const { isApache, configs } = notification;
-    if (isApache === true) this.state.apaches.add(from);
-    else this.state.apaches.delete(from);
+    const { configs } = notification;
+    apache.noteSender(this.state, from, notification);
     // A suspect that has finished an election and answers is neither deaf nor mute.
     if (notification.state === 'FOLLOWING') this.state.suspects.delete(from);
     if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
@@ -297,7 +302,7 @@ export class Peer {
     const { mark, log, damaged, mending } = this.state;
     if (!damaged) return this.isNew && (this.votes || log.lastZxid === 0);
     const end = mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);
-    return countsBy(mark) && mark?.begins !== undefined && end <= mark.begins;
+    return grantsVote(mark) && mark?.begins !== undefined && end <= mark.begins;
   }
 
   becomeFollowing(vote: Vote): void {
@@ -382,7 +387,7 @@ export class Peer {
     assert(epoch <= this.state.durable.acceptedEpoch, 'currentEpoch follows a durable promise');
     // Save the mark before currentEpoch, so that a store which has joined an epoch always names its
     // ensemble. This write turns a founder into a regular voter.
-    if (this.participates && (this.founding !== undefined || !countsBy(this.state.mark))) this.#renewMark();
+    if (this.participates && (this.founding !== undefined || !grantsVote(this.state.mark))) this.#renewMark();
     this.state.currentEpoch = epoch;
     this.#order({ type: 'saveCurrentEpoch', epoch }, { type: 'saveCurrentEpoch', epoch });
   }
@@ -410,7 +415,7 @@ export class Peer {
     if (this.founding === undefined || this.membership.isDynamic) return { ensembleId };
     // A joining server contributes no history. A backup in its store is not part of the ensemble's
     // initial history.
-    const joins = !countsBy(mark) && founding?.greatest === undefined;
+    const joins = !grantsVote(mark) && founding?.greatest === undefined;
     const begins = joins && mark?.begins !== undefined ? (0 as Zxid) : mark?.begins;
     return { ensembleId, voters: this.config.voters, ...(begins !== undefined && { begins }) };
   }
@@ -418,7 +423,7 @@ export class Peer {
   #renewMark(): void {
     const { mark } = this.state;
     const { ensembleId, voters } = this.ownMark;
-    const isSame = countsBy(mark) && mark?.ensembleId === ensembleId && String(mark.voters) === String(voters);
+    const isSame = grantsVote(mark) && mark?.ensembleId === ensembleId && String(mark.voters) === String(voters);
     if (!isSame) this.saveMark(this.ownMark);
   }
 
@@ -523,7 +528,7 @@ export class Peer {
           this.#restore(order.snapshot);
           break;
         case 'saveMark':
-          durable.marked = countsBy(order.mark);
+          durable.marked = grantsVote(order.mark);
           if (durable.marked) this.state.founding = undefined;
           break;
         default:

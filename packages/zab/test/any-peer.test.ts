@@ -55,10 +55,10 @@ const toLeader = (ensemble: TestEnsemble, said: Message): void =>
 const goOn: Act = (ensemble) => {
   const { role, state } = ensemble.peer(1);
   if (role instanceof Following) {
-    const { stage, planned, epoch: of } = role.state;
+    const { stage, hasSyncPlan, epoch: of } = role.state;
     if (stage === 'DISCOVERY')
       toLeader(ensemble, { type: 'LEADERINFO', epoch: Math.min(EPOCH_MAX, state.acceptedEpoch + 1), ensembleId: 'test' });
-    else if (stage === 'SYNCHRONIZATION') toLeader(ensemble, planned ? { type: 'NEWLEADER', epoch: of } : { type: 'DIFF' });
+    else if (stage === 'SYNCHRONIZATION') toLeader(ensemble, hasSyncPlan ? { type: 'NEWLEADER', epoch: of } : { type: 'DIFF' });
     else if (stage === 'ACKED') toLeader(ensemble, { type: 'UPTODATE' });
   } else if (role instanceof Leading) {
     if (role.state.learners.size === 0) ensemble.step(1, { type: 'learnerOpened', from: 2, channel: 1 });

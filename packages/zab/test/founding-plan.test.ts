@@ -6,7 +6,7 @@ import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
 import type { Mark, StoredImage } from '../src/driver/storage.js';
 import { isForeign } from '../src/founding/ensemble-id.js';
-import { markAtStart, type Standing, unanimity, VotersAbandonedError } from '../src/founding/founding-plan.js';
+import { type FounderStanding, markAtStart, unanimity, VotersAbandonedError } from '../src/founding/founding-plan.js';
 
 const ID = '0123456789ab';
 const zxid = (counter: number): Zxid => (2 ** 32 + counter) as Zxid;
@@ -55,8 +55,8 @@ describe('the mark with which a server starts', () => {
 });
 
 describe('founders', () => {
-  const isNew: Standing = { isNew: true, ensembleId: '', currentEpoch: 0, lastZxid: 0 as Zxid };
-  const agree = (...standings: Standing[]): Standing | undefined =>
+  const isNew: FounderStanding = { isNew: true, ensembleId: '', currentEpoch: 0, lastZxid: 0 as Zxid };
+  const agree = (...standings: FounderStanding[]): FounderStanding | undefined =>
     unanimity({ version: 0, voters: [1, 2, 3] }, new Map(standings.map((standing, i) => [i + 1, standing])));
 
   test('agree only if every voter is new', () => {
@@ -67,8 +67,8 @@ describe('founders', () => {
 
   test('start from the newest history, and never mix the histories of two ensembles', () => {
     const [one, other] = ['a', 'b'].map((name, i) => ({ ...isNew, ensembleId: name, currentEpoch: 1, lastZxid: zxid(i + 1) })) as [
-      Standing,
-      Standing,
+      FounderStanding,
+      FounderStanding,
     ];
     expect(agree(isNew, one, { ...one, lastZxid: zxid(9) })).toMatchObject({ lastZxid: zxid(9) });
     expect(agree(isNew, one, other)).toBeUndefined();

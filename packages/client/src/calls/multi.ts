@@ -17,7 +17,7 @@ import {
   unreachable,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import { type CreateOptions, type Data } from './arguments.js';
+import type { CreateOptions, Data } from './arguments.js';
 import { readableStat } from './readable.js';
 import { checkRequest, createRequest, deleteRequest, setDataRequest } from './requests.js';
 

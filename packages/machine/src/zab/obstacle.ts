@@ -2,14 +2,14 @@ import type { Replica } from '@quorate/zab';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
-export function obstacleOf({ status, hindrance, config }: Replica, host: MemberHost | undefined): string | undefined {
+export function obstacleOf({ status, noLeaderReasons, config }: Replica, host: MemberHost | undefined): string | undefined {
   if (status.serving) return undefined;
   if (status.leader !== undefined) return `leader ${status.leader} has not brought this replica up to date yet`;
-  if (hindrance === undefined) return 'no leader is elected yet';
+  if (noLeaderReasons === undefined) return 'no leader is elected yet';
   const reasons = [
-    ...hindrance.unreached.map((sid) => [`replica ${sid} is out of reach`, host?.whyUnreached?.(sid)].filter(Boolean).join(' ')),
-    ...hindrance.foreign.map((sid) => `replica ${sid} has a store from another founding`),
-    ...hindrance.voteless.map((sid) => `replica ${sid} has no vote, because its store is new or damaged`),
+    ...noLeaderReasons.unreached.map((sid) => [`replica ${sid} is out of reach`, host?.whyUnreached?.(sid)].filter(Boolean).join(' ')),
+    ...noLeaderReasons.foreign.map((sid) => `replica ${sid} has a store from another founding`),
+    ...noLeaderReasons.voteless.map((sid) => `replica ${sid} has no vote, because its store is new or damaged`),
   ];
   const rule = config.version === 0 ? 'the first start needs all' : 'a leader needs a majority';
   return `${rule} of the voters ${config.voters.join(', ')}: ${reasons.join('; ')}`;

@@ -1,7 +1,7 @@
 /** The options of `startMachine`, and their validation. */
 import type { MachineOptions, MemberSettings } from '@quorate/machine';
 import { checkBoolean, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
-import { type Sid } from '@quorate/server';
+import type { Sid } from '@quorate/server';
 import { checkProtection, checkSharedOption } from '../join/join-options.js';
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard, parseEndpoint } from '../peers/peer-address.js';

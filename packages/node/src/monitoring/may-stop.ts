@@ -9,14 +9,15 @@ import { waitingText } from './waiting-text.js';
 export function answerMayStop({ server }: ServerView): HttpAnswer {
   const ensemble = server.config;
   const { voters } = ensemble;
-  const { sid, members, hindrance } = server;
+  const { sid, members, noLeaderReasons } = server;
   const staysWith = (others: readonly Sid[]): boolean => hasQuorum(ensemble, (each) => each !== sid && others.includes(each));
   if (!staysWith(voters))
     return plain(
       409,
       voters.length === 1 ? `server ${sid} is the only one that votes` : `a quorum of ${voters.join(', ')} needs server ${sid}`,
     );
-  if (members.length === 0) return plain(503, `there is no leader${hindrance ? `: ${waitingText(hindrance, voters.length)}` : ''}`);
+  if (members.length === 0)
+    return plain(503, `there is no leader${noLeaderReasons ? `: ${waitingText(noLeaderReasons, voters.length)}` : ''}`);
   if (staysWith(members)) return plain(200, `a quorum stays without server ${sid}`);
   const missing = voters.filter((each) => each !== sid && !members.includes(each));
   return plain(

@@ -1,11 +1,11 @@
 /** Describes why a server finds no leader. */
-import type { Hindrance, Sid } from '@quorate/server';
+import type { NoLeaderReasons, Sid } from '@quorate/server';
 
 /** The interval at which an unchanged reason is logged again, in milliseconds. */
 export const WAITING_REPEAT_MS = 60_000;
 
 /** @param voters how many servers vote. */
-export function waitingText({ unreached, voteless, foreign }: Hindrance, voters: number): string {
+export function waitingText({ unreached, voteless, foreign }: NoLeaderReasons, voters: number): string {
   const parts: string[] = [];
   if (unreached.length > 0) parts.push(`${serversOf(unreached)} not been reached`);
   if (voteless.length > 0)

@@ -16,7 +16,7 @@ import { writeAndVerify } from './write-and-verify.js';
 /** The system under test: programs, a transport, or both. */
 export interface FaultOptions {
   /**
-   * Starts the programs with `stage.cast`, and resolves when they have returned. It is called once
+   * Starts the programs with `stage.spawn`, and resolves when they have returned. It is called once
    * for each run, so it must create its own state. If absent, two programs write and verify znodes.
    */
   readonly play?: ((stage: Stage) => Promise<void>) | undefined;
@@ -25,7 +25,7 @@ export interface FaultOptions {
   /** The number of servers, 1 to 9; 3 if absent. */
   readonly servers?: number | undefined;
   /**
-   * The virtual time at which `actor.over` aborts, in milliseconds; 5,000 if absent. A run always
+   * The virtual time at which `actor.finishSignal` aborts, in milliseconds; 5,000 if absent. A run always
    * continues for one session timeout (2,000 ms) after its last fault.
    */
   readonly runMs?: number | undefined;

@@ -38,7 +38,7 @@ export type ServerFault =
   | { readonly type: 'heal' };
 
 /**
- * The name that a program was given in `cast`, or an index into the unfinished programs. An index
+ * The name that a program was given in `spawn`, or an index into the unfinished programs. An index
  * wraps around, so that schedules can be generated without knowing the programs.
  */
 export type ProgramTarget = string | number;

@@ -31,6 +31,6 @@ export async function writeAndVerify(stage: Stage): Promise<void> {
         return stage.fail('Durability', `${path} does not contain the ${written.length} bytes that were written`);
     }
   };
-  await Promise.all([stage.cast('a', write), stage.cast('b', write)]);
-  await stage.cast('verifier', verify, { unharmed: true });
+  await Promise.all([stage.spawn('a', write), stage.spawn('b', write)]);
+  await stage.spawn('verifier', verify, { unharmed: true });
 }

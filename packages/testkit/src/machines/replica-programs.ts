@@ -12,7 +12,7 @@ const OPTIONS = { segmentBytes: 16 * 1024, compareEveryMs: 400, timeoutMs: Numbe
 
 /** Starts the programs. They run until the world ends. */
 export function castReplicas(stage: ScenarioRun, load: MachineLoad): void {
-  for (const number of load.numbers) void stage.cast(`r${number}`, (actor) => runReplica(actor, { number, stage, load }));
+  for (const number of load.numbers) void stage.spawn(`r${number}`, (actor) => runReplica(actor, { number, stage, load }));
 }
 
 interface Role {

@@ -17,11 +17,11 @@ export const ackQueueScenario: Scenario = {
     const jobs = new Jobs(stage);
     const consumers = between(stage.random, 1, 3);
     await Promise.all([
-      stage.cast('producer', (actor) => produce(stage, actor, jobs)),
-      ...Array.from({ length: consumers }, (_, index) => stage.cast(`consumer-${index}`, (actor) => consume(stage, actor, jobs))),
+      stage.spawn('producer', (actor) => produce(stage, actor, jobs)),
+      ...Array.from({ length: consumers }, (_, index) => stage.spawn(`consumer-${index}`, (actor) => consume(stage, actor, jobs))),
     ]);
     // The claims of dead consumers disappear when their sessions end.
-    await stage.cast('rest', (actor) => consumeRest(actor, jobs), { unharmed: true });
+    await stage.spawn('rest', (actor) => consumeRest(actor, jobs), { unharmed: true });
     jobs.judge();
     await judgeNothingLeft(stage, PATH, ['items', 'takers', 'claims']);
   },
@@ -29,23 +29,23 @@ export const ackQueueScenario: Scenario = {
 
 async function produce(stage: Stage, actor: Actor, jobs: Jobs): Promise<void> {
   await using queue = new AckQueue(actor.client, PATH);
-  for (let number = 0; !actor.over.aborted; number++) {
+  for (let number = 0; !actor.finishSignal.aborted; number++) {
     const item = `${actor.id}:${number}`;
     jobs.maybePut.add(item);
     await queue.put(item);
     jobs.put.add(item);
-    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.over);
+    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
   }
 }
 
 async function consume(stage: Stage, actor: Actor, jobs: Jobs): Promise<void> {
   await using queue = new AckQueue(actor.client, PATH);
-  while (!actor.over.aborted) {
+  while (!actor.finishSignal.aborted) {
     const timeoutMs = chance(actor.random, 300) ? millis(actor.random, 0, stage.sessionTimeoutMs / 2) : undefined;
     try {
-      await jobs.have(actor, await queue.take({ timeoutMs, signal: actor.over }));
+      await jobs.have(actor, await queue.take({ timeoutMs, signal: actor.finishSignal }));
     } catch (error) {
-      if (!isRecipeError(error, 'TIMEOUT') && error !== actor.over.reason) throw error;
+      if (!isRecipeError(error, 'TIMEOUT') && error !== actor.finishSignal.reason) throw error;
     }
   }
 }

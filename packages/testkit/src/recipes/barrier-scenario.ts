@@ -13,8 +13,8 @@ export const barrierScenario: Scenario = {
   async play(stage) {
     const gate = new Gate(stage);
     await Promise.all([
-      stage.cast('keeper', (actor) => setAndRemove(stage, actor, gate)),
-      ...['a', 'b'].map((name) => stage.cast(name, (actor) => passAgainAndAgain(stage, actor, gate))),
+      stage.spawn('keeper', (actor) => setAndRemove(stage, actor, gate)),
+      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => passAgainAndAgain(stage, actor, gate))),
     ]);
     gate.judge();
   },

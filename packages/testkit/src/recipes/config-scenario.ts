@@ -13,10 +13,10 @@ export const configScenario: Scenario = {
   async play(stage) {
     const known = new KnownVersions(stage);
     await Promise.all([
-      ...['a', 'b'].map((name) => stage.cast(name, (actor) => publishAgainAndAgain(stage, actor, known))),
-      ...['reader-a', 'reader-b'].map((name) => stage.cast(name, (actor) => follow(actor, known))),
+      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => publishAgainAndAgain(stage, actor, known))),
+      ...['reader-a', 'reader-b'].map((name) => stage.spawn(name, (actor) => follow(actor, known))),
     ]);
-    await stage.cast('judge', async ({ client }) => known.judge(new VersionedConfig(client, PATH)), { unharmed: true });
+    await stage.spawn('judge', async ({ client }) => known.judge(new VersionedConfig(client, PATH)), { unharmed: true });
   },
 };
 
@@ -40,9 +40,9 @@ async function publishAgainAndAgain(stage: Stage, actor: Actor, known: KnownVers
 async function follow(actor: Actor, known: KnownVersions): Promise<void> {
   const config = new VersionedConfig<string>(actor.client, PATH);
   try {
-    for await (const versioned of config.follow({ signal: actor.over })) known.saw(actor, versioned);
+    for await (const versioned of config.follow({ signal: actor.finishSignal })) known.saw(actor, versioned);
   } catch (error) {
-    if (error !== actor.over.reason) throw error;
+    if (error !== actor.finishSignal.reason) throw error;
   }
 }
 

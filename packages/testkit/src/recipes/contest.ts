@@ -22,12 +22,12 @@ export interface LockToTry {
  */
 export async function contest(stage: Stage, holders: Holders, locks: (actor: Actor) => readonly LockToTry[]): Promise<void> {
   const names = ['a', 'b', 'c', 'd'].slice(0, between(stage.random, 2, 4));
-  await Promise.all(names.map((name) => stage.cast(name, (actor) => wantAgainAndAgain(stage, actor, holders, locks(actor)))));
+  await Promise.all(names.map((name) => stage.spawn(name, (actor) => wantAgainAndAgain(stage, actor, holders, locks(actor)))));
 }
 
 async function wantAgainAndAgain(stage: Stage, actor: Actor, holders: Holders, locks: readonly LockToTry[]): Promise<void> {
-  while (!actor.over.aborted) {
-    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.over);
+  while (!actor.finishSignal.aborted) {
+    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
     const { kind, ...lock } = pick(actor.random, locks);
     const held = await tryOnce(stage, actor, lock);
     if (held !== undefined) await holders.keep(actor, held, { kind, forMs: holdMs(stage, actor) });

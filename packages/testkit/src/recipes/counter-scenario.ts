@@ -15,7 +15,7 @@ export const counterScenario: Scenario = {
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 1, 3));
     await Promise.all(
       names.map((name) =>
-        stage.cast(name, async ({ client, random, over, pause }) => {
+        stage.spawn(name, async ({ client, random, over, pause }) => {
           await using counter = new Counter(client, PATH);
           while (!over.aborted) {
             await Promise.all(Array.from({ length: between(random, 1, 2) }, () => tally.add(counter)));
@@ -25,7 +25,7 @@ export const counterScenario: Scenario = {
         }),
       ),
     );
-    await stage.cast('judge', async ({ client }) => tally.judge(await new Counter(client, PATH).get()), { unharmed: true });
+    await stage.spawn('judge', async ({ client }) => tally.judge(await new Counter(client, PATH).get()), { unharmed: true });
   },
 };
 

@@ -53,7 +53,7 @@ async function playVoting(stage: Stage): Promise<void> {
       outcomes.push(await voting.outcome({ closeAfterMs: millis(random, 0, stage.sessionTimeoutMs * 3) }));
     }
   };
-  await Promise.all(voters.map((name) => stage.cast(name, part)));
+  await Promise.all(voters.map((name) => stage.spawn(name, part)));
   for (const round of all) judgeVoting(stage, round, voters.length);
 }
 
@@ -91,7 +91,7 @@ async function playTwoPhaseCommit(stage: Stage): Promise<void> {
       outcomes.push(await commit.outcome({ closeAfterMs: stage.sessionTimeoutMs * 3 }));
     }
   };
-  await Promise.all([stage.cast('coordinator', coordinator), ...participants.map((name) => stage.cast(name, part))]);
+  await Promise.all([stage.spawn('coordinator', coordinator), ...participants.map((name) => stage.spawn(name, part))]);
   for (const { path, said, tried, outcomes } of all) {
     const [first = 'ABORT'] = outcomes;
     stage.seen(first);

@@ -32,11 +32,11 @@ export const discoveryScenario: Scenario = {
   async play(stage) {
     const registry = new Registry(stage);
     await Promise.all([
-      ...['a', 'b', 'c'].map((name) => stage.cast(name, (actor) => comeAndGo(stage, actor, registry))),
-      ...callerKinds(stage, registry).map((kind) => stage.cast(kind.name, (actor) => callAgainAndAgain(stage, actor, registry, kind))),
+      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => comeAndGo(stage, actor, registry))),
+      ...callerKinds(stage, registry).map((kind) => stage.spawn(kind.name, (actor) => callAgainAndAgain(stage, actor, registry, kind))),
       // If these processes could lose their sessions, one of them might be missing just when a
       // caller looks.
-      ...STAYING.map((name) => stage.cast(name, (actor) => comeToStay(stage, actor, registry), { unharmed: true })),
+      ...STAYING.map((name) => stage.spawn(name, (actor) => comeToStay(stage, actor, registry), { unharmed: true })),
     ]);
     await judgeNothingLeft(stage, DIRECTORY);
   },
@@ -67,7 +67,7 @@ async function comeAndGo(stage: Stage, actor: Actor, registry: Registry): Promis
 
 /** Registers when all faults have ended, and stays until every caller has looked. */
 async function comeToStay(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
-  while (!actor.over.aborted) await actor.pause(stage.sessionTimeoutMs, actor.over);
+  while (!actor.finishSignal.aborted) await actor.pause(stage.sessionTimeoutMs, actor.finishSignal);
   const registration = await registry.register(actor);
   await actor.pause(stage.sessionTimeoutMs * 6);
   await registration.release();

@@ -17,17 +17,17 @@ export const doubleBarrierScenario: Scenario = {
     const size = between(stage.random, 2, 4);
     const rounds = new Rounds(stage, size);
     const names = ['a', 'b', 'c', 'd'].slice(0, size);
-    await Promise.all(names.map((name) => stage.cast(name, (actor) => takePart(stage, actor, rounds, size))));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => takePart(stage, actor, rounds, size))));
     rounds.judge();
-    await stage.cast('latecomer', (actor) => comeAlone(stage, actor, size), { unharmed: true });
+    await stage.spawn('latecomer', (actor) => comeAlone(stage, actor, size), { unharmed: true });
     await judgeNothingLeft(stage, PATH);
   },
 };
 
 async function takePart(stage: Stage, actor: Actor, rounds: Rounds, members: number): Promise<void> {
   const barrier = new DoubleBarrier(actor.client, PATH, { members });
-  while (!actor.over.aborted) {
-    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.over);
+  while (!actor.finishSignal.aborted) {
+    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
     await rounds.play(actor, barrier);
   }
 }

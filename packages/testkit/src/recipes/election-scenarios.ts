@@ -15,7 +15,7 @@ const PATH = '/election';
 async function playElection(stage: Stage, stand: (stage: Stage, actor: Actor, leaders: Holders) => Promise<void>): Promise<void> {
   const leaders = new Holders(stage);
   const names = ['a', 'b', 'c', 'd'].slice(0, between(stage.random, 2, 4));
-  await Promise.all(names.map((name) => stage.cast(name, (actor) => stand(stage, actor, leaders))));
+  await Promise.all(names.map((name) => stage.spawn(name, (actor) => stand(stage, actor, leaders))));
   leaders.judgeExclusion();
   await judgeNothingLeft(stage, PATH);
 }

@@ -17,12 +17,12 @@ export const groupScenario: Scenario = {
   name: 'group',
   async play(stage) {
     await Promise.all([
-      ...['a', 'b', 'c'].map((name) => stage.cast(name, (actor) => comeAndGo(stage, actor))),
-      ...['viewer-a', 'viewer-b'].map((name) => stage.cast(name, (actor) => lookOn(stage, actor))),
+      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => comeAndGo(stage, actor))),
+      ...['viewer-a', 'viewer-b'].map((name) => stage.spawn(name, (actor) => lookOn(stage, actor))),
       // If this process could lose its session, the group might be empty just when a viewer looks.
-      stage.cast('last', (actor) => comeToStay(stage, actor), { unharmed: true }),
+      stage.spawn('last', (actor) => comeToStay(stage, actor), { unharmed: true }),
     ]);
-    await stage.cast('restless', (actor) => changeInPairs(stage, actor), { unharmed: true });
+    await stage.spawn('restless', (actor) => changeInPairs(stage, actor), { unharmed: true });
     await judgeNothingLeft(stage, PATH);
   },
 };

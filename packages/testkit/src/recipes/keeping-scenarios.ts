@@ -14,7 +14,7 @@ const PATH = '/nodes/a';
  * In the end the znode exists, with the newest data.
  */
 async function playPersistentNode(stage: Stage): Promise<void> {
-  const keeping = stage.cast('keeper', async (actor) => {
+  const keeping = stage.spawn('keeper', async (actor) => {
     const { id, random, over, pause } = actor;
     await using node = new PersistentNode(() => actor.connect(), PATH, id).start();
     let data = id;
@@ -34,7 +34,7 @@ async function playPersistentNode(stage: Stage): Promise<void> {
     await new PersistentNode(actor.client, PATH).start().close();
     if ((await readOrNothing(stage, actor.client)) !== undefined) stage.fail('NothingLeft', `${PATH} is there after close`);
   });
-  const removing = stage.cast('remover', async ({ client, random, over, pause }) => {
+  const removing = stage.spawn('remover', async ({ client, random, over, pause }) => {
     while (!over.aborted) {
       await pause(millis(random, 0, stage.sessionTimeoutMs), over);
       const outcome = await client.delete(PATH).then(

@@ -90,7 +90,7 @@ async function playMultiLock(stage: Stage): Promise<void> {
     }
     await keep(actor, (await both.acquire()).holds, 1);
   };
-  await Promise.all(['a', 'b', 'c'].map((name) => stage.cast(name, part)));
+  await Promise.all(['a', 'b', 'c'].map((name) => stage.spawn(name, part)));
   for (const [path, each] of holders) {
     each.judgeExclusion();
     await judgeNothingLeft(stage, path);

@@ -9,7 +9,7 @@ import type { Stage } from '../scenario/scenario.js';
  * @param empty the names of directories that may be left if they are empty.
  */
 export function judgeNothingLeft(stage: Stage, directory: string, empty: readonly string[] = []): Promise<void> {
-  return stage.cast(
+  return stage.spawn(
     'judge',
     async ({ client, pause }) => {
       await pause(stage.sessionTimeoutMs * 1.5);

@@ -16,7 +16,7 @@ export const partitionerScenario: Scenario = {
   async play(stage) {
     const ownership = new Ownership(stage);
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 2, 3));
-    await Promise.all(names.map((name) => stage.cast(name, (actor) => takePart(stage, actor, ownership))));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => takePart(stage, actor, ownership))));
     ownership.judge();
   },
 };

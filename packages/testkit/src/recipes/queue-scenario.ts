@@ -20,13 +20,13 @@ export const queueScenario: Scenario = {
     stage.note(`${kind.name} queue, ${putters} put and ${takers} take`);
     await Promise.all([
       ...Array.from({ length: putters }, (_, index) =>
-        stage.cast(`putter-${index}`, (actor) => putAgainAndAgain(stage, actor, kind, ledger)),
+        stage.spawn(`putter-${index}`, (actor) => putAgainAndAgain(stage, actor, kind, ledger)),
       ),
       ...Array.from({ length: takers }, (_, index) =>
-        stage.cast(`taker-${index}`, (actor) => takeAgainAndAgain(stage, actor, kind, ledger)),
+        stage.spawn(`taker-${index}`, (actor) => takeAgainAndAgain(stage, actor, kind, ledger)),
       ),
     ]);
-    await stage.cast('rest', (actor) => takeRest(stage, actor, kind, ledger), { unharmed: true });
+    await stage.spawn('rest', (actor) => takeRest(stage, actor, kind, ledger), { unharmed: true });
     ledger.judge(kind.isOrdered && takers === 1);
     await judgeNothingLeft(stage, PATH, ['items', 'takers']);
   },
@@ -68,26 +68,26 @@ const KINDS: readonly Kind[] = [
 
 async function putAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger: Ledger): Promise<void> {
   const { put } = kind.make(actor);
-  for (let number = 0; !actor.over.aborted; number++) {
+  for (let number = 0; !actor.finishSignal.aborted; number++) {
     await ledger.put(`${actor.name}:${actor.id}:${number}`, put);
-    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 20), actor.over);
+    await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 20), actor.finishSignal);
   }
 }
 
 async function takeAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger: Ledger): Promise<void> {
   await using queue = kind.make(actor).queue;
-  while (!actor.over.aborted) {
+  while (!actor.finishSignal.aborted) {
     const timeoutMs = chance(actor.random, 300) ? millis(actor.random, 0, stage.sessionTimeoutMs / 2) : undefined;
     await ledger.take(actor, async () => {
       try {
-        return chance(actor.random, 100) ? await queue.tryTake() : await queue.take({ timeoutMs, signal: actor.over });
+        return chance(actor.random, 100) ? await queue.tryTake() : await queue.take({ timeoutMs, signal: actor.finishSignal });
       } catch (error) {
         if (isRecipeError(error, 'TIMEOUT')) stage.seen('no item in time');
-        else if (error !== actor.over.reason) throw error;
+        else if (error !== actor.finishSignal.reason) throw error;
         return undefined;
       }
     });
-    if (chance(actor.random, 300)) await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.over);
+    if (chance(actor.random, 300)) await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
   }
 }
 

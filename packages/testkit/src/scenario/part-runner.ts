@@ -6,10 +6,10 @@ import { millis } from '../world/random-streams.js';
 import { ActorConnector, type Fate } from './actor-connector.js';
 import { ActorProcess } from './actor-process.js';
 import { MessageBatches } from './message-batches.js';
-import type { Actor, CastOptions, Part } from './scenario.js';
+import type { Actor, Part, SpawnOptions } from './scenario.js';
 import type { RunEnvironment, ScenarioRun } from './scenario-run.js';
 
-/** The reason with which `over` aborts. */
+/** The reason with which `finishSignal` aborts. */
 const OVER = new Error('the scenario is over');
 
 /** The longest pause before a part runs again, in session timeouts. */
@@ -20,14 +20,14 @@ type Span = 'cut off' | 'paused';
 interface PartRunnerOptions {
   readonly name: string;
   readonly part: Part;
-  readonly options: CastOptions;
+  readonly options: SpawnOptions;
   readonly environment: RunEnvironment;
   readonly run: ScenarioRun;
 }
 
 export class PartRunner {
   readonly name: string;
-  readonly options: CastOptions;
+  readonly options: SpawnOptions;
   readonly #part: Part;
   readonly #environment: RunEnvironment;
   readonly #run: ScenarioRun;
@@ -278,6 +278,7 @@ interface ProcessActorOptions {
 class ProcessActor implements Actor {
   readonly id: string;
   readonly random: Random;
+  readonly finishSignal: AbortSignal;
   readonly over: AbortSignal;
   readonly connect: () => Promise<Client>;
   readonly tempt: () => void;
@@ -287,6 +288,7 @@ class ProcessActor implements Actor {
   constructor({ id, process, random, over, connect, tempt }: ProcessActorOptions) {
     this.id = id;
     this.random = random;
+    this.finishSignal = over;
     this.over = over;
     this.connect = connect;
     this.tempt = tempt;

@@ -5,7 +5,7 @@ import type { Verdict } from '../check/verdict.js';
 import type { RandomStreams } from '../world/random-streams.js';
 import type { Fate } from './actor-connector.js';
 import { PartRunner } from './part-runner.js';
-import type { CastOptions, Part, Stage } from './scenario.js';
+import type { Part, SpawnOptions, Stage } from './scenario.js';
 
 /** The servers, the time and the random numbers of a run. */
 export interface RunEnvironment {
@@ -88,11 +88,13 @@ export class ScenarioRun implements Stage {
 
   readonly now = (): number => this.#environment.clock.now();
 
-  readonly cast = (name: string, part: Part, options: CastOptions = {}): Promise<void> => {
+  readonly spawn = (name: string, part: Part, options: SpawnOptions = {}): Promise<void> => {
     const runner = new PartRunner({ name, part, options, environment: this.#environment, run: this });
     this.#runners.push(runner);
     return runner.run();
   };
+
+  readonly cast = this.spawn;
 
   readonly always = (rule: string, check: () => unknown): void => {
     this.#rules.push({ rule, check });

@@ -21,7 +21,7 @@
  * A scenario has to keep these rules:
  * - It takes time and random numbers only from the stage and the actor.
  * - It awaits nothing but the library, `actor.pause`, and what follows from these.
- * - Each part returns soon after `actor.over` has aborted.
+ * - Each part returns soon after `actor.finishSignal` has aborted.
  * - It states its rules with `stage.always`, or calls `stage.fail` if something does not hold.
  *
  * The code of a process that has died does not go on: its promises stay pending for ever.
@@ -39,12 +39,12 @@
  *         await pause(5);
  *       }
  *     };
- *     await Promise.all(['a', 'b', 'c'].map((name) => stage.cast(name, count)));
+ *     await Promise.all(['a', 'b', 'c'].map((name) => stage.spawn(name, count)));
  *     const judge: Part = async ({ client }) => {
  *       const value = await new Counter(client, '/count').get();
  *       if (value < added) stage.fail('NoLostUpdate', `${value} after ${added} additions`);
  *     };
- *     await stage.cast('judge', judge, { unharmed: true });
+ *     await stage.spawn('judge', judge, { unharmed: true });
  *   },
  * };
  */
@@ -73,7 +73,9 @@ export interface Stage {
    * Runs a part, in one process after another. Resolves when one of its runs has returned. Does not
    * resolve if the scenario has failed.
    */
-  cast(name: string, part: Part, options?: CastOptions): Promise<void>;
+  spawn(name: string, part: Part, options?: SpawnOptions): Promise<void>;
+  /** @deprecated Use `spawn`. */
+  cast(name: string, part: Part, options?: SpawnOptions): Promise<void>;
   /**
    * Adds a rule that is checked whenever a part has run and is waiting again. The rule is violated
    * if `check` returns false or throws. `check` must be synchronous.
@@ -95,7 +97,7 @@ export interface Stage {
  */
 export type Part = (actor: Actor) => Promise<void>;
 
-export interface CastOptions {
+export interface SpawnOptions {
   /** True to spare this process its own faults; false if absent. Servers fail all the same. */
   readonly unharmed?: boolean | undefined;
   /** Options of the part's clients, besides those that the run sets. */
@@ -112,6 +114,8 @@ export interface Actor {
   readonly client: Client;
   readonly random: Random;
   /** A signal that aborts when all faults have ended and the part has to finish. */
+  readonly finishSignal: AbortSignal;
+  /** @deprecated Use `finishSignal`. */
   readonly over: AbortSignal;
   /** True unless the process is paused or has died. */
   readonly isRunning: boolean;

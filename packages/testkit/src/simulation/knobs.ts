@@ -106,7 +106,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
   const wire = streams.stream('knobs: wire');
   const keep = streams.stream('knobs: keep');
   // Some seeds keep so few txns that a learner needs a snapshot after even a short absence.
-  const stingy = chance(keep, 200);
+  const keepsLittleHistory = chance(keep, 200);
   const tickTimeMs = pick(time, [50, 100, 100, 100, 100, 100, 100, 100]);
   // An ensemble must tolerate slow disks and links, but only within the limits of its tick.
   const latencyMaxMs = Math.min(pick(network, [1, 2, 2, 5]), tickTimeMs / 16);
@@ -121,10 +121,10 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
     tickTimeMs,
     initLimit: between(time, 5, 12),
     syncLimit: between(time, 2, 6),
-    snapshotEvery: stingy ? between(keep, 2, 3) : chance(disk, 500) ? between(disk, 2, 50) : undefined,
+    snapshotEvery: keepsLittleHistory ? between(keep, 2, 3) : chance(disk, 500) ? between(disk, 2, 50) : undefined,
     limits: {
       ...(chance(limits, 600) && { committedLogTxns: between(limits, 0, 20) }),
-      ...(stingy && { committedLogTxns: between(keep, 0, 2) }),
+      ...(keepsLittleHistory && { committedLogTxns: between(keep, 0, 2) }),
       ...(chance(limits, 500) && { epochTxnsMax: between(limits, 20, 400) }),
     },
     latencyMinMs: 0.125,

@@ -62,7 +62,7 @@ export function leaveBehind(scene: Scene): void {
  * Cuts off a follower, which keeps its client connections, and crashes the leader just before the
  * follower returns. Anything that only the leader knew about moved sessions is lost.
  */
-export function relieve(scene: Scene): void {
+export function cutOffUntilLeaderCrashes(scene: Scene): void {
   const { random, ensemble } = scene;
   const sid = follower(scene);
   const others = scene.othersThan(sid);

@@ -13,12 +13,12 @@ import { failFlush, fillUp, goBack, rot, rotMany, slowDisk, wipe, wipeMany } fro
 import { disturbFounding } from './founding-faults.js';
 import {
   cutBetweenTwo,
+  cutOffUntilLeaderCrashes,
   cutOneWay,
   depose,
   leaveBehind,
   leaveBridge,
   partition,
-  relieve,
   resetChannels,
   slowDown,
   swizzle,
@@ -57,7 +57,7 @@ const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
   [partition, 12],
   [depose, 6],
   [leaveBehind, 8],
-  [relieve, 8],
+  [cutOffUntilLeaderCrashes, 8],
   [cutOneWay, 10],
   [cutBetweenTwo, 6],
   [leaveBridge, 4],
@@ -75,7 +75,7 @@ const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
 /** The faults that do not affect clocks or disks. */
 const GENTLE: ReadonlySet<Fault> = new Set([
   ...[crashOne, losePower, crashLoop, layAmbush, pauseOne, suspend, askToHandOver],
-  ...[partition, leaveBehind, relieve, cutOneWay, cutBetweenTwo, leaveBridge, swizzle, slowDown, resetChannels],
+  ...[partition, leaveBehind, cutOffUntilLeaderCrashes, cutOneWay, cutBetweenTwo, leaveBridge, swizzle, slowDown, resetChannels],
 ]);
 
 /** The additional faults for seeds that may lose more disks than the ensemble can tolerate. */

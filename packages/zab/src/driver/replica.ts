@@ -10,7 +10,7 @@
 
 import type { Clock, Timer } from '@quorate/ports';
 import { unreachable, type Zxid } from '@quorate/protocol/internal';
-import type { Hindrance } from '../election/attendance.js';
+import type { NoLeaderReasons } from '../election/attendance.js';
 import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input, TimerName } from '../io.js';
 import { Leading } from '../leader/leading.js';
@@ -153,8 +153,13 @@ export class Replica {
   }
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
-  get hindrance(): Hindrance | undefined {
-    return this.#stopped ? undefined : this.#peer?.hindrance;
+  get noLeaderReasons(): NoLeaderReasons | undefined {
+    return this.#stopped ? undefined : this.#peer?.noLeaderReasons;
+  }
+
+  /** @deprecated Use `noLeaderReasons`. */
+  get hindrance(): NoLeaderReasons | undefined {
+    return this.noLeaderReasons;
   }
 
   /** The number of synchronized learners; undefined unless this server is the serving leader. */

@@ -5,7 +5,9 @@
  * voted or no better vote arrives within finalizeWait. If a leader is already established, a server
  * learns of it from the votes of its followers and joins it.
  */
+
 import { assert } from '@quorate/protocol';
+import * as apache from '../apache-policy.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { Founding, isBelowFounders } from '../founding/founding.js';
 import type { ChannelId, TimerName } from '../io.js';
@@ -17,15 +19,12 @@ import type { Peer } from '../peer.js';
 import { clonePlain } from '../plain.js';
 import type { Role } from '../role.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
-import { type AttendanceState, beginAttendance, type Hindrance, hindranceOf, noteHeard } from './attendance.js';
-import { canElect, elect, isAheadOf, isApacheSuccessor, isCandidate, isPowerless, ownVote } from './candidates.js';
+import { type AttendanceState, beginAttendance, type NoLeaderReasons, noLeaderReasonsOf, noteHeard } from './attendance.js';
+import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote } from './candidates.js';
 import { compareVotes, sameLeadership, sameVote } from './vote.js';
 
-/** The number of resends, a little over a tick in all, before a server offers its history. */
-const RESENDS_BEFORE_OFFER = 3;
-
-/** The number of resends, about a tick and a half, within which a candidate must be heard. */
-const RESENDS_OF_HEARSAY = 4;
+/** The number of timeouts, about a tick and a half, within which a candidate must be heard. */
+const TIMEOUTS_TO_HEAR_CANDIDATE = 4;
 
 interface LookingState {
   vote: Vote;
@@ -37,7 +36,7 @@ interface LookingState {
   readonly early: Map<ChannelId, EarlyLearner>;
   /** True while a quorum agrees and this server waits for a better vote. */
   finalizing: boolean;
-  /** The number of times the vote was resent. It sets the back-off before the next resend. */
+  /** The number of times the vote was sent again after its first time. It sets the back-off. */
   resends: number;
   /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
@@ -114,7 +113,8 @@ export class Looking implements Role {
     if (mayAnswer && membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
     if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
-    if (isApacheSuccessor(this.#peer, from, notification)) return this.#peer.becomeFollowing(vote);
+    if (apache.isNamedSuccessor(from, notification) && this.#votes && isCandidate(this.#peer, from))
+      return this.#peer.becomeFollowing(vote);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
     // candidate for which this server is voting.
     const own = this.state.vote;
@@ -122,7 +122,7 @@ export class Looking implements Role {
     const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
-    if (state === 'LOOKING' && this.#isHearsayOfSuspect(from, vote)) {
+    if (state === 'LOOKING' && this.#isUnheardChoiceOfSuspect(from, vote)) {
       this.state.received.delete(from);
       return this.#decide();
     }
@@ -136,12 +136,12 @@ export class Looking implements Role {
    * configurations disagree about whose vote counts, so they answer each other once per resend.
    */
   #mayAnswer(from: Sid, { configs }: Notification): boolean {
-    const { heard, calls } = this.state.attendance;
-    return heard.get(from)?.call !== calls || (configs === undefined && !this.#peer.membership.isDynamic);
+    const { heard, timeouts } = this.state.attendance;
+    return heard.get(from)?.timeout !== timeouts || (configs === undefined && !this.#peer.membership.isDynamic);
   }
 
-  /** Returns true if a suspect votes for a candidate that perhaps only the suspect can hear. */
-  #isHearsayOfSuspect(from: Sid, { leader }: Vote): boolean {
+  /** Returns true if a suspect votes for a candidate that this server has never heard. */
+  #isUnheardChoiceOfSuspect(from: Sid, { leader }: Vote): boolean {
     const { sid, state } = this.#peer;
     return state.suspects.has(from) && leader !== sid && !this.state.attendance.heard.has(leader);
   }
@@ -152,9 +152,9 @@ export class Looking implements Role {
   }
 
   /** The reasons why no leader is found; undefined while it is too early to say. */
-  get hindrance(): Hindrance | undefined {
+  get noLeaderReasons(): NoLeaderReasons | undefined {
     const { standing, state } = this.#peer;
-    return hindranceOf(this.state.attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
+    return noLeaderReasonsOf(this.state.attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
   }
 
   get #votes(): boolean {
@@ -215,10 +215,9 @@ export class Looking implements Role {
   }
 
   #isBetter(vote: Vote, than: Vote): boolean {
-    // If elected, an Apache server that is behind a follower would stall for its whole initLimit.
-    if (isAheadOf(this.#peer, vote)) return false;
+    if (apache.isStaleCandidate(this.#peer, vote)) return false;
     // A leader that has just given up may have a stalled disk or a bad link. Try the others first.
-    if (vote.leader === this.state.lostLeader && this.state.resends === 0 && this.#peer.state.apaches.size === 0) return false;
+    if (vote.leader === this.state.lostLeader && this.state.resends === 0 && apache.mayRefuseBestVote(this.#peer)) return false;
     return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
   }
 
@@ -263,12 +262,11 @@ export class Looking implements Role {
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
-    // This server counts too, if it would vote for that leader in this round. An Apache leader
-    // gets that support in any round: it waits its whole initLimit before it votes again.
-    const maySupport = this.#votes && (isInRound || state.apaches.has(leader));
+    // This server counts too, if it would vote for that leader in this round.
+    const maySupport = this.#votes && (isInRound || apache.isSupportedInAnyRound(this.#peer, leader));
     const own = this.state.vote;
     if (maySupport && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
-    return elect(this.#peer, leader, supporters);
+    return hasElectionQuorum(this.#peer, leader, supporters);
   }
 
   /** Ends the round if the votes allow it. */
@@ -278,7 +276,7 @@ export class Looking implements Role {
     if (this.#peer.participates && !this.#votes) this.#adoptElected();
     const supporters = this.#supportersOf(this.state.vote);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
-    if (!elect(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
+    if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
     if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
       this.#conclude();
       return;
@@ -301,17 +299,20 @@ export class Looking implements Role {
   }
 
   /**
-   * Adopts the voters' choice, even a suspect. A change in the candidate's log may make this server
-   * a voter. The candidate is then silent until enough such servers are connected at the same time.
+   * Adopts the voters' choice, even a suspect. A pending reconfiguration in the candidate's log may
+   * make this server a voter. The candidate is silent until a quorum of the new voters is
+   * connected. If these took turns at suspecting it for that silence, the election would
+   * never end.
    */
   #adoptElected(): void {
     for (const { vote } of this.state.received.values())
-      if (elect(this.#peer, vote.leader, this.#supportersOf(vote))) this.state.vote = vote;
+      if (hasElectionQuorum(this.#peer, vote.leader, this.#supportersOf(vote))) this.state.vote = vote;
   }
 
   /**
-   * Follows the choice of the other voters during a change, and returns true if it does. Their
-   * candidate may need this server for its second quorum, and they would suspect it for waiting.
+   * Follows the other voters' choice during a reconfiguration, and returns true if it does. Their
+   * candidate may need this server for a quorum of the new voters. While the candidate waits for
+   * that quorum it is silent, and the other voters would suspect the candidate.
    */
   #yieldToElected(): boolean {
     const { vote, announced } = this.state;
@@ -336,7 +337,7 @@ export class Looking implements Role {
     if (this.state.early.size === 0 || ownVote(this.#peer).peerEpoch < 0) return false;
     const followers = new Set([sid]);
     for (const { from, info } of this.state.early.values()) if (info?.type === 'FOLLOWERINFO') followers.add(from);
-    return elect(this.#peer, sid, followers);
+    return hasElectionQuorum(this.#peer, sid, followers);
   }
 
   #conclude(): void {
@@ -371,8 +372,8 @@ export class Looking implements Role {
     if (name !== 'election') return;
     if (this.#yieldToElected()) return;
     this.#ageSuspicions();
-    this.state.attendance.calls++;
-    if (this.#withdrawHearsay()) return;
+    this.state.attendance.timeouts++;
+    if (this.#dropUnheardCandidate()) return;
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
@@ -383,22 +384,21 @@ export class Looking implements Role {
    * Starts a new round if this server votes for a candidate that it has never heard. The
    * candidate may be mute, while others pass on its vote. Returns true if it has sent a new vote.
    */
-  #withdrawHearsay(): boolean {
+  #dropUnheardCandidate(): boolean {
     const { sid, state } = this.#peer;
     const { vote, attendance, finalizing } = this.state;
-    if (!this.#votes || finalizing || state.apaches.size > 0 || attendance.calls < RESENDS_OF_HEARSAY) return false;
+    if (!this.#votes || finalizing || !apache.mayRefuseBestVote(this.#peer) || attendance.timeouts < TIMEOUTS_TO_HEAR_CANDIDATE)
+      return false;
     if (vote.leader === sid || attendance.heard.has(vote.leader)) return false;
     this.#peer.suspect(vote.leader);
     this.#beginRound(state.electionEpoch + 1);
     return this.#hasRound;
   }
 
-  /** Stands for election among Apache servers, once a better candidate has had time to appear. */
+  /** Stands for election among Apache servers, if they need this server's history. */
   #offerHistory(): void {
-    const { sid, state } = this.#peer;
-    const hasLeader = this.state.vote.peerEpoch >= 0 && this.state.vote.leader !== sid;
-    if (state.apaches.size === 0 || state.offersHistory || hasLeader || this.state.resends < RESENDS_BEFORE_OFFER) return;
-    state.offersHistory = true;
+    if (!apache.shouldOfferHistory(this.#peer, this.state.vote, this.state.resends)) return;
+    this.#peer.state.offersHistory = true;
     this.state.vote = ownVote(this.#peer);
     this.#countOwn();
   }
@@ -442,8 +442,7 @@ export class Looking implements Role {
     if (learner !== undefined && (message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO') && learner.info === undefined) {
       const { ensembleId } = this.#peer.state;
       if (isForeign(ensembleId, message.ensembleId)) return this.#dismiss(channel, foreignReason(message, ensembleId));
-      // A removed Apache leader may have named this server. Its followers would wait for initLimit.
-      if (this.#peer.state.apaches.size > 0 && !isCandidate(this.#peer, this.#peer.sid)) return this.#dismiss(channel);
+      if (apache.mayBeNamed(this.#peer) && !isCandidate(this.#peer, this.#peer.sid)) return this.#dismiss(channel);
       this.#dismissOlder(learner.from);
       learner.info = message;
       this.#decide();

@@ -25,7 +25,7 @@ export interface FoundingOptions {
 }
 
 /** A server's description of its store, sent to a server that wants to found an ensemble. */
-export interface Standing {
+export interface FounderStanding {
   /** True if the server can be a founder: its store is new, and it has no leader. */
   readonly isNew: boolean;
   readonly ensembleId: string;
@@ -50,7 +50,7 @@ export class VotersAbandonedError extends Error {
 }
 
 /** Returns true if this mark gives its server a vote without the consent of other founders. */
-export function countsBy(mark: Mark | undefined): boolean {
+export function grantsVote(mark: Mark | undefined): boolean {
   return mark !== undefined && mark.isPending !== true;
 }
 
@@ -65,7 +65,7 @@ export function markAtStart(image: StoredImage, { voters }: Config, options: Fou
   const { mark, damage } = image;
   const begins = endOf(image);
   const isAlone = voters.length === 1;
-  if (mark?.voters !== undefined && leavesQuorum(mark.voters, voters)) {
+  if (mark?.voters !== undefined && mayHaveDisjointQuorums(mark.voters, voters)) {
     if (options.abandonsVoters !== true) throw new VotersAbandonedError(mark.voters, voters);
     if (damage === undefined) return { ...newMark(nameOf(mark.ensembleId), options, isAlone), voters, begins };
   }
@@ -87,7 +87,7 @@ export function markAtStart(image: StoredImage, { voters }: Config, options: Fou
  * store stays new when it receives the greatest history, and forgets its former ensemble. So the
  * founding can begin again if the servers crash before their marks give them a vote.
  */
-export function markOfAgreement(mark: Mark, { voters }: Config, { own, greatest }: Record<'own' | 'greatest', Standing>): Mark {
+export function markOfAgreement(mark: Mark, { voters }: Config, { own, greatest }: Record<'own' | 'greatest', FounderStanding>): Mark {
   const ensembleId = nameOf(mark.ensembleId);
   const begins = Math.max(own.lastZxid, greatest.lastZxid) as Zxid;
   return ensembleId === mark.ensembleId && begins === mark.begins ? mark : { ensembleId, isPending: true, voters, begins };
@@ -101,7 +101,7 @@ function newMark(name: string, { id }: FoundingOptions, isAlone: boolean): Mark 
  * Returns true if a quorum of the known voters may be disjoint from a quorum of the new voters.
  * Adding voters is safe, because they cannot vote until they have the whole history.
  */
-function leavesQuorum(known: readonly Sid[], voters: readonly Sid[]): boolean {
+function mayHaveDisjointQuorums(known: readonly Sid[], voters: readonly Sid[]): boolean {
   if (known.every((sid) => voters.includes(sid))) return false;
   return majority(known.length) + majority(voters.length) <= known.length;
 }
@@ -121,8 +121,8 @@ function endOf({ snapshot, runs }: StoredImage): Zxid {
  *
  * @param standings the standing of each voter, including this server.
  */
-export function unanimity({ voters }: Config, standings: ReadonlyMap<Sid, Standing>): Standing | undefined {
-  let greatest: Standing | undefined;
+export function unanimity({ voters }: Config, standings: ReadonlyMap<Sid, FounderStanding>): FounderStanding | undefined {
+  let greatest: FounderStanding | undefined;
   for (const voter of voters) {
     const standing = standings.get(voter);
     if (standing === undefined || !standing.isNew) return undefined;
@@ -136,12 +136,12 @@ export function unanimity({ voters }: Config, standings: ReadonlyMap<Sid, Standi
  * Returns true if two founders have different names, or histories from different ensembles. In the
  * second case, one history would be lost.
  */
-function excludes(a: Standing, b: Standing): boolean {
+function excludes(a: FounderStanding, b: FounderStanding): boolean {
   const haveHistories = a.lastZxid > 0 && b.lastZxid > 0;
   return haveHistories ? isForeign(a.ensembleId, b.ensembleId) : isForeign(nameOf(a.ensembleId), nameOf(b.ensembleId));
 }
 
-type History = Pick<Standing, 'currentEpoch' | 'lastZxid'>;
+type History = Pick<FounderStanding, 'currentEpoch' | 'lastZxid'>;
 
 /** Compares histories in the order of votes. The result is negative if `a` is older. */
 export function compareHistories(a: History, b: History): number {

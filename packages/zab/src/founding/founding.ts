@@ -13,11 +13,11 @@ import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
 import type { Peer } from '../peer.js';
 import { backOffMs } from '../timing.js';
-import { compareHistories, markOfAgreement, type Standing, unanimity } from './founding-plan.js';
+import { compareHistories, type FounderStanding, markOfAgreement, unanimity } from './founding-plan.js';
 
 export interface FoundingState {
   /** The answers in this round. Unreachable voters have no entry. */
-  readonly standings: Map<Sid, Standing>;
+  readonly standings: Map<Sid, FounderStanding>;
   /** The number of failed rounds. It sets the back-off before the next round. */
   rounds: number;
   /** The index, among the other voters, of the server being asked. */
@@ -25,7 +25,7 @@ export interface FoundingState {
   /** The channel to the server being asked, if any. */
   channel: ChannelId | undefined;
   /** The newest history among the founders, once all agree. The first leader must have it. */
-  greatest: Standing | undefined;
+  greatest: FounderStanding | undefined;
 }
 
 export function beginFounding(): FoundingState {
@@ -141,7 +141,7 @@ export class Founding {
 }
 
 /** Returns true if a history is behind a founder's, so its server cannot be the first leader. */
-export function isBelowFounders(state: FoundingState | undefined, history: Pick<Standing, 'currentEpoch' | 'lastZxid'>): boolean {
+export function isBelowFounders(state: FoundingState | undefined, history: Pick<FounderStanding, 'currentEpoch' | 'lastZxid'>): boolean {
   const greatest = state?.greatest;
   return greatest !== undefined && greatest.lastZxid > 0 && compareHistories(history, greatest) < 0;
 }

@@ -5,7 +5,9 @@
  * The leader proposes nothing until a quorum, itself included, has stored its history and epoch. So
  * the new epoch's history contains every txn that an earlier epoch may have committed.
  */
+
 import { EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
+import * as apache from '../apache-policy.js';
 import type { HistorySender } from './history-sender.js';
 import { isSynchronized, type Learner, type LearnerInfo } from './learners.js';
 import type { Term } from './term.js';
@@ -78,7 +80,7 @@ export class Establishment {
     for (const learner of learners.all) this.#invite(learner);
     if (!learners.quorumOf(({ promised }) => promised)) return;
     state.stage = 'SYNCHRONIZATION';
-    state.historyOrders = peer.state.lane.length;
+    state.pendingHistoryWrites = peer.state.lane.length;
   }
 
   #invite(learner: Learner): void {
@@ -122,18 +124,17 @@ export class Establishment {
    */
   #establish(): void {
     const { state, learners, peer } = this.#term;
-    if (state.historyOrders > 0) return;
-    if (state.historyOrders === 0) {
-      state.historyOrders = -1;
+    if (state.pendingHistoryWrites > 0) return;
+    if (state.pendingHistoryWrites === 0) {
+      state.pendingHistoryWrites = -1;
       peer.saveCurrentEpoch(state.epoch);
       return;
     }
     if (peer.state.durable.currentEpoch !== state.epoch || !learners.quorumOf(isSynchronized)) return;
-    const { apaches, offersHistory } = peer.state;
-    if (!learners.quorumOf((learner) => isSynchronized(learner) && !apaches.has(learner.sid))) {
+    if (!learners.quorumOf((learner) => isSynchronized(learner) && apache.canServeAsLearner(peer, learner.sid))) {
       // Apache servers do not follow past this point. They now have the history, so one of them can
       // lead.
-      if (offersHistory) peer.becomeLooking();
+      if (peer.state.offersHistory) peer.becomeLooking();
       return;
     }
     state.stage = 'BROADCAST';

@@ -28,7 +28,7 @@ export class HistorySender {
 
   /** Starts to synchronize a learner that has reported its last zxid. */
   begin(learner: Learner): void {
-    learner.planned = false;
+    learner.hasSyncPlan = false;
     learner.restores = false;
     const plan = planSync(this.#peer.state.log, learner.lastZxid);
     if (plan.mode === 'SNAP') return this.#beginSnapshot(learner);
@@ -54,7 +54,7 @@ export class HistorySender {
 
   onSnapshotRead(learner: Learner, { zxid, bytes, last }: Input & { readonly type: 'snapshotRead' }): void {
     if (learner.stage !== 'SNAPSHOT') return;
-    if (!learner.planned) this.#sendPlan(learner, { type: 'SNAP', zxid });
+    if (!learner.hasSyncPlan) this.#sendPlan(learner, { type: 'SNAP', zxid });
     this.#term.send(learner, { type: 'PIECE', bytes, last });
     if (last) {
       learner.stage = 'LOG';
@@ -70,11 +70,11 @@ export class HistorySender {
     if (runs === undefined || runs.length === 0) {
       // The storage does not have these txns. Fall back to a snapshot if nothing has been sent yet.
       // Otherwise the learner has to reconnect.
-      if (learner.planned) this.#term.dismiss(learner);
+      if (learner.hasSyncPlan) this.#term.dismiss(learner);
       else this.#beginSnapshot(learner);
       return;
     }
-    if (!learner.planned) this.#sendPlan(learner, { type: 'DIFF' });
+    if (!learner.hasSyncPlan) this.#sendPlan(learner, { type: 'DIFF' });
     for (const run of runs) {
       // Stop at the base of the in-memory log. Txns above it may be uncommitted, and `#sendNext`
       // decides which of them to send.
@@ -114,7 +114,7 @@ export class HistorySender {
   }
 
   #sendPlan(learner: Learner, message: Message): void {
-    learner.planned = true;
+    learner.hasSyncPlan = true;
     this.#term.send(learner, message);
   }
 

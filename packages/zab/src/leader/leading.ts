@@ -9,7 +9,9 @@
  * A leader whose quorum is gone steps down in the same turn, not at its next tick. Its followers
  * are electing already, and with its vote their first round ends without a wait.
  */
+
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
+import * as apache from '../apache-policy.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -287,7 +289,7 @@ export class Leading implements Role {
   }
 
   onDurable(count: number): void {
-    if (this.state.historyOrders > 0) this.state.historyOrders = Math.max(0, this.state.historyOrders - count);
+    if (this.state.pendingHistoryWrites > 0) this.state.pendingHistoryWrites = Math.max(0, this.state.pendingHistoryWrites - count);
     this.#broadcast.commitAcked();
     if (this.state.established) this.#deliver();
     if (this.state.stage !== 'BROADCAST') this.#advance();
@@ -340,12 +342,12 @@ export class Leading implements Role {
   }
 
   #onHalfTick(): void {
-    const { timing, state } = this.#peer;
+    const { timing } = this.#peer;
     for (const learner of this.#term.learners.all) {
       learner.silentHalfTicks++;
       // A learner may stall while its application restores a snapshot. An Apache learner answers no
       // heartbeats until it serves.
-      const isBusy = !learner.serves && (learner.restores || state.apaches.has(learner.sid));
+      const isBusy = !learner.serves && (learner.restores || !apache.canServeAsLearner(this.#peer, learner.sid));
       const limit = isBusy ? timing.initLimit : timing.syncLimit;
       if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);
     }

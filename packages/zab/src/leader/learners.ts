@@ -56,7 +56,7 @@ export interface Learner {
   /** True once its mark is known to be durable: it sent FOLLOWERINFO or acknowledged a txn. */
   marked: boolean;
   /** True once it has been sent DIFF, TRUNC or SNAP in this epoch. */
-  planned: boolean;
+  hasSyncPlan: boolean;
   /** True if it is sent a snapshot in this epoch. It may stall while it restores the snapshot. */
   restores: boolean;
   /** The last txn that it has or was sent. Maintained during LOG, and always for an observer. */
@@ -131,7 +131,7 @@ export class Learners {
       observes: false,
       counts: false,
       marked: false,
-      planned: false,
+      hasSyncPlan: false,
       restores: false,
       sent: 0 as Zxid,
       silentHalfTicks: 0,

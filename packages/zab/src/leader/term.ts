@@ -42,7 +42,7 @@ export interface TermState extends ReadBarrierState {
    * In SYNCHRONIZATION: the number of writes that must complete before the leader saves
    * currentEpoch. It is −1 once that save has been issued.
    */
-  historyOrders: number;
+  pendingHistoryWrites: number;
   readonly learners: Map<ChannelId, Learner>;
 }
 
@@ -57,7 +57,7 @@ export function newTermState(elected: Vote): TermState {
     reconfigured: false,
     handOver: undefined,
     successor: 0,
-    historyOrders: 0,
+    pendingHistoryWrites: 0,
     learners: new Map(),
     round: 0,
     syncs: [],

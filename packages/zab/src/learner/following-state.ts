@@ -28,22 +28,22 @@ export interface FollowingState {
   /** The leader's epoch; 0 until LEADERINFO arrives. */
   epoch: number;
   /** False if this server had already promised this epoch. A promise must not count twice. */
-  counted: boolean;
+  isFirstPromise: boolean;
   /** True once DIFF, TRUNC or SNAP has arrived. */
-  planned: boolean;
+  hasSyncPlan: boolean;
   /** True if the leader is an Apache server, whose LEADERINFO has no ensemble name. */
-  isApaches: boolean;
+  leaderIsApache: boolean;
   /** The synchronized voters, as last reported in a heartbeat. Empty under an Apache leader. */
   members: readonly Sid[];
   /** True once the first UPTODATE has arrived. */
   serving: boolean;
   replacement: Replacement | undefined;
   /** In HISTORY: the number of writes that must complete before currentEpoch is saved. */
-  historyOrders: number;
+  pendingHistoryWrites: number;
   /** The last zxid that was acknowledged. */
   lastAcked: Zxid;
   /** True once a heartbeat from this leader has arrived. */
-  beats: boolean;
+  hasSeenHeartbeat: boolean;
   /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
   /** The servers that no longer hear the leader. Undefined while this server still hears it. */
@@ -71,15 +71,15 @@ export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserv
     stage: 'DISCOVERY',
     joinedAsObserver,
     epoch: 0,
-    counted: true,
-    planned: false,
-    isApaches: false,
+    isFirstPromise: true,
+    hasSyncPlan: false,
+    leaderIsApache: false,
     members: [],
     serving: false,
     replacement: undefined,
-    historyOrders: 0,
+    pendingHistoryWrites: 0,
     lastAcked: 0 as Zxid,
-    beats: false,
+    hasSeenHeartbeat: false,
     silentHalfTicks: 0,
     doubters: undefined,
     syncs: [],

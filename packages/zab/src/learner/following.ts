@@ -19,7 +19,7 @@
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
-import { countsBy } from '../founding/founding-plan.js';
+import { grantsVote } from '../founding/founding-plan.js';
 import type { ChannelId, TimerName } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
@@ -80,7 +80,7 @@ export class Following implements Role {
     if (channel !== this.state.channel) return;
     this.state.silentHalfTicks = 0;
     this.state.doubters = undefined;
-    if (message.type === 'PING') this.state.beats = true;
+    if (message.type === 'PING') this.state.hasSeenHeartbeat = true;
     switch (message.type) {
       case 'LEADERINFO':
         this.#onLeaderInfo(message);
@@ -146,15 +146,15 @@ export class Following implements Role {
     const epochMin = Math.max(participates ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
     if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
     if (ensembleId !== '') state.ensembleId = ensembleId;
-    this.state.isApaches = isApache === true;
+    this.state.leaderIsApache = isApache === true;
     if (stage === 'DISCOVERY') {
       this.#peer.cancelTimer('init');
       this.#peer.setTimer('tick', timing.tickTimeMs / 2);
     }
     this.state.epoch = epoch;
     this.state.stage = 'PROMISING';
-    this.state.planned = false;
-    this.state.counted = epoch > state.acceptedEpoch;
+    this.state.hasSyncPlan = false;
+    this.state.isFirstPromise = epoch > state.acceptedEpoch;
     // A repaired store looks intact although it has lost data. Remove the mark first, so that the
     // server cannot vote with it.
     if (state.damaged && state.durable.marked) this.#peer.saveMark(undefined);
@@ -163,9 +163,9 @@ export class Following implements Role {
 
   #onPlan(message: Message & { readonly type: 'DIFF' | 'TRUNC' | 'SNAP' }): void {
     const { log, lastDelivered } = this.#peer.state;
-    if (this.state.stage !== 'SYNCHRONIZATION' || this.state.planned) return this.#rejectOutOfOrder(message.type);
+    if (this.state.stage !== 'SYNCHRONIZATION' || this.state.hasSyncPlan) return this.#rejectOutOfOrder(message.type);
     if (this.#hasAbandonedId) return this.#adoptId();
-    this.state.planned = true;
+    this.state.hasSyncPlan = true;
     if (message.type === 'SNAP') {
       this.state.replacement = beginReplacement(message.zxid);
     } else if (message.type === 'TRUNC') {
@@ -180,7 +180,7 @@ export class Following implements Role {
   /** True if the mark has the founding id of an earlier leader that never served. */
   get #hasAbandonedId(): boolean {
     const { mark, ensembleId } = this.#peer.state;
-    return countsBy(mark) && isForeign(mark?.ensembleId ?? '', ensembleId);
+    return grantsVote(mark) && isForeign(mark?.ensembleId ?? '', ensembleId);
   }
 
   /**
@@ -201,9 +201,9 @@ export class Following implements Role {
   }
 
   #onProposal(run: Run): void {
-    const { planned, epoch, replacement } = this.state;
+    const { hasSyncPlan, epoch, replacement } = this.state;
     const log = replacement?.log ?? this.#peer.state.log;
-    if (!planned || replacement?.complete === false) return this.#rejectOutOfOrder('PROPOSAL');
+    if (!hasSyncPlan || replacement?.complete === false) return this.#rejectOutOfOrder('PROPOSAL');
     if (run.payloads.length === 0) return this.#reject('PROPOSAL has no txns');
     if (epochOf(run.zxid) > epoch) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} is beyond epoch ${epoch}`);
     if (!log.continues(run.zxid)) return this.#reject(`PROPOSAL ${formatZxid(run.zxid)} does not follow ${formatZxid(log.lastZxid)}`);
@@ -226,8 +226,8 @@ export class Following implements Role {
   }
 
   #onNewLeader(epoch: number): void {
-    const { stage, planned, replacement } = this.state;
-    if (stage !== 'SYNCHRONIZATION' || !planned || replacement?.complete === false) return this.#rejectOutOfOrder('NEWLEADER');
+    const { stage, hasSyncPlan, replacement } = this.state;
+    if (stage !== 'SYNCHRONIZATION' || !hasSyncPlan || replacement?.complete === false) return this.#rejectOutOfOrder('NEWLEADER');
     if (epoch !== this.state.epoch) return this.#reject(`NEWLEADER names epoch ${epoch}, but LEADERINFO named ${this.state.epoch}`);
     if (replacement !== undefined) {
       const { zxid, pieces, log, lastCommitted } = replacement;
@@ -236,14 +236,14 @@ export class Following implements Role {
       this.#peer.commit(lastCommitted);
     }
     this.state.stage = 'HISTORY';
-    this.state.historyOrders = this.#peer.state.lane.length;
+    this.state.pendingHistoryWrites = this.#peer.state.lane.length;
     this.#advance();
   }
 
   #onCommit(zxid: Zxid): void {
-    const { planned, replacement } = this.state;
+    const { hasSyncPlan, replacement } = this.state;
     const log = replacement?.log ?? this.#peer.state.log;
-    if (!planned) return this.#rejectOutOfOrder('COMMIT');
+    if (!hasSyncPlan) return this.#rejectOutOfOrder('COMMIT');
     // Everything below the log's base is already committed. Any other zxid must be in the log.
     if (zxid >= log.base && !log.contains(zxid)) return this.#reject(`COMMIT names ${formatZxid(zxid)}, which is not in the log`);
     if (replacement !== undefined) {
@@ -281,12 +281,12 @@ export class Following implements Role {
 
   #mark(): void {
     const { state, sid } = this.#peer;
-    if (!countsBy(state.mark) && this.#peer.shouldParticipate(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
+    if (!grantsVote(state.mark) && this.#peer.shouldParticipate(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
   }
 
-  /** Marks a synchronized store at once, because an Apache leader begins no epoch for that. */
+  /** An Apache leader never starts a new epoch to restore a vote, so restore it now. */
   #markUnderApache(): void {
-    if (this.state.isApaches && this.#peer.founding !== undefined) this.#mark();
+    if (this.state.leaderIsApache && this.#peer.founding !== undefined) this.#mark();
   }
 
   /** Reports that a durable mark or a new configuration has given or taken this server's vote. */
@@ -298,7 +298,7 @@ export class Following implements Role {
   #onHandOver(leader: Sid): void {
     const { sid, membership } = this.#peer;
     // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead.
-    if (this.state.isApaches) return this.#peer.becomeLooking();
+    if (this.state.leaderIsApache) return this.#peer.becomeLooking();
     if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
     if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
     if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');
@@ -306,7 +306,7 @@ export class Following implements Role {
   }
 
   onDurable(count: number): void {
-    if (this.state.stage === 'HISTORY') this.state.historyOrders = Math.max(0, this.state.historyOrders - count);
+    if (this.state.stage === 'HISTORY') this.state.pendingHistoryWrites = Math.max(0, this.state.pendingHistoryWrites - count);
     this.#advance();
     this.#deliver();
   }
@@ -319,19 +319,19 @@ export class Following implements Role {
       case 'PROMISING':
         // Write nothing to a damaged store, not even a promise, until its mark is durably removed.
         if (damaged && durable.marked) return;
-        if (current.counted && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);
+        if (current.isFirstPromise && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);
         if (durable.acceptedEpoch < current.epoch) return;
         // An adopted founding id is durable before this leader's history arrives.
         if (lane.some(({ type }) => type === 'saveMark')) return;
         current.stage = 'SYNCHRONIZATION';
         this.#send({
           type: 'ACKEPOCH',
-          currentEpoch: current.counted ? this.#peer.state.currentEpoch : -1,
+          currentEpoch: current.isFirstPromise ? this.#peer.state.currentEpoch : -1,
           lastZxid: this.#takeLastZxid(),
         });
         return;
       case 'HISTORY':
-        if (current.historyOrders > 0) return;
+        if (current.pendingHistoryWrites > 0) return;
         // Save currentEpoch after the history is durable and before ACK(NEWLEADER): Zab 1.0 phase
         // 2, ZOOKEEPER-4643, 4646.
         current.stage = 'EPOCH';
@@ -351,7 +351,7 @@ export class Following implements Role {
         this.#acknowledge();
         this.#markUnderApache();
         // An Apache leader counts this server only after it reconnects with its mark.
-        if (current.isApaches && current.joinedAsObserver && this.#peer.participates) this.#peer.becomeLooking();
+        if (current.leaderIsApache && current.joinedAsObserver && this.#peer.participates) this.#peer.becomeLooking();
         else this.#reportVote();
         return;
       case 'DISCOVERY':
@@ -413,7 +413,7 @@ export class Following implements Role {
   heartbeat(round: number, payload: Uint8Array): void {
     // After a hand-over, this may be the reply to the former leader's PING. The new leader would
     // reject it.
-    if (!this.state.beats) return;
+    if (!this.state.hasSeenHeartbeat) return;
     this.#send({ type: 'PING', round, payload });
   }
 
@@ -434,7 +434,7 @@ export class Following implements Role {
     if (name === 'init') this.#leaveSilentLeader();
     else if (name === 'tick') {
       this.state.silentHalfTicks++;
-      if (this.state.beats && !this.state.isApaches && this.state.silentHalfTicks >= doubtHalfTicks(timing)) this.#doubt();
+      if (this.state.hasSeenHeartbeat && !this.state.leaderIsApache && this.state.silentHalfTicks >= doubtHalfTicks(timing)) this.#doubt();
       if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
       else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
     }
@@ -467,13 +467,14 @@ export class Following implements Role {
    */
   get #silentTicksMax(): number {
     const { syncLimit, initLimit } = this.#peer.timing;
-    const { serving, beats, planned, stage } = this.state;
-    if (serving || beats || !planned) return syncLimit;
+    const { serving, hasSeenHeartbeat, hasSyncPlan, stage } = this.state;
+    if (serving || hasSeenHeartbeat || !hasSyncPlan) return syncLimit;
     return stage === 'HISTORY' || stage === 'EPOCH' ? Number.POSITIVE_INFINITY : initLimit;
   }
 
   onLeaderClosed(channel: ChannelId): void {
-    if (channel === this.state.channel) this.#peer.becomeLooking(this.state.serving || this.state.beats ? this.#leader : undefined);
+    if (channel === this.state.channel)
+      this.#peer.becomeLooking(this.state.serving || this.state.hasSeenHeartbeat ? this.#leader : undefined);
   }
 
   onNotification(from: Sid, notification: Notification): void {

@@ -21,7 +21,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import type { ServerState } from '../driver/application.js';
-import type { Standing } from '../founding/founding-plan.js';
+import type { FounderStanding } from '../founding/founding-plan.js';
 import type { Run } from '../log.js';
 import type { Sid } from '../membership/config.js';
 import type { ConfigNews, Message, Notification, Vote } from '../messages.js';
@@ -272,14 +272,14 @@ function readFields(reader: JuteReader, type: Message['type']): Message {
 }
 
 /** Appends the optional standing. It comes last, so messages without it match release 0.1.0. */
-function writeStanding(writer: JuteWriter, { isNew, ensembleId, currentEpoch, lastZxid }: Standing): void {
+function writeStanding(writer: JuteWriter, { isNew, ensembleId, currentEpoch, lastZxid }: FounderStanding): void {
   writer.bool(isNew);
   writeEnsembleId(writer, ensembleId);
   writer.int(currentEpoch);
   writer.zxid(lastZxid);
 }
 
-function readStanding(reader: JuteReader): { readonly standing?: Standing } {
+function readStanding(reader: JuteReader): { readonly standing?: FounderStanding } {
   if (reader.remaining === 0) return {};
   return {
     standing: {

@@ -4,7 +4,7 @@
  */
 import { oneIn, type Random } from '@quorate/ports/internal';
 import { EPOCH_MAX, formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
-import type { Message, Notification, Run, Sid, Standing } from '@quorate/zab';
+import type { FounderStanding, Message, Notification, Run, Sid } from '@quorate/zab';
 import { between, magnitude, pick } from '../../world/random-streams.js';
 import { randomBytes } from '../random-bytes.js';
 
@@ -102,7 +102,7 @@ export class MessageGenerator {
     return formatConfig({ version: this.#zxid(), voters: Array.from({ length: this.#integer(1, SID_MAX) }, (_, i) => i + 1) });
   }
 
-  #standing(): { standing?: Standing } {
+  #standing(): { standing?: FounderStanding } {
     if (this.#boolean()) return {};
     return { standing: { isNew: this.#boolean(), ensembleId: this.#ensembleId(), currentEpoch: this.#epoch(), lastZxid: this.#zxid() } };
   }

@@ -1,0 +1,84 @@
+/**
+ * The cases in which elections and leaders treat Apache servers differently. None of them applies
+ * in an ensemble of Quorate servers. A learner's cases depend on `FollowingState.leaderIsApache`.
+ *
+ * Apache servers are recognized by their notifications. They follow a Quorate leader only until
+ * they have its history. Among them, a Quorate server is a candidate in two cases:
+ *
+ * - The Quorate servers form a quorum by themselves. Only their votes count, and it leads them.
+ * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
+ *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
+ */
+import { hasQuorum, type Sid } from './membership/config.js';
+import type { Notification, Vote } from './messages.js';
+import type { Peer } from './peer.js';
+import type { PeerState } from './peer-state.js';
+
+/** The number of resends, a little over a tick in all, before a server offers its history. */
+const RESENDS_BEFORE_OFFER = 3;
+
+export function noteSender({ apaches }: PeerState, from: Sid, { isApache }: Notification): void {
+  if (isApache === true) apaches.add(from);
+  else apaches.delete(from);
+}
+
+/** Returns true if Apache servers do not keep `candidate` from being elected. */
+export function allowsCandidate({ config, sid, state }: Peer, candidate: Sid): boolean {
+  const { apaches, offersHistory } = state;
+  // Trust other Quorate servers: each votes for itself only if it is a candidate.
+  if (apaches.size === 0 || apaches.has(candidate) || candidate !== sid) return true;
+  return offersHistory || hasQuorum(config, (voter) => !apaches.has(voter));
+}
+
+/** Returns false for an Apache voter if this server would need it as a follower. */
+export function countsVote({ sid, state }: Peer, voter: Sid, leader: Sid): boolean {
+  return state.apaches.has(leader) || leader !== sid || state.offersHistory || !state.apaches.has(voter);
+}
+
+/**
+ * Returns true if the vote is for an Apache server whose history is behind this server's. If
+ * elected, that server would stall for its whole initLimit.
+ */
+export function isStaleCandidate({ membership, sid, state, votes }: Peer, vote: Vote): boolean {
+  if (!votes || !membership.mayLead(sid) || !state.apaches.has(vote.leader)) return false;
+  const { currentEpoch, log } = state;
+  return currentEpoch > vote.peerEpoch || (currentEpoch === vote.peerEpoch && log.lastZxid > vote.zxid);
+}
+
+/**
+ * Returns true if the sender is an Apache server that a removed leader has named as its successor.
+ * The successor's vote is empty until a quorum follows it, and the successor ignores elections for
+ * initLimit (`QuorumPeer.updateVote`).
+ */
+export function isNamedSuccessor(from: Sid, { isApache, state, vote }: Notification): boolean {
+  return isApache === true && state === 'LEADING' && vote.leader === from && vote.peerEpoch < 0;
+}
+
+/** Returns true if this server may refuse the best vote, which Apache servers never do. */
+export function mayRefuseBestVote({ state }: Peer): boolean {
+  return state.apaches.size === 0;
+}
+
+/** Returns true for an Apache leader, which waits its whole initLimit before it votes again. */
+export function isSupportedInAnyRound({ state }: Peer, leader: Sid): boolean {
+  return state.apaches.has(leader);
+}
+
+/** Returns true once a better candidate than this server has had time to appear. */
+export function shouldOfferHistory({ sid, state }: Peer, vote: Vote, resends: number): boolean {
+  const hasLeader = vote.peerEpoch >= 0 && vote.leader !== sid;
+  return state.apaches.size > 0 && !state.offersHistory && !hasLeader && resends >= RESENDS_BEFORE_OFFER;
+}
+
+/**
+ * Returns true if a removed Apache leader may have named this server as its successor. If this
+ * server cannot lead, the followers that connect to it would wait for initLimit.
+ */
+export function mayBeNamed({ state }: Peer): boolean {
+  return state.apaches.size > 0;
+}
+
+/** Returns false for an Apache learner. It takes the history, but answers no heartbeat. */
+export function canServeAsLearner({ state }: Peer, learner: Sid): boolean {
+  return !state.apaches.has(learner);
+}

@@ -25,8 +25,8 @@ export interface FaultOptions {
   /** The number of servers, 1 to 9; 3 if absent. */
   readonly servers?: number | undefined;
   /**
-   * The virtual time at which `actor.finishSignal` aborts, in milliseconds; 5,000 if absent. A run always
-   * continues for one session timeout (2,000 ms) after its last fault.
+   * The virtual time at which `actor.finishSignal` aborts, in milliseconds; 5,000 if absent. A run
+   * always continues for one session timeout (2,000 ms) after its last fault.
    */
   readonly runMs?: number | undefined;
   /** The number of schedules that `underFaults` draws from an arbitrary; 100 if absent. */

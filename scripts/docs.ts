@@ -24,7 +24,6 @@ const application = await Application.bootstrapWithPlugins({
   readme: 'README.md',
   projectDocuments: ['docs/**/*.md', 'packages/*/README.md', 'packages/*/docs/*.md', 'examples/**/README.md', '*.md'],
   exclude: ['**/node_modules/**', '**/dist/**', 'README.md'],
-  intentionallyNotExported: ['MemberHost'],
   out: SITE,
   disableSources: true,
   githubPages: false,

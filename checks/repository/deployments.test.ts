@@ -1,3 +1,4 @@
+import type { Server } from '@quorate/server';
 import { picture } from '@quorate/testkit';
 import { expect, test, vi } from 'vitest';
 import type { ONE_AT_A_TIME } from '../deployments/deployments.ts';
@@ -36,6 +37,24 @@ test('nobody is ready while a slow spare has yet to take an absent vote', () => 
   const asked = service.pods[0] as Pod;
   world.play(service.ask(asked));
   expect(asked.instance.config.voters).toContain(spare.instance.server?.sid);
+});
+
+test('the leader closes the channel of a removed instance that does not close it', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const spare = service.start(random);
+  world.play(service.joined(spare));
+  const { process, instance } = voters.find(({ isLeading }) => isLeading) as Pod;
+  const leader = instance.server as Server;
+  expect(leader.synchronizedLearners).toEqual({ followers: 2, observers: 1 });
+  spare.block(10_000);
+  process.enter(() => leader.reconfigure({ ...leader.config, observers: [] }));
+  world.play(service.until(() => leader.config.observers?.length !== 1, 'the spare is removed'));
+  // This is far less than the time after which the leader drops a silent learner.
+  world.clock.advance(10);
+  expect(leader.synchronizedLearners).toEqual({ followers: 2, observers: 0 });
 });
 
 test('a seed always gives the same history', () => {

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect as connectSocket, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { MemoryNetwork, MemoryStorage, realClock } from 'quorate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
@@ -202,12 +203,13 @@ describe('servers of an ensemble', () => {
   });
 
   test('close promptly if no server is left to take over', async () => {
-    // Ten ticks are longer than a test may take.
     const servers = await ensemble({ tickTimeMs: 10_000 });
     const leader = servers.find(({ status }) => status.mode === 'leader') as RunningServer;
     const [first, second] = servers.filter((server) => server !== leader) as [RunningServer, RunningServer];
     await first.close();
-    await Promise.all([second.close(), leader.close()]);
+    const closed = Promise.all([second.close(), leader.close()]).then(() => 'closed');
+    // A leader that waited for a successor would give up only after ten ticks.
+    expect(await Promise.race([closed, pause(20_000, 'waits after two ticks', { ref: false })])).toBe('closed');
   });
 });
 

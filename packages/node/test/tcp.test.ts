@@ -10,6 +10,9 @@ import { ask } from '../../../checks/harness/ask.ts';
 import { ReadingWatch } from '../src/clients/reading-watch.js';
 import { connect, ListenError, type Listener, type ListenOptions, listen, tcpConnector } from '../src/index.js';
 
+/** With these options, the timeout of the handshake cannot be what closes a connection. */
+const PATIENT = { handshakeTimeoutMs: 0x7fff_ffff };
+
 let ensemble: Ensemble;
 let listener: Listener;
 const closers: (() => unknown)[] = [];
@@ -254,13 +257,15 @@ describe('limits', () => {
 
   test('a client with an incomplete handshake is disconnected', async () => {
     const own = await listening({ handshakeTimeoutMs: 20 });
+    const earlier = await rawSocket();
     const { socket, closed } = await rawSocket(own);
     socket.write(connectFrame().subarray(0, 10));
-    await closed;
+    // If the option were ignored, the default would close the earlier connection first.
+    expect(await Promise.race([closed.then(() => 'option'), earlier.closed.then(() => 'default')])).toBe('option');
   });
 
   test('a client with an oversized handshake is disconnected', async () => {
-    const { socket, closed } = await rawSocket();
+    const { socket, closed } = await rawSocket(await listening(PATIENT));
     socket.write(Buffer.from([0, 0, 4, 1]));
     await closed;
   });
@@ -346,6 +351,8 @@ describe('limits', () => {
     socket.write(connectFrame());
     socket.write(encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.getData, path: '/large', watch: false } }));
     await closed;
+    // The expiry of the session would close the connection too, but after the reply.
+    expect(socket.bytesRead).toBeLessThan(100_000);
   });
 
   test('a thousand watchers all get the same event', async () => {
@@ -441,7 +448,9 @@ describe('a listener', () => {
 
   test('closes connections immediately if all servers are down', async () => {
     for (const sid of [1, 2, 3]) ensemble.crash(sid);
-    const { socket, closed } = await rawSocket();
+    const own = await listen(ensemble, { port: 0, ...PATIENT });
+    closers.push(() => own.close());
+    const { socket, closed } = await rawSocket(own);
     socket.write(connectFrame());
     await closed;
   });

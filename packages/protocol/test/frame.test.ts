@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { bytesCopiedBy } from '../../../checks/harness/copied-bytes.ts';
 import { concatBytes, FRAME_BYTES_MAX, FrameSplitter, frame, type ProtocolErrorCode } from '../src/index.js';
 import { run } from './arbitraries.js';
 import { hex, sameBytes } from './hex.js';
@@ -67,39 +68,42 @@ test('any frames in any chunks, taken out at any time, come out as they went in'
 });
 
 test('byte by byte, a stream takes time in proportion to its length', () => {
-  const body = new Uint8Array(FRAME_BYTES_MAX).fill(7);
+  const body = new Uint8Array(50_000).fill(7);
   const stream = frame(body);
   const splitter = new FrameSplitter();
   let found: Uint8Array | undefined;
-  for (let at = 0; at < stream.length; at++) {
-    splitter.push(stream.subarray(at, at + 1));
-    found ??= splitter.next();
-  }
-  // In quadratic time these are 5 * 10^11 bytes: the test would exceed its time limit.
+  const copied = bytesCopiedBy(() => {
+    for (let at = 0; at < stream.length; at++) {
+      splitter.push(stream.subarray(at, at + 1));
+      found ??= splitter.next();
+    }
+  });
   expect(sameBytes(found, body)).toBe(true);
+  expect(copied).toBeLessThan(5 * stream.length);
 });
 
-test('a million small frames in one chunk take linear time', () => {
-  const stream = new Uint8Array(5_000_000);
+test('many small frames in one chunk take linear time', () => {
+  const stream = new Uint8Array(50_000);
   for (let at = 0; at < stream.length; at += 5) stream[at + 3] = 1;
   const splitter = new FrameSplitter();
   splitter.push(stream);
-  // Compacting after each frame would move 2.5 * 10^12 bytes and time out.
-  expect(countFrames(splitter)).toBe(1_000_000);
+  expect(bytesCopiedBy(() => expect(countFrames(splitter)).toBe(10_000))).toBeLessThan(5 * stream.length);
 });
 
 test('a stream with a large backlog takes linear time', () => {
   const splitter = new FrameSplitter();
-  const standing = new Uint8Array(4_000_000);
+  const standing = new Uint8Array(50_000);
   for (let at = 0; at < standing.length; at += 5) standing[at + 3] = 1;
   splitter.push(standing);
   const one = hex('00000001 00');
-  // Compacting after each frame would move 8 * 10^11 bytes and time out.
-  for (let round = 0; round < 200_000; round++) {
-    splitter.next();
-    splitter.push(one);
-  }
-  expect(countFrames(splitter)).toBe(800_000);
+  const copied = bytesCopiedBy(() => {
+    for (let round = 0; round < 10_000; round++) {
+      splitter.next();
+      splitter.push(one);
+    }
+  });
+  expect(countFrames(splitter)).toBe(10_000);
+  expect(copied).toBeLessThan(10 * standing.length);
 });
 
 test('the longest frame is accepted, and a longer one is refused before its body arrives', () => {

@@ -85,7 +85,28 @@ describe('a server that finds no leader', () => {
     await changed;
   });
 
-  test('waits with the others where it was not told to', async () => {
+  test('a session that began there keeps its watches when it becomes read-write', async () => {
+    const ensemble = await start({ readOnlyMode: true });
+    const alone = follower(ensemble);
+    const others = ensemble.servers.map(({ sid }) => sid).filter((sid) => sid !== alone);
+    const readOnly = untilReadOnly(ensemble, true);
+    for (const sid of others) ensemble.crash(sid);
+    await readOnly;
+    const client = await ensemble.connect({ server: alone, canBeReadOnly: true });
+    const { sessionId } = client;
+    const events: string[] = [];
+    await client.exists('/a', { watch: ({ type }) => void events.push(type) });
+    await client.getChildren('/', { watch: ({ type }) => void events.push(type) });
+    const writes = untilState(client.states, 'CONNECTED');
+    for (const sid of others) ensemble.restart(sid);
+    await writes;
+    expect(client.sessionId).not.toBe(sessionId);
+    await client.create('/a');
+    await client.sync();
+    expect(events).toEqual(['NODE_CREATED', 'NODE_CHILDREN_CHANGED']);
+  });
+
+  test('refuses reads without readOnlyMode', async () => {
     const ensemble = await start();
     const alone = follower(ensemble);
     for (const { sid } of ensemble.servers) if (sid !== alone) ensemble.crash(sid);

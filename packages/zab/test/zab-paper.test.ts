@@ -87,19 +87,25 @@ describe('Primary order (section III-C)', () => {
   });
 });
 
-/** A broadcast by a primary, or a delivery on any server. */
-interface Event {
-  readonly type: 'broadcast' | 'deliver';
-  readonly sid: Sid;
+interface Txn {
   readonly zxid: Zxid;
   readonly value: number;
+}
+
+interface Broadcast extends Txn {
+  /** The state of the primary at that moment. */
+  readonly after: readonly Txn[];
 }
 
 /** Servers in memory that write down what they broadcast and deliver. */
 class World {
   readonly clock = new VirtualClock();
   readonly network = new MemoryNetwork({ clock: this.clock });
-  readonly events: Event[] = [];
+  readonly broadcasts: Broadcast[] = [];
+  /** The txns in the state of each server. */
+  readonly states = new Map<Sid, readonly Txn[]>();
+  /** The states that snapshots have replaced. A snapshot may be older than the state. */
+  readonly replaced: (readonly Txn[])[] = [];
   readonly replicas = new Map<Sid, Replica>();
   readonly #stores: ReadonlyMap<Sid, MemoryStorage>;
   readonly voters: readonly Sid[];
@@ -126,14 +132,14 @@ class World {
   /** Returns an application that records its deliveries, including those in a snapshot. */
   #recorder(sid: Sid): Application {
     return {
-      deliver: (run: Run) =>
-        run.payloads.forEach((payload, i) => {
-          this.events.push({ type: 'deliver', sid, zxid: (run.zxid + i) as Zxid, value: payload[0] as number });
-        }),
+      deliver: ({ zxid, payloads }: Run) => {
+        const txns = payloads.map(([value = 0], i) => ({ zxid: (zxid + i) as Zxid, value }));
+        this.states.set(sid, [...this.delivered(sid), ...txns]);
+      },
       snapshot: () => [encodeUtf8(JSON.stringify(this.delivered(sid)))],
       restore: (pieces) => {
-        const events = JSON.parse(decodeUtf8(concatBytes(pieces))) as Event[];
-        for (const event of events.slice(this.delivered(sid).length)) this.events.push({ ...event, sid });
+        this.replaced.push(this.delivered(sid));
+        this.states.set(sid, JSON.parse(decodeUtf8(concatBytes(pieces))));
       },
       onStatus: () => {},
     };
@@ -143,17 +149,12 @@ class World {
     for (const [sid, replica] of this.replicas) {
       if (!replica.isServingLeader) continue;
       const value = this.#values++ % 256;
-      this.events.push({ type: 'broadcast', sid, zxid: replica.propose(Uint8Array.of(value)), value });
+      this.broadcasts.push({ after: this.delivered(sid), zxid: replica.propose(Uint8Array.of(value)), value });
     }
   }
 
-  /** The broadcasts, in order. */
-  get broadcasts(): Event[] {
-    return this.events.filter(({ type }) => type === 'broadcast');
-  }
-
-  delivered(sid: Sid): Event[] {
-    return this.events.filter((event) => event.type === 'deliver' && event.sid === sid);
+  delivered(sid: Sid): readonly Txn[] {
+    return this.states.get(sid) ?? [];
   }
 }
 
@@ -185,9 +186,9 @@ test('all six properties hold on random histories', () => {
 });
 
 function expectProperties(world: World): void {
-  const { broadcasts, events } = world;
-  const histories = world.voters.map((sid) => world.delivered(sid));
-  const key = ({ zxid, value }: Event): string => `${zxid}:${value}`;
+  const { broadcasts } = world;
+  const histories = [...world.voters.map((sid) => world.delivered(sid)), ...world.replaced];
+  const key = ({ zxid, value }: Txn): string => `${zxid}:${value}`;
   // Integrity.
   const known = new Set(broadcasts.map(key));
   for (const history of histories) for (const event of history) expect(known).toContain(key(event));
@@ -204,10 +205,8 @@ function expectProperties(world: World): void {
   }
   // Primary integrity: before it broadcasts, a primary has delivered every txn of an earlier epoch
   // that any server delivers.
-  for (const [at, event] of events.entries()) {
-    if (event.type !== 'broadcast') continue;
-    const earlier = order.filter((zxid) => epochOf(zxid) < epochOf(event.zxid));
-    const had = new Set(events.slice(0, at).flatMap(({ type, sid, zxid }) => (type === 'deliver' && sid === event.sid ? [zxid] : [])));
-    for (const zxid of earlier) if (order.includes(event.zxid)) expect(had).toContain(zxid);
+  for (const { zxid, after } of broadcasts.filter((broadcast) => order.includes(broadcast.zxid))) {
+    const earlier = order.filter((other) => epochOf(other) < epochOf(zxid));
+    expect(after.slice(0, earlier.length).map((txn) => txn.zxid)).toEqual(earlier);
   }
 }

@@ -1,6 +1,7 @@
 import { SeededRandom } from '@quorate/ports';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { bytesCopiedBy } from '../../../../checks/harness/copied-bytes.ts';
 import { runs } from '../../../../checks/harness/runs.ts';
 import { drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, NO_NONCE } from '../../src/wire/frame.js';
 import * as any from './arbitraries.js';
@@ -169,15 +170,17 @@ test('a body of the maximum size round-trips, and a larger one is refused', () =
 });
 
 test('reading byte by byte takes linear time, and a claimed length allocates nothing', () => {
-  const stream = writerTo().frame(new Uint8Array(1_000_000).fill(7));
+  const stream = writerTo().frame(new Uint8Array(50_000).fill(7));
   const reader = readerOf();
   let found: Uint8Array | undefined;
-  for (let at = 0; at < stream.length; at++) {
-    reader.push(stream.subarray(at, at + 1));
-    found ??= reader.next();
-  }
-  // A quadratic reader would copy 5 * 10^11 bytes and exceed the test's timeout.
-  expect(found?.length).toBe(1_000_000);
+  const copied = bytesCopiedBy(() => {
+    for (let at = 0; at < stream.length; at++) {
+      reader.push(stream.subarray(at, at + 1));
+      found ??= reader.next();
+    }
+  });
+  expect(found?.length).toBe(50_000);
+  expect(copied).toBeLessThan(5 * stream.length);
 
   const header = writerTo().frame(new Uint8Array(FRAME_BODY_BYTES_MAX)).slice(0, HEADER_BYTES);
   const readers = Array.from({ length: 1000 }, () => readerOf());

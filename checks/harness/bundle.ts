@@ -17,6 +17,7 @@ export interface BundleOptions {
   readonly folder: string;
   /** The bug to inject. */
   readonly mutant?: Mutant | undefined;
+  readonly plugins?: readonly Plugin[];
 }
 
 const RETRIES = 5;
@@ -39,7 +40,7 @@ export async function inTemporaryFolder<T>(task: (folder: string) => Promise<T>)
  * Writes the bundle and returns its path.
  * @throws StaleMutants if the mutant does not match the source, or edits a file outside the bundle.
  */
-export async function bundle(entry: URL, { folder, mutant }: BundleOptions): Promise<string> {
+export async function bundle(entry: URL, { folder, mutant, plugins = [] }: BundleOptions): Promise<string> {
   const name = mutant?.id ?? 'unchanged';
   const outfile = join(folder, `${basename(fileURLToPath(entry), '.ts')}-${name}.mjs`);
   const texts = mutant === undefined ? new Map<string, string>() : patchedFiles(mutant);
@@ -56,7 +57,7 @@ export async function bundle(entry: URL, { folder, mutant }: BundleOptions): Pro
     logLevel: 'silent',
     // CommonJS libraries call `require`, which an ES module does not have.
     banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
-    plugins: [embedThread, loading(texts, loaded)],
+    plugins: [...plugins, embedThread, loading(texts, loaded)],
   });
   for (const path of texts.keys()) if (!loaded.has(path)) throw new StaleMutants(`${name}: ${path} is not part of the program`);
   return outfile;

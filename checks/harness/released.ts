@@ -7,16 +7,22 @@ import { bundle } from './bundle.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
+/** Copies the `packages` of a commit into a folder, and returns the path of the copy. */
+export function releasedPackages(commit: string, folder: string): string {
+  mkdirSync(folder, { recursive: true });
+  execFileSync('git', ['archive', '--output', join(folder, 'release.tar'), commit, 'packages'], { cwd: ROOT });
+  execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
+  return join(folder, 'packages');
+}
+
 /**
  * Bundles a program with the packages of a commit.
  *
  * @param program a path below that commit's `packages`, or a file that imports only packages.
  */
 export function releasedProgram(commit: string, program: string | URL, folder: string): Promise<string> {
-  const packages = join(folder, 'packages');
+  const packages = releasedPackages(commit, folder);
   mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
-  execFileSync('git', ['archive', '--output', join(folder, 'release.tar'), commit, 'packages'], { cwd: ROOT });
-  execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
   const libraries: [string, string][] = [];
   for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {
     const { name, dependencies = {}, devDependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));

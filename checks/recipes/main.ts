@@ -1,15 +1,14 @@
 /**
  * `npm run check recipes`: every recipe under simulated faults.
  *
- *     npm run check recipes -- --seeds 200               seeds 1 to 200, and once with each request
- *                                                       interrupted
- *     npm run check recipes -- --only lock,semaphore     only these scenarios
- *     npm run check recipes -- --only lock --seed 42     one seed, twice, with its events
- *     npm run check recipes -- --only lock --interrupt   only interruptions
- *     npm run check recipes -- --apache                  against Apache ZooKeeper, in real time
- *     npm run check recipes -- --odd 60                  60 minutes of odd values and names
- *                                                       of participants, and of tasks that throw
- *     npm run check recipes -- --odd-seed 42             one run of these
+ *     --seeds 200               seeds 1 to 200, and once with each request interrupted
+ *     --only lock,semaphore     only these scenarios
+ *     --only lock --seed 42     one seed, twice, with its events
+ *     --only lock --interrupt   only interruptions
+ *     --apache                  against Apache ZooKeeper, in real time
+ *     --beside COMMIT           every other client uses the recipes of that release
+ *     --odd 60                  60 minutes of odd values and names, and of tasks that throw
+ *     --odd-seed 42             one run of these
  *
  * A run of all recipes ends with a minute of odd use.
  *
@@ -17,7 +16,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { runSimulated, type Scenario } from '@quorate/testkit';
+import { recipeScenarios, runSimulated, type Scenario } from '@quorate/testkit';
 import { command, whole } from '../harness/command-line.ts';
 import { playAgainstApache } from './apache-run.ts';
 import { playForMinutes, playSeed } from './odd/odd-run.ts';
@@ -64,11 +63,12 @@ await command(async () => {
       every: { type: 'string', default: '1' },
       events: { type: 'string', default: String(EVENTS_SHOWN) },
       apache: { type: 'boolean', default: false },
+      beside: { type: 'string' },
       odd: { type: 'string' },
       'odd-seed': { type: 'string' },
     },
   });
-  const scenarios = chosen(values.only);
+  const scenarios = values.beside !== undefined && values.only.length === 0 ? recipeScenarios : chosen(values.only);
   const from = whole('from', values.from, 0);
   if (values['odd-seed'] !== undefined) return playSeed(whole('odd-seed', values['odd-seed'], 0));
   if (values.odd !== undefined) return playForMinutes(whole('odd', values.odd, 1), from);
@@ -84,7 +84,8 @@ await command(async () => {
     count: values.interrupt ? 0 : whole('seeds', values.seeds, 1),
     every: whole('every', values.every, 1),
     jobs: whole('jobs', values.jobs, 1),
+    beside: values.beside,
   });
-  const isWhole = values.only.length === 0 && !values.interrupt;
+  const isWhole = values.only.length === 0 && !values.interrupt && values.beside === undefined;
   return (!isWhole || (await playForMinutes(1, from))) && holds;
 });

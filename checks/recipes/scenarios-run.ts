@@ -2,6 +2,7 @@
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { serveChildren } from '../harness/serve-children.ts';
 import type { PlayOrder, PlayOutcome } from './recipes-worker.ts';
+import { twoReleases } from './two-releases.ts';
 
 export interface ScenariosRun {
   readonly names: readonly string[];
@@ -11,6 +12,8 @@ export interface ScenariosRun {
   /** The share of requests that are interrupted: 1 for every request, 10 for every tenth. */
   readonly every: number;
   readonly jobs: number;
+  /** The commit whose recipes every other client uses. */
+  readonly beside?: string | undefined;
 }
 
 /** The number of seeds that a child process is given at a time. */
@@ -26,10 +29,11 @@ export async function runScenarios(run: ScenariosRun): Promise<boolean> {
   const onOutcome = (outcome: PlayOutcome): void => {
     const tally = tallies.get(outcome.name) as Tally;
     tally.add(outcome);
-    if (outcome.violation !== undefined && tally.failed <= FAILURES_SHOWN) console.log(explain(outcome));
+    if (outcome.violation !== undefined && tally.failed <= FAILURES_SHOWN) console.log(explain(outcome, run));
   };
   await inTemporaryFolder(async (folder) => {
-    const program = await bundle(new URL('./recipes-worker.ts', import.meta.url), { folder });
+    const plugins = run.beside === undefined ? [] : [await twoReleases(run.beside, folder)];
+    const program = await bundle(new URL('./recipes-worker.ts', import.meta.url), { folder, plugins });
     await serveChildren(program, { jobs: run.jobs, take: () => orders.shift(), onOutcome });
   });
   const sum = (of: (tally: Tally) => number): number => [...tallies.values()].reduce((before, tally) => before + of(tally), 0);
@@ -52,8 +56,8 @@ function ordersOf({ names, from, count, every }: ScenariosRun): PlayOrder[] {
   return orders;
 }
 
-function explain({ name, which, violation, interrupted }: PlayOutcome): string {
-  const again = interrupted ? '' : `\n  see it: npm run check recipes -- --only ${name} --${which}`;
+function explain({ name, which, violation, interrupted }: PlayOutcome, { beside }: ScenariosRun): string {
+  const again = interrupted || beside !== undefined ? '' : `\n  see it: npm run check recipes -- --only ${name} --${which}`;
   return `${name}, ${which}: ${violation?.property}: ${violation?.message}${again}`;
 }
 

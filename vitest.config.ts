@@ -1,21 +1,17 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { ISOLATED, LONG, PROSE } from './.config/test-kinds.js';
 
 const conditions = ['@quorate/source'];
 
 /** Settings that resolve the packages of the workspace to their sources. */
 export const fromSource = { resolve: { conditions }, ssr: { resolve: { conditions } } };
 
-/** Tests run on slow and busy machines too; none asserts how long it takes. */
-const timeouts = { testTimeout: 180_000, hookTimeout: 60_000 };
-
-/** Tests that reload or mock a module, or measure the heap. */
-const ISOLATED = [
-  'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,slow-addresses}.test.ts',
-  'packages/tree/test/memory.test.ts',
-];
+/** The limits only end a test that hangs. They leave room for a busy machine. */
+const SHORT_MS = process.env['QUORATE_THOROUGH'] === '1' ? 150_000 : 30_000;
+const LONG_MS = 180_000;
+const HOOK_MS = 60_000;
 
 /**
  * Settings with which each worker loads the sources once, as native modules. Vitest's own module
@@ -32,6 +28,12 @@ export const sharedModules = {
   server: { deps: { external: [/(?<!\.test|\.spec)\.ts$/] } },
 };
 
+function project(name: string, testTimeout: number, include: string[], exclude: string[] = []) {
+  const files = { include, exclude: [...configDefaults.exclude, ...exclude] };
+  const hookTimeout = Math.min(testTimeout, HOOK_MS);
+  return { ...fromSource, test: { ...(include !== ISOLATED && sharedModules), ...files, name, testTimeout, hookTimeout } };
+}
+
 export default defineConfig({
   test: {
     // Tests with sockets and files often wait, so there are more workers than cores.
@@ -40,17 +42,11 @@ export default defineConfig({
     forceRerunTriggers: [...configDefaults.forceRerunTriggers, '**/!(*.test).ts'],
     // A project that inherits `maxWorkers` by `extends` ignores the command line's value.
     projects: [
-      { ...fromSource, test: { ...timeouts, name: 'isolated', include: ISOLATED } },
-      {
-        ...fromSource,
-        test: {
-          ...timeouts,
-          ...sharedModules,
-          name: 'shared',
-          include: ['packages/*/test/**/*.test.ts', 'checks/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, ...ISOLATED],
-        },
-      },
+      project('isolated', SHORT_MS, ISOLATED),
+      project('long', LONG_MS, LONG, PROSE),
+      project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
+      // CI runs these at the lowest priority, so they have no limit.
+      project('prose', 0, PROSE),
     ],
   },
 });

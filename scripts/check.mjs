@@ -21,6 +21,9 @@ const APACHE = 'zookeeper default-jre-headless';
 
 /** @type {Record<string, Record<string, Check>>} */
 const GROUPS = {
+  'While you work': {
+    changed: { shows: 'the tests that your change can affect still pass' },
+  },
   'In virtual time': {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },
     deployments: { shows: 'a service with joinEnsemble survives deployments and disasters' },

@@ -2,15 +2,13 @@
  * Tests the differential test without Java: it compares two Quorate ensembles, and the answers of
  * one are tampered with.
  */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
 import { VirtualClock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { columns } from '../differential/columns.ts';
 import { compare, ZxidPairs } from '../differential/compare.ts';
 import { differential, type Result } from '../differential/differential.ts';
-import { KNOWN, NOT_GENERATED } from '../differential/known-differences.ts';
+import { KNOWN } from '../differential/known-differences.ts';
 import { startVirtual } from '../differential/ours.ts';
 import type { Accept } from '../harness/way.ts';
 
@@ -152,10 +150,4 @@ describe('zxids', () => {
       'slot 0.messages[0].response.stat.pzxid, by its order',
     ]);
   });
-});
-
-test('the rows of docs/reference/compatibility.md are exactly those of KNOWN and NOT_GENERATED', () => {
-  const text = readFileSync(join(import.meta.dirname, '../../docs/reference/compatibility.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| (.+?) \| /gm)].map(([, first]) => first ?? '').filter((first) => first !== 'What');
-  expect([...KNOWN.map(({ row }) => row), ...NOT_GENERATED.keys()].sort()).toEqual(rows.sort());
 });

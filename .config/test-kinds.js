@@ -1,0 +1,34 @@
+/** The test files that are not short. vitest.config.ts and `npm run check changed` read this. */
+
+/** Tests of the repository's pages, tables and settings. `npm run lint` runs them. */
+export const PROSE = [
+  'checks/repository/{architecture,completeness,cves,links,lint,mutants,public-api,questions,tables}.test.ts',
+  'packages/node/test/zoo-cfg-page.test.ts',
+];
+
+/** Tests that reload or mock a module, or measure the heap. Each file has its own process. */
+export const ISOLATED = [
+  'packages/ports/test/real-clock.test.ts',
+  'packages/node/test/{blocking-flush,slow-addresses}.test.ts',
+  'packages/tree/test/memory.test.ts',
+];
+
+/** Tests that take seconds: they start programs, wait for real ensembles or simulate many runs. */
+export const LONG = [
+  'checks/**/*.test.ts',
+  'packages/cli/test/{cli,lazy-loading,log-reader}.test.ts',
+  'packages/log/test/{small-volume,snapshot-pace}.test.ts',
+  'packages/machine/test/{codec,members,znodes}.test.ts',
+  'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',
+  'packages/node/test/{join-signals,link-memory,operators,peer-ensemble,peer-transport,raw-opcodes,reconfig,start-machine}.test.ts',
+  'packages/node/test/{file-disk,stock-zoo-cfg,stream-link,tls-renewal,tls-trust,udp,websocket}.test.ts',
+  'packages/protocol/test/totality.test.ts',
+  'packages/quorate/test/{busy-process,process-end,subtree-cache}.test.ts',
+  'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
+  'packages/server/test/{sizes,weather}.test.ts',
+  'packages/service/test/{jobs,telemetry,places/*}.test.ts',
+  'packages/session/test/session-tracker.test.ts',
+  'packages/testkit/test/{*-suite,*under-faults,model,simulation,sim-byte-transport}.test.ts',
+  'packages/tree/test/{replay,shapes}.test.ts',
+  'packages/zab/test/wrong-arguments.test.ts',
+];

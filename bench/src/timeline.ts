@@ -11,7 +11,7 @@ import type { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
-import { Cluster, type Launcher, type Member, THREE_DURABLE } from './compare/cluster.js';
+import { Cluster, type Launcher, THREE_DURABLE } from './compare/cluster.js';
 import { built, quorate } from './compare/contestants.js';
 import { setData } from './compare/requests.js';
 import { call, dial, ERR_OFFSET, exchange, openSession } from './compare/session.js';
@@ -48,7 +48,7 @@ async function timeline(): Promise<boolean> {
     cluster.start();
     await cluster.serving();
   }
-  using log = new BareLog(join((real.members[0] as Member).home, 'bare-log'));
+  using log = new BareLog(join(real.members[0]?.home as string, 'bare-log'));
   const sessions = await Promise.all(real.ports.slice(0, 2).map(openSession));
   const bareSockets = bare.ports.slice(0, 2).map(dial);
   const measure = async (): Promise<Column[]> => {

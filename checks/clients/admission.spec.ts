@@ -3,16 +3,17 @@
  * callers get in at which port.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
 import { connect, readZooCfg, startServer } from '@quorate/node';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../harness/admission.ts';
-import { JAR, launch, stop } from '../harness/apache.ts';
+import { apacheCommand, JAR, JVM } from '../harness/apache.ts';
 import { Authority, type Issued } from '../harness/certificates.ts';
 import { freePorts } from '../harness/free-ports.ts';
+import { ServerProcess, writeZooCfg } from '../harness/server-process.ts';
 
 /** TLS needs Netty, and the manifest of Debian's jar omits some of its parts. */
 const CLASS_PATH = [JAR, ...['codec', 'resolver', 'transport-native-unix-common'].map((part) => `/usr/share/java/netty-${part}.jar`)].join(
@@ -70,20 +71,17 @@ interface Scene {
 
 /** Shows the same file to both servers, and returns what `look` has found at each. */
 async function compare({ lines, isReady, look }: Scene): Promise<{ readonly apache: Admitted; readonly ours: Admitted }> {
-  const home = mkdtempSync(join(folder, 'server-'));
-  const [file, dataDir] = [join(home, 'zoo.cfg'), join(home, 'data')];
-  mkdirSync(dataDir);
-  writeFileSync(join(dataDir, 'myid'), '1');
+  const place = { sid: 1, host: '127.0.0.1', port: 0, home: mkdtempSync(join(folder, 'server-')) };
   const common = ['serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory', 'admin.enableServer=false', 'tickTime=2000'];
   const placed = lines.map((line) => line.replace(/(?<=(?:location|Path)=).*/, (name) => join(folder, name)));
-  writeFileSync(file, [`dataDir=${dataDir}`, 'preAllocSize=64', ...common, ...placed].join('\n'));
+  const file = writeZooCfg(place, ['preAllocSize=64', ...common, ...placed]);
   const lookWhenReady = async (): Promise<Admitted> => {
     await vi.waitUntil(isReady, { timeout: 40_000 });
     return look();
   };
-  const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-  const java = launch(['-Xmx128m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', CLASS_PATH, main, file]);
-  const apache = await lookWhenReady().finally(() => stop(java));
+  const java = new ServerProcess(place, apacheCommand(file, ['-Xmx128m', ...JVM], { classPath: CLASS_PATH }));
+  java.launch();
+  const apache = await lookWhenReady().finally(() => java.stop());
   const server = await startServer({ ...readZooCfg(file).config, dataDir: undefined, memory: true });
   return { apache, ours: await lookWhenReady().finally(() => server.close()) };
 }

@@ -39,7 +39,7 @@ test('with Apache ZooKeeper', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'quorate-anywhere-'));
   const server = await startOn(directory);
   try {
-    expect(await run(`${server.connectString}/app`)).toBe(PRINTED);
+    expect(await run(`${server.address}/app`)).toBe(PRINTED);
   } finally {
     await server.stop();
     await rm(directory, { recursive: true });

@@ -33,7 +33,7 @@ test('Apache serves the same tree after an import and an export', {
 }, async () => {
   const [theirs, store, written] = [await folder('theirs'), await folder('store'), join(root, 'written')];
   const first = await startOn(theirs, OFTEN);
-  const client = await open(first.connectString);
+  const client = await open(first.address);
   await fill(client);
   const before = await contentOf(client);
   // Kill the server first, so that the session and its ephemeral survive.
@@ -47,7 +47,7 @@ test('Apache serves the same tree after an import and an export', {
   expect(exported).toMatchObject({ lastZxid: imported.lastZxid, znodes: imported.znodes, sessions: imported.sessions });
 
   const second = await startOn(written, OFTEN);
-  const again = await open(second.connectString);
+  const again = await open(second.address);
   expect(before.size).toBeGreaterThan(25);
   expect([...(await contentOf(again))]).toEqual([...before]);
 
@@ -86,7 +86,7 @@ test('an import from an Apache ensemble keeps its epochs', { timeout: 180_000 },
     expect(imported.digests.agreed).toBe(imported.digests.compared);
     await exportApache({ dataDir: store, directory: written });
     const alone = await startOn(written);
-    const again = await open(alone.connectString);
+    const again = await open(alone.address);
     // The ephemeral was deleted with its session. An import drops the old ensemble's membership.
     const [expected, found] = [before, await contentOf(again)].map((all) =>
       [...all].filter(([path]) => !['/session', '/', '/zookeeper/config'].includes(path)),

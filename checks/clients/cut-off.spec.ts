@@ -13,7 +13,7 @@ import { createInterface } from 'node:readline';
 import { SeededRandom } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { choosePlaces, Ours, type Place, type Places, Theirs } from '../harness/mixed-ensemble.ts';
+import { chooseMixed, Ours, type Place, type Places, Theirs } from '../harness/mixed-ensemble.ts';
 import { until } from '../harness/until.ts';
 import { RelayNetwork } from '../network/relays.ts';
 
@@ -46,15 +46,15 @@ interface Ensemble {
 
 async function start(maker: string): Promise<Ensemble> {
   const network = new RelayNetwork(new SeededRandom(1));
-  const places = await choosePlaces(SIDS, [], []);
+  const places = await chooseMixed(SIDS, [], []);
   const home = await mkdtemp(join(folder, 'servers-'));
   const servers = await Promise.all(
     SIDS.map(async (sid) => {
       const seen = await seenBy(sid, places, network);
-      return maker === 'ours' ? new Ours(seen, sid) : Theirs.install(seen, sid, home);
+      return maker === 'ours' ? new Ours(seen, sid) : new Theirs(seen, sid, home);
     }),
   );
-  for (const server of servers) await server.start();
+  for (const server of servers) await (server instanceof Ours ? server.start() : server.launch());
   return {
     network,
     hosts: servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(),

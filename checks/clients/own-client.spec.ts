@@ -25,7 +25,7 @@ const SERVERS: [string, () => Promise<{ readonly connectString: string; stop(): 
     async () => {
       const directory = await mkdtemp(join(tmpdir(), 'quorate-own-client-'));
       const server = await startOn(directory);
-      return { connectString: server.connectString, stop: () => server.stop().then(() => rm(directory, { recursive: true })) };
+      return { connectString: server.address, stop: () => server.stop().then(() => rm(directory, { recursive: true })) };
     },
   ],
 ];

@@ -2,14 +2,15 @@
 import { execFile } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
-import { foundEnsemble, PROGRAM, type ServeProcess } from '../harness/server-processes.ts';
+import { foundEnsemble, PROGRAM } from '../harness/quorate.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 
 const ZKCLI = '/usr/share/zookeeper/bin/zkCli.sh';
 const START_MS_MAX = 30_000;
 const SHELL_MS_MAX = 50_000;
 const TIMEOUT_MS = 60_000;
 
-let server: ServeProcess;
+let server: ServerProcess;
 let stop: () => void;
 let stopped: Promise<void>;
 
@@ -17,7 +18,7 @@ beforeAll(async () => {
   await new Promise<void>((resolve, reject) => {
     stopped = inTemporaryFolder(async (folder) => {
       const program = await bundle(PROGRAM, { folder });
-      [server] = (await foundEnsemble({ program, folder, servers: 1, settings: [] })) as [ServeProcess];
+      [server] = (await foundEnsemble({ program, folder, servers: 1, settings: [] })) as [ServerProcess];
       await server.start(START_MS_MAX);
       resolve();
       await new Promise<void>((end) => {

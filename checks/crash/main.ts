@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { Authority } from '../harness/certificates.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { foundEnsemble, PROGRAM } from '../harness/server-processes.ts';
+import { foundEnsemble, PROGRAM } from '../harness/quorate.ts';
 import { tryMutants } from '../harness/try-servers.ts';
 import { FLUSH_MUTANTS, MUTANTS } from './mutants.ts';
 import { type RoundsOptions, type RoundsResult, runRounds } from './rounds.ts';

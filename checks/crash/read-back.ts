@@ -2,24 +2,24 @@
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
-import type { ServeProcess } from '../harness/server-processes.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { type Created, type Load, SESSION_TIMEOUT_MS, type Writer } from './load.ts';
 
 const LOST_SHOWN = 5;
 
 export class Reader {
-  readonly #server: ServeProcess;
+  readonly #server: ServerProcess;
   readonly #client: Client;
   /** The last value read from each writer's counter. */
   readonly #seen = new Map<Writer, number>();
 
-  private constructor(server: ServeProcess, client: Client) {
+  private constructor(server: ServerProcess, client: Client) {
     this.#server = server;
     this.#client = client;
   }
 
   /** Connects to this server only. */
-  static async connect(server: ServeProcess): Promise<Reader> {
+  static async connect(server: ServerProcess): Promise<Reader> {
     return new Reader(server, await connect(server.address, { sessionTimeoutMs: SESSION_TIMEOUT_MS }));
   }
 

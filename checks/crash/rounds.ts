@@ -5,7 +5,8 @@ import { connect } from '@quorate/node';
 import { oneIn, type Random, randomBelow, SeededRandom } from '@quorate/ports';
 import { isZooKeeperError, joinPath } from '@quorate/protocol';
 import { ask } from '../harness/ask.ts';
-import { agreement, type ServeProcess } from '../harness/server-processes.ts';
+import { agreement } from '../harness/quorate.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { type Created, Load, SESSION_TIMEOUT_MS } from './load.ts';
 import { again, Reader } from './read-back.ts';
 
@@ -21,7 +22,7 @@ const FOLDERS_KEPT = 8;
 const REMOVED_AT_A_TIME = 1_000;
 
 export interface RoundsOptions {
-  readonly servers: readonly ServeProcess[];
+  readonly servers: readonly ServerProcess[];
   readonly rounds: number;
   readonly seed: number;
   /** Called after each successful round. */
@@ -73,7 +74,7 @@ export async function runRounds({ servers, rounds, seed, onRound }: RoundsOption
   return { rounds: done, ...load.counts, restartsMs, faults, hash };
 }
 
-async function killAndRestart(servers: readonly ServeProcess[], random: Random, restartsMs: number[]): Promise<readonly string[]> {
+async function killAndRestart(servers: readonly ServerProcess[], random: Random, restartsMs: number[]): Promise<readonly string[]> {
   await sleep(randomBelow(random, BEFORE_MS_MAX));
   const victims = chooseVictims(servers, random);
   await Promise.all(victims.map((victim) => victim.kill()));
@@ -88,11 +89,11 @@ async function killAndRestart(servers: readonly ServeProcess[], random: Random, 
 }
 
 /** Chooses all servers in a tenth of the rounds, a quorum in about a fifth, and otherwise one. */
-function chooseVictims(servers: readonly ServeProcess[], random: Random): readonly ServeProcess[] {
+function chooseVictims(servers: readonly ServerProcess[], random: Random): readonly ServerProcess[] {
   if (oneIn(random, 10)) return servers;
   const count = oneIn(random, 4) ? Math.floor(servers.length / 2) + 1 : 1;
   const left = [...servers];
-  return Array.from({ length: count }, () => left.splice(randomBelow(random, left.length), 1)[0] as ServeProcess);
+  return Array.from({ length: count }, () => left.splice(randomBelow(random, left.length), 1)[0] as ServerProcess);
 }
 
 /** Verifies the most recent folders on all servers. */

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { connect } from '@quorate/node';
 import type { Sid } from '@quorate/zab';
 import { ask } from '../harness/ask.ts';
-import { foundEnsemble, type ServeProcess } from '../harness/server-processes.ts';
+import { foundEnsemble } from '../harness/quorate.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { readSystemCalls, type SystemCall } from './system-calls.ts';
 
 const SERVERS = 3;
@@ -77,11 +78,11 @@ export async function traceWrites(program: string, folder: string): Promise<Trac
 }
 
 /** Returns a unique path, which identifies a write both in the log and in the reply. */
-function pathOf({ sid }: ServeProcess, write: number): string {
+function pathOf({ sid }: ServerProcess, write: number): string {
   return `/traced-${sid}-${write}-`;
 }
 
-async function writeOneByOne(server: ServeProcess): Promise<void> {
+async function writeOneByOne(server: ServerProcess): Promise<void> {
   await using client = await connect(`127.0.0.1:${server.port}`, { sessionTimeoutMs: 60_000 });
   for (let write = 0; write < WRITES; write++)
     await client.create(pathOf(server, write), new Uint8Array(write % 2 === 0 ? 0 : LARGE_BYTES));

@@ -3,7 +3,7 @@
  * its store, which keeps opening new files.
  */
 import { connect } from '@quorate/node';
-import type { ServeProcess } from '../harness/server-processes.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { CrowdProcess } from './crowd-process.ts';
 
 export const OPEN_FILES_MAX = 200;
@@ -20,7 +20,7 @@ export function fewFiles(): readonly string[] {
 }
 
 /** Floods a running server while a client writes, and returns the faults. */
-export async function floodFewFiles({ address, port }: ServeProcess, program: string): Promise<readonly string[]> {
+export async function floodFewFiles({ address, port }: ServerProcess, program: string): Promise<readonly string[]> {
   await using crowd = new CrowdProcess(program);
   await using client = await connect(address);
   await client.create('/few');

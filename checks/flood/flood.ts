@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
-import type { ServeProcess } from '../harness/server-processes.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import type { Fate } from './crowd.ts';
 import { CrowdProcess } from './crowd-process.ts';
 import { LOYAL_TIMEOUT_MS, Loyal, type Waits, waitsOf } from './loyal.ts';
@@ -39,7 +39,7 @@ const GARBAGE_BYTES_MAX = 128 * MEGABYTE;
 
 export interface FloodOptions {
   /** A running server that allows `connections` in addition to the well-behaved clients. */
-  readonly server: ServeProcess;
+  readonly server: ServerProcess;
   /** The built `crowd.ts`. */
   readonly crowd: string;
   readonly connections: number;

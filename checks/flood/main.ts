@@ -14,7 +14,8 @@
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { type EnsembleOptions, foundEnsemble, PROGRAM, type ServeProcess } from '../harness/server-processes.ts';
+import { type EnsembleOptions, foundEnsemble, PROGRAM } from '../harness/quorate.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { tryMutants } from '../harness/try-servers.ts';
 import { FEW_FILES_SETTINGS, fewFiles, floodFewFiles } from './few-files.ts';
 import { type FloodResult, flood, LOYAL_COUNT, PER_ADDRESS_MAX } from './flood.ts';
@@ -36,7 +37,10 @@ async function run({ server: program, crowd }: Programs, connections: number): P
   return { ...result, faults };
 }
 
-async function withServer<T>(options: Omit<EnsembleOptions, 'folder' | 'servers'>, task: (server: ServeProcess) => Promise<T>): Promise<T> {
+async function withServer<T>(
+  options: Omit<EnsembleOptions, 'folder' | 'servers'>,
+  task: (server: ServerProcess) => Promise<T>,
+): Promise<T> {
   return inTemporaryFolder(async (folder) => {
     const [server] = await foundEnsemble({ ...options, folder, servers: 1 });
     if (server === undefined) throw new RangeError('an ensemble has a server');

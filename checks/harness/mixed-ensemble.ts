@@ -1,14 +1,12 @@
 /** A mixed ensemble: Apache servers as child processes, Quorate servers in this process. */
-import type { ChildProcess } from 'node:child_process';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Listener, listen, type PeerAddress, peerTransport } from '@quorate/node';
 import { realClock, realRandom } from '@quorate/ports';
 import { type Config, MemoryStorage, Server, zookeeperPayloads } from '@quorate/server';
 import type { Sid, WireViolation } from '@quorate/zab';
-import { launch, srvr, stop } from './apache.ts';
+import { apacheCommand } from './apache.ts';
 import { freePorts } from './free-ports.ts';
+import { clientLines, ServerProcess, serverLine, writeZooCfg } from './server-process.ts';
 import { SUPER_DIGEST } from './settings.ts';
 
 export const TICK_TIME_MS = 500;
@@ -26,7 +24,7 @@ export interface Places {
 }
 
 /** Chooses the ports of every server. `observers` is a subset of `ours`. */
-export async function choosePlaces(theirs: readonly Sid[], ours: readonly Sid[], observers: readonly Sid[]): Promise<Places> {
+export async function chooseMixed(theirs: readonly Sid[], ours: readonly Sid[], observers: readonly Sid[]): Promise<Places> {
   const sids = [...theirs, ...ours];
   const ports = await freePorts(3 * sids.length);
   const servers = new Map(
@@ -40,66 +38,21 @@ export async function choosePlaces(theirs: readonly Sid[], ours: readonly Sid[],
 }
 
 /** An Apache server. */
-export class Theirs {
-  readonly sid: Sid;
-  readonly clientPort: number;
-  readonly #home: string;
-  readonly #properties: readonly string[];
-  #process: ChildProcess | undefined;
-
-  private constructor(sid: Sid, clientPort: number, home: string, properties: readonly string[]) {
-    this.sid = sid;
-    this.clientPort = clientPort;
-    this.#home = home;
-    this.#properties = properties;
-  }
-
-  get isRunning(): boolean {
-    return this.#process !== undefined;
-  }
-
-  get writesDigests(): boolean {
-    return !this.#properties.includes('zookeeper.digest.enabled=false');
-  }
-
-  get logFolder(): string {
-    return join(this.#home, 'data', 'version-2');
-  }
+export class Theirs extends ServerProcess {
+  readonly clientPort = this.port;
+  readonly logFolder = join(this.home, 'data', 'version-2');
+  readonly writesDigests = !this.command.includes('-Dzookeeper.digest.enabled=false');
 
   /** @param properties extra Java properties, such as `zookeeper.digest.enabled=false`. */
-  static async install(places: Places, sid: Sid, folder: string, properties: readonly string[] = []): Promise<Theirs> {
-    const home = join(folder, String(sid));
-    const { clientPort } = places.servers.get(sid) as Place;
-    await mkdir(join(home, 'data'), { recursive: true });
-    await writeFile(join(home, 'data', 'myid'), String(sid));
-    const servers = [...places.servers].map(([peer, { host, quorumPort, electionPort }]) => {
-      const role = places.config.observers?.includes(peer) === true ? ':observer' : '';
-      return `server.${peer}=${host}:${quorumPort}:${electionPort}${role}`;
-    });
-    const lines = [
-      ...[`dataDir=${join(home, 'data')}`, `clientPort=${clientPort}`, 'clientPortAddress=127.0.0.1', 'admin.enableServer=false'],
-      ...[`tickTime=${TICK_TIME_MS}`, `initLimit=${INIT_LIMIT}`, `syncLimit=${SYNC_LIMIT}`, 'preAllocSize=1024', 'maxClientCnxns=0'],
-      ...['maxSessionTimeout=600000', ...servers],
-      '',
-    ];
-    await writeFile(join(home, 'zoo.cfg'), lines.join('\n'));
-    return new Theirs(sid, clientPort, home, properties);
-  }
-
-  start(): void {
-    const properties = ['zookeeper.forceSync=no', 'zookeeper.extendedTypesEnabled=true', ...this.#properties].map((line) => `-D${line}`);
-    const java = ['-Xmx200m', ...properties, '-cp', '/usr/share/java/zookeeper.jar'];
-    this.#process = launch([...java, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(this.#home, 'zoo.cfg')]);
-  }
-
-  /** Returns leader or follower, or undefined if the server does not serve. */
-  async mode(): Promise<string | undefined> {
-    return /^Mode: (\w+)$/m.exec(await srvr(this.clientPort))?.[1];
-  }
-
-  async stop(): Promise<void> {
-    if (this.#process !== undefined) await stop(this.#process);
-    this.#process = undefined;
+  constructor({ servers, config }: Places, sid: Sid, folder: string, properties: readonly string[] = []) {
+    const place = { sid, host: '127.0.0.1', port: (servers.get(sid) as Place).clientPort, home: join(folder, String(sid)) };
+    const file = writeZooCfg(place, [
+      ...[...clientLines(place), 'admin.enableServer=false', 'preAllocSize=1024', 'maxSessionTimeout=600000'],
+      ...[`tickTime=${TICK_TIME_MS}`, `initLimit=${INIT_LIMIT}`, `syncLimit=${SYNC_LIMIT}`],
+      ...[...servers].map(([peer, at]) => serverLine({ ...at, sid: peer }) + (config.observers?.includes(peer) ? ':observer' : '')),
+    ]);
+    const java = ['zookeeper.forceSync=no', 'zookeeper.extendedTypesEnabled=true', ...properties].map((line) => `-D${line}`);
+    super(place, apacheCommand(file, ['-Xmx200m', ...java]));
   }
 }
 
@@ -159,15 +112,5 @@ export class Ours {
   describe(): string {
     const { status } = this.#server ?? {};
     return JSON.stringify({ status, heard: this.heard.slice(-20), violations: this.violations, failures: this.failures.map(String) });
-  }
-}
-
-/** Calls `run` with a temporary folder for the files of the Apache servers. */
-export async function withFolder(run: (folder: string) => Promise<void>): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-mixed-'));
-  try {
-    await run(folder);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
   }
 }

@@ -1,7 +1,7 @@
 /** Injects bugs into server processes, to verify that a check finds each of them. */
 import { bundle } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
-import { PROGRAM } from './server-processes.ts';
+import { PROGRAM } from './quorate.ts';
 
 /** The result of a run: a description of each fault found. */
 export interface Faulty {

@@ -1,8 +1,8 @@
 /** The processes of the bank, with their ports and directories. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ApacheProcess } from '../harness/apache.ts';
 import { freePorts } from '../harness/free-ports.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { until } from '../harness/until.ts';
 import type { PlaceName } from './places.ts';
 import { Remote } from './remote.ts';
@@ -14,7 +14,7 @@ export interface Setting {
   readonly folder: string;
   readonly place: PlaceName;
   /** The separate servers, if the place has some. */
-  readonly servers?: readonly ApacheProcess[] | undefined;
+  readonly servers?: readonly ServerProcess[] | undefined;
 }
 
 export class Branches implements AsyncDisposable {

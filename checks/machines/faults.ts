@@ -1,6 +1,6 @@
 /** The bank under transfers, while its processes and disks fail. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ApacheProcess } from '../harness/apache.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { Branches, type Setting } from './branches.ts';
 import { Customers } from './customers.ts';
 
@@ -39,15 +39,15 @@ const FAULTS: Readonly<Record<string, Fault>> = {
 const FROZEN_MS = 6_000;
 
 /** Returns the faults of a bank whose processes are clients of separate servers. */
-function faultsWith(servers: readonly ApacheProcess[]): Readonly<Record<string, Fault>> {
-  const leaderOf = async (): Promise<ApacheProcess> =>
-    servers[(await Promise.all(servers.map((server) => server.mode()))).indexOf('leader')] ?? leaderOf();
+function faultsWith(servers: readonly ServerProcess[]): Readonly<Record<string, Fault>> {
+  const leaderOf = async (): Promise<ServerProcess> =>
+    servers[(await Promise.all(servers.map((server) => server.serving()))).indexOf('leader')] ?? leaderOf();
   return {
     async 'the leader is killed'(_branches, customers) {
       const leader = await leaderOf();
       await leader.kill();
       await customers.progress();
-      await leader.restart();
+      await leader.start();
     },
     async 'the leader is frozen'(_branches, customers) {
       const leader = await leaderOf();
@@ -63,7 +63,7 @@ function faultsWith(servers: readonly ApacheProcess[]): Readonly<Record<string, 
     'a process is replaced': (branches) => branches.replace(branches.sids[0] as number),
     async 'all processes and servers are killed at once'(branches) {
       await Promise.all([...servers.map((server) => server.kill()), ...branches.sids.map((sid) => branches.kill(sid))]);
-      await Promise.all(servers.map((server) => server.restart()));
+      await Promise.all(servers.map((server) => server.start()));
       await Promise.all(branches.sids.map((sid) => branches.start(sid)));
     },
   };

@@ -12,8 +12,9 @@
  */
 import { parseArgs } from 'node:util';
 import type { Sid } from '@quorate/zab';
+import { inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
-import { choosePlaces, Ours, Theirs, withFolder } from '../harness/mixed-ensemble.ts';
+import { chooseMixed, Ours, Theirs } from '../harness/mixed-ensemble.ts';
 import { leaderOf, type Mixed, scenes } from './scenes.ts';
 
 interface Cast {
@@ -37,13 +38,13 @@ const CASTS: Readonly<Record<string, Cast>> = {
 };
 
 async function run(name: string, { theirs: sids, ours: sid, votes, properties }: Cast): Promise<boolean> {
-  const places = await choosePlaces(sids, [sid], votes ? [] : [sid]);
+  const places = await chooseMixed(sids, [sid], votes ? [] : [sid]);
   let good = true;
-  await withFolder(async (folder) => {
-    const theirs = await Promise.all(sids.map((their) => Theirs.install(places, their, folder, properties)));
+  await inTemporaryFolder(async (folder) => {
+    const theirs = sids.map((their) => new Theirs(places, their, folder, properties));
     const mixed: Mixed = { theirs, ours: new Ours(places, sid), votes };
     try {
-      for (const server of theirs) server.start();
+      for (const server of theirs) server.launch();
       await leaderOf(theirs);
       for (const scene of scenes) {
         if (!good || (scene.voters === true && !votes)) continue;

@@ -8,11 +8,11 @@ import { type DecodedTxn, encodeTxn, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '
 import { Database } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { CreateMode, isZooKeeperError } from 'quorate';
-import { srvr } from '../harness/apache.ts';
 import { readLogs } from '../harness/apache-log.ts';
 import { type Ours, type Theirs, TICK_TIME_MS } from '../harness/mixed-ensemble.ts';
 import { Relay } from '../harness/relay.ts';
 import { replay } from '../harness/replay.ts';
+import { srvr } from '../harness/server-process.ts';
 import { until, WAIT_MS } from '../harness/until.ts';
 
 export interface Mixed {
@@ -37,7 +37,7 @@ const ticksSince = (time: number): string => ((performance.now() - time) / TICK_
 export async function leaderOf(theirs: readonly Theirs[]): Promise<Theirs> {
   let leader: Theirs | undefined;
   await until('an Apache server leads', async () => {
-    for (const server of theirs) if (server.isRunning && (await server.mode()) === 'leader') leader = server;
+    for (const server of theirs) if (server.isStarted && (await server.mode()) === 'leader') leader = server;
     return leader !== undefined;
   });
   return leader as Theirs;
@@ -78,12 +78,12 @@ async function bringHistory({ theirs, ours }: Mixed, { wiped }: { readonly wiped
   await write(client, path, 100);
   await leader.stop();
   await client.close();
-  behind.start();
+  behind.launch();
   await until('it runs', async () => (await srvr(behind.clientPort)) !== '');
   const begun = performance.now();
   await until('the server that was behind leads ours', () => ours.server.status.serving && ours.server.status.leader === behind.sid);
   console.log(`serves ${ticksSince(begun)} ticks after the server that was behind has started`);
-  leader.start();
+  leader.launch();
   await until('their former leader is back', async () => (await leader.mode()) === 'follower');
   const last = await clientOf(leader);
   assert.equal((await last.getData(`${path}/1`)).data.length, 50);
@@ -239,7 +239,7 @@ export const scenes: readonly Scene[] = [
       const client = await clientOf(leader);
       await write(client, '/two-of-three', 100);
       await expectSameTree(mixed);
-      follower.start();
+      follower.launch();
       await until('their follower is back', async () => (await follower.mode()) === 'follower');
       await client.close();
     },
@@ -307,7 +307,7 @@ export const scenes: readonly Scene[] = [
       await here.setData('/stays', 'on', { signal: AbortSignal.timeout(WAIT_MS) });
       assert.equal(here.session?.id, session?.id);
       await here.close();
-      leader.start();
+      leader.launch();
       await until('theirs is back', async () => (await leader.mode()) === 'follower');
       await expectSameTree(mixed);
     },

@@ -10,8 +10,8 @@
  * Needs Debian's zookeeper and default-jre-headless. Exits with 1 if anything differs.
  */
 import { parseArgs } from 'node:util';
+import { inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { withFolder } from '../harness/mixed-ensemble.ts';
 import { Run } from './run.ts';
 
 await command(async () => {
@@ -22,7 +22,7 @@ await command(async () => {
   let failed = 0;
   for (let at = first; at <= last; at++) {
     const begun = performance.now();
-    await withFolder(async (folder) => {
+    await inTemporaryFolder(async (folder) => {
       const run = new Run(at, folder);
       try {
         await run.play();

@@ -6,7 +6,7 @@ import { connect, exportApache, formatStore, importApache, startServer } from '@
 import { SeededRandom } from '@quorate/ports';
 import { magnitude } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
-import { choosePlaces, Ours, Theirs } from '../harness/mixed-ensemble.ts';
+import { chooseMixed, Ours, Theirs } from '../harness/mixed-ensemble.ts';
 import { CONTAINER_CHECK_INTERVAL_MS, SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
 import { until, WAIT_MS } from '../harness/until.ts';
 import { leaderOf } from '../mixed/scenes.ts';
@@ -65,10 +65,9 @@ export class Run {
   /** Grows a tree on an Apache server, stops the server, and returns its data directory. */
   async #grow(): Promise<string> {
     const random = this.#random;
-    const places = await choosePlaces([1], [], []);
-    const server = await Theirs.install(places, 1, join(this.#folder, 'first'), PROPERTIES);
-    server.start();
-    await until('Apache ZooKeeper serves', async () => (await server.mode()) !== undefined);
+    const places = await chooseMixed([1], [], []);
+    const server = new Theirs(places, 1, join(this.#folder, 'first'), PROPERTIES);
+    await server.start();
     const address = `127.0.0.1:${server.clientPort}`;
     const [gone, stays] = [await this.#connect(address), await this.#connect(address)];
     await grow(random, [gone, stays], 10 + magnitude(random, ZNODES_MAX));
@@ -99,13 +98,13 @@ export class Run {
   /** Starts two Apache servers from a directory, and lets a Quorate server join them. */
   async #runMixedEnsemble(directory: string): Promise<void> {
     const [theirSids, sid]: [Sid[], Sid] = [[1, 2], 3];
-    const places = await choosePlaces(theirSids, [sid], []);
-    const theirs = await Promise.all(theirSids.map((their) => Theirs.install(places, their, join(this.#folder, 'mixed'), PROPERTIES)));
+    const places = await chooseMixed(theirSids, [sid], []);
+    const theirs = theirSids.map((their) => new Theirs(places, their, join(this.#folder, 'mixed'), PROPERTIES));
     const ours = new Ours(places, sid);
     try {
       for (const server of theirs) {
         await cp(join(directory, 'version-2'), server.logFolder, { recursive: true });
-        server.start();
+        server.launch();
       }
       const leader = await leaderOf(theirs);
       await this.#compare('export', `127.0.0.1:${leader.clientPort}`);

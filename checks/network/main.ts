@@ -17,7 +17,7 @@ import { SeededRandom } from '@quorate/ports';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { Authority } from '../harness/certificates.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { foundEnsemble, PROGRAM } from '../harness/server-processes.ts';
+import { foundEnsemble, PROGRAM } from '../harness/quorate.ts';
 import { tryMutants } from '../harness/try-servers.ts';
 import { MUTANTS } from './mutants.ts';
 import { NamespaceNetwork, NoNamespaces } from './namespaces.ts';

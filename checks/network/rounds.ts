@@ -7,7 +7,8 @@ import { Load } from '../crash/load.ts';
 import { Reader } from '../crash/read-back.ts';
 import { ensure, hashOf, readBack } from '../crash/rounds.ts';
 import { ask } from '../harness/ask.ts';
-import { agreement, type ServeProcess } from '../harness/server-processes.ts';
+import { agreement } from '../harness/quorate.ts';
+import type { ServerProcess } from '../harness/server-process.ts';
 import { Contest } from './contest.ts';
 import { Digests } from './digests.ts';
 import type { Network } from './network.ts';
@@ -22,7 +23,7 @@ const POLL_MS = 50;
 const PATIENCE_MS = 60_000;
 
 export interface WeatherOptions {
-  readonly servers: readonly ServeProcess[];
+  readonly servers: readonly ServerProcess[];
   readonly network: Network;
   readonly rounds: number;
   readonly seed: number;
@@ -123,7 +124,7 @@ interface Settled {
 }
 
 /** Waits until one of these servers leads and the others follow. Returns undefined on timeout. */
-async function settled(servers: readonly ServeProcess[], withinMs: number): Promise<Settled | undefined> {
+async function settled(servers: readonly ServerProcess[], withinMs: number): Promise<Settled | undefined> {
   const giveUpAt = performance.now() + withinMs;
   while (performance.now() < giveUpAt) {
     const answers = await Promise.all(servers.map(({ address }) => ask(address, 'srvr').catch(() => '')));

@@ -1,14 +1,13 @@
 /** Durable Apache and Quorate server processes that join and leave one ensemble. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import { JAR, srvr } from '../harness/apache.ts';
+import { apacheCommand, JAR, JVM as QUICK_JVM } from '../harness/apache.ts';
 import { freePorts } from '../harness/free-ports.ts';
+import { ServerProcess, serverLine, writeZooCfg } from '../harness/server-process.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
 import { until, WAIT_MS } from '../harness/until.ts';
 
@@ -21,8 +20,7 @@ export interface Setup {
   readonly tickTimeMs: number;
 }
 
-/** Options for a JVM that starts quickly. */
-export const JVM = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+export const JVM = ['-Xmx200m', ...QUICK_JVM];
 /** The number of txns that an Apache leader keeps for a DIFF. */
 export const DIFF_TXNS_MAX = 3_000;
 const APACHE_PROPERTIES = [
@@ -31,74 +29,31 @@ const APACHE_PROPERTIES = [
   '-Dzookeeper.fastleader.maxNotificationInterval=400',
 ];
 const SESSION_TICKS = 20;
-const STACK_FRAMES = /^\tat .*\n/gm;
-const LOG_TAIL_LENGTH = 3_000;
 
-/** One server, across restarts of its process. */
-export class Member {
-  readonly sid: Sid;
+export class Member extends ServerProcess {
   readonly maker: Maker;
   /** The quorum, election and client port. */
   readonly ports: readonly number[];
-  #command: readonly string[] = [];
-  #process: ChildProcess | undefined;
-  log = '';
 
-  constructor(sid: Sid, maker: Maker, ports: readonly number[]) {
-    this.sid = sid;
+  constructor(sid: Sid, maker: Maker, ports: readonly number[], home: string) {
+    super({ sid, host: '127.0.0.1', port: ports[2] as number, home }, []);
     this.maker = maker;
     this.ports = ports;
   }
 
-  get address(): string {
-    return `127.0.0.1:${this.ports[2]}`;
-  }
-
-  get isRunning(): boolean {
-    return this.#process !== undefined;
-  }
-
   line(role = 'participant'): string {
-    return `server.${this.sid}=127.0.0.1:${this.ports[0]}:${this.ports[1]}:${role};${this.address}`;
+    const [quorumPort = 0, electionPort = 0] = this.ports;
+    return `${serverLine({ sid: this.sid, host: this.host, quorumPort, electionPort })}:${role};${this.address}`;
   }
 
   /** Writes the server's files. Both makers get the same zoo.cfg. */
-  async install({ program, folder, tickTimeMs }: Setup, servers: readonly string[]): Promise<void> {
-    const home = await mkdtemp(join(folder, `${this.sid}-`));
-    const [dataDir, file] = [join(home, 'data'), join(home, 'zoo.cfg')];
-    const settings = [
-      ...[`dataDir=${dataDir}`, `tickTime=${tickTimeMs}`, 'initLimit=20', 'syncLimit=10', 'preAllocSize=1024', 'admin.enableServer=false'],
-      ...['reconfigEnabled=true', 'standaloneEnabled=false', `DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`],
-    ];
-    await mkdir(dataDir);
-    await writeFile(join(dataDir, 'myid'), String(this.sid));
-    await writeFile(file, [...settings, ...servers, ''].join('\n'));
-    const java = ['java', ...JVM, ...APACHE_PROPERTIES, '-cp', `${JAR}:/usr/share/java/slf4j-simple.jar`];
-    const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-    this.#command = this.maker === 'Apache' ? [...java, main, file] : [process.execPath, program, 'serve', file];
-  }
-
-  /** Starts the process, and resolves when it serves. */
-  async start(): Promise<void> {
-    const [file = '', ...args] = this.#command;
-    const child = spawn(file, args);
-    this.#process = child;
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (this.log += chunk));
-    await until(`server ${this.sid} serves`, async () => {
-      if (child.exitCode !== null || child.signalCode !== null) throw new Error(`server ${this.sid} has ended`);
-      return (await this.mode()) !== undefined;
-    });
-  }
-
-  /** Returns leader, follower or observer; undefined if the server does not serve. */
-  async mode(): Promise<string | undefined> {
-    return /^Mode: (\w+)$/m.exec(await srvr(this.ports[2] as number))?.[1];
-  }
-
-  async kill(): Promise<void> {
-    const child = this.#process;
-    this.#process = undefined;
-    if (child?.kill('SIGKILL') === true) await once(child, 'exit');
+  install({ program, tickTimeMs }: Setup, servers: readonly string[]): void {
+    const file = writeZooCfg(this, [
+      ...[`tickTime=${tickTimeMs}`, 'initLimit=20', 'syncLimit=10', 'preAllocSize=1024', 'admin.enableServer=false'],
+      ...['reconfigEnabled=true', 'standaloneEnabled=false', `DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`, ...servers],
+    ]);
+    const java = apacheCommand(file, [...JVM, ...APACHE_PROPERTIES], { classPath: `${JAR}:/usr/share/java/slf4j-simple.jar` });
+    this.command = this.maker === 'Apache' ? java : [process.execPath, program, 'serve', file];
   }
 }
 
@@ -114,29 +69,24 @@ export class Ensemble {
   /** Runs a task with three servers. If it fails, prints the end of each server's log. */
   static async run<T>(setup: Setup, maker: Maker, task: (ensemble: Ensemble) => Promise<T>): Promise<T> {
     const ensemble = new Ensemble(setup);
-    const killAll = () => Promise.all(ensemble.running.map((member) => member.kill()));
-    const onExit = (): void => void killAll();
-    process.prependListener('exit', onExit);
     try {
       const founders = await ensemble.#create(maker, 3);
       const lines = founders.map((member) => member.line());
-      for (const member of founders) await member.install(setup, lines);
+      for (const member of founders) member.install(setup, lines);
       await Promise.all(founders.map((member) => member.start()));
       return await task(ensemble);
     } catch (error) {
-      for (const { sid, log } of ensemble.running)
-        console.error(`--- server ${sid}\n${log.replace(STACK_FRAMES, '').slice(-LOG_TAIL_LENGTH)}`);
+      for (const { sid, logTail } of ensemble.running) console.error(`--- server ${sid}\n${logTail}`);
       throw error;
     } finally {
       await Promise.allSettled(ensemble.#clients.map((client) => client.close()));
-      await killAll();
-      process.off('exit', onExit);
+      await Promise.all(ensemble.running.map((member) => member.kill()));
     }
   }
 
   /** The servers that run, oldest first. */
   get running(): Member[] {
-    return this.#all.filter(({ isRunning }) => isRunning);
+    return this.#all.filter(({ isStarted }) => isStarted);
   }
 
   member(sid: Sid): Member {
@@ -149,7 +99,7 @@ export class Ensemble {
     // An Apache observer drops its clients and reconnects when it is promoted.
     const own = member.line(maker === 'Apache' ? 'participant' : 'observer');
     const { voters } = await this.#asSuperuser((client) => client.config());
-    await member.install(this.setup, [...voters.map((sid) => this.member(sid).line()), own]);
+    member.install(this.setup, [...voters.map((sid) => this.member(sid).line()), own]);
     await member.start();
     return member;
   }
@@ -199,7 +149,10 @@ export class Ensemble {
 
   async #create(maker: Maker, count: number): Promise<Member[]> {
     const ports = [...(await freePorts(3 * count))];
-    while (ports.length > 0) this.#all.push(new Member(this.#all.length + 1, maker, ports.splice(0, 3)));
+    while (ports.length > 0) {
+      const home = mkdtempSync(join(this.setup.folder, 'server-'));
+      this.#all.push(new Member(this.#all.length + 1, maker, ports.splice(0, 3), home));
+    }
     return this.#all.slice(-count);
   }
 }

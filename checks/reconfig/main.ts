@@ -17,7 +17,7 @@ import { parseArgs } from 'node:util';
 import { JAR } from '../harness/apache.ts';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { PROGRAM } from '../harness/server-processes.ts';
+import { PROGRAM } from '../harness/quorate.ts';
 import { clients } from './clients.ts';
 import { mixed, move } from './mixed.ts';
 import { shell } from './shell.ts';

@@ -1,10 +1,11 @@
 /** The servers that are compared. Each runs with its default settings. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { JAR, srvr } from '../../../checks/harness/apache.ts';
-import type { Launcher, Member, Setup } from './cluster.js';
+import { apacheCommand, JAR } from '../../../checks/harness/apache.ts';
+import { clientLines, type Place, serverLine, srvr, writeZooCfg } from '../../../checks/harness/server-process.ts';
+import type { Launcher, Setup } from './cluster.js';
 import { etcdLeads } from './etcd.js';
 import type { Protocol } from './order.js';
 
@@ -35,7 +36,7 @@ export function quorate({ node = process.execPath, nodeOptions = [], program }: 
     name: `Quorate on Node ${versionOf(node, 'give the path of a Node executable')}`,
     protocol: 'zookeeper',
     isOurs: true,
-    configure: (member, members, setup) => [...command, writeZooCfg(member, members, setup), ...(setup.durable ? [] : ['--memory'])],
+    configure: (member, members, setup) => [...command, zooCfgOf(member, members, setup), ...(setup.durable ? [] : ['--memory'])],
     leads: zookeeperLeads,
   };
 }
@@ -46,10 +47,7 @@ export function apache(): Contestant {
     name: 'ZooKeeper',
     protocol: 'zookeeper',
     isOurs: false,
-    configure: (member, members, setup) => {
-      const main = members.length === 1 ? 'ZooKeeperServerMain' : 'quorum.QuorumPeerMain';
-      return ['java', '-cp', JAR, `org.apache.zookeeper.server.${main}`, writeZooCfg(member, members, setup)];
-    },
+    configure: (member, members, setup) => apacheCommand(zooCfgOf(member, members, setup), [], { isStandalone: members.length === 1 }),
     leads: zookeeperLeads,
   };
 }
@@ -61,15 +59,15 @@ export function etcd(): Contestant {
     name: `etcd ${versionOf('etcd', "install Debian's etcd-server")}`,
     protocol: 'etcd',
     isOurs: false,
-    configure: ({ sid, home, port, peerPort }, members) => [
+    configure: ({ sid, home, port, quorumPort }, members) => [
       'etcd',
       `--name=${sid}`,
       `--data-dir=${join(home, 'data')}`,
       `--listen-client-urls=${url(port)}`,
       `--advertise-client-urls=${url(port)}`,
-      `--listen-peer-urls=${url(peerPort)}`,
-      `--initial-advertise-peer-urls=${url(peerPort)}`,
-      `--initial-cluster=${members.map((member) => `${member.sid}=${url(member.peerPort)}`).join()}`,
+      `--listen-peer-urls=${url(quorumPort)}`,
+      `--initial-advertise-peer-urls=${url(quorumPort)}`,
+      `--initial-cluster=${members.map((member) => `${member.sid}=${url(member.quorumPort)}`).join()}`,
       '--logger=zap',
       '--log-level=error',
     ],
@@ -85,23 +83,9 @@ function versionOf(file: string, advice: string): string {
 }
 
 /** Writes the configuration that ZooKeeper and Quorate share, and returns its path. */
-function writeZooCfg({ sid, home, port }: Member, members: readonly Member[], { tickTimeMs }: Setup): string {
-  const dataDir = join(home, 'data');
-  mkdirSync(dataDir);
-  writeFileSync(join(dataDir, 'myid'), String(sid));
-  const servers = members.map((member) => `server.${member.sid}=127.0.0.1:${member.peerPort}:${member.electionPort}`);
-  const lines = [
-    `dataDir=${dataDir}`,
-    `clientPort=${port}`,
-    'clientPortAddress=127.0.0.1',
-    'maxClientCnxns=0',
-    'admin.enableServer=false',
-    `tickTime=${tickTimeMs}`,
-    ...(members.length > 1 ? ['initLimit=10', `syncLimit=${SYNC_LIMIT}`, ...servers] : []),
-  ];
-  const file = join(home, 'zoo.cfg');
-  writeFileSync(file, `${lines.join('\n')}\n`);
-  return file;
+function zooCfgOf(place: Place, places: readonly Place[], { tickTimeMs }: Setup): string {
+  const ensemble = places.length > 1 ? ['initLimit=10', `syncLimit=${SYNC_LIMIT}`, ...places.map(serverLine)] : [];
+  return writeZooCfg(place, [...clientLines(place), 'admin.enableServer=false', `tickTime=${tickTimeMs}`, ...ensemble]);
 }
 
 async function zookeeperLeads(port: number): Promise<boolean | undefined> {

@@ -4,16 +4,16 @@
  */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { ask } from '../../harness/ask.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
-import { freePorts } from '../../harness/free-ports.ts';
+import { agreement, PROGRAM, SERVE } from '../../harness/quorate.ts';
 import { releasedProgram } from '../../harness/released.ts';
-import { agreement, PROGRAM, ServeProcess } from '../../harness/server-processes.ts';
+import { choosePlaces, clientLines, type Place, ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
 import { restoreStore } from './shrunk-store.ts';
 
 const RELEASE = { name: '0.1.0', commit: 'be0d456' };
@@ -61,18 +61,18 @@ await inTemporaryFolder(async (folder) => {
     releasedProgram(RELEASE.commit, 'cli/src/bin.ts', join(folder, 'release')),
     bundle(PROGRAM, { folder }),
   ]);
-  const ports = await freePorts(12);
-  const portOf = (sid: number, index: number): number => ports[3 * (sid - 1) + index] as number;
-  const servers = new Map<number, ServeProcess>();
+  const places = await choosePlaces(4, folder);
+  const servers = new Map<number, ServerProcess>();
   const start = (sid: number, program: string, settings: readonly string[], ...options: string[]): Promise<void> => {
-    const [home, file, port] = [join(folder, String(sid)), join(folder, `${sid}.cfg`), portOf(sid, 0)];
-    const members = (VOTERS.includes(sid) ? VOTERS : [sid]).map((n) => `server.${n}=127.0.0.1:${portOf(n, 1)}:${portOf(n, 2)}`);
-    const times = ['tickTime=500', 'initLimit=40', 'syncLimit=20', `maxSessionTimeout=${WAIT_MS_MAX}`];
-    const own = [`dataDir=${home}`, `clientPort=${port}`, 'clientPortAddress=127.0.0.1', '4lw.commands.whitelist=*'];
-    mkdirSync(home, { recursive: true });
-    writeFileSync(join(home, 'myid'), String(sid));
-    writeFileSync(file, [...times, ...own, ...members, ...settings].join('\n'));
-    const server = new ServeProcess({ sid, host: '127.0.0.1', port, home }, [process.execPath, program, 'serve', file, ...options]);
+    const place = places[sid - 1] as Place;
+    const members = (VOTERS.includes(sid) ? places.slice(0, VOTERS.length) : [place]).map(serverLine);
+    const common = ['tickTime=500', 'initLimit=40', 'syncLimit=20', `maxSessionTimeout=${WAIT_MS_MAX}`, '4lw.commands.whitelist=*'];
+    const file = writeZooCfg(
+      { sid, home: `${place.home}-settings` },
+      [...common, ...clientLines(place), ...members, ...settings],
+      place.home,
+    );
+    const server = new ServerProcess(place, [process.execPath, program, 'serve', file, ...options], SERVE);
     servers.set(sid, server);
     return server.start(WAIT_MS_MAX);
   };

@@ -14,7 +14,7 @@ const APACHE = 'zookeeper default-jre-headless';
  * @typedef {object} Check
  * @property {string} shows
  * @property {string} [needs] Debian's packages, or other things beside Node.
- * @property {string} [file] The file that begins with the help. Default: the main file of its folder.
+ * @property {string} [file] The file that begins with the help. Default: its main file.
  * @property {readonly [string, ...string[]]} [command] Default: Node runs the file from source.
  * @property {boolean} [hasHelp] Whether the program answers `--help` itself.
  */

@@ -1,6 +1,6 @@
 type Recipe = new (...args: unknown[]) => object;
 
-/** Whether a client, or a recipe that was made with it, belongs to the earlier release. */
+/** The clients and their recipes, each with true if it belongs to the earlier release. */
 const isEarlier = new WeakMap<object, boolean>();
 let clientCount = 0;
 

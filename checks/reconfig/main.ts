@@ -9,8 +9,8 @@
  *     --ours              turnover and shell start no Apache servers
  *     --tick 2000         the tickTime, in milliseconds
  *
- * `--only` may be repeated. `--only turnover --ours` needs no Java; checks/README.md lists the
- * packages for the rest. Exits with 1 if a part fails, and with 2 if it cannot start.
+ * `--only` may be repeated. `--only turnover --ours` needs no Java.
+ * Exits with 1 if a part fails, and with 2 if it cannot start.
  */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';

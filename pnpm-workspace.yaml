@@ -12,9 +12,9 @@ onlyBuiltDependencies:
 # An installation from git installs the root's devDependencies, so those are only what building needs.
 # The other tools are listed in scripts/package.json, and this makes them reachable from everywhere.
 publicHoistPattern:
-  - '@biomejs/biome'
-  - '@peculiar/x509'
-  - '@types/node-zookeeper-client'
+  - "@biomejs/biome"
+  - "@peculiar/x509"
+  - "@types/node-zookeeper-client"
   - eslint
   - knip
   - node-zookeeper-client

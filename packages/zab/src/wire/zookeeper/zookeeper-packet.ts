@@ -13,7 +13,7 @@ export const PacketType = {
   /** Apache's COMMIT and INFORM of a reconfig txn. Their data begins with the next leader's sid. */
   COMMITANDACTIVATE: 9,
   INFORMANDACTIVATE: 19,
-  /** A packet between Quorate servers. It holds a `Message` encoded by `message-codec.ts`. */
+  /** A packet between Quorate servers. It holds a `Message` encoded by `../message-codec.ts`. */
   QUORATE: 0x5152,
 } as const;
 

@@ -41,7 +41,7 @@ application.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) =
     const name = module.name.replace('/src', '');
     const deprecated = new Set(exportedNames(`${name}/src/deprecated.ts`).map((each) => each.name));
     for (const child of module.children?.filter((each) => deprecated.has(each.name)) ?? []) project.removeReflection(child);
-    module.name = name === 'quorate' ? name : `@quorate/${name}`;
+    module.name = name === 'quorate' ? name : `quorate/${name}`;
   }
 });
 

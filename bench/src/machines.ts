@@ -31,7 +31,8 @@ export async function benchMachines(options: MachineBenchOptions, report: Report
     for (const contender of [ON_ZAB, BLOCKING, THROUGH_CLIENT, ...(options.peers ? findMachinePeers() : [])])
       groups.push(await Group.start(contender));
     for (const outstanding of [1, 1_000]) {
-      const [onZab, blocking, throughClient, ...peers] = (await takeTurns(groups, outstanding, options)) as [
+      const suited = groups.filter(({ isForSingleCommands }) => outstanding === 1 || !isForSingleCommands);
+      const [onZab, blocking, throughClient, ...peers] = (await takeTurns(suited, outstanding, options)) as [
         Series,
         Series,
         Series,

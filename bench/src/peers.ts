@@ -40,6 +40,7 @@ export function findMachinePeers(): Contender[] {
       peers.push({
         name: `PySyncObj, ${variant}`,
         neverFlushes: variant !== 'flushed',
+        isForSingleCommands: variant === 'single',
         command: [DEBIAN_PYTHON, `${sources}pysyncobj/main.py`, variant],
       });
   return peers;

@@ -22,6 +22,8 @@ export interface Contender {
   readonly command: readonly string[];
   /** True if its acknowledged commands survive a crash of the process, but not a loss of power. */
   readonly neverFlushes?: boolean;
+  /** True if it is set up for one outstanding command, and is left out with more. */
+  readonly isForSingleCommands?: boolean;
 }
 
 interface Member {
@@ -32,10 +34,14 @@ interface Member {
 export class Group {
   readonly name: string;
   readonly flushes: boolean;
+  readonly isForSingleCommands: boolean;
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
   readonly #members: readonly Member[];
 
-  private constructor({ name, neverFlushes = false, command: [file = '', ...args] }: Contender, addresses: readonly string[]) {
+  private constructor(contender: Contender, addresses: readonly string[]) {
+    const { name, neverFlushes = false, isForSingleCommands = false } = contender;
+    const [file = '', ...args] = contender.command;
+    this.isForSingleCommands = isForSingleCommands;
     this.name = neverFlushes ? `${name}, never flushed` : name;
     this.flushes = !neverFlushes;
     process.on('exit', this.close);
@@ -62,6 +68,7 @@ export class Group {
         const perSecond = Number(await this.#nextLine(member, load.timeMs));
         if (perSecond > 0) return perSecond;
       }
+      console.error(`${this.name} has lost its leader or a command, so the round is repeated.`);
       await sleep(1_000);
     }
     throw new Error(`${this.name} has no steady leader`);

@@ -51,7 +51,8 @@ class Runner {
       'test',
       { config: false, root: ROOT, watch: false, pool: 'threads', maxWorkers: 1, reporters: [{}], env: { QUORATE_THOROUGH: '1' } },
       {
-        resolve: { conditions: CONDITIONS },
+        // The examples import the entries of the installed package, such as `quorate/node`.
+        resolve: { conditions: CONDITIONS, alias: [{ find: /^quorate\//, replacement: '@quorate/' }] },
         ssr: { resolve: { conditions: CONDITIONS } },
         plugins: [{ name: 'mutant', enforce: 'pre', load: (id) => texts.get(id) }],
       },

@@ -5,7 +5,8 @@ import { parseArgs } from 'node:util';
 import { conditionsOf, picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
 import { command, whole } from '../harness/command-line.ts';
 import { explain, shrinkAndReport, Tally } from './report.ts';
-import { runSeeds, type SeedOptions, type Share, simulationOf } from './seeds.ts';
+import { runSeeds } from './run-seeds.ts';
+import { type SeedOptions, type Share, simulationOf } from './seeds.ts';
 
 const USAGE = `Simulates ensembles under random faults, and checks the servers and everything that their clients see.
 

@@ -1,7 +1,5 @@
-/** Runs many seeds in child processes. Seeds share no state, so any child can run any seed. */
+/** The options and outcomes of seeds. Seeds share no state, so any child can run any seed. */
 import type { Level, SimulationOptions, SimulationResult } from '@quorate/testkit';
-import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
-import { serveChildren } from '../harness/serve-children.ts';
 
 /** The seeds to which an option applies. */
 export type Share = 'all' | 'some' | 'none';
@@ -47,11 +45,6 @@ export interface SeedRun {
   readonly onOutcome: (outcome: SeedOutcome) => void;
 }
 
-/** The number of seeds in a batch. */
-const BATCH = 4;
-/** The interval between the seeds that are run twice. */
-const TWICE_EVERY = 100;
-
 /** Returns true if a seed changes the members without being told to: every third one does. */
 export function reconfiguresByDefault(seed: number): boolean {
   return seed % 3 === 2;
@@ -79,20 +72,4 @@ export function simulationOf(
       ...(founds && { founds }),
     },
   };
-}
-
-/** Resolves when all seeds have run. Rejects if a child dies. */
-export async function runSeeds(run: SeedRun): Promise<void> {
-  let next = run.from;
-  const end = run.from + run.count;
-  const take = (): SeedOrder | undefined => {
-    const seeds: number[] = [];
-    while (run.shouldContinue() && seeds.length < BATCH && next < end) seeds.push(next++);
-    const twice = seeds.filter((seed) => (seed - run.from) % TWICE_EVERY === 0);
-    return seeds.length === 0 ? undefined : { seeds, twice, how: run.how };
-  };
-  await inTemporaryFolder(async (folder) => {
-    const program = await bundle(new URL('./worker.ts', import.meta.url), { folder });
-    await serveChildren(program, { jobs: Math.min(run.jobs, run.count), take, onOutcome: run.onOutcome });
-  });
 }

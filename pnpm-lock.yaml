@@ -532,9 +532,6 @@ importers:
       '@opentelemetry/sdk-trace-node':
         specifier: ^2.12.2
         version: 2.12.2(@opentelemetry/api@1.9.1)
-      '@quorate/testkit':
-        specifier: workspace:*
-        version: link:../testkit
       node-cron:
         specifier: ^4.6.0
         version: 4.6.0

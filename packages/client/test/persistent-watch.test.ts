@@ -62,8 +62,8 @@ describe('a persistent watch', () => {
     expect(told).toEqual([...(await loop), 'NODE_DELETED /a 6']);
     // The two share one watch on the server, which is removed with the last of them.
     expect(sent()).toEqual(['1 addWatch /a mode=0', '2 addWatch /a mode=0']);
-    const removing = called.remove();
-    expect(called.remove()).toEqual(removing);
+    // A second call sends nothing, and resolves with the first.
+    const removing = Promise.all([called.remove(), called.remove()]);
     expect(sent()).toEqual(['3 removeWatches /a type=4']);
     ensemble.last.event('nodeCreated', '/a', 7);
     ensemble.last.reply(7);

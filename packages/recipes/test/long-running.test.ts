@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { tracingChannel } from 'node:diagnostics_channel';
 import { CREATOR_ALL_ACL, CreateMode, Lock, Membership, SharedValue, SubtreeCache, VersionedConfig } from 'quorate';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
 const place = virtualEnsemble();
@@ -98,6 +98,7 @@ it('leaves no directory of an attempt that was given up', async () => {
 it('calls a callback in the context in which it was registered', async () => {
   const { client, settled } = place;
   const tenant = new AsyncLocalStorage<string>();
+  onTestFinished(() => tenant.disable());
   const seen: unknown[] = [];
   const note = (): void => void seen.push(tenant.getStore());
   const register = async (): Promise<{ release(): Promise<void> }> => {

@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { listen } from '@quorate/node';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type HeldLock, type LockRequestOptions, openCoordinator } from '../src/index.js';
 import { type Member, World } from './support/world.js';
 
@@ -298,6 +298,7 @@ test('a callback and the listeners of its signal run in the context of the reque
   const world = await World.start();
   const member = await world.join();
   const tenants = new AsyncLocalStorage<string>();
+  onTestFinished(() => tenants.disable());
   const seen: unknown[] = [];
   const work = async ({ signal }: HeldLock): Promise<void> => {
     seen.push(tenants.getStore());

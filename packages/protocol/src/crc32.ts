@@ -12,8 +12,11 @@ import { encodeUtf8 } from './utf8.js';
 
 const POLYNOMIAL = 0xedb8_8320;
 
-/** Slicing-by-8 tables. Entry `256 * n + byte` is the effect of a byte followed by n more. */
-const TABLES = makeTables(8);
+/** Slicing-by-16 tables. Entry `256 * n + byte` is the effect of a byte followed by n more. */
+const TABLES = makeTables(16);
+
+/** The length from which reading whole words repays the making of a view. */
+const VIEW_BYTES_MIN = 384;
 
 /** The remainder before the first byte. */
 export const CRC32_START = -1;
@@ -32,6 +35,10 @@ export function crc32Of(remainder: number): number {
 export function crc32OfBytes(remainder: number, bytes: Uint8Array, start = 0, end = bytes.length): number {
   let rest = remainder;
   let at = start;
+  if (end - start >= VIEW_BYTES_MIN) {
+    at = end - ((end - start) % 16);
+    rest = crc32OfBlocks(rest, new DataView(bytes.buffer, bytes.byteOffset + start, at - start));
+  }
   for (const lastWhole = end - 8; at <= lastWhole; at += 8) {
     const low = rest ^ littleEndian(bytes, at);
     const high = littleEndian(bytes, at + 4);
@@ -71,6 +78,24 @@ export function crc32OfInts(remainder: number, first: number, second: number): n
   const rest = table(7, remainder ^ (first >>> 24)) ^ table(6, (remainder >>> 8) ^ (first >>> 16));
   const more = table(5, (remainder >>> 16) ^ (first >>> 8)) ^ table(4, (remainder >>> 24) ^ first);
   return rest ^ more ^ table(3, second >>> 24) ^ table(2, second >>> 16) ^ table(1, second >>> 8) ^ table(0, second);
+}
+
+/** Returns the remainder after a view whose length is a multiple of 16. */
+function crc32OfBlocks(remainder: number, view: DataView): number {
+  const tables = TABLES;
+  let rest = remainder;
+  for (let at = 0, end = view.byteLength; at < end; at += 16) {
+    rest = effectOfWord(tables, 12, rest ^ view.getInt32(at, true)) ^ effectOfWord(tables, 8, view.getInt32(at + 4, true));
+    rest ^= effectOfWord(tables, 4, view.getInt32(at + 8, true)) ^ effectOfWord(tables, 0, view.getInt32(at + 12, true));
+  }
+  return rest;
+}
+
+/** Returns the effect of a little-endian word that is followed by further bytes. */
+function effectOfWord(tables: Int32Array, following: number, word: number): number {
+  const at = following << 8;
+  const first = (tables[at + 768 + (word & 0xff)] as number) ^ (tables[at + 512 + ((word >>> 8) & 0xff)] as number);
+  return first ^ (tables[at + 256 + ((word >>> 16) & 0xff)] as number) ^ (tables[at + (word >>> 24)] as number);
 }
 
 function table(following: number, byte: number): number {

@@ -14,11 +14,13 @@ test('standard test vectors', () => {
 });
 
 test('matches zlib, also for a range of the bytes', () => {
+  const anyBytes = fc.constantFrom(20, 300, 3_000).chain((maxLength) => fc.uint8Array({ maxLength, size: 'max' }));
   fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(), fc.nat(), (bytes, a, b) => {
+    fc.property(anyBytes, fc.nat(), fc.nat(), (bytes, a, b) => {
       const [start, end] = [a % (bytes.length + 1), b % (bytes.length + 1)].sort((one, other) => one - other) as [number, number];
       expect(crc32(bytes)).toBe(zlibCrc32(bytes));
       expect(crc32(bytes, start, end)).toBe(zlibCrc32(bytes.subarray(start, end)));
+      expect(crc32(bytes.subarray(start, end))).toBe(crc32(bytes, start, end));
     }),
     run,
   );

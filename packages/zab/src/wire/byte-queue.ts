@@ -1,5 +1,5 @@
-/** The largest buffer that is kept for reuse when the queue becomes empty. */
-const CAPACITY_KEPT_MAX = 64 * 1024;
+/** The largest buffer that is kept when the queue becomes empty. It holds a few full runs. */
+const CAPACITY_KEPT_MAX = 1024 * 1024;
 
 /**
  * A queue of bytes that arrive in chunks and are consumed in other sizes. Time is linear in the

@@ -127,9 +127,9 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: CLIENT_PORT,
-        find: 'if (this.#heldBytes + bytes > HELD_BYTES_MAX) return this.close();',
-        replace: 'if (this.#heldBytes > 100) return;',
+        file: 'packages/server/src/connections/held-messages.ts',
+        find: 'if (this.#heldBytes + bytes > HELD_BYTES_MAX) return false;',
+        replace: 'if (this.#heldBytes > 100) return true;',
       },
     ],
     expects: 'FifoClientOrder',

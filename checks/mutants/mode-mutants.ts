@@ -2,7 +2,7 @@
 import type { Mutant } from '../harness/mutant.ts';
 
 const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
-const DATA_TREE = 'packages/tree/src/data-tree.ts';
+const TXN_APPLIER = 'packages/tree/src/txn-applier.ts';
 const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
 const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
 const PREPARE = 'packages/server/src/leader/prepare.ts';
@@ -150,8 +150,8 @@ export const MODE_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: DATA_TREE,
-        find: '    if (this.hasQuotas) countUsage(this.store, path, freed(usage));\n',
+        file: TXN_APPLIER,
+        find: '    if (this.tree.hasQuotas) countUsage(this.store, path, freed(usage));\n',
         replace: '    void [freed, usage];\n',
       },
     ],

@@ -5,7 +5,7 @@ const CLIENT_FRONT = 'packages/server/src/requests/client-front.ts';
 const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
 const CLIENTS = 'packages/server/src/connections/clients.ts';
 const DATABASE = 'packages/server/src/state/database.ts';
-const DATA_TREE = 'packages/tree/src/data-tree.ts';
+const TXN_APPLIER = 'packages/tree/src/txn-applier.ts';
 const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
 const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
 const MEMBER = 'packages/server/src/member.ts';
@@ -228,7 +228,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: DATA_TREE,
+        file: TXN_APPLIER,
         find: '    this.store.remove(node);\n    rows.setLong(parent, Long.pzxid, zxid);\n',
         replace: '    this.store.remove(node);\n    void rows, zxid, parent;\n',
       },
@@ -243,7 +243,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: DATA_TREE,
+        file: TXN_APPLIER,
         find: 'this.remove(path, zxid, onChange);\n    }\n    return { err: 0 };\n',
         replace: 'this.remove(path, 0 as Zxid, onChange);\n    }\n    return { err: 0 };\n',
       },
@@ -277,7 +277,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
         replace: '  const paths = changes.ephemeralsOf(session).slice(1);\n',
       },
       {
-        file: DATA_TREE,
+        file: TXN_APPLIER,
         find: "    assert(paths.length === (owned?.size ?? 0), 'a closed session names each of its ephemerals once');\n",
         replace: '    void owned;\n',
       },
@@ -418,7 +418,11 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
         find: '  if (changes.sessionOf(parent.ephemeralOwner) !== NO_OWNER) return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;\n',
         replace: '',
       },
-      { file: DATA_TREE, find: "    assert(this.ephemeralOwner(parent) === NO_SESSION, 'an ephemeral has no children');\n", replace: '' },
+      {
+        file: TXN_APPLIER,
+        find: "    assert(this.tree.ephemeralOwner(parent) === NO_SESSION, 'an ephemeral has no children');\n",
+        replace: '',
+      },
     ],
     expects: 'RequestModel',
   },

@@ -136,7 +136,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: 'if (this.state.serving) this.#mark();',
+        find: 'if (this.state.serving || apache.marksAtOnce(this.#peer, this.state)) this.#mark();',
         replace: 'this.#mark();',
       },
     ],

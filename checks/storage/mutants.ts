@@ -101,6 +101,6 @@ export const MUTANTS: readonly Mutant[] = [
     'after a failure later calls go on',
     edit('tasks', `    this.#failure = error;\n`, ''),
     edit('tasks', `    this.#concerned.clear();\n    this.#end();`, '    this.#concerned.clear();'),
-    edit('log-storage', '      onFailure: (error) => {', '      onFailure: (error) => {\n        this.#working = false;'),
+    edit('lane', '  fail(error: Error): void {', '  fail(error: Error): void {\n    this.#working = false;'),
   ),
 ];

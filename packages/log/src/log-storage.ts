@@ -2,10 +2,8 @@
  * A server's storage on a disk: a segmented log, snapshots, and a manifest that lists the live
  * files.
  *
- * Writes to the log (*orders*) run one at a time in the *lane*, so a crash always leaves a prefix
- * of them. Appends that arrive during a flush are written and flushed together afterwards.
- * Snapshots and file removal run concurrently with the lane. They share only the manifest with it,
- * and each side updates the manifest within a single turn.
+ * Writes to the log run in the `Lane`. Snapshots and file removal run concurrently with it. They
+ * share only the manifest with it, and each side updates the manifest within a single turn.
  */
 import { type Clock, type Disk, DiskError } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
@@ -20,12 +18,12 @@ import {
   type StoredImage,
 } from '@quorate/zab/internal';
 import { fileName } from './file-names.js';
-import { BATCH_BYTES_MAX, SNAPSHOTS_KEPT } from './limits.js';
+import { Lane, type Order } from './lane.js';
+import { SNAPSHOTS_KEPT } from './limits.js';
 import { cutSegment, readLog } from './log-reader.js';
 import type { Manifest, SnapshotEntry } from './manifest.js';
 import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
-import { recordBytes } from './record.js';
 import { type Recovered, recover } from './recovery.js';
 import { closed, type Segment, segmentAfter } from './segment.js';
 import { type Batch, batchOf, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
@@ -52,16 +50,6 @@ export interface LogStorageOptions {
   readonly roomWaitMs?: number;
   /** Receives notices for the operator. */
   readonly onNotice?: (notice: Notice) => void;
-}
-
-type Order =
-  | { readonly run: Run; readonly done: Completion }
-  | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
-
-interface Waiting {
-  /** The number of orders that must have completed. */
-  readonly count: number;
-  readonly done: () => void;
 }
 
 interface PendingSnapshot {
@@ -92,13 +80,7 @@ export class LogStorage implements Storage {
   readonly #pace = new SnapshotPace();
   /** The log's last zxid once all pending writes have completed. */
   #tail = 0 as Zxid;
-  readonly #lane: Order[] = [];
-  #working = false;
-  /** The number of orders since the start. */
-  #ordered = 0;
-  #completed = 0;
-  /** The reads that wait until a number of orders have completed, in the order of these numbers. */
-  readonly #waiting: Waiting[] = [];
+  readonly #lane: Lane;
   readonly #saving = new Set<PendingSnapshot>();
   /** The last snapshot that did not fit. */
   #skipped = 0 as Zxid;
@@ -114,11 +96,10 @@ export class LogStorage implements Storage {
     this.#manifest = new ManifestStore(disk);
     this.#tasks = new Tasks({
       clock,
-      onFailure: (error) => {
-        for (const { done } of this.#lane.splice(0)) this.#tasks.later(() => done(error));
-      },
+      onFailure: (error) => this.#lane.fail(error),
       onEnd: () => disk.close(),
     });
+    this.#lane = new Lane({ clock, tasks: this.#tasks, append: (batch) => this.#append(batch), note: () => this.#writer?.note() });
   }
 
   /**
@@ -230,41 +211,7 @@ export class LogStorage implements Storage {
 
   #order(order: Order): void {
     assert(this.#recovered !== undefined, 'a store is recovered before it is written');
-    if (this.#tasks.refuses(order.done)) return;
-    this.#ordered++;
-    this.#lane.push(order);
-    if (this.#working) return;
-    this.#working = true;
-    // Everything that is ordered in one turn is written together.
-    this.#clock.defer(() => {
-      this.#tasks.run(this.#performOrders(), () => {
-        this.#working = false;
-      });
-    });
-  }
-
-  *#performOrders(): Steps<void> {
-    while (this.#lane.length > 0) {
-      const first = this.#lane[0] as Order;
-      const runs = this.#nextRuns();
-      if (first.run === undefined) yield* first.steps();
-      else yield* this.#append(batchOf(runs));
-      this.#complete(Math.max(1, runs.length));
-      if (this.#lane.length === 0) yield* this.#noteWhenIdle();
-    }
-  }
-
-  /** Returns the appends at the head of the lane, as many as may be written together. */
-  #nextRuns(): Run[] {
-    const runs: Run[] = [];
-    let bytes = 0;
-    for (const { run: next } of this.#lane) {
-      if (next === undefined) break;
-      bytes += recordBytes(next.payloads);
-      if (bytes > BATCH_BYTES_MAX && runs.length > 0) break;
-      runs.push(next);
-    }
-    return runs;
+    this.#lane.add(order);
   }
 
   *#append(batch: Batch): Steps<void> {
@@ -280,19 +227,6 @@ export class LogStorage implements Storage {
     }
     this.#pace.onLogged(batch.bytes);
     yield* writer.append(batch);
-  }
-
-  /** Writes a note that everything is safe, unless a new order comes in the next turn. */
-  *#noteWhenIdle(): Steps<void> {
-    yield* wait<void>((done) => this.#clock.defer(done));
-    if (this.#lane.length === 0 && this.#writer !== undefined) yield* this.#writer.note();
-  }
-
-  #complete(count: number): void {
-    for (const { done } of this.#lane.splice(0, count)) this.#tasks.later(done);
-    this.#completed += count;
-    while (this.#waiting.length > 0 && (this.#waiting[0] as { readonly count: number }).count <= this.#completed)
-      this.#waiting.shift()?.done();
   }
 
   *#truncate(zxid: Zxid): Steps<void> {
@@ -416,7 +350,7 @@ export class LogStorage implements Storage {
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     if (this.#tasks.refuses(done)) return;
     // Appends above the snapshot do not count, because they may wait for the room that it frees.
-    const after = this.#completed + 1 + this.#lane.findLastIndex(({ run }) => run === undefined || run.zxid <= zxid);
+    const after = this.#lane.countThrough(zxid);
     const pending: PendingSnapshot = { zxid, after, superseded: false };
     this.#saving.add(pending);
     this.#resumeLane();
@@ -445,7 +379,7 @@ export class LogStorage implements Storage {
       this.#notice({ type: 'snapshotSkipped', zxid });
     }
     // The snapshot fits only the history that the earlier orders produce.
-    yield* this.#untilCompleted(pending.after);
+    yield* this.#lane.untilCompleted(pending.after);
     if (!pending.superseded) yield* this.#restructure(() => this.#keepSnapshot(entry, pending));
     if (this.#snapshots.includes(entry)) return;
     this.#space.discard([fileName('snapshot', entry.id)]);
@@ -483,7 +417,7 @@ export class LogStorage implements Storage {
 
   readLog(after: Zxid, bytesMax: number, done: (result: readonly Run[] | undefined | Error) => void): void {
     if (this.#tasks.refuses(done)) return;
-    const [ordered, through] = [this.#ordered, this.#tail];
+    const [ordered, through] = [this.#lane.ordered, this.#tail];
     const answer = this.#tasks.answering(done);
     this.#clock.defer(() => this.#tasks.run(this.#readLog(ordered, { after, through, bytesMax }), answer));
   }
@@ -492,13 +426,8 @@ export class LogStorage implements Storage {
     ordered: number,
     range: { readonly after: Zxid; readonly through: Zxid; readonly bytesMax: number },
   ): Steps<readonly Run[] | undefined> {
-    yield* this.#untilCompleted(ordered);
+    yield* this.#lane.untilCompleted(ordered);
     return yield* readLog(this.#disk, this.#segments.slice(), range);
-  }
-
-  /** Waits until this number of orders have completed. */
-  *#untilCompleted(count: number): Steps<void> {
-    if (this.#completed < count) yield* wait<void>((done) => this.#waiting.push({ count, done }));
   }
 
   // Room on the disk
@@ -548,7 +477,7 @@ export class LogStorage implements Storage {
 
   /** Lets the lane wait until a snapshot ends or begins. Returns false if none comes in time. */
   *#awaitSnapshot(): Steps<boolean> {
-    const isSaving = (): boolean => [...this.#saving].some(({ after }) => after <= this.#completed);
+    const isSaving = (): boolean => [...this.#saving].some(({ after }) => after <= this.#lane.completed);
     const wasSaving = isSaving();
     const mayCome = !wasSaving && this.#roomWaitMs > 0 && this.#space.expectsSnapshot;
     const timer = mayCome ? this.#clock.setTimer?.(this.#roomWaitMs, () => this.#resumeLane()) : undefined;

@@ -18,9 +18,10 @@ export {
   type Transport,
   VotersAbandonedError,
 } from '@quorate/zab';
-export type { ClientLink, ClientPort } from './connections/client-port.js';
+export type { ClientPort } from './connections/client-port.js';
 export type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 export type { RequestThrottle } from './connections/load.js';
+export type { ClientLink } from './connections/port-host.js';
 export * from './deprecated.js';
 export type { QuotaExcess } from './leader/quota.js';
 export type { SessionEnd, WriteOutcome } from './monitoring/audit.js';

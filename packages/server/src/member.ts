@@ -19,7 +19,8 @@ import {
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
 import type { Application, Config, Run, Sid, Status } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';
-import type { ClientLink, ClientPort } from './connections/client-port.js';
+import type { ClientPort } from './connections/client-port.js';
+import type { ClientLink } from './connections/port-host.js';
 import { Leadership } from './leader/leadership.js';
 import type { QuotaPolicy } from './leader/quota.js';
 import type { ReconfigPolicy } from './leader/reconfig.js';

@@ -21,8 +21,9 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/zab';
-import type { ClientLink, ClientPort } from './connections/client-port.js';
+import type { ClientPort } from './connections/client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
+import type { ClientLink } from './connections/port-host.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';

@@ -4,7 +4,7 @@ import { type ClientMessage, OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { type Completion, MemoryStorage } from '@quorate/zab';
 import { describe, expect, it } from 'vitest';
-import { HELD_BYTES_MAX } from '../src/connections/client-port.ts';
+import { HELD_BYTES_MAX } from '../src/connections/held-messages.ts';
 import type { Server, ServerOptions } from '../src/index.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';

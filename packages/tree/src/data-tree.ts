@@ -1,65 +1,27 @@
-/**
- * A server's znode tree (ZooKeeper: `DataTree`). It applies txns and answers reads.
- *
- * A txn that reaches `apply` cannot fail, because the leader checked it against the same tree when
- * it prepared it. So a violated precondition is a bug, never an error for the client. `apply` does
- * exactly what the txn says. Only `replay`, which is for Apache's fuzzy snapshots, skips parts that
- * are already done.
- */
+/** A server's znode tree (ZooKeeper: `DataTree`). It applies txns and answers reads. */
 import {
   type Acl,
   assert,
-  type CloseSessionTxn,
-  CONTAINER_OWNER,
-  type CreateContainerTxn,
-  type CreateTtlTxn,
-  type CreateTxn,
-  type DeleteTxn,
-  ErrorCode,
   type JuteReader,
-  type MultiTxn,
   NO_ZXID,
-  OpCode,
-  type OpResult,
   ProtocolError,
-  type SetAclTxn,
-  type SetDataTxn,
   type Stat,
   type Txn,
   type TxnDigest,
   type TxnHeader,
-  ttlOwner,
-  unreachable,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { readApacheTree } from './apache-snapshot.js';
-import { builtInZnodes, isBuiltIn } from './built-in-znodes.js';
-import { NO_OWNER } from './ephemeral-index.js';
-import { failedResults, opResult } from './multi-results.js';
-import { freed, QUOTA_PATH, type Usage, usageOf } from './quota.js';
-import { beginStats, countUsage, recountStats, usageBelow } from './quota-stats.js';
-import { type ReplayTarget, replay } from './replay.js';
-import {
-  agree,
-  childRemainder,
-  contentRemainder,
-  dataRemainder,
-  formatDigest,
-  type PersistedStat,
-  ROOT_REMAINDER,
-  type StatSlot,
-  statSlot,
-  TreeDigest,
-  znodeDigest,
-} from './tree-digest.js';
+import { builtInZnodes } from './built-in-znodes.js';
+import { DigestUpkeep } from './digest-upkeep.js';
+import { QUOTA_PATH, type Usage } from './quota.js';
+import { recountStats, usageBelow } from './quota-stats.js';
+import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot } from './tree-digest.js';
 import { decodeTree, encodePieces, encodeTree } from './tree-snapshot.js';
+import { TxnApplier } from './txn-applier.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
-import { Int, type IntField, Long, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
+import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
-
-const NO_SESSION = 0n;
-
-type Creation = CreateTxn | CreateContainerTxn | CreateTtlTxn;
 
 /** The page of a znode's children that a client asks for. */
 export interface ChildrenPage {
@@ -90,17 +52,11 @@ export class DataTree {
   /** The zxid of the last applied txn. It grows with each txn. */
   lastZxid: Zxid = NO_ZXID;
   private readonly store: ZnodeStore;
-  /**
-   * The digest of the tree. Invariant: it is the sum of `digestOf` over all znodes.
-   *
-   * The digest of a znode is computed when the znode changes, and kept. So it can be subtracted at
-   * the next change.
-   */
-  private readonly sum: TreeDigest | undefined;
+  /** Undefined if the tree keeps no digest. */
+  private readonly digests: DigestUpkeep | undefined;
+  private readonly applier: TxnApplier;
   /** The znode `/zookeeper/quota`. It has a child if there are quotas. */
   private readonly quotaRoot: NodeHandle;
-  /** A Stat that all computations of digests reuse, because every change needs some. */
-  private readonly slot = statSlot();
 
   /**
    * @param store the znodes of the tree; the built-in znodes when absent. It is given for a tree
@@ -108,9 +64,11 @@ export class DataTree {
    */
   constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options)) {
     this.store = store;
-    this.quotaRoot = this.builtInNode(QUOTA_PATH);
-    this.sum = options.digest === false ? undefined : new TreeDigest();
-    this.rebuildDigest();
+    const quotaRoot = store.find(QUOTA_PATH);
+    assert(quotaRoot !== undefined, 'a tree has its built-in znodes');
+    this.quotaRoot = quotaRoot;
+    this.digests = options.digest === false ? undefined : new DigestUpkeep(store, quotaRoot);
+    this.applier = new TxnApplier(this, store, this.digests);
   }
 
   /**
@@ -118,7 +76,7 @@ export class DataTree {
    * none.
    */
   get digest(): TxnDigest | undefined {
-    return this.sum;
+    return this.digests?.sum;
   }
 
   /**
@@ -274,10 +232,7 @@ export class DataTree {
 
   /** Fills in the Stat of a znode as a server keeps it. */
   readStat(node: NodeHandle, slot: StatSlot): void {
-    const { rows } = this.store;
-    rows.readStat(node, slot);
-    const owner = rows.int(node, Int.owner);
-    slot.ephemeralOwner = owner === NO_OWNER ? NO_SESSION : this.store.ephemerals.ownerOf(owner);
+    this.store.readStat(node, slot);
   }
 
   /** Returns the Stat of a znode as a server keeps it. */
@@ -361,8 +316,7 @@ export class DataTree {
    */
   apply(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
     assert(header.zxid > this.lastZxid, 'txns are applied in ascending order');
-    assert(header.type === txn.type, 'a header names the type of its txn');
-    const result = txn.type === OpCode.multi ? this.applyMulti(header, txn, onChange) : this.applySingle(header, txn, onChange);
+    const result = this.applier.apply(header, txn, onChange);
     this.lastZxid = header.zxid;
     return result;
   }
@@ -373,20 +327,7 @@ export class DataTree {
    */
   replay(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
     assert(header.zxid > this.lastZxid, 'txns are applied in ascending order');
-    const target: ReplayTarget = {
-      store: this.store,
-      apply: (of, single) => void this.applySingle(of, single, onChange),
-      renumber: (node, change) => {
-        change();
-        this.onStatChanged(node);
-      },
-    };
-    const play = (single: Txn): TxnResult => {
-      if (single.type === OpCode.error) return { err: single.err };
-      replay(target, header, single);
-      return this.replayed(single);
-    };
-    const result = txn.type === OpCode.multi ? this.replayMulti(txn, play) : play(txn);
+    const result = this.applier.replay(header, txn, onChange);
     this.lastZxid = header.zxid;
     return result;
   }
@@ -398,7 +339,7 @@ export class DataTree {
 
   /** Returns the whole tree as bytes, exactly as it is at `lastZxid`. */
   serialize(): Uint8Array {
-    return encodeTree(this.store, this.lastZxid, this.sum);
+    return encodeTree(this.store, this.lastZxid, this.digests?.sum);
   }
 
   /**
@@ -411,7 +352,7 @@ export class DataTree {
    * @param pieceBytesMax the length of the longest piece, in bytes; 64 KiB when absent.
    */
   snapshot(pieceBytesMax = 64 * 1024): Generator<Uint8Array> {
-    return encodePieces(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.sum?.copy() }, pieceBytesMax);
+    return encodePieces(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.digests?.sum.copy() }, pieceBytesMax);
   }
 
   /**
@@ -424,10 +365,10 @@ export class DataTree {
     const { store, lastZxid, digest } = decodeTree(bytes, options);
     const tree = new DataTree(options, store);
     tree.lastZxid = lastZxid;
-    if (digest !== undefined && tree.sum !== undefined && !agree(digest, tree.sum)) {
+    if (digest !== undefined && tree.digest !== undefined && !agree(digest, tree.digest)) {
       throw new ProtocolError(
         'BAD_VALUE',
-        `the snapshot says that its tree has the digest ${formatDigest(digest)}, and it has ${formatDigest(tree.sum)}`,
+        `the snapshot says that its tree has the digest ${formatDigest(digest)}, and it has ${formatDigest(tree.digest)}`,
       );
     }
     return tree;
@@ -449,234 +390,6 @@ export class DataTree {
     return tree;
   }
 
-  private replayMulti({ txns }: MultiTxn, play: (single: Txn) => TxnResult): TxnResult {
-    if (txns.some(({ type }) => type === OpCode.error)) return { err: 0, results: failedResults(txns) };
-    const results = txns.map((single): OpResult => {
-      const result = play(single);
-      return result.err === 0 ? opResult(single, result) : { type: OpCode.error, err: result.err };
-    });
-    return { err: 0, results };
-  }
-
-  /**
-   * Returns the result of a txn that was replayed. The znode can only be missing if this tree
-   * differs from the leader's.
-   */
-  private replayed(txn: Txn): TxnResult {
-    if (!('path' in txn)) return { err: 0 };
-    const { path, type } = txn;
-    if (type === OpCode.delete || type === OpCode.deleteContainer || type === OpCode.check) return { err: 0, path };
-    const node = this.find(path);
-    return node === undefined ? { err: ErrorCode.RUNTIME_INCONSISTENCY } : { err: 0, path, stat: this.stat(node) };
-  }
-
-  /** Applies all operations in order, or none if one of them is an error. */
-  private applyMulti(header: TxnHeader, { txns }: MultiTxn, onChange: ChangeListener): TxnResult {
-    if (txns.some((txn) => txn.type === OpCode.error)) return { err: 0, results: failedResults(txns) };
-    const results: OpResult[] = [];
-    for (const txn of txns) results.push(opResult(txn, this.applySingle(header, txn, onChange)));
-    return { err: 0, results };
-  }
-
-  private applySingle(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
-    switch (txn.type) {
-      case OpCode.create:
-      case OpCode.create2:
-      case OpCode.createContainer:
-      case OpCode.createTTL:
-        return this.create(header, txn, onChange);
-      case OpCode.delete:
-      case OpCode.deleteContainer:
-        return this.delete(header, txn, onChange);
-      case OpCode.setData:
-        return this.setData(header, txn, onChange);
-      case OpCode.setACL:
-        return this.setAcl(txn);
-      case OpCode.check:
-        assert(this.store.find(txn.path) !== undefined, 'a checked znode exists');
-        return { err: 0, path: txn.path };
-      case OpCode.closeSession:
-        return this.closeSession(header, txn, onChange);
-      case OpCode.createSession:
-        return { err: 0 };
-      case OpCode.error:
-        return { err: txn.err };
-      case OpCode.multi:
-        assert(false, 'a multi holds no multi');
-        break;
-      default:
-        return unreachable(txn);
-    }
-  }
-
-  private create({ clientId, zxid, time }: TxnHeader, txn: Creation, onChange: ChangeListener): TxnResult {
-    const { rows } = this.store;
-    const { path } = txn;
-    const parent = this.store.findParent(path);
-    assert(parent !== undefined, 'the parent of a created znode exists');
-    assert(this.ephemeralOwner(parent) === NO_SESSION, 'an ephemeral has no children');
-    // ZooKeeper only ever increases the parent's cversion and pzxid, because it also replays txns
-    // over fuzzy snapshots. So its cversion stops at the int32 limit. Here the txn always carries
-    // the next cversion, because the leader computed it from the same value.
-    assert(txn.parentCVersion === ((rows.int(parent, Int.cversion) + 1) | 0), 'a creation counts its parent one up');
-    const node = this.store.insert(parent, path, txn.data, txn.acl);
-    const owner = ownerAfter(txn, clientId);
-    if (owner !== NO_SESSION) this.store.own(node, owner);
-    rows.setLong(node, Long.czxid, zxid);
-    rows.setLong(node, Long.mzxid, zxid);
-    rows.setLong(node, Long.pzxid, zxid);
-    rows.setLong(node, Long.ctime, time);
-    rows.setLong(node, Long.mtime, time);
-    rows.setInt(parent, Int.cversion, txn.parentCVersion);
-    rows.setLong(parent, Long.pzxid, zxid);
-    this.onStatChanged(parent);
-    this.onDataChanged(node, path, txn.data);
-    // The Stat shows the data of the request. If the znode holds the stats of a quota, its data are
-    // replaced below.
-    const result = txn.type === OpCode.create ? { err: 0, path } : { err: 0, path, stat: this.stat(node) };
-    if (this.hasQuotas) {
-      beginStats(this.store, path);
-      countUsage(this.store, path, usageOf(txn.data?.length ?? 0));
-    }
-    onChange('created', path);
-    return result;
-  }
-
-  private delete({ zxid }: TxnHeader, { path }: DeleteTxn, onChange: ChangeListener): TxnResult {
-    this.remove(path, zxid, onChange);
-    return { err: 0, path };
-  }
-
-  private setData({ zxid, time }: TxnHeader, txn: SetDataTxn, onChange: ChangeListener): TxnResult {
-    const { rows } = this.store;
-    const { path, version } = txn;
-    const node = this.store.find(path);
-    assert(node !== undefined, 'a changed znode exists');
-    assert(txn.isReconfig === true || version === ((rows.int(node, Int.version) + 1) | 0), 'new data counts the version one up');
-    const lengthBefore = rows.dataLength(node);
-    this.store.setData(node, txn.data);
-    rows.setInt(node, Int.version, version);
-    rows.setLong(node, Long.mzxid, zxid);
-    rows.setLong(node, Long.mtime, time);
-    this.onDataChanged(node, path, txn.data);
-    const result = { err: 0, path, stat: this.stat(node) };
-    if (this.hasQuotas) countUsage(this.store, path, { count: 0, bytes: (txn.data?.length ?? 0) - lengthBefore });
-    onChange('dataChanged', path);
-    return result;
-  }
-
-  /** Replaces the ACL of a znode. That fires no watch, and does not change mzxid and mtime. */
-  private setAcl({ path, acl, version }: SetAclTxn): TxnResult {
-    const { rows } = this.store;
-    const node = this.store.find(path);
-    assert(node !== undefined, 'a znode with a new ACL exists');
-    assert(version === ((rows.int(node, Int.aversion) + 1) | 0), 'a new ACL counts the aversion one up');
-    this.store.setAcl(node, acl);
-    rows.setInt(node, Int.aversion, version);
-    this.onStatChanged(node);
-    return { err: 0, path, stat: this.stat(node) };
-  }
-
-  /**
-   * Removes the ephemerals of a session, and nothing else. Since ZooKeeper 3.6 the txn may name
-   * them (ZOOKEEPER-3145). If it does not, the tree knows them.
-   */
-  private closeSession({ clientId, zxid }: TxnHeader, txn: CloseSessionTxn, onChange: ChangeListener): TxnResult {
-    const owned = this.store.ephemerals.nodesOf(clientId);
-    const paths = txn.paths ?? this.ephemeralsOf(clientId);
-    assert(paths.length === (owned?.size ?? 0), 'a closed session names each of its ephemerals once');
-    for (const path of paths) {
-      const node = this.store.find(path);
-      assert(node !== undefined && this.persistedOwner(node) === clientId, 'a closed session names its own ephemerals');
-      this.remove(path, zxid, onChange);
-    }
-    return { err: 0 };
-  }
-
-  /**
-   * Removes a znode. That changes the pzxid of the parent, but not its internal cversion, which
-   * counts only creations.
-   */
-  private remove(path: string, zxid: Zxid, onChange: ChangeListener): void {
-    const { rows } = this.store;
-    const node = this.store.find(path);
-    assert(node !== undefined, 'a deleted znode exists');
-    assert(!isBuiltIn(path), 'a built-in znode is never deleted');
-    const parent = rows.int(node, Int.parent) as NodeHandle;
-    this.sum?.subtract(rows.int(node, Int.digest));
-    const usage = usageOf(rows.dataLength(node));
-    this.store.remove(node);
-    rows.setLong(parent, Long.pzxid, zxid);
-    this.onStatChanged(parent);
-    if (this.hasQuotas) countUsage(this.store, path, freed(usage));
-    onChange('deleted', path);
-  }
-
-  /** Updates the digest after a change of a znode's Stat. */
-  private onStatChanged(node: NodeHandle): void {
-    if (this.sum !== undefined && this.isDigested(node)) this.updateDigest(node, this.sum);
-  }
-
-  /** Updates the digest after a znode was created or its data were replaced. */
-  private onDataChanged(node: NodeHandle, path: string, data: Uint8Array | null): void {
-    if (this.sum === undefined || !this.isDigested(node)) return;
-    this.store.rows.setInt(node, Int.content, contentRemainder(path, data));
-    this.updateDigest(node, this.sum);
-  }
-
-  /** Replaces the old digest of a znode by the present one in the digest of the tree. */
-  private updateDigest(node: NodeHandle, sum: TreeDigest): void {
-    const { rows } = this.store;
-    sum.subtract(rows.int(node, Int.digest));
-    this.readStat(node, this.slot);
-    const digest = znodeDigest(rows.int(node, Int.content), this.slot);
-    rows.setInt(node, Int.digest, digest);
-    sum.add(digest);
-  }
-
-  /**
-   * Returns true if a znode has a part in the digest of the tree. The znodes below `/zookeeper`
-   * have none.
-   */
-  private isDigested(node: NodeHandle): boolean {
-    const { rows } = this.store;
-    const outside = rows.int(this.quotaRoot, Int.parent);
-    for (let at = node; at !== ROOT; ) {
-      at = rows.int(at, Int.parent) as NodeHandle;
-      if (at === outside) return false;
-    }
-    return true;
-  }
-
-  private builtInNode(path: string): NodeHandle {
-    const node = this.store.find(path);
-    assert(node !== undefined, 'a tree has its built-in znodes');
-    return node;
-  }
-
-  /**
-   * Computes the digest of a new store. Its rows are in use without gaps, and the row of each
-   * parent comes before those of its children.
-   */
-  private rebuildDigest(): void {
-    if (this.sum === undefined) return;
-    const { rows } = this.store;
-    this.sum.set({ high: 0, low: 0 });
-    const paths = new Int32Array(rows.count).fill(ROOT_REMAINDER);
-    const outside = new Uint8Array(rows.count);
-    for (let node = ROOT; node < rows.count; node++) {
-      const parent = rows.int(node, Int.parent) as NodeHandle;
-      if (parent !== NO_NODE) {
-        paths[node] = childRemainder(paths[parent] as number, rows.nameBytes(node));
-        outside[node] = parent === rows.int(this.quotaRoot, Int.parent) ? 1 : (outside[parent] as number);
-      }
-      if (outside[node] === 1) continue;
-      const content = dataRemainder(paths[node] as number, rows.data(node));
-      rows.setInt(node, Int.content, content);
-      this.updateDigest(node, this.sum);
-    }
-  }
-
   private liveInt(node: NodeHandle, field: IntField): number {
     assert(this.store.rows.isLive(node), 'a handle is used while its znode lives');
     return this.store.rows.int(node, field);
@@ -685,10 +398,4 @@ export class DataTree {
 
 function nextOf(rows: ZnodePages, node: NodeHandle): NodeHandle {
   return rows.int(node, Int.nextSibling) as NodeHandle;
-}
-
-function ownerAfter(txn: Creation, session: bigint): bigint {
-  if (txn.type === OpCode.createContainer) return CONTAINER_OWNER;
-  if (txn.type === OpCode.createTTL) return ttlOwner(txn.ttl);
-  return txn.ephemeral ? session : NO_SESSION;
 }

@@ -11,6 +11,7 @@ import { AclCache, type NumberedAcl } from './acl-cache.js';
 import { ChildIndex } from './child-index.js';
 import { EphemeralIndex, NO_OWNER, type Owned } from './ephemeral-index.js';
 import { type NameHash, nameHash } from './name-hash.js';
+import type { StatSlot } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT, ZnodePages } from './znode-pages.js';
 
 /** The maximum total number of names in the cached lists of children. */
@@ -64,6 +65,13 @@ export class ZnodeStore {
     const root = this.rows.take('', 0, null);
     assert(root === ROOT, 'the root has the first row');
     this.rows.setInt(root, Int.acl, this.acls.acquire(rootAcl));
+  }
+
+  /** Fills in the Stat of a znode as a server keeps it. */
+  readStat(node: NodeHandle, slot: StatSlot): void {
+    this.rows.readStat(node, slot);
+    const owner = this.rows.int(node, Int.owner);
+    slot.ephemeralOwner = owner === NO_OWNER ? 0n : this.ephemerals.ownerOf(owner);
   }
 
   find(path: string): NodeHandle | undefined {

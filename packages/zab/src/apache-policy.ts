@@ -1,6 +1,6 @@
 /**
- * The cases in which elections and leaders treat Apache servers differently. None of them applies
- * in an ensemble of Quorate servers. A learner's cases depend on `FollowingState.leaderIsApache`.
+ * The cases in which elections, leaders and learners treat Apache servers differently. None of them
+ * applies in an ensemble of Quorate servers.
  *
  * Apache servers are recognized by their notifications. They follow a Quorate leader only until
  * they have its history. Among them, a Quorate server is a candidate in two cases:
@@ -9,6 +9,7 @@
  * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
  *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
  */
+import type { FollowingState } from './learner/following-state.js';
 import { hasQuorum, type Sid } from './membership/config.js';
 import type { Notification, Vote } from './messages.js';
 import type { Peer } from './peer.js';
@@ -81,4 +82,28 @@ export function mayBeNamed({ state }: Peer): boolean {
 /** Returns false for an Apache learner. It takes the history, but answers no heartbeat. */
 export function canServeAsLearner({ state }: Peer, learner: Sid): boolean {
   return !state.apaches.has(learner);
+}
+
+export function noteLeader(following: FollowingState, { isApache }: { readonly isApache?: true }): void {
+  following.leaderIsApache = isApache === true;
+}
+
+/** Returns true under an Apache leader, which never starts a new epoch to restore a vote. */
+export function marksAtOnce({ founding }: Peer, { leaderIsApache }: FollowingState): boolean {
+  return leaderIsApache && founding !== undefined;
+}
+
+/** Returns true if an Apache leader counts this server only after it reconnects with its mark. */
+export function mustRejoinToVote(peer: Peer, { leaderIsApache, joinedAsObserver }: FollowingState): boolean {
+  return leaderIsApache && joinedAsObserver && peer.participates;
+}
+
+/** Returns false for an Apache leader. It leaves proposals uncommitted, and may name any server. */
+export function trustsHandOver({ leaderIsApache }: FollowingState): boolean {
+  return !leaderIsApache;
+}
+
+/** Returns false under an Apache leader, whose followers wait the whole syncLimit. */
+export function mayDoubtLeader({ leaderIsApache }: FollowingState): boolean {
+  return !leaderIsApache;
 }

@@ -3,7 +3,8 @@ export type { Application, Reconfiguration, ServerState, Status } from './driver
 export type { Rejection } from './driver/channels.js';
 export { MemoryNetwork } from './driver/memory-network.js';
 export { MemoryStorage } from './driver/memory-storage.js';
-export { Replica, type ReplicaOptions } from './driver/replica.js';
+export { Replica } from './driver/replica.js';
+export type { ReplicaOptions } from './driver/replica-options.js';
 export type { Completion, Gap, Mark, Salvage, Snapshot, Storage, StoredImage } from './driver/storage.js';
 export type { Channel, ChannelHandler, Transport, TransportHandler } from './driver/transport.js';
 export type { NoLeaderReasons } from './election/attendance.js';

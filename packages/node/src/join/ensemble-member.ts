@@ -7,7 +7,7 @@ import type { Sid } from '@quorate/server';
 import { inProcessConnector } from 'quorate';
 import { Instance } from '../instance/instance.js';
 import { idOf } from '../instance/roster.js';
-import type { RunningServer } from '../start-server.js';
+import type { RunningServer } from '../running-server.js';
 import type { InstanceFiles } from './instance-files.js';
 import type { JoinSettings, MemberClientOptions } from './join-options.js';
 import { MemberLog } from './member-log.js';

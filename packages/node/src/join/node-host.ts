@@ -5,7 +5,8 @@ import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/inter
 import type { Completion, Server } from '@quorate/server';
 import type { ByteChannel } from '@quorate/zab';
 import type { Files, Host, LocalServer, LocalServerOptions, SocketHandler } from '../instance/host.js';
-import { type RunningServer, startWatchedServer } from '../start-server.js';
+import type { RunningServer } from '../running-server.js';
+import { startWatchedServer } from '../start-server.js';
 import { isAddress, parseAddress } from './instance-address.js';
 import type { InstanceFiles } from './instance-files.js';
 import { InstancePort, reasonOf } from './instance-port.js';

@@ -23,81 +23,20 @@ import {
   OpCode,
   type Request,
   type Response,
-  type ServerMessage,
   type SyncRequest,
   type Zxid,
 } from '@quorate/protocol';
 import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
 import type { AuthIds } from '../access/auth-ids.js';
-import type { ServerCounts } from '../monitoring/server-counts.js';
-import { type ConnectionInfo, ConnectionTraffic, type Traffic } from '../monitoring/traffic.js';
+import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
 import { Fifo } from '../requests/fifo.js';
 import { isWrite } from '../requests/forwarded-request.js';
 import type { Connection, PendingRequest } from '../requests/pending-request.js';
-import type { LocalAnswer } from '../requests/reads.js';
 import { canBeForwarded } from '../requests/sizes.js';
 import type { ConnectedSession } from './connected-session.js';
-import type { Load } from './load.js';
-import { clientMessageBytes, MESSAGE_BYTES_MIN, requestBytes } from './message-bytes.js';
-
-/**
- * The server's channel to one client. Messages are immutable and passed by reference. An in-process
- * link must copy their bytes in both directions, as a network would.
- */
-export interface ClientLink {
-  send(message: ServerMessage): void;
-  /** Closes the connection. Messages that were already sent still arrive. */
-  close(): void;
-  /** The client's address, for the id `ip:<address>`. */
-  readonly address?: string;
-  /** The client's port number. */
-  readonly remotePort?: number;
-  /** The ids that the link itself authenticated, such as `x509` for a certificate subject. */
-  readonly ids?: readonly Id[];
-  /** Stops reading from the client, because too many messages are buffered. */
-  pause?(): void;
-  /** Resumes reading from the client. */
-  resume?(): void;
-}
-
-/** The services that a port needs from its server. */
-export interface PortHost {
-  /** True while requests may be processed. */
-  readonly serving: boolean;
-  /** True if the server has no leader and clients should try another server. */
-  readonly refusing: boolean;
-  /** True while the server must not be interrupted. The port then calls `later`. */
-  readonly busy: boolean;
-  readonly lastZxid: Zxid;
-  /** Runs the port again once the server is not busy any more. */
-  later(port: ClientPort): void;
-  /** Starts the handshake, which ends in `joined`, `refuse` or `close` on the port. */
-  join(port: ClientPort, connect: ConnectRequest): void;
-  forward(session: ConnectedSession, pending: PendingRequest): void;
-  sync(pending: PendingRequest): void;
-  answer(pending: PendingRequest, request: Request): LocalAnswer;
-  /** Returns the connection's ids after an addauth, or undefined if it failed. */
-  authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined;
-  /** The outstanding requests of all clients of the server. */
-  readonly load: Load;
-  /** The traffic counts of all connections together. */
-  readonly traffic: Traffic;
-  readonly counts: ServerCounts;
-  /** Returns the monotonic time. */
-  nowMs(): number;
-  /** Returns the wall-clock time. */
-  wallMs(): number;
-  /** Returns true if a client may begin a handshake now. */
-  admits(connect: ConnectRequest): boolean;
-  /** Called when the port pauses or resumes its link. */
-  onPaused(port: ClientPort, paused: boolean): void;
-  touch(session: ConnectedSession): void;
-  /** Ends a session that only this server knows. Returns false for any other session. */
-  endSession(session: ConnectedSession): boolean;
-  onPortClosed(port: ClientPort): void;
-  /** Stops the server because an invariant was violated. */
-  fail(error: Error): void;
-}
+import { HeldMessages } from './held-messages.js';
+import { MESSAGE_BYTES_MIN, requestBytes } from './message-bytes.js';
+import type { ClientLink, PortHost } from './port-host.js';
 
 /**
  * The limit on a connection's outstanding requests, in bytes. One request is always allowed, and
@@ -105,17 +44,6 @@ export interface PortHost {
  * would propose a longer run, which must be applied in one turn.
  */
 export const PENDING_BYTES_MAX = 256 * 1024;
-/** The buffer size at which a port pauses its link. On a full server, any message pauses it. */
-export const HELD_BYTES_BEFORE_PAUSE = 64 * 1024;
-/** The buffer size above which a port closes. Links that can pause stay far below it. */
-export const HELD_BYTES_MAX = 64 * 1024 * 1024;
-
-/** A buffered message. */
-interface Held {
-  readonly message: ClientMessage;
-  readonly bytes: number;
-  readonly sinceMs: number;
-}
 
 type Phase = 'fresh' | 'joining' | 'open' | 'leaving' | 'closed';
 
@@ -127,9 +55,7 @@ export class ClientPort implements Connection {
   #phase: Phase = 'fresh';
   #session: ConnectedSession | undefined;
   #authIds: AuthIds;
-  /** Messages that have arrived but cannot be processed yet. */
-  readonly #held = new Fifo<Held>();
-  #heldBytes = 0;
+  readonly #held: HeldMessages;
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
@@ -137,7 +63,6 @@ export class ClientPort implements Connection {
   #synchronizing = false;
   /** True while a message is processed. A message received from inside `link.send` must wait. */
   #processing = false;
-  #paused = false;
   readonly #traffic: ConnectionTraffic;
   readonly #since: number;
   /** The arrival time of the current message; undefined if it was not buffered. */
@@ -146,6 +71,7 @@ export class ClientPort implements Connection {
   constructor(host: PortHost, link: ClientLink) {
     this.#host = host;
     this.#link = link;
+    this.#held = new HeldMessages(host, (paused) => this.#setPaused(paused));
     this.#authIds = [...(link.address === undefined ? NO_IDS : [ipId(link.address)]), ...(link.ids ?? NO_IDS)];
     this.#traffic = new ConnectionTraffic(host.traffic);
     this.#since = host.wallMs();
@@ -175,7 +101,7 @@ export class ClientPort implements Connection {
 
   /** The oldest buffered message. */
   get firstHeld(): ClientMessage | undefined {
-    return this.#held.peek()?.message;
+    return this.#held.first;
   }
 
   get info(): ConnectionInfo {
@@ -204,7 +130,7 @@ export class ClientPort implements Connection {
     if (this.#host.refusing) return this.close();
     this.heard();
     if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess()) {
-      this.#holdMessage(message);
+      if (!this.#held.tryPush(message)) this.close();
       if (this.#host.busy) this.#host.later(this);
       return;
     }
@@ -226,7 +152,7 @@ export class ClientPort implements Connection {
 
   #releaseResources(): void {
     this.#phase = 'closed';
-    this.#dropHeld();
+    this.#held.clear();
     while (this.#pending.length > 0) this.#shiftPending();
     this.#host.onPortClosed(this);
   }
@@ -237,15 +163,10 @@ export class ClientPort implements Connection {
   run(): void {
     if (this.#processing) return;
     while (this.#held.length > 0 && this.#canProcess()) {
-      const { message, bytes, sinceMs } = this.#held.shift() as Held;
-      this.#heldBytes -= bytes;
+      const { message, sinceMs } = this.#held.shift();
       this.#processGuarded(message, sinceMs);
     }
-    if (this.#paused && this.#held.length === 0 && !this.isClosed) {
-      this.#paused = false;
-      this.#host.onPaused(this, false);
-      this.#link.resume?.();
-    }
+    if (!this.isClosed) this.#held.resumeIfEmpty();
   }
 
   /** Completes the handshake and sends the client its session. */
@@ -518,21 +439,10 @@ export class ClientPort implements Connection {
     return this.#session;
   }
 
-  #holdMessage(message: ClientMessage): void {
-    const bytes = clientMessageBytes(message);
-    if (this.#heldBytes + bytes > HELD_BYTES_MAX) return this.close();
-    if (!this.#host.load.hasRoom) this.#host.counts.requestsHeldBack++;
-    this.#held.push({ message, bytes, sinceMs: this.#host.nowMs() });
-    this.#heldBytes += bytes;
-    if (this.#paused || (this.#heldBytes < HELD_BYTES_BEFORE_PAUSE && !this.#host.load.isFull)) return;
-    this.#paused = true;
-    this.#host.onPaused(this, true);
-    this.#link.pause?.();
-  }
-
-  #dropHeld(): void {
-    this.#held.clear();
-    this.#heldBytes = 0;
+  #setPaused(paused: boolean): void {
+    this.#host.onPaused(this, paused);
+    if (paused) this.#link.pause?.();
+    else this.#link.resume?.();
   }
 }
 

@@ -8,70 +8,30 @@
  * caller.
  */
 
-import type { Clock, Timer } from '@quorate/ports';
+import type { Clock } from '@quorate/ports';
 import { unreachable, type Zxid } from '@quorate/protocol/internal';
 import type { NoLeaderReasons } from '../election/attendance.js';
-import type { FoundingOptions } from '../founding/founding-plan.js';
-import type { Effect, Input, TimerName } from '../io.js';
+import type { Effect, Input } from '../io.js';
 import { Leading } from '../leader/leading.js';
 import { Following } from '../learner/following.js';
-import { DEFAULT_LIMITS, type Limits } from '../limits.js';
+import { DEFAULT_LIMITS } from '../limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
 import { type Config, checkConfig, hasQuorum, type Sid } from '../membership/config.js';
 import { Peer } from '../peer.js';
 import type { Timing } from '../timing.js';
-import type { Application, Reconfiguration, Status } from './application.js';
+import type { Application, Status } from './application.js';
 import { checkPayload, checkTag, checkTiming } from './arguments.js';
-import { Channels, type Rejection } from './channels.js';
+import { Channels } from './channels.js';
 import { empty } from './empty.js';
 import { GuardedApplication } from './guarded-application.js';
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
+import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotSchedule } from './snapshot-schedule.js';
 import { startTransport } from './start-transport.js';
 import type { Storage, StoredImage } from './storage.js';
-import type { Transport } from './transport.js';
-
-export interface ReplicaOptions {
-  readonly sid: Sid;
-  /** The configuration that counts until the history records one. */
-  readonly config: Config;
-  /** The application's part in changing the members. Without it, they never change. */
-  readonly reconfiguration?: Reconfiguration | undefined;
-  readonly transport: Transport;
-  readonly storage: Storage;
-  readonly clock: Clock;
-  readonly application: Application;
-  /** The base unit of all timeouts, in milliseconds. Default: 2,000. */
-  readonly tickTimeMs?: number;
-  /** Ticks that discovery and synchronization may go without progress. Default: 10. */
-  readonly initLimit?: number;
-  /** Ticks of silence after which a peer counts as gone. Default: 5. */
-  readonly syncLimit?: number;
-  /**
-   * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
-   * 100 MB. Large txns, or a store that wants to free its log, trigger a snapshot sooner.
-   */
-  readonly snapshotEvery?: number;
-  /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
-  readonly founding?: FoundingOptions | undefined;
-  /**
-   * True if payloads and pieces of snapshots are copied, so that the application may reuse its
-   * buffers. Set it to false if the application never changes such bytes. Default: true.
-   */
-  readonly copyBytes?: boolean;
-  /** Overrides of the default limits, for tests. */
-  readonly limits?: Partial<Limits>;
-  /** Called before the core handles each input. For checkers and traces. */
-  readonly onInput?: (input: Input) => void;
-  /** Called before each effect is performed. For checkers and traces. */
-  readonly onEffect?: (effect: Effect) => void;
-  /** Called when this server rejects a peer's message. For logs; it must not throw. */
-  readonly onRejection?: ((rejection: Rejection) => void) | undefined;
-  /** Called if a storage error or an exception stops the server. By default the error is thrown. */
-  readonly onFailure?: (error: Error) => void;
-}
+import { Timers } from './timers.js';
 
 const NOTHING = new Uint8Array(0);
 
@@ -110,9 +70,7 @@ export class Replica {
   #savingSnapshot = false;
   /** True from the order to install a leader's snapshot until the application has its state. */
   #awaitsRestore = false;
-  readonly #timers = new Map<TimerName, Timer>();
-  /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
-  readonly #firedTimers = new Map<TimerName, Input>();
+  readonly #timers: Timers;
   readonly #channels: Channels;
 
   /**
@@ -131,6 +89,7 @@ export class Replica {
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshots = new SnapshotSchedule(options.snapshotEvery);
+    this.#timers = new Timers(options.clock, (input) => this.#enqueue(input));
     this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
   }
 
@@ -245,8 +204,7 @@ export class Replica {
     this.#leading = undefined;
     this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
     this.#inbox.clear();
-    for (const timer of this.#timers.values()) timer.cancel();
-    this.#timers.clear();
+    this.#timers.stop();
     try {
       if (this.#started) this.#options.transport.stop();
     } finally {
@@ -433,7 +391,7 @@ export class Replica {
     const input = this.#inbox.take();
     if (input === undefined) return false;
     // An earlier input may have cancelled the timer while this one waited in the inbox.
-    if (input.type === 'timer' && this.#firedTimers.get(input.name) !== input) return true;
+    if (input.type === 'timer' && this.#timers.isCancelled(input)) return true;
     this.#onInput?.(input);
     (this.#peer as Peer).step(input);
     return true;
@@ -511,10 +469,10 @@ export class Replica {
         this.#storage.saveMark(effect.mark, this.#onCompleted);
         return;
       case 'setTimer':
-        this.#setTimer(effect.name, effect.ms);
+        this.#timers.set(effect.name, effect.ms);
         return;
       case 'cancelTimer':
-        this.#cancelTimer(effect.name);
+        this.#timers.cancel(effect.name);
         return;
       case 'restore':
         this.#awaitsRestore = false;
@@ -581,23 +539,6 @@ export class Replica {
     if (this.#stopped) return;
     if (result instanceof Error) this.#fail(result);
     else this.#enqueue({ type: 'logRead', channel, runs: result });
-  }
-
-  #setTimer(name: TimerName, ms: number): void {
-    this.#cancelTimer(name);
-    const timer = this.#clock.setTimer(ms, () => {
-      const input: Input = { type: 'timer', name };
-      this.#timers.delete(name);
-      this.#firedTimers.set(name, input);
-      this.#enqueue(input);
-    });
-    this.#timers.set(name, timer);
-  }
-
-  #cancelTimer(name: TimerName): void {
-    this.#timers.get(name)?.cancel();
-    this.#timers.delete(name);
-    this.#firedTimers.delete(name);
   }
 
   readonly #onCompleted = (error?: Error): void => {

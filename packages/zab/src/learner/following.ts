@@ -17,6 +17,7 @@
  * while this server keeps serving.
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
+import * as apache from '../apache-policy.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { grantsVote } from '../founding/founding-plan.js';
@@ -136,7 +137,8 @@ export class Following implements Role {
     }
   }
 
-  #onLeaderInfo({ epoch, ensembleId, isApache }: Message & { readonly type: 'LEADERINFO' }): void {
+  #onLeaderInfo(message: Message & { readonly type: 'LEADERINFO' }): void {
+    const { epoch, ensembleId } = message;
     const { state, participates, timing } = this.#peer;
     const { stage } = this.state;
     if (stage !== 'DISCOVERY' && stage !== 'BROADCAST') return this.#rejectOutOfOrder('LEADERINFO');
@@ -146,7 +148,7 @@ export class Following implements Role {
     const epochMin = Math.max(participates ? state.acceptedEpoch : state.currentEpoch, this.state.epoch + 1);
     if (epoch < epochMin) return this.#reject(`LEADERINFO offers epoch ${epoch}, but this server needs at least ${epochMin}`);
     if (ensembleId !== '') state.ensembleId = ensembleId;
-    this.state.leaderIsApache = isApache === true;
+    apache.noteLeader(this.state, message);
     if (stage === 'DISCOVERY') {
       this.#peer.cancelTimer('init');
       this.#peer.setTimer('tick', timing.tickTimeMs / 2);
@@ -272,9 +274,8 @@ export class Following implements Role {
     this.state.syncs = this.state.syncs.map(({ tag, zxid }) => ({ tag, zxid: zxid ?? state.lastCommitted }));
     // A quorum of other servers established this epoch after this server joined. Any promise that
     // this server has forgotten is now obsolete, so it may vote again.
-    if (this.state.serving) this.#mark();
+    if (this.state.serving || apache.marksAtOnce(this.#peer, this.state)) this.#mark();
     this.state.serving = true;
-    this.#markUnderApache();
     this.#deliver();
     this.#reportServing();
   }
@@ -282,11 +283,6 @@ export class Following implements Role {
   #mark(): void {
     const { state, sid } = this.#peer;
     if (!grantsVote(state.mark) && this.#peer.shouldParticipate(sid)) this.#peer.saveMark({ ensembleId: state.ensembleId });
-  }
-
-  /** An Apache leader never starts a new epoch to restore a vote, so restore it now. */
-  #markUnderApache(): void {
-    if (this.state.leaderIsApache && this.#peer.founding !== undefined) this.#mark();
   }
 
   /** Reports that a durable mark or a new configuration has given or taken this server's vote. */
@@ -297,8 +293,7 @@ export class Following implements Role {
   /** Takes over the leadership, or follows the server that has taken it over. */
   #onHandOver(leader: Sid): void {
     const { sid, membership } = this.#peer;
-    // An Apache leader leaves proposals uncommitted, and may name a server that cannot lead.
-    if (this.state.leaderIsApache) return this.#peer.becomeLooking();
+    if (!apache.trustsHandOver(this.state)) return this.#peer.becomeLooking();
     if (this.state.stage !== 'BROADCAST') return this.#rejectOutOfOrder('HANDOVER');
     if (!membership.mayLead(leader)) return this.#reject(`HANDOVER names server ${leader}, which may not lead`);
     if (leader === sid && !this.#peer.votes) return this.#reject('HANDOVER names this server, which has no vote');
@@ -349,9 +344,8 @@ export class Following implements Role {
         return;
       case 'BROADCAST':
         this.#acknowledge();
-        this.#markUnderApache();
-        // An Apache leader counts this server only after it reconnects with its mark.
-        if (current.leaderIsApache && current.joinedAsObserver && this.#peer.participates) this.#peer.becomeLooking();
+        if (apache.marksAtOnce(this.#peer, current)) this.#mark();
+        if (apache.mustRejoinToVote(this.#peer, current)) this.#peer.becomeLooking();
         else this.#reportVote();
         return;
       case 'DISCOVERY':
@@ -434,7 +428,8 @@ export class Following implements Role {
     if (name === 'init') this.#leaveSilentLeader();
     else if (name === 'tick') {
       this.state.silentHalfTicks++;
-      if (this.state.hasSeenHeartbeat && !this.state.leaderIsApache && this.state.silentHalfTicks >= doubtHalfTicks(timing)) this.#doubt();
+      if (this.state.hasSeenHeartbeat && apache.mayDoubtLeader(this.state) && this.state.silentHalfTicks >= doubtHalfTicks(timing))
+        this.#doubt();
       if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
       else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
     }

@@ -1,0 +1,110 @@
+/**
+ * The writes to the log (*orders*). They run one at a time, so a crash always leaves a prefix of
+ * them. Appends that arrive during a flush are written and flushed together afterwards.
+ */
+import type { Clock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import type { Completion, Run } from '@quorate/zab';
+import { BATCH_BYTES_MAX } from './limits.js';
+import { recordBytes } from './record.js';
+import { type Batch, batchOf } from './segment-writer.js';
+import { type Steps, wait } from './steps.js';
+import type { Tasks } from './tasks.js';
+
+export type Order =
+  | { readonly run: Run; readonly done: Completion }
+  | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
+
+interface Waiting {
+  /** The number of orders that must have completed. */
+  readonly count: number;
+  readonly done: () => void;
+}
+
+interface LaneHost {
+  readonly clock: Pick<Clock, 'defer'>;
+  readonly tasks: Tasks;
+  append(batch: Batch): Steps<void>;
+  /** Returns the steps that note that everything is safe; undefined if no segment is open. */
+  note(): Steps<void> | undefined;
+}
+
+export class Lane {
+  readonly #host: LaneHost;
+  readonly #orders: Order[] = [];
+  #working = false;
+  /** The number of orders since the start. */
+  ordered = 0;
+  completed = 0;
+  /** The reads that wait until a number of orders have completed, in the order of these numbers. */
+  readonly #waiting: Waiting[] = [];
+
+  constructor(host: LaneHost) {
+    this.#host = host;
+  }
+
+  /** Returns the number of the last order that is not an append above `zxid`. */
+  countThrough(zxid: Zxid): number {
+    return this.completed + 1 + this.#orders.findLastIndex(({ run }) => run === undefined || run.zxid <= zxid);
+  }
+
+  /** Waits until this number of orders have completed. */
+  *untilCompleted(count: number): Steps<void> {
+    if (this.completed < count) yield* wait<void>((done) => this.#waiting.push({ count, done }));
+  }
+
+  /** Completes all open orders with the error. */
+  fail(error: Error): void {
+    for (const { done } of this.#orders.splice(0)) this.#host.tasks.later(() => done(error));
+  }
+
+  add(order: Order): void {
+    if (this.#host.tasks.refuses(order.done)) return;
+    this.ordered++;
+    this.#orders.push(order);
+    if (this.#working) return;
+    this.#working = true;
+    // Everything that is ordered in one turn is written together.
+    this.#host.clock.defer(() => {
+      this.#host.tasks.run(this.#performOrders(), () => {
+        this.#working = false;
+      });
+    });
+  }
+
+  *#performOrders(): Steps<void> {
+    while (this.#orders.length > 0) {
+      const first = this.#orders[0] as Order;
+      const runs = this.#nextRuns();
+      if (first.run === undefined) yield* first.steps();
+      else yield* this.#host.append(batchOf(runs));
+      this.#complete(Math.max(1, runs.length));
+      if (this.#orders.length === 0) yield* this.#noteWhenIdle();
+    }
+  }
+
+  /** Returns the appends at the head of the lane, as many as may be written together. */
+  #nextRuns(): Run[] {
+    const runs: Run[] = [];
+    let bytes = 0;
+    for (const { run: next } of this.#orders) {
+      if (next === undefined) break;
+      bytes += recordBytes(next.payloads);
+      if (bytes > BATCH_BYTES_MAX && runs.length > 0) break;
+      runs.push(next);
+    }
+    return runs;
+  }
+
+  /** Writes a note that everything is safe, unless a new order comes in the next turn. */
+  *#noteWhenIdle(): Steps<void> {
+    yield* wait<void>((done) => this.#host.clock.defer(done));
+    if (this.#orders.length === 0) yield* this.#host.note() ?? [];
+  }
+
+  #complete(count: number): void {
+    for (const { done } of this.#orders.splice(0, count)) this.#host.tasks.later(done);
+    this.completed += count;
+    while (this.#waiting.length > 0 && (this.#waiting[0] as Waiting).count <= this.completed) this.#waiting.shift()?.done();
+  }
+}

@@ -1,0 +1,69 @@
+/** The two sides of a `ClientPort`: the link to its client, and its server. */
+import type { ConnectRequest, Id, Request, ServerMessage, Zxid } from '@quorate/protocol';
+import type { AuthIds } from '../access/auth-ids.js';
+import type { ServerCounts } from '../monitoring/server-counts.js';
+import type { Traffic } from '../monitoring/traffic.js';
+import type { PendingRequest } from '../requests/pending-request.js';
+import type { LocalAnswer } from '../requests/reads.js';
+import type { ClientPort } from './client-port.js';
+import type { ConnectedSession } from './connected-session.js';
+import type { Load } from './load.js';
+
+/**
+ * The server's channel to one client. Messages are immutable and passed by reference. An in-process
+ * link must copy their bytes in both directions, as a network would.
+ */
+export interface ClientLink {
+  send(message: ServerMessage): void;
+  /** Closes the connection. Messages that were already sent still arrive. */
+  close(): void;
+  /** The client's address, for the id `ip:<address>`. */
+  readonly address?: string;
+  /** The client's port number. */
+  readonly remotePort?: number;
+  /** The ids that the link itself authenticated, such as `x509` for a certificate subject. */
+  readonly ids?: readonly Id[];
+  /** Stops reading from the client, because too many messages are buffered. */
+  pause?(): void;
+  /** Resumes reading from the client. */
+  resume?(): void;
+}
+
+/** The services that a port needs from its server. */
+export interface PortHost {
+  /** True while requests may be processed. */
+  readonly serving: boolean;
+  /** True if the server has no leader and clients should try another server. */
+  readonly refusing: boolean;
+  /** True while the server must not be interrupted. The port then calls `later`. */
+  readonly busy: boolean;
+  readonly lastZxid: Zxid;
+  /** Runs the port again once the server is not busy any more. */
+  later(port: ClientPort): void;
+  /** Starts the handshake, which ends in `joined`, `refuse` or `close` on the port. */
+  join(port: ClientPort, connect: ConnectRequest): void;
+  forward(session: ConnectedSession, pending: PendingRequest): void;
+  sync(pending: PendingRequest): void;
+  answer(pending: PendingRequest, request: Request): LocalAnswer;
+  /** Returns the connection's ids after an addauth, or undefined if it failed. */
+  authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined;
+  /** The outstanding requests of all clients of the server. */
+  readonly load: Load;
+  /** The traffic counts of all connections together. */
+  readonly traffic: Traffic;
+  readonly counts: ServerCounts;
+  /** Returns the monotonic time. */
+  nowMs(): number;
+  /** Returns the wall-clock time. */
+  wallMs(): number;
+  /** Returns true if a client may begin a handshake now. */
+  admits(connect: ConnectRequest): boolean;
+  /** Called when the port pauses or resumes its link. */
+  onPaused(port: ClientPort, paused: boolean): void;
+  touch(session: ConnectedSession): void;
+  /** Ends a session that only this server knows. Returns false for any other session. */
+  endSession(session: ConnectedSession): boolean;
+  onPortClosed(port: ClientPort): void;
+  /** Stops the server because an invariant was violated. */
+  fail(error: Error): void;
+}

@@ -1,0 +1,50 @@
+/** The options of a `Replica`. */
+import type { Clock } from '@quorate/ports';
+import type { FoundingOptions } from '../founding/founding-plan.js';
+import type { Effect, Input } from '../io.js';
+import type { Limits } from '../limits.js';
+import type { Config, Sid } from '../membership/config.js';
+import type { Application, Reconfiguration } from './application.js';
+import type { Rejection } from './channels.js';
+import type { Storage } from './storage.js';
+import type { Transport } from './transport.js';
+
+export interface ReplicaOptions {
+  readonly sid: Sid;
+  /** The configuration that counts until the history records one. */
+  readonly config: Config;
+  /** The application's part in changing the members. Without it, they never change. */
+  readonly reconfiguration?: Reconfiguration | undefined;
+  readonly transport: Transport;
+  readonly storage: Storage;
+  readonly clock: Clock;
+  readonly application: Application;
+  /** The base unit of all timeouts, in milliseconds. Default: 2,000. */
+  readonly tickTimeMs?: number;
+  /** Ticks that discovery and synchronization may go without progress. Default: 10. */
+  readonly initLimit?: number;
+  /** Ticks of silence after which a peer counts as gone. Default: 5. */
+  readonly syncLimit?: number;
+  /**
+   * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
+   * 100 MB. Large txns, or a store that wants to free its log, trigger a snapshot sooner.
+   */
+  readonly snapshotEvery?: number;
+  /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
+  readonly founding?: FoundingOptions | undefined;
+  /**
+   * True if payloads and pieces of snapshots are copied, so that the application may reuse its
+   * buffers. Set it to false if the application never changes such bytes. Default: true.
+   */
+  readonly copyBytes?: boolean;
+  /** Overrides of the default limits, for tests. */
+  readonly limits?: Partial<Limits>;
+  /** Called before the core handles each input. For checkers and traces. */
+  readonly onInput?: (input: Input) => void;
+  /** Called before each effect is performed. For checkers and traces. */
+  readonly onEffect?: (effect: Effect) => void;
+  /** Called when this server rejects a peer's message. For logs; it must not throw. */
+  readonly onRejection?: ((rejection: Rejection) => void) | undefined;
+  /** Called if a storage error or an exception stops the server. By default the error is thrown. */
+  readonly onFailure?: (error: Error) => void;
+}

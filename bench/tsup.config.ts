@@ -9,6 +9,8 @@ export default defineConfig({
     'peers/skiff': 'bench/src/peers/skiff.ts',
     'machines/replica': 'bench/src/machines/replica.ts',
     compare: 'bench/src/compare.ts',
+    'embedded/ensemble': 'bench/src/embedded/ensemble.ts',
+    'embedded/member': 'bench/src/embedded/member.ts',
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',
     'timeline/bare-server': 'bench/src/timeline/bare-server.ts',

@@ -3,9 +3,11 @@
  * and prints Markdown tables. Each server is a process. Needs Linux, and Debian's zookeeper and
  * default-jre-headless.
  *
- *     writes memory …   parts to run; see `RATES` and `EVENTS`. Default: writes memory start
- *     --peer NAME       zookeeper (default), etcd, or the path of another build of our command
- *     --node PATH       also runs Quorate on this Node executable
+ *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
+ *                       Default: writes memory start
+ *     --peer NAME       zookeeper (default), etcd, a commit of this repository, or the path of
+ *                       another build of our command
+ *     --node 24         runs everything on this version of Node, fetched from the npm registry
  *     --quick           a short run
  *     --rounds 10 --ms 1000 --warmup-ms 10000 --json FILE
  *
@@ -14,15 +16,19 @@
  *     --load 8x16       sessions × outstanding requests; 8x16@leader or @follower for one server
  *     --durable         three servers on disk instead of one in memory
  *
- * `--peer`, `--node` and `--load` may be repeated.
+ * `--peer` and `--load` may be repeated.
  */
+import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
+import { isCommit } from './compare/builds.js';
 import { ONE_IN_MEMORY, THREE_DURABLE } from './compare/cluster.js';
 import { Contest } from './compare/contest.js';
-import { apache, type Contestant, etcd, quorate } from './compare/contestants.js';
+import { apache, type Contestant, etcd, quorate, quorateAt } from './compare/contestants.js';
+import { compareEmbeddedReads, compareIdleness } from './compare/embedded.js';
 import { compareFreeze, compareRestart, compareStartAndKill } from './compare/lifetimes.js';
 import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
@@ -40,13 +46,24 @@ const RATES: Parts = {
       ...rowsOf(['syncRead'], ['8x16']),
       ...rowsOf(['write'], ['8x100@leader', '1x100@leader', '1x1@leader']),
     ]),
+  embedded: compareEmbeddedReads,
+  core: (contest) =>
+    compareRates(contest, THREE_DURABLE, [
+      ...rowsOf(['write'], ['1x1@leader', '1x1@follower']),
+      ...rowsOf(['write', 'create', 'syncRead'], ['8x16']),
+    ]),
+  creates: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['create'], ['8x100'])),
 };
+
+/** The parts that the name `rates` stands for: one row for each kind of work. */
+const MAIN_RATES = ['core', 'creates', 'embedded'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
   start: compareStartAndKill,
   frozen: compareFreeze,
   sessions: compareSessions,
+  idle: compareIdleness,
   million: (contest, isQuick) => compareRestart(contest, isQuick ? 64_000 : 1_000_000),
 };
 
@@ -54,7 +71,7 @@ async function compare(): Promise<boolean> {
   const { values, positionals } = parseArgs({
     options: {
       peer: { type: 'string', multiple: true, default: ['zookeeper'] },
-      node: { type: 'string', multiple: true, default: [] },
+      node: { type: 'string' },
       quick: { type: 'boolean', default: false },
       rounds: { type: 'string' },
       ms: { type: 'string' },
@@ -66,12 +83,15 @@ async function compare(): Promise<boolean> {
     allowPositionals: true,
   });
   const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '2000' : '10000' } = values;
-  const names = positionals.length > 0 ? positionals : ['writes', 'memory', 'start'];
-  const known = Object.keys({ ...RATES, ...EVENTS, ...works });
+  if (values.node !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', values.node, 20))
+    return runOnNode(values.node);
+  const chosen = positionals.length > 0 ? positionals : ['writes', 'memory', 'start'];
+  const names = chosen.flatMap((name) => (name === 'rates' ? MAIN_RATES : name));
+  const known = ['rates', ...Object.keys({ ...RATES, ...EVENTS, ...works })];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new RangeError(`unknown part or workload '${unknown}'; choose from ${known.join(', ')}`);
   const contest = new Contest({
-    contestants: [...values.peer.map(peerOf), quorate(), ...values.node.map((node) => quorate({ node: resolve(node) }))],
+    contestants: [...values.peer.map(peerOf), quorate()],
     rounds: whole('rounds', rounds, 1),
     timeMs: whole('ms', ms, 100),
     warmupMs: whole('warmup-ms', warmupMs, 0),
@@ -85,10 +105,16 @@ async function compare(): Promise<boolean> {
   return true;
 }
 
+function runOnNode(version: string): boolean {
+  const program = ['node', fileURLToPath(import.meta.url), ...process.argv.slice(2)];
+  return spawnSync('npx', ['-y', '-p', `node@${version}`, ...program], { stdio: 'inherit' }).status === 0;
+}
+
 function peerOf(name: string): Contestant {
   if (name === 'zookeeper') return apache();
   if (name === 'etcd') return etcd();
-  if (!existsSync(name)) throw new RangeError(`--peer is zookeeper, etcd or the path of a quorate command, not "${name}"`);
+  if (isCommit(name)) return quorateAt(name);
+  if (!existsSync(name)) throw new RangeError(`--peer is zookeeper, etcd, a commit or the path of a quorate command, not "${name}"`);
   return { ...quorate({ program: resolve(name) }), name, isOurs: false };
 }
 

@@ -51,12 +51,18 @@ export class Contest {
     console.log(tableHead([title, ...this.options.contestants.map(({ name }) => name), ...ratios]));
   }
 
-  /** Prints each contestant's median, and the median and range of the ratios within a round. */
+  /** Prints a rate, and below it the latency of the same rounds. */
+  printRate(title: string, results: Results<{ readonly perSecond: number; readonly p99Ms: number }>): void {
+    this.printRow(title, '/s', results, ({ perSecond }) => perSecond);
+    this.printRow(`${title}: p99`, ' ms', results, ({ p99Ms }) => p99Ms);
+  }
+
+  /** Prints the median and range of each contestant, and of the ratios within a round. */
   printRow<T>(title: string, unit: string, results: Results<T>, figureOf: (result: T) => number): void {
     const figures = new Map([...results].map(([contestant, rounds]) => [contestant, rounds.map(figureOf)]));
     const medians = this.options.contestants.map((contestant) => {
       const rounds = figures.get(contestant);
-      return rounds === undefined ? '–' : `${rounded(median(rounds))}${unit}`;
+      return rounds === undefined ? '–' : `${rounded(median(rounds))}${unit} ${rangeText(rounds)}`;
     });
     console.log(tableRow([title, ...medians, ...this.#pairs.map(([ours, peer]) => ratioText(figures.get(ours), figures.get(peer)))]));
     const rounds = Object.fromEntries([...figures].map(([{ name }, values]) => [name, values]));
@@ -67,7 +73,11 @@ export class Contest {
 function ratioText(ours: readonly number[] | undefined, theirs: readonly number[] | undefined): string {
   if (ours === undefined || theirs === undefined) return '–';
   const ratios = ours.map((figure, round) => figure / (theirs[round] as number));
-  return `**${rounded(median(ratios), 2)}** (${rounded(Math.min(...ratios), 2)} to ${rounded(Math.max(...ratios), 2)})`;
+  return `**${rounded(median(ratios), 2)}** ${rangeText(ratios)}`;
+}
+
+function rangeText(figures: readonly number[]): string {
+  return `(${rounded(Math.min(...figures), 2)} to ${rounded(Math.max(...figures), 2)})`;
 }
 
 /** Keeps a prepared cluster of each contestant running during `work`. */

@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { apacheCommand, JAR } from '../../../checks/harness/apache.ts';
 import { clientLines, type Place, serverLine, srvr, writeZooCfg } from '../../../checks/harness/server-process.ts';
+import { type Build, buildOf, WORKING_TREE } from './builds.js';
 import type { Launcher, Setup } from './cluster.js';
 import { etcdLeads } from './etcd.js';
 import type { Protocol } from './order.js';
@@ -15,11 +15,8 @@ const SYNC_LIMIT = 5;
 export interface Contestant extends Launcher {
   readonly protocol: Protocol;
   readonly isOurs: boolean;
-}
-
-/** Returns the path of a file in bench/dist. */
-export function built(file: string): string {
-  return fileURLToPath(new URL(file, import.meta.url));
+  /** The programs of a contestant that is Quorate, from the working tree or from a commit. */
+  readonly build?: Build | undefined;
 }
 
 interface QuorateOptions {
@@ -31,12 +28,26 @@ interface QuorateOptions {
 }
 
 export function quorate({ node = process.execPath, nodeOptions = [], program }: QuorateOptions = {}): Contestant {
-  const command = [node, ...nodeOptions, program ?? built('bin.js'), 'serve'];
+  const command = [node, ...nodeOptions, program ?? WORKING_TREE.pathOf('bin'), 'serve'];
   return {
     name: `Quorate on Node ${versionOf(node, 'give the path of a Node executable')}`,
     protocol: 'zookeeper',
     isOurs: true,
+    build: program === undefined ? WORKING_TREE : undefined,
     configure: (member, members, setup) => [...command, zooCfgOf(member, members, setup), ...(setup.durable ? [] : ['--memory'])],
+    leads: zookeeperLeads,
+  };
+}
+
+/** Returns Quorate as it was at a commit, as a peer. */
+export function quorateAt(commit: string): Contestant {
+  const build = buildOf(commit);
+  return {
+    name: commit,
+    protocol: 'zookeeper',
+    isOurs: false,
+    build,
+    configure: (member, members, setup) => quorate({ program: build.pathOf('bin') }).configure(member, members, setup),
     leads: zookeeperLeads,
   };
 }

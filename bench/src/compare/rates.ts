@@ -26,14 +26,12 @@ export async function compareRates(contest: Contest, setup: Setup, rows: readonl
     contest.printHead(setup.durable ? 'three durable servers' : 'one server in memory');
     for (const row of rows) {
       const results = await contest.rounds(entrants(row), (contestant) => run(contestant, row, timeMs));
-      contest.printRow(titleOf(row), '/s', results, ({ perSecond }) => perSecond);
+      contest.printRate(titleOf(row), results);
       measured.set(titleOf(row), results);
     }
   });
   contest.printHead('processor time of the servers per operation');
   for (const [title, results] of measured) contest.printRow(title, ' µs', results, ({ cpuUs }) => cpuUs);
-  contest.printHead('latency, p99');
-  for (const [title, results] of measured) contest.printRow(title, ' ms', results, ({ p99Ms }) => p99Ms);
 }
 
 function titleOf({ work, sessions, outstanding, on }: RateRow): string {

@@ -15,9 +15,10 @@
  * Exits with 1 if an input breaks a rule, and prints that input in hex.
  */
 import { parseArgs } from 'node:util';
-import { GCProfiler, type GCProfilerResult, getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { setFlagsFromString } from 'node:v8';
 import { SeededRandom } from '@quorate/ports';
 import { isProtocolError } from '@quorate/protocol';
+import { bytesAllocatedBy, bytesInUse } from '../harness/allocated-bytes.ts';
 import { command, whole } from '../harness/command-line.ts';
 import { growths } from './growth.ts';
 import { claims, mutated } from './mutate.ts';
@@ -172,23 +173,9 @@ async function leastAllocated(target: Reader, input: Uint8Array, bytesMax: numbe
   let least = Number.POSITIVE_INFINITY;
   for (let round = 0; round < ROUNDS && least > bytesMax; round++) {
     const read = prepared(target, input);
-    least = Math.min(least, await allocatedBy(() => outcome(target, read)));
+    least = Math.min(least, await bytesAllocatedBy(() => outcome(target, read)));
   }
   return least;
-}
-
-/** Returns the bytes that one read allocates, including those collected meanwhile. */
-async function allocatedBy(read: () => Promise<unknown>): Promise<number> {
-  const profiler = new GCProfiler();
-  profiler.start();
-  const before = bytesInUse();
-  await read();
-  const kept = bytesInUse() - before;
-  return profiler.stop().statistics.reduce((sum, { beforeGC, afterGC }) => sum + inUse(beforeGC) - inUse(afterGC), kept);
-}
-
-function inUse({ heapStatistics: { usedHeapSize, externalMemory } }: GCProfilerResult['statistics'][number]['beforeGC']): number {
-  return usedHeapSize + externalMemory;
 }
 
 function prepared(target: Reader, input: Uint8Array): () => unknown {
@@ -205,11 +192,6 @@ async function outcome({ typed = isProtocolError }: Reader, read: () => unknown)
     if (typed(error)) return false;
     return error instanceof Error ? (error.stack ?? error.message) : String(error);
   }
-}
-
-function bytesInUse(): number {
-  const { used_heap_size, external_memory } = getHeapStatistics();
-  return used_heap_size + external_memory;
 }
 
 function report(tallies: readonly Tally[]): void {

@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { bytesAllocatedBy } from '../../../checks/harness/allocated-bytes.ts';
 import { runs } from '../../../checks/harness/runs.ts';
 import {
   aclCodec,
@@ -57,6 +58,18 @@ function outcome(decode: Decoder, bytes: Uint8Array): ProtocolErrorCode | undefi
     if (isProtocolError(error)) return error.code;
     throw error;
   }
+}
+
+/** Returns how often a decoder reads a byte of its input by index. */
+function readsBy(decode: Decoder, bytes: Uint8Array): number {
+  let reads = 0;
+  const get = (_: Uint8Array, key: string | symbol): unknown => {
+    const value = Reflect.get(bytes, key);
+    if (typeof key === 'string' && /^\d/.test(key)) reads++;
+    return typeof value === 'function' && key !== 'constructor' ? value.bind(bytes) : value;
+  };
+  outcome(decode, new Proxy(bytes, { get }));
+  return reads;
 }
 
 /** Bytes that resemble jute: small integers, valid and invalid lengths, and opcodes. */
@@ -175,7 +188,7 @@ test('a txn of a multi within a multi is refused, so nothing nests', () => {
   expect(outcome(decodeTxn, hex(header, '00000001', '00000002 00000005 00000002 2f61'))).toBe('TRUNCATED');
 });
 
-test('a count or a length of 2^31 - 1 in a short frame fails at once and allocates nothing', () => {
+test('a count or a length of 2^31 - 1 in a short frame fails at once and allocates little', async () => {
   const huge = '7fffffff';
   const bombs: [Decoder, Uint8Array][] = [
     [(bytes) => decodeRequestBody(OpCode.setWatches, bytes), hex('0000000000000001', huge, '00'.repeat(80))],
@@ -187,17 +200,16 @@ test('a count or a length of 2^31 - 1 in a short frame fails at once and allocat
     [decodeConnectRequest, hex('00000000 0000000000000000 00007530 0000000000000000', huge, '00'.repeat(80))],
   ];
   for (const [decode, bytes] of bombs) {
-    const heapBefore = process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
-    // A decoder that trusted the count would take seconds or run out of memory.
-    for (let round = 0; round < 100; round++) expect(outcome(decode, bytes)).toBe('TRUNCATED');
-    expect(process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers - heapBefore).toBeLessThan(64 * 2 ** 20);
+    expect(outcome(decode, bytes)).toBe('TRUNCATED');
+    expect(readsBy(decode, bytes)).toBeLessThan(bytes.length);
+    expect(await bytesAllocatedBy(() => outcome(decode, bytes))).toBeLessThan(2 ** 20);
   }
 });
 
-test('the densest frames take linear time', () => {
-  const frameBytes = 1_000_000;
+test('the densest frames take linear work', async () => {
+  const frameBytes = 100_000;
   const fullest: [Decoder, Uint8Array][] = [
-    // A quarter of a million empty paths.
+    // Empty paths.
     [
       (bytes) => decodeRequestBody(OpCode.setWatches, bytes),
       hex('0000000000000001', (frameBytes / 4).toString(16).padStart(8, '0'), '00000000'.repeat(frameBytes / 4), '00000000 00000000'),
@@ -213,8 +225,12 @@ test('the densest frames take linear time', () => {
       hex((frameBytes / 2).toString(16).padStart(8, '0'), 'c3a9'.repeat(frameBytes / 4)),
     ],
   ];
-  // In quadratic time each takes so long that ten exceed the time limit of the test.
-  for (const [decode, bytes] of fullest) for (let round = 0; round < 10; round++) expect(outcome(decode, bytes)).toBeUndefined();
+  for (const [decode, bytes] of fullest) {
+    expect(outcome(decode, bytes)).toBeUndefined();
+    expect(readsBy(decode, bytes) / bytes.length).toSatisfy((share: number) => share > 0.9 && share < 3);
+    // A copy of the rest, or of the list, for each item would take thousands of bytes a byte.
+    expect((await bytesAllocatedBy(() => decode(bytes))) / bytes.length).toBeLessThan(200);
+  }
 });
 
 test('request data is a view and reply data a copy, both plain arrays even for a Node Buffer', () => {

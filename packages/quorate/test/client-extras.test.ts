@@ -1,5 +1,6 @@
 /** Transactions, followed znodes and typed values, against an ensemble. */
 import { afterEach, beforeEach, describe, expect, expectTypeOf, test } from 'vitest';
+import { bytesAllocatedBy } from '../../../checks/harness/allocated-bytes.ts';
 import {
   type Client,
   Ensemble,
@@ -58,10 +59,14 @@ describe('a transaction', () => {
 });
 
 describe('a transaction of many steps', () => {
-  test('is put together in linear time, and refused by its size at once', async () => {
-    // With a copy at each step this takes minutes.
+  test('is put together without a copy at each step, and refused by its size', async () => {
     let transaction = client.transaction() as unknown as Transaction<Operation[]>;
-    for (let step = 0; step < 100_000; step++) transaction = transaction.check('/', 0) as unknown as Transaction<Operation[]>;
+    const addSteps = (count: number): void => {
+      for (let step = 0; step < count; step++) transaction = transaction.check('/', 0) as unknown as Transaction<Operation[]>;
+    };
+    // Copies would take 40,000 bytes a step on average.
+    expect((await bytesAllocatedBy(() => addSteps(10_000))) / 10_000).toBeLessThan(2_000);
+    addSteps(90_000);
     expect(transaction.operations).toHaveLength(100_000);
     await expect(transaction.commit()).rejects.toMatchObject({ code: 'BAD_ARGUMENTS' });
   });

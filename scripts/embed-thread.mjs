@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { banner } from './banner.mjs';
 import { sources } from './declarations.mjs';
 
@@ -10,23 +11,29 @@ import { sources } from './declarations.mjs';
 export const embedThread = {
   name: 'embed-thread',
   setup(outer) {
-    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => {
-      const { outputFiles } = await outer.esbuild.build({
-        entryPoints: ['packages/service/src/places/thread/main.ts'],
-        absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
-        format: 'cjs',
-        platform: 'node',
-        target: 'es2022',
-        bundle: true,
-        banner,
-        alias: sources,
-        // Names and lines stay, so that a stack trace can be read.
-        minifySyntax: true,
-        // Key stores are read by the service's thread.
-        external: ['jks-js', 'node-forge'],
-        write: false,
-      });
-      return { contents: `export const code = ${JSON.stringify(outputFiles[0]?.text)};`, loader: 'js' };
-    });
+    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => ({
+      contents: `export const code = ${JSON.stringify(await threadProgram())};`,
+      loader: 'js',
+    }));
   },
 };
+
+/** Returns the program of the server's thread as one script. */
+export async function threadProgram() {
+  const { outputFiles } = await build({
+    entryPoints: ['packages/service/src/places/thread/main.ts'],
+    absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
+    format: 'cjs',
+    platform: 'node',
+    target: 'es2022',
+    bundle: true,
+    banner,
+    alias: sources,
+    // Names and lines stay, so that a stack trace can be read.
+    minifySyntax: true,
+    // Key stores are read by the service's thread.
+    external: ['jks-js', 'node-forge'],
+    write: false,
+  });
+  return outputFiles[0]?.text;
+}

@@ -24,7 +24,7 @@ async function childrenAt(service: Service, host: number): Promise<readonly stri
   return (await client.getChildren('/')).children.toSorted();
 }
 
-describe('the commands for an ensemble inside a service', () => {
+describe.concurrent('the commands for an ensemble inside a service', () => {
   test('recover takes the most complete history, and an abandoned voter joins it', async () => {
     const made = await founded();
     await using service = made.service;

@@ -12,6 +12,7 @@ import { afterEach, beforeAll, beforeEach, expect, type MockInstance, onTestFini
 import { CLIENT_GREETING, CONNECT_REQUEST, isAdmitted } from '../../../checks/harness/admission.ts';
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { stride } from '../../../checks/harness/runs.ts';
 import { connect, listen, type PeerTls, tcpConnector, tlsFiles } from '../src/index.js';
 import { instanceSockets } from '../src/join/instance-sockets.js';
 import type { JoinOptions } from '../src/join/join-options.js';
@@ -141,35 +142,48 @@ const DAMAGES: readonly ((whole: string) => string | undefined)[] = [
   () => '<h1>Bad Gateway</h1>',
 ];
 
-test.each(Object.entries(ENDS))(
-  '%s uses the last whole files at every step of every renewal',
-  async (_, open) => {
-    const files = new Files();
-    const meet = await open(tlsFiles(files.paths));
-    const check = async (step: string): Promise<void> => {
+const RENEWALS = [undefined, ...DAMAGES].flatMap((damage) => ORDERS.map((order) => ({ order, damage })));
+
+/** Replaces the three files by the other generation, and calls `check` after every write. */
+async function renew(files: Files, { order, damage }: (typeof RENEWALS)[number], check: (step: string) => unknown): Promise<void> {
+  const next = files.pair === 0 ? 1 : 0;
+  for (const name of damage === undefined ? [] : order) {
+    files.damage(name, damage?.(generations[next][name]));
+    await check(`${order}: ${name} is ${damage}`);
+  }
+  for (const name of order) {
+    files.write(name, next);
+    await check(`${order}: ${name} is whole after ${damage}`);
+  }
+}
+
+test('the last whole files are in force at every step of every renewal', async () => {
+  const files = new Files();
+  const current = tlsOptionsOf(tlsFiles(files.paths));
+  for (const renewal of RENEWALS)
+    await renew(files, renewal, (step) => {
+      const { key, cert } = generations[files.pair];
+      const inForce = [current().key, current().cert, current().ca].map((pem) => String(pem).trim());
+      expect(inForce, step).toEqual([key.trim(), cert.trim(), generations[files.ca].ca.trim()]);
+    });
+});
+
+test.each(Object.entries(ENDS))('%s shakes hands with the files that are in force', async (_, open) => {
+  const files = new Files();
+  const meet = await open(tlsFiles(files.paths));
+  // Handshakes are slow. Every fifth renewal still has each order and each damage.
+  for (const renewal of RENEWALS.filter((_, index) => index % stride(1) === 0)) {
+    const former = generations[files.pair];
+    await renew(files, renewal, async (step) => {
       // The other end is signed by the authority in force, and trusts only the pair in force.
       const { ca } = generations[files.pair];
       const found = [await meet({ ...generations[files.ca], ca }), await meet({ ...stranger, ca })];
       expect(found, step).toEqual([true, false]);
-    };
-    for (const order of ORDERS)
-      for (const damage of [undefined, ...DAMAGES]) {
-        const former = generations[files.pair];
-        const next = files.pair === 0 ? 1 : 0;
-        for (const name of damage === undefined ? [] : order) {
-          files.damage(name, damage?.(generations[next][name]));
-          await check(`${order}: ${name} is ${damage}`);
-        }
-        for (const name of order) {
-          files.write(name, next);
-          await check(`${order}: ${name} is whole after ${damage}`);
-        }
-        expect(await meet({ ...former, ca: generations[next].ca })).toBe(false);
-      }
-    expect(warnings).toHaveBeenCalledWith(expect.stringContaining('the previous one stays in use'));
-  },
-  120_000,
-);
+    });
+    expect(await meet({ ...former, ca: generations[files.pair].ca })).toBe(false);
+  }
+  expect(warnings).toHaveBeenCalledWith(expect.stringContaining('the previous one stays in use'));
+});
 
 test.each(['key', 'cert', 'ca'] as const)('no beginning of a new %s is used, and each gives one warning', (name) => {
   let identity = generations[0];

@@ -4,11 +4,18 @@ import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { tlsFiles } from '@quorate/connect';
 import { CreateMode } from 'quorate';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { openPlace, type Where } from '../../src/places/open-place.js';
 import { HostView, SILENT_LOOKS_MAX } from '../../src/places/thread/host-view.js';
+
+// From its sources, each thread would load for more than a second.
+vi.mock('../../src/places/thread-code.js', async () => {
+  const { threadProgram } = await import('../../../../scripts/embed-thread.mjs');
+  return { code: await threadProgram() };
+});
+vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };
 const SESSION = { sessionTimeoutMs: 60_000 };

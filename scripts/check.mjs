@@ -22,7 +22,7 @@ const APACHE = 'zookeeper default-jre-headless';
 /** @type {Record<string, Record<string, Check>>} */
 const GROUPS = {
   'While you work': {
-    changed: { shows: 'the tests that your change can affect still pass' },
+    changed: { shows: 'the tests nearest to your change still pass' },
   },
   'In virtual time': {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },

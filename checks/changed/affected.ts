@@ -1,6 +1,6 @@
 /** Finds the tests that a change can affect. Vitest cannot, because Node loads the sources. */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, resolve, sep } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The quoted names of source files and of the workspace's packages. */
@@ -11,7 +11,7 @@ const SETTINGS = /(vitest\.config\.ts|pnpm-lock\.yaml|from-source\.mjs|source-ho
 /** The files that tests read instead of importing them, and the folder of those tests. */
 const FIXTURE = /^(.*[\\/](?:packages[\\/][\w-]+[\\/]test|checks[\\/]repository))[\\/].*(?<!\.ts)$/;
 
-/** All paths are absolute. */
+/** Returns the tests, those first that are the fewest imports away. All paths are absolute. */
 export function affectedTests(tests: readonly string[], changed: readonly string[]): Set<string> {
   if (changed.some((file) => SETTINGS.test(file))) return new Set(tests);
   const users = new Map<string, string[]>(tests.map((test) => [test, []]));
@@ -20,7 +20,24 @@ export function affectedTests(tests: readonly string[], changed: readonly string
   const reached = new Set(changed);
   for (const file of reached) for (const user of users.get(file) ?? []) reached.add(user);
   const folders = changed.flatMap((file) => FIXTURE.exec(file)?.[1] ?? []);
-  return new Set(tests.filter((test) => reached.has(test) || folders.some((folder) => test.startsWith(folder + sep))));
+  const readers = tests.filter((test) => folders.some((folder) => test.startsWith(folder + sep)));
+  return new Set([...readers, ...[...reached].filter((file) => tests.includes(file))]);
+}
+
+/**
+ * Returns all tests of the changed packages, and then the first others, up to `count` in all.
+ * @param tests ordered as `affectedTests` returns them.
+ */
+export function nearestTests(tests: readonly string[], changed: readonly string[], count: number): string[] {
+  const packages = new Set(changed.map(packageOf));
+  const own = tests.filter((test) => packages.has(packageOf(test)));
+  return [...new Set([...own, ...tests])].slice(0, Math.max(own.length, count));
+}
+
+/** Returns the name of the file's package, or of its top folder if it is in no package. */
+export function packageOf(file: string): string | undefined {
+  const [top, name] = relative(resolve(import.meta.dirname, '../..'), file).split(sep);
+  return top === 'packages' ? name : top;
 }
 
 function referencesOf(file: string): string[] {

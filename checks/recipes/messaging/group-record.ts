@@ -142,7 +142,7 @@ export class GroupRecord {
     const course = this.#courseOf(message);
     const tenure = this.#tenureOf(actor, course.partition, delivery);
     this.#recordTry(actor, course, tenure, delivery.attempt);
-    if (chance(actor.random, 50)) actor.tempt();
+    if (chance(actor.random, 50)) actor.inviteFault();
     await actor.pause(millis(actor.random, 0, this.#stage.sessionTimeoutMs / 60), delivery.signal);
     delivery.signal.throwIfAborted();
     if (course.failures < Number(message.body)) {

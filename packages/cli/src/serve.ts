@@ -6,6 +6,7 @@ import {
   type AdminConfig,
   hasUnimportedData,
   importApache,
+  isOverridden,
   type RunningServer,
   readZooCfg,
   type ServerConfig,
@@ -158,7 +159,8 @@ function configOf(args: readonly string[], io: Io): Served {
   const [file, ...more] = positionals;
   if (more.length > 0) throw new UsageError(`serve takes one file, not ${positionals.join(' ')}`);
   const { config, apacheLogDir, notes }: ZooCfg = file === undefined ? { config: {}, notes: [] } : readZooCfg(file);
-  for (const note of notes) if (!isOverridden(note, values)) io.stderr.write(`${file}: ${note}\n`);
+  for (const note of notes)
+    if (!isOverridden(note, { adminPort: values['admin-port'], joins: values.join !== undefined })) io.stderr.write(`${file}: ${note}\n`);
   const { data, memory, host, port, sid, words, audit, log, 'tick-time': tickTime, 'metrics-port': metricsPort } = values;
   if (data !== undefined && memory === true) throw new UsageError('--data and --memory exclude each other');
   return {
@@ -187,13 +189,6 @@ function configOf(args: readonly string[], io: Io): Served {
       log: log === true ? jsonLog(io.stderr) : plainLog(io.stderr),
     },
   };
-}
-
-/** Returns true if an option makes a note about zoo.cfg untrue. */
-function isOverridden(note: string, { 'admin-port': port, join }: Parsed): boolean {
-  if (join !== undefined && note.startsWith('reconfigEnabled changes nothing')) return true;
-  if (port === undefined) return false;
-  return note.startsWith('the admin port is closed') || (port.includes(':') && note.startsWith('the admin port is open'));
 }
 
 function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSignal): Pick<ServerConfig, 'join'> {

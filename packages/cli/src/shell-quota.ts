@@ -2,9 +2,8 @@
  * Sets, lists and deletes quotas as zkCli.sh does. The quota of PATH is two znodes under
  * `/zookeeper/quota/PATH`: one holds the limits, and the servers keep the usage in the other.
  */
-import type { Client } from '@quorate/client';
+import { type Client, unless } from '@quorate/client/internal';
 import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node/internal';
-import { isZooKeeperError } from '@quorate/protocol';
 import { UsageError } from './io.js';
 import type { Answer, Call } from './shell-commands.js';
 
@@ -78,7 +77,7 @@ function checkPath(path: string): void {
 }
 
 async function limitsAt(client: Client, path: string) {
-  const found = await ifThere(client.getData(limitsPathOf(path)));
+  const found = await unless('NO_NODE', client.getData(limitsPathOf(path)));
   if (found === undefined) return undefined;
   const numbers = parseQuota(found.data);
   if (numbers === undefined) throw new UsageError(`${limitsPathOf(path)} does not hold a valid quota`);
@@ -93,7 +92,7 @@ async function checkNotNested(client: Client, path: string): Promise<void> {
   }
   const next = [path];
   for (let below = next.pop(); below !== undefined; below = next.pop()) {
-    const found = await ifThere(client.getChildren(QUOTA_PATH + below));
+    const found = await unless('NO_NODE', client.getChildren(QUOTA_PATH + below));
     for (const child of found?.children ?? []) {
       if (child === 'zookeeper_limits') throw new UsageError(`${path} has a child ${below} which has a quota`);
       if (child !== 'zookeeper_stats') next.push(`${below}/${child}`);
@@ -117,7 +116,7 @@ async function removeQuota(client: Client, path: string): Promise<void> {
   await unless('NO_NODE', client.delete(statsPathOf(path)));
   await client.delete(limitsPathOf(path));
   for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) {
-    const found = await ifThere(client.getChildren(QUOTA_PATH + at));
+    const found = await unless('NO_NODE', client.getChildren(QUOTA_PATH + at));
     if (found !== undefined && found.children.length > 0) return;
     // Another client may have deleted the znode first, or created another quota below it.
     await unless('NOT_EMPTY', unless('NO_NODE', client.delete(QUOTA_PATH + at)));
@@ -125,20 +124,6 @@ async function removeQuota(client: Client, path: string): Promise<void> {
 }
 
 async function textAt(client: Client, path: string): Promise<string | undefined> {
-  const found = await ifThere(client.getData(path));
+  const found = await unless('NO_NODE', client.getData(path));
   return found === undefined ? undefined : new TextDecoder().decode(found.data);
-}
-
-function ifThere<T>(call: Promise<T>): Promise<T | undefined> {
-  return unless('NO_NODE', call);
-}
-
-/** Returns the result of the call, or undefined if it fails with `code`. */
-async function unless<T>(code: 'NO_NODE' | 'NODE_EXISTS' | 'NOT_EMPTY', call: Promise<T>): Promise<T | undefined> {
-  try {
-    return await call;
-  } catch (error) {
-    if (!isZooKeeperError(error, code)) throw error;
-    return undefined;
-  }
 }

@@ -1,5 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { callListener } from './call-listener.js';
+export { isTransient, unless } from './calls/expected-errors.js';
 export { CONNECT_TIMEOUT_MS } from './client-options.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
 export { ServerMessageReader } from './connection/server-message-reader.js';

@@ -18,6 +18,7 @@ export { opCodeName } from './opcode.js';
 export { validatePath } from './path.js';
 export { decodeRequestBody, writeRequest } from './request-codec.js';
 export { AddWatchMode } from './requests.js';
+export { hasSameItems } from './same-items.js';
 export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
 export { writeServerMessage } from './server-messages.js';
 export { type DecodedTxn, decodeApacheTxn, decodeTxn, encodeTxn } from './txn-codec.js';

@@ -234,8 +234,8 @@ export class Ensemble {
     const place = this.#servingLeader;
     if (place.sid === to) return to;
     if (place.server?.handOver(to) !== true) {
-      const who = to === undefined ? 'another server' : `server ${to}`;
-      throw new EnsembleError('NO_SUCCESSOR', `${who}, which must vote and follow the leader, does not at present`);
+      const who = to === undefined ? 'no other server can' : `server ${to} cannot`;
+      throw new EnsembleError('NO_SUCCESSOR', `${who} take over now: a successor must vote and be synchronized with the leader`);
     }
     const { epoch } = place.status;
     await this.#group.until(() => place.status.epoch > epoch || !place.status.serving, signal);

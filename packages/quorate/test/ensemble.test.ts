@@ -397,7 +397,7 @@ describe('a leader that leaves, a disk that is lost', () => {
     await expect(ensemble.handOver({ to: 9 })).rejects.toMatchObject({ code: 'UNKNOWN_SERVER' });
     await expect(ensemble.handOver({ to: 2 })).rejects.toMatchObject({
       code: 'NO_SUCCESSOR',
-      message: 'server 2, which must vote and follow the leader, does not at present',
+      message: 'server 2 cannot take over now: a successor must vote and be synchronized with the leader',
     });
     await expect(ensemble.handOver()).rejects.toMatchObject({ code: 'NO_SUCCESSOR' });
     expect(await ensemble.handOver({ to: 1 })).toBe(1);

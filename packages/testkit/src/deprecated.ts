@@ -15,7 +15,7 @@ export {
   /** @deprecated Use `InterruptedRun`. */ type InterruptedRun as Interrupted,
   /** @deprecated Use `runWithInterruptions`. */ runWithInterruptions as interrupt,
 } from './scenario/run-with-interruptions.js';
-export type { /** @deprecated Use `SpawnOptions`. */ SpawnOptions as CastOptions } from './scenario/scenario.js';
+export type { /** @deprecated Use `Program`. */ Program as Part, SpawnOptions as CastOptions } from './scenario/scenario.js';
 export { /** @deprecated */ OUTAGE_TICKS_MAX } from './simulation/outage-limit.js';
 export { /** @deprecated */ type Condition, /** @deprecated */ conditionsOf } from './simulation/sometimes.js';
 export {

@@ -42,7 +42,7 @@ export {
   type InterruptOptions,
   runWithInterruptions,
 } from './scenario/run-with-interruptions.js';
-export type { Actor, Part, Scenario, SpawnOptions, Stage } from './scenario/scenario.js';
+export type { Actor, Program, Scenario, SpawnOptions, Stage } from './scenario/scenario.js';
 export type { Interruption } from './scenario/scenario-run.js';
 export { type VirtualEnsemble, virtualEnsemble } from './scenario/virtual-ensemble.js';
 export type { Knobs } from './simulation/knobs.js';

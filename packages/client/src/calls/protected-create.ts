@@ -20,6 +20,7 @@ import {
 } from '@quorate/protocol';
 import type { Client } from '../client.js';
 import { explainAbort } from '../connection/failure-reasons.js';
+import { isTransient } from './expected-errors.js';
 import type { PromiseCall } from './promise-call.js';
 
 /** The result of a create. */
@@ -118,7 +119,7 @@ export class ProtectedCreate {
       } catch (error) {
         if (isZooKeeperError(error, 'NO_NODE')) return undefined;
         if (isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
-        if (!isPassing(error)) throw unknownOutcome(loss, error);
+        if (!isTransient(error, 'NOT_READ_ONLY')) throw unknownOutcome(loss, error);
         await this.#pause();
       }
     }
@@ -143,7 +144,7 @@ export class ProtectedCreate {
       try {
         return await this.#client.delete(path);
       } catch (error) {
-        if (!isPassing(error)) return;
+        if (!isTransient(error, 'NOT_READ_ONLY')) return;
         await this.#pause();
       }
     }
@@ -153,11 +154,6 @@ export class ProtectedCreate {
     const { clock, random } = this.#client;
     return new Promise((resolve) => clock.setTimer(PAUSE_MS / 2 + randomBelow(random, PAUSE_MS / 2), resolve));
   }
-}
-
-/** Returns true for an error after which another attempt may succeed. */
-function isPassing(error: unknown): boolean {
-  return isZooKeeperError(error, 'CONNECTION_LOSS') || isZooKeeperError(error, 'THROTTLED_OP') || isZooKeeperError(error, 'NOT_READ_ONLY');
 }
 
 function unknownOutcome(loss: ZooKeeperError, cause: unknown): ZooKeeperError {

@@ -2,7 +2,7 @@
  * The credentials of a client. A server knows them only for the length of a connection. So the
  * client sends all of them again on each new connection, before anything else.
  */
-import type { AuthRequest } from '@quorate/protocol';
+import { type AuthRequest, hasSameItems } from '@quorate/protocol/internal';
 import type { Call } from './call.js';
 
 /** A call that submits credentials. */
@@ -82,5 +82,5 @@ export class AuthList {
 }
 
 function same(a: AuthRequest, b: AuthRequest): boolean {
-  return a.scheme === b.scheme && a.auth.length === b.auth.length && a.auth.every((byte, index) => byte === b.auth[index]);
+  return a.scheme === b.scheme && hasSameItems(a.auth, b.auth);
 }

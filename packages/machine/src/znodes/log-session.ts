@@ -2,7 +2,7 @@
  * The work of a replica during one session of a client: it registers, watches, reads, appends and
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
-import { isFinal, MultiError, type Operation, type PersistentWatch, type WatchEvent } from '@quorate/client/internal';
+import { isFinal, MultiError, type Operation, type PersistentWatch, unless, type WatchEvent } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
 import { pause, persevere } from '@quorate/recipes';
 import { messageOf } from '../core/machine-error.js';
@@ -11,7 +11,7 @@ import { encodeHead, type Head, snapshotName } from '../core/znode-layout.js';
 import { isSegmentFull, isSnapshotDue } from '../core/znode-rules.js';
 import { compact } from './compaction.js';
 import type { LogReader } from './log-reader.js';
-import { type Access, childrenOf, inGeneration, isOutdated, isPassing, ONCE } from './requests.js';
+import { type Access, childrenOf, inGeneration, isOutdated, mayPass, ONCE } from './requests.js';
 
 /** The pause after a request has failed, in milliseconds. */
 const RETRY_MS = 100;
@@ -141,7 +141,7 @@ export class LogSession {
    */
   async #barrier(): Promise<void> {
     const { client, layout } = this.#access;
-    await client.multi([{ op: 'check', path: layout.head }], ONCE).catch(unless('NO_NODE'));
+    await unless('NO_NODE', client.multi([{ op: 'check', path: layout.head }], ONCE));
   }
 
   async #join(): Promise<void> {
@@ -157,7 +157,7 @@ export class LogSession {
   async #found(): Promise<void> {
     const { client, layout, acl } = this.#access;
     const isFounded = (): Promise<unknown> => client.getData(layout.head, ONCE).then(({ data, stat }) => layout.decodeHead(data, stat));
-    if ((await isFounded().catch(unless('NO_NODE'))) !== undefined) return;
+    if ((await unless('NO_NODE', isFounded())) !== undefined) return;
     await client.ensurePath(layout.root, { ...ONCE, acl });
     const id = client.sessionId.toString(16).replace('-', '') + client.random.uint32().toString(16);
     const directories = [layout.log, layout.segment(id, 0), layout.snapshots, layout.replicas];
@@ -178,7 +178,7 @@ export class LogSession {
     if (!names.includes(replica)) {
       const create = client.create(joinPath(layout.replicas, replica), undefined, { ...ONCE, mode: CreateMode.EPHEMERAL, acl });
       // If the machine was deleted, the reader says so.
-      await create.catch(unless('NODE_EXISTS')).catch(unless('NO_NODE'));
+      await unless('NO_NODE', unless('NODE_EXISTS', create));
       names.push(replica);
     }
     this.#lasting.replicas = names.sort();
@@ -240,7 +240,7 @@ export class LogSession {
   }
 
   #onError(error: unknown): void {
-    if (isPassing(error)) this.#trouble = error;
+    if (mayPass(error)) this.#trouble = error;
     else if (!this.#access.signal.aborted) this.#handler.onFailure(error as Error);
   }
 
@@ -250,19 +250,17 @@ export class LogSession {
     if (isFinal(client.state)) return;
     const path = joinPath(layout.replicas, replica);
     try {
-      await Promise.all([this.#watch?.remove(), persevere(client, () => client.delete(path)).catch(unless('NO_NODE'))]);
+      await Promise.all([
+        this.#watch?.remove(),
+        unless(
+          'NO_NODE',
+          persevere(client, () => client.delete(path)),
+        ),
+      ]);
     } catch (err) {
       // A client that is being closed refuses calls before its state says so.
       if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;
       client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
     }
   }
-}
-
-/** Returns a handler that turns one error into undefined, and throws the others. */
-function unless(code: 'NO_NODE' | 'NODE_EXISTS'): (error: unknown) => undefined {
-  return (error) => {
-    if (!isZooKeeperError(error, code)) throw error;
-    return undefined;
-  };
 }

@@ -1,6 +1,6 @@
 /** The common parts of the requests of a log in znodes. */
-import type { CallOptions, Client, Operation } from '@quorate/client';
-import { type Acl, type ErrorName, isZooKeeperError } from '@quorate/protocol';
+import { type CallOptions, type Client, isTransient, type Operation } from '@quorate/client/internal';
+import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import type { ZnodeLayout } from '../core/znode-layout.js';
 
 /** The way of one replica to its znodes, for as long as one session lasts. */
@@ -18,18 +18,9 @@ export interface Access {
 /** The options of each call. A repetition by the client would change the order of the requests. */
 export const ONCE: CallOptions = { retry: false };
 
-const PASSING: readonly ErrorName[] = [
-  'CONNECTION_LOSS',
-  'THROTTLED_OP',
-  'NOT_READ_ONLY',
-  'OPERATION_TIMEOUT',
-  'REQUEST_TIMEOUT',
-  'SESSION_MOVED',
-];
-
 /** Returns true if a later attempt may succeed, in this session or the next. */
-export function isPassing(error: unknown): boolean {
-  return isZooKeeperError(error, 'SESSION_EXPIRED') || PASSING.some((code) => isZooKeeperError(error, code));
+export function mayPass(error: unknown): boolean {
+  return isTransient(error, 'SESSION_EXPIRED', 'SESSION_MOVED', 'NOT_READ_ONLY', 'OPERATION_TIMEOUT', 'REQUEST_TIMEOUT');
 }
 
 /** Returns true if a txn was refused because another replica was faster. */

@@ -1,9 +1,11 @@
 /** Reads the ports from zoo.cfg: client (plain, TLS, WebSocket), admin and metrics. */
+
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { ServerConfig } from './server-config.js';
 import type { ClientPlace, Ensemble } from './zoo-cfg-ensemble.js';
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { ADMIN_CLOSED, ADMIN_LOCAL } from './zoo-cfg-notes.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
 /** ZooKeeper's default bind address. */
@@ -92,7 +94,7 @@ function takeAdmin(keys: ZooCfgKeys): Pick<ServerConfig, 'admin'> {
   const names = keys.take('quorate.adminHosts');
   const snapshot = keys.take('admin.snapshot.enabled');
   const clientAuth = keys.take('admin.needClientAuth');
-  if (enabled === undefined) keys.notes.push('the admin port is closed unless admin.enableServer=true');
+  if (enabled === undefined) keys.notes.push(ADMIN_CLOSED);
   if (enabled !== true) return {};
   if (clientAuth !== undefined && keys.flagIn(clientAuth) === true)
     keys.refuse(clientAuth, 'the admin port cannot ask for certificates: leave this out, and put a TLS proxy in front of it');
@@ -101,8 +103,7 @@ function takeAdmin(keys: ZooCfgKeys): Pick<ServerConfig, 'admin'> {
     else keys.notes.push('admin.snapshot.enabled changes nothing: quorate.adminUnrestricted=true opens the command snapshot');
   }
   if (!unrestricted) return { admin: { host: host ?? EVERY_ADDRESS, port } };
-  if (host === undefined)
-    keys.notes.push('the admin port is open only on 127.0.0.1, because it is unrestricted: set admin.serverAddress to change that');
+  if (host === undefined) keys.notes.push(ADMIN_LOCAL);
   const hosts = names?.value.split(',').map((name) => name.trim());
   return { admin: { ...(host !== undefined && { host }), port, unrestricted, ...(hosts !== undefined && { hosts }) } };
 }

@@ -3,6 +3,7 @@
  *
  * `zoo-cfg-table.ts` says what becomes of each key.
  */
+
 import { readFileSync } from 'node:fs';
 import type { RequestThrottle } from '@quorate/server';
 import { isWildcard } from '../peers/peer-address.js';
@@ -10,6 +11,7 @@ import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
 import { takeFixed } from './zoo-cfg-fixed.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { NO_RECONFIG } from './zoo-cfg-notes.js';
 import { takePorts } from './zoo-cfg-ports.js';
 import { takePeerTls } from './zoo-cfg-tls.js';
 
@@ -90,12 +92,12 @@ function takeReconfig(keys: ZooCfgKeys, { servers }: ServerConfig): ServerConfig
   if (keys.flag('reconfigEnabled') !== true) return {};
   const wildcard = servers?.find(({ host }) => isWildcard(host));
   if (wildcard !== undefined) {
-    keys.notes.push(`reconfigEnabled changes nothing: server.${wildcard.sid} needs a host that others can reach, not ${wildcard.host}`);
+    keys.notes.push(`${NO_RECONFIG}: server.${wildcard.sid} needs a host that others can reach, not ${wildcard.host}`);
     return {};
   }
   const config = { reconfigEnabled: true, standaloneEnabled: standaloneEnabled || servers === undefined };
   if (isStandalone({ ...config, servers }))
-    keys.notes.push('reconfigEnabled changes nothing: a single server needs its server.N line and standaloneEnabled=false');
+    keys.notes.push(`${NO_RECONFIG}: a single server needs its server.N line and standaloneEnabled=false`);
   return config;
 }
 

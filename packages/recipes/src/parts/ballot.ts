@@ -15,6 +15,7 @@ import {
   checkString,
   decodeUtf8,
   encodeUtf8,
+  hasSameItems,
   isZooKeeperError,
   joinPath,
   validatePath,
@@ -112,7 +113,7 @@ export class Ballot {
     } catch (error) {
       if (!isZooKeeperError(error, 'NODE_EXISTS')) throw error;
       const [{ tally: other }, otherSubject] = await Promise.all([this.read(options), this.subject(options)]);
-      if (JSON.stringify(other.voters) !== JSON.stringify(tally.voters) || !isSame(otherSubject, bytesOf(own)))
+      if (JSON.stringify(other.voters) !== JSON.stringify(tally.voters) || !hasSameItems(otherSubject, bytesOf(own)))
         throw new RecipeError('CONFLICT', `${this.path} is open already, for other voters or on another subject`);
     }
   }
@@ -261,8 +262,4 @@ function jsonBytes(value: unknown): number {
 
 function bytesOf(data: Data): Uint8Array {
   return typeof data === 'string' ? encodeUtf8(data) : data;
-}
-
-function isSame(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }

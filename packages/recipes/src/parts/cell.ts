@@ -3,7 +3,8 @@
  */
 import type { CallOptions, Client, Data, Operation } from '@quorate/client';
 import { CreateMode, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
-import { follow, unlessAborted } from './deadline.js';
+import { unlessAborted } from './aborts.js';
+import { follow } from './deadline.js';
 import type { ZnodeOptions } from './parents.js';
 import { backOffMs, catchUp, pause, persevere } from './persevere.js';
 import { Receipt } from './receipt.js';

@@ -95,20 +95,3 @@ export function aborted(...signals: readonly AbortSignal[]): Promise<void> {
     if (signals.some((signal) => signal.aborted)) end();
   });
 }
-
-/**
- * Waits for work that goes on in any case. If the caller's signal aborts, only the wait ends.
- *
- * @throws the error of the work.
- * @throws the signal's reason.
- */
-export function unlessAborted<T>(work: Promise<T>, options: CallOptions | undefined): Promise<T> {
-  const signal = options?.signal;
-  if (signal === undefined) return work;
-  return new Promise((resolve, reject) => {
-    const abort = (): void => reject(signal.reason);
-    if (signal.aborted) abort();
-    signal.addEventListener('abort', abort, { once: true });
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
-  });
-}

@@ -1,9 +1,10 @@
 /** The members of a group, kept up to date. */
 import { type CallOptions, type Client, EventStream, isFinal, type PersistentWatch, type WatchEvent } from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
+import { unlessAborted } from './aborts.js';
 import { childrenOf } from './children.js';
 import { quietly } from './clean-up.js';
-import { boundController, unlessAborted } from './deadline.js';
+import { boundController } from './deadline.js';
 import { Listeners } from './listeners.js';
 import { persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';

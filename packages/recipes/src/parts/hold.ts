@@ -1,8 +1,9 @@
 /** A hold: a recipe gives it to one caller at a time, or to a limited number of callers. */
 import type { CallOptions, Client } from '@quorate/client';
 import { checkFunction, type Zxid } from '@quorate/protocol/internal';
+import { unlessAborted } from './aborts.js';
 import { briefly, inBackground, quietly } from './clean-up.js';
-import { boundController, follow, unlessAborted } from './deadline.js';
+import { boundController, follow } from './deadline.js';
 import { backOffMs, pause, persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
 import type { Watchpost } from './watchpost.js';

@@ -1,5 +1,6 @@
 /** Functions of the application that a recipe calls at each change. */
 
+import { callListener } from '@quorate/client/internal';
 import { bindContext, type Clock } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 
@@ -27,17 +28,6 @@ export class Listeners<Args extends readonly unknown[] = []> {
   /** Calls each listener, unless one that was called before has removed it. */
   callAll(...args: Args): void {
     for (const registration of [...this.#registered])
-      if (this.#registered.has(registration)) callListener(this.#clock, () => registration.listener(...args));
-  }
-}
-
-/** Calls a function of the application, and lets the platform report what it throws. */
-function callListener(clock: Clock, call: () => void): void {
-  try {
-    call();
-  } catch (error) {
-    clock.defer(() => {
-      throw error;
-    });
+      if (this.#registered.has(registration)) callListener(this.#clock, () => registration.listener(...args), undefined);
   }
 }

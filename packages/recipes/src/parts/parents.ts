@@ -1,7 +1,7 @@
 /** Creation of znodes and of the missing znodes above them. */
 import type { CallOptions, Client } from '@quorate/client';
 import { type Acl, CreateMode, isZooKeeperError, parentOf } from '@quorate/protocol';
-import { unlessAborted } from './deadline.js';
+import { unlessAborted } from './aborts.js';
 import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
 

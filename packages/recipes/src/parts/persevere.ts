@@ -1,5 +1,5 @@
 /** Retries with the backoff that all recipes share. */
-import type { CallOptions, Client } from '@quorate/client';
+import { type CallOptions, type Client, isTransient } from '@quorate/client/internal';
 import { type Clock, type Random, randomBelow } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError } from './recipe-error.js';
@@ -25,7 +25,7 @@ const PAUSE_MS_MAX = 2_000;
  * @throws the signal's reason.
  */
 export function persevere<T>(client: Client, call: () => Promise<T>, options?: CallOptions): Promise<T> {
-  return retry(client, call, isPassing, options);
+  return retry(client, call, isTransient, options);
 }
 
 /**
@@ -104,14 +104,6 @@ export function pause(clock: Clock, ms: number, options?: CallOptions): Promise<
     });
     signal?.addEventListener('abort', abort, { once: true });
   });
-}
-
-/**
- * Returns true for an error after which the next attempt may succeed. The failed call may have been
- * performed or not.
- */
-function isPassing(error: unknown): boolean {
-  return isZooKeeperError(error, 'CONNECTION_LOSS') || isZooKeeperError(error, 'THROTTLED_OP');
 }
 
 /** Returns how long to wait before another attempt, in milliseconds. */

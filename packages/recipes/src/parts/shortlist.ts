@@ -1,8 +1,8 @@
 /** The choice of the item that a taker of a queue tries to get. */
 import type { CallOptions } from '@quorate/client';
 import { type Random, randomBelow } from '@quorate/ports';
+import { unlessAborted } from './aborts.js';
 import type { Item } from './backlog.js';
-import { unlessAborted } from './deadline.js';
 
 /** The number of items of one listing that are tried before the queue is listed again. */
 const TRIED_MAX = 100;

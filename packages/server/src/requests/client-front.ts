@@ -433,9 +433,7 @@ export class ClientFront {
       get lastZxid() {
         return front.#options.host.database.lastZxid;
       },
-      later(port: ClientPort) {
-        front.#clients.later(port);
-      },
+      later: (port) => this.#clients.later(port),
       join(port: ClientPort, connect: ConnectRequest) {
         if (front.#readOnly.isOn) front.#readOnly.join(port, connect);
         else front.#handshakes.begin(port, connect);
@@ -444,17 +442,13 @@ export class ClientFront {
         session.forwarded.push(pending);
         front.#forward(session, pending);
       },
-      sync(pending: PendingRequest) {
-        front.#options.syncs.begin(pending);
-      },
+      sync: (pending) => this.#options.syncs.begin(pending),
       answer(pending: PendingRequest, request: Request): LocalAnswer {
         const { host, watches, members } = front.#options;
         const { tree, config } = host.database;
         return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
       },
-      authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined {
-        return authenticate(ids, { scheme, auth, superDigest: front.#options.superDigest });
-      },
+      authenticate: (ids, scheme, auth) => authenticate(ids, { scheme, auth, superDigest: this.#options.superDigest }),
       get load() {
         return front.load;
       },
@@ -464,12 +458,8 @@ export class ClientFront {
       get counts() {
         return front.#options.counts;
       },
-      nowMs() {
-        return front.#options.clock.now();
-      },
-      wallMs() {
-        return front.#options.clock.wallNow();
-      },
+      nowMs: () => this.#options.clock.now(),
+      wallMs: () => this.#options.clock.wallNow(),
       admits({ sessionId }: ConnectRequest) {
         const { counts, localSessions } = front.#options;
         const begins = localSessions ? 'local' : 'new';
@@ -479,21 +469,11 @@ export class ClientFront {
         if (!admitted) counts.connectionsRejected++;
         return admitted;
       },
-      onPaused(port: ClientPort, paused: boolean) {
-        front.#clients.setPaused(port, paused);
-      },
-      touch(session: ConnectedSession) {
-        front.#touch(session);
-      },
-      endSession(session: ConnectedSession) {
-        return front.#endSession(session);
-      },
-      onPortClosed(port: ClientPort) {
-        front.#onPortClosed(port);
-      },
-      fail(error: Error) {
-        front.#options.onFailure(error);
-      },
+      onPaused: (port, paused) => this.#clients.setPaused(port, paused),
+      touch: (session) => this.#touch(session),
+      endSession: (session) => this.#endSession(session),
+      onPortClosed: (port) => this.#onPortClosed(port),
+      fail: (error) => this.#options.onFailure(error),
     };
   }
 
@@ -506,21 +486,12 @@ export class ClientFront {
       get localSessions() {
         return front.#localSessions;
       },
-      createSession(session: bigint, timeOut: number) {
-        front.#options.leader.forward({ session, cxid: NO_CXID, authIds: NO_IDS, request: { type: OpCode.createSession, timeOut } });
-      },
-      renew(session: bigint, timeOut: number) {
-        front.#options.leader.renew(session, timeOut);
-      },
-      syncSession(session: bigint) {
-        front.#options.syncs.begin(session);
-      },
-      closeHere(session: bigint) {
-        front.#closeConnection(session);
-      },
-      open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp) {
-        front.#openSession(port, session, timeOut, stamp);
-      },
+      createSession: (session, timeOut) =>
+        this.#options.leader.forward({ session, cxid: NO_CXID, authIds: NO_IDS, request: { type: OpCode.createSession, timeOut } }),
+      renew: (session, timeOut) => this.#options.leader.renew(session, timeOut),
+      syncSession: (session) => this.#options.syncs.begin(session),
+      closeHere: (session) => this.#closeConnection(session),
+      open: (port, session, timeOut, stamp) => this.#openSession(port, session, timeOut, stamp),
     };
   }
 }

@@ -1,6 +1,5 @@
 /** A candidate for a leadership, which is an exclusive lock that is requested again and again. */
-import { pause, RecipeError } from '@quorate/recipes';
-import { onAbort } from './aborts.js';
+import { onAbort, pause, RecipeError } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from './arguments.js';
 import type { Context, Instance } from './context.js';
 import type { Grant, LockTable } from './locks/lock-table.js';

@@ -2,9 +2,8 @@
 import type { StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import { checkBoolean, checkFunction, checkOption, joinPath } from '@quorate/protocol/internal';
-import { RecipeError } from '@quorate/recipes';
+import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
 import { cronSchedule } from '../cron-schedule.js';
-import { unlessAborted } from './aborts.js';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
 import { Candidate, type Leadership, type Term } from './candidate.js';
 import type { Context } from './context.js';
@@ -134,7 +133,7 @@ export class Coordinator implements AsyncDisposable {
     checkOption(typeof schema?.['~standard']?.validate === 'function', 'schema', 'a Standard Schema, such as one of Zod', schema);
     checkOptions('value', options, ['initial', 'signal']);
     this.#context.sessions.ended.throwIfAborted();
-    return unlessAborted(this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial), options.signal);
+    return unlessAborted(this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial), options);
   }
 
   /**

@@ -2,8 +2,7 @@
 import type { Client } from '@quorate/client';
 import { type Machine, type MachineOptions, type MachineReplica, openMachine } from '@quorate/machine';
 import { checkOption, joinPath } from '@quorate/protocol/internal';
-import { RecipeError } from '@quorate/recipes';
-import { unlessAborted } from './aborts.js';
+import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
 import { type AbortOptions, checkOptions } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';
@@ -40,7 +39,7 @@ export class Machines {
     this.#closing.signal.throwIfAborted();
     this.#context.sessions.ended.throwIfAborted();
     const opened = this.#replicas.get(machine) ?? this.#start(machine, limits);
-    return (await unlessAborted(opened, signal)) as MachineReplica<State, C>;
+    return (await unlessAborted(opened, { signal })) as MachineReplica<State, C>;
   }
 
   /** Closes every replica. Never rejects. */

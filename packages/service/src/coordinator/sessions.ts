@@ -2,15 +2,11 @@
 import { type Client, forEachSession, isFinal } from '@quorate/client/internal';
 import { type Clock, inRootContext } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import { pause, persevere, RecipeError } from '@quorate/recipes';
-import { onAbort, unlessAborted, withSignals } from './aborts.js';
+import { onAbort, persevere, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
 import type { Place, SessionOptions } from './place.js';
 
 /** The time that the servers get to confirm the end of the session, in milliseconds. */
 const CLOSE_MS = 1_000;
-
-/** The pause between two looks at a lease that is over, in milliseconds. */
-const LEASE_PAUSE_MS = 20;
 
 export class Sessions {
   readonly #ending = new AbortController();
@@ -129,7 +125,7 @@ export class Sessions {
     };
     client.onState(announce);
     announce();
-    await unlessAborted(untilFinal(client), this.ended);
+    await unlessAborted(untilFinal(client), { signal: this.ended });
     if (client.state === 'AUTH_FAILED') throw client.disconnectReason ?? new ZooKeeperError('AUTH_FAILED', 'its credentials were refused');
     if (client.state === 'CLOSED') throw new Error('its client was closed, for example with its ensemble');
   }
@@ -146,19 +142,6 @@ export class Sessions {
       // `forEachSession` retries only this code.
       throw new ZooKeeperError('CONNECTION_LOSS', message, { cause });
     }
-  }
-}
-
-/**
- * Waits until the lease of a client is good. A reply does not prove that: a server that has lost
- * its leader answers reads too.
- *
- * @throws ZooKeeperError SESSION_EXPIRED if the session ends.
- */
-export async function untilLeaseIsGood(client: Client): Promise<void> {
-  while (client.leaseSignal.aborted) {
-    await persevere(client, () => client.sync());
-    if (client.leaseSignal.aborted) await pause(client.clock, LEASE_PAUSE_MS);
   }
 }
 

@@ -1,8 +1,7 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
 import type { Client } from '@quorate/client';
 import { bindContext } from '@quorate/ports/internal';
-import { RecipeError } from '@quorate/recipes';
-import { onAbort } from './aborts.js';
+import { onAbort, RecipeError } from '@quorate/recipes/internal';
 
 const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it holds nothing any more');
 

@@ -2,8 +2,7 @@
 import { type Client, EventStream, type StandardSchema } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { checkFunction, joinPath, type Zxid } from '@quorate/protocol/internal';
-import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue } from '@quorate/recipes';
-import { withSignals } from './aborts.js';
+import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue, withSignals } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';

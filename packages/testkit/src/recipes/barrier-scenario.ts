@@ -20,28 +20,28 @@ export const barrierScenario: Scenario = {
   },
 };
 
-async function setAndRemove(stage: Stage, { client, random, over, pause }: Actor, gate: Gate): Promise<void> {
+async function setAndRemove(stage: Stage, { client, random, finishSignal, pause }: Actor, gate: Gate): Promise<void> {
   const barrier = new Barrier(client, PATH);
-  while (!over.aborted) {
+  while (!finishSignal.aborted) {
     await barrier.set();
     gate.wasSet();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), finishSignal);
     gate.isRemoved();
     await barrier.remove();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 8), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 8), finishSignal);
   }
   // A process that has died may have left the barrier set.
   gate.isRemoved();
   await barrier.remove();
 }
 
-async function passAgainAndAgain(stage: Stage, { client, random, over, pause }: Actor, gate: Gate): Promise<void> {
+async function passAgainAndAgain(stage: Stage, { client, random, finishSignal, pause }: Actor, gate: Gate): Promise<void> {
   const barrier = new Barrier(client, PATH);
-  while (!over.aborted) {
+  while (!finishSignal.aborted) {
     const fromMs = stage.now();
     await barrier.wait();
     gate.passed(fromMs);
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 10), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 10), finishSignal);
   }
 }
 

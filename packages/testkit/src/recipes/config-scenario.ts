@@ -21,9 +21,9 @@ export const configScenario: Scenario = {
 };
 
 async function publishAgainAndAgain(stage: Stage, actor: Actor, known: KnownVersions): Promise<void> {
-  const { client, random, over, pause, id } = actor;
+  const { client, random, finishSignal, pause, id } = actor;
   await using config = new VersionedConfig<string>(client, PATH, { versionsKept: 5 });
-  for (let number = 0; !over.aborted; number++) {
+  for (let number = 0; !finishSignal.aborted; number++) {
     const now = await config.get();
     if (now !== undefined) known.saw(actor, now);
     try {
@@ -33,7 +33,7 @@ async function publishAgainAndAgain(stage: Stage, actor: Actor, known: KnownVers
       if (!isRecipeError(error, 'CONFLICT') && !isRecipeError(error, 'NOT_KEPT')) throw error;
       stage.seen(error.code);
     }
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 8), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 8), finishSignal);
   }
 }
 

@@ -44,11 +44,11 @@ function holdMs({ sessionTimeoutMs }: Stage, { random }: Actor): number {
 }
 
 async function tryOnce(stage: Stage, actor: Actor, { acquire, tryAcquire }: Omit<LockToTry, 'kind'>): Promise<Hold | undefined> {
-  const { random, over } = actor;
-  actor.tempt();
+  const { random, finishSignal } = actor;
+  actor.inviteFault();
   if (tryAcquire !== undefined && chance(random, 150)) return tryAcquire();
   const timeoutMs = chance(random, 400) ? millis(random, 0, stage.sessionTimeoutMs) : undefined;
-  const signal = chance(random, 500) ? over : undefined;
+  const signal = chance(random, 500) ? finishSignal : undefined;
   try {
     return await acquire({ timeoutMs, signal });
   } catch (error) {

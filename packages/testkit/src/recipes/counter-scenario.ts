@@ -15,12 +15,12 @@ export const counterScenario: Scenario = {
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 1, 3));
     await Promise.all(
       names.map((name) =>
-        stage.spawn(name, async ({ client, random, over, pause }) => {
+        stage.spawn(name, async ({ client, random, finishSignal, pause }) => {
           await using counter = new Counter(client, PATH);
-          while (!over.aborted) {
+          while (!finishSignal.aborted) {
             await Promise.all(Array.from({ length: between(random, 1, 2) }, () => tally.add(counter)));
             if (chance(random, 100)) await tally.compareAndSet(counter, await counter.get());
-            await pause(millis(random, 0, stage.sessionTimeoutMs / 10), over);
+            await pause(millis(random, 0, stage.sessionTimeoutMs / 10), finishSignal);
           }
         }),
       ),

@@ -53,15 +53,15 @@ interface InstanceData {
 // Instances
 
 async function comeAndGo(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
-  const { random, over, pause } = actor;
-  while (!over.aborted) {
+  const { random, finishSignal, pause } = actor;
+  while (!finishSignal.aborted) {
     const registration = await registry.register(actor);
-    actor.tempt();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 3), over);
+    actor.inviteFault();
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 3), finishSignal);
     if (chance(random, 500)) await registration.update();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 3), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 3), finishSignal);
     await registration.release();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), finishSignal);
   }
 }
 
@@ -289,16 +289,16 @@ function judgeAllDiffer(stage: Stage, who: string, given: readonly Instance<Inst
 }
 
 async function callAgainAndAgain(stage: Stage, actor: Actor, registry: Registry, kind: CallerKind): Promise<void> {
-  const { id, client, random, over, pause } = actor;
+  const { id, client, random, finishSignal, pause } = actor;
   // A new view has everything that changed before it was opened.
   let syncedAtMs = stage.now();
   await using view = await new Discovery(client, PATH).view<InstanceData>(SERVICE, { balancer: kind.balancer() });
-  while (!over.aborted) {
+  while (!finishSignal.aborted) {
     if (chance(random, 300)) syncedAtMs = (await bringUpToDate(stage, actor, registry, view)) ?? syncedAtMs;
     await callOnce(stage, view, async () => {
       for (const instance of await kind.choose(view, actor)) registry.judge(id, instance, syncedAtMs);
     });
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), finishSignal);
   }
   // By then the sessions of the processes that have died are over, and the instances that stay have
   // registered.

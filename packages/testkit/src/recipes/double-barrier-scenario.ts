@@ -68,16 +68,16 @@ class Rounds {
   }
 
   async play(actor: Actor, barrier: DoubleBarrier): Promise<void> {
-    const { random, over } = actor;
+    const { random, finishSignal } = actor;
     const stay: Stay = { actor, fromMs: this.#stage.now(), isRefused: false, enteredMs: undefined, leavesMs: undefined, leftMs: undefined };
     this.#stays.push(stay);
     try {
       await barrier.enter({
         timeoutMs: chance(random, 200) ? millis(random, 0, this.#stage.sessionTimeoutMs / 2) : undefined,
-        signal: over,
+        signal: finishSignal,
       });
     } catch (error) {
-      if (!isRecipeError(error, 'TIMEOUT') && error !== over.reason) throw error;
+      if (!isRecipeError(error, 'TIMEOUT') && error !== finishSignal.reason) throw error;
       stay.isRefused = true;
       this.#stage.note(`${actor.id} is refused`);
       this.#stage.seen('members did not come together in time');

@@ -22,13 +22,13 @@ async function playElection(stage: Stage, stand: (stage: Stage, actor: Actor, le
 
 /** Leads whenever it can, and leaves now and then. In the end it leads once more. */
 async function standByLatch(stage: Stage, actor: Actor, leaders: Holders): Promise<void> {
-  const { client, random, over, id } = actor;
-  while (!over.aborted) {
+  const { client, random, finishSignal, id } = actor;
+  while (!finishSignal.aborted) {
     await using latch = new LeaderLatch(client, PATH, { id }).start();
     const terms = between(random, 1, 3);
     for (let i = 0; i < terms; i++) {
-      const term = await latch.leadership({ signal: over }).catch((reason) => {
-        if (reason !== over.reason) throw reason;
+      const term = await latch.leadership({ signal: finishSignal }).catch((reason) => {
+        if (reason !== finishSignal.reason) throw reason;
         return undefined;
       });
       if (term === undefined) break;
@@ -65,9 +65,9 @@ async function standBySelector(stage: Stage, actor: Actor, leaders: Holders): Pr
   if (terms === before) stage.fail('EverybodyLeads', `${id} has never led in the end`);
 }
 
-function untilOver({ over }: Actor): Promise<void> {
+function untilOver({ finishSignal }: Actor): Promise<void> {
   return new Promise((resolve) => {
-    if (over.aborted) resolve();
-    over.addEventListener('abort', () => resolve());
+    if (finishSignal.aborted) resolve();
+    finishSignal.addEventListener('abort', () => resolve());
   });
 }

@@ -27,21 +27,21 @@ export const groupScenario: Scenario = {
   },
 };
 
-async function comeAndGo(stage: Stage, { name, id, client, random, over, pause }: Actor): Promise<void> {
+async function comeAndGo(stage: Stage, { name, id, client, random, finishSignal, pause }: Actor): Promise<void> {
   const group = new Membership(client, PATH);
-  while (!over.aborted) {
+  while (!finishSignal.aborted) {
     const joined = await group.join(name, { data: id });
     await pause(millis(random, 0, stage.sessionTimeoutMs / 4), joined.signal);
     await joined.update(`${id} again`);
     await pause(millis(random, 0, stage.sessionTimeoutMs / 4), joined.signal);
     await joined.release();
-    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), over);
+    await pause(millis(random, 0, stage.sessionTimeoutMs / 4), finishSignal);
   }
 }
 
 /** Joins when all faults have ended, and stays until every viewer has looked. */
-async function comeToStay(stage: Stage, { name, client, over, pause }: Actor): Promise<void> {
-  while (!over.aborted) await pause(stage.sessionTimeoutMs, over);
+async function comeToStay(stage: Stage, { name, client, finishSignal, pause }: Actor): Promise<void> {
+  while (!finishSignal.aborted) await pause(stage.sessionTimeoutMs, finishSignal);
   const joined = await new Membership(client, PATH).join(name, { data: 'to stay' });
   await pause(stage.sessionTimeoutMs * 6);
   await joined.release();
@@ -67,11 +67,11 @@ async function changeInPairs(stage: Stage, { name, client, pause }: Actor): Prom
   }
 }
 
-async function lookOn(stage: Stage, { id, client, over, pause }: Actor): Promise<void> {
+async function lookOn(stage: Stage, { id, client, finishSignal, pause }: Actor): Promise<void> {
   await using view = await new Membership(client, PATH).view();
   const told = new Map(view.members.map((member) => [member.id, member.changed]));
   const loop = followChanges(stage, view, told);
-  while (!over.aborted) await pause(stage.sessionTimeoutMs, over);
+  while (!finishSignal.aborted) await pause(stage.sessionTimeoutMs, finishSignal);
   // By then the sessions of the processes that have died are over, and the last member has joined.
   await pause(stage.sessionTimeoutMs * 2);
   await client.sync();

@@ -52,7 +52,7 @@ export class Holders {
   async keep(actor: Actor, held: Held, options: KeepOptions): Promise<void> {
     const { kind = 'holder', forMs, release = () => held.release() } = options;
     const entry = this.#begin(actor, held, kind);
-    actor.tempt();
+    actor.inviteFault();
     const endsAtMs = this.#stage.now() + forMs;
     while (!held.signal.aborted && this.#stage.now() < endsAtMs) {
       entry.holding.untilMs = this.#stage.now();

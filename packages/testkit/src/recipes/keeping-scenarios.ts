@@ -15,11 +15,11 @@ const PATH = '/nodes/a';
  */
 async function playPersistentNode(stage: Stage): Promise<void> {
   const keeping = stage.spawn('keeper', async (actor) => {
-    const { id, random, over, pause } = actor;
+    const { id, random, finishSignal, pause } = actor;
     await using node = new PersistentNode(() => actor.connect(), PATH, id).start();
     let data = id;
-    for (let i = 0; !over.aborted; i++) {
-      await pause(millis(random, 0, stage.sessionTimeoutMs / 2), over);
+    for (let i = 0; !finishSignal.aborted; i++) {
+      await pause(millis(random, 0, stage.sessionTimeoutMs / 2), finishSignal);
       if (chance(random, 300)) continue;
       data = `${id} ${i}`;
       await node.setData(data);
@@ -34,9 +34,9 @@ async function playPersistentNode(stage: Stage): Promise<void> {
     await new PersistentNode(actor.client, PATH).start().close();
     if ((await readOrNothing(stage, actor.client)) !== undefined) stage.fail('NothingLeft', `${PATH} is there after close`);
   });
-  const removing = stage.spawn('remover', async ({ client, random, over, pause }) => {
-    while (!over.aborted) {
-      await pause(millis(random, 0, stage.sessionTimeoutMs), over);
+  const removing = stage.spawn('remover', async ({ client, random, finishSignal, pause }) => {
+    while (!finishSignal.aborted) {
+      await pause(millis(random, 0, stage.sessionTimeoutMs), finishSignal);
       const outcome = await client.delete(PATH).then(
         () => 'removed by somebody else',
         (error) => {

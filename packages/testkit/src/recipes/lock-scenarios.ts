@@ -72,14 +72,14 @@ async function playMultiLock(stage: Stage): Promise<void> {
   const keep = (actor: Actor, holds: readonly Hold[], forMs: number): Promise<unknown> =>
     Promise.all(holds.map((held) => holders.get(held.path.slice(0, held.path.lastIndexOf('/')))?.keep(actor, held, { forMs })));
   const part = async (actor: Actor): Promise<void> => {
-    const { client, random, over, pause } = actor;
+    const { client, random, finishSignal, pause } = actor;
     const locks = paths.map((path) => new Lock(client, path));
     const both = new MultiLock(chance(random, 500) ? locks : locks.toReversed());
-    while (!over.aborted) {
-      await pause(millis(random, 0, stage.sessionTimeoutMs / 10), over);
+    while (!finishSignal.aborted) {
+      await pause(millis(random, 0, stage.sessionTimeoutMs / 10), finishSignal);
       const one = locks[between(random, 0, 1)] as Lock;
       const timeoutMs = chance(random, 400) ? millis(random, 0, stage.sessionTimeoutMs / 2) : undefined;
-      actor.tempt();
+      actor.inviteFault();
       try {
         const holds = chance(random, 400) ? [await one.acquire({ timeoutMs })] : (await both.acquire({ timeoutMs })).holds;
         await keep(actor, holds, millis(random, 0, stage.sessionTimeoutMs / 4));

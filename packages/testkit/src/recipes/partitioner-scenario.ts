@@ -22,10 +22,10 @@ export const partitionerScenario: Scenario = {
 };
 
 async function takePart(stage: Stage, actor: Actor, ownership: Ownership): Promise<void> {
-  const { name, random, over, pause } = actor;
-  while (!over.aborted) {
-    await runUntil(ownership.partitioner(actor), pause(millis(random, 0, stage.sessionTimeoutMs * 2), over));
-    if (chance(random, 300)) await pause(millis(random, 0, stage.sessionTimeoutMs), over);
+  const { name, random, finishSignal, pause } = actor;
+  while (!finishSignal.aborted) {
+    await runUntil(ownership.partitioner(actor), pause(millis(random, 0, stage.sessionTimeoutMs * 2), finishSignal));
+    if (chance(random, 300)) await pause(millis(random, 0, stage.sessionTimeoutMs), finishSignal);
   }
   // All members take part once more. That is long enough for the sessions of processes that have
   // died to end, and for every member to see all others.

@@ -23,10 +23,10 @@ const KINDS: readonly (readonly [fault: Fault, weight: number])[] = [
 /** The mean time between two faults, in session timeouts. */
 const MEAN_PAUSE = 0.4;
 
-/** The share of calls to `tempt` that are followed by a fault, per thousand. */
+/** The share of calls to `inviteFault` that are followed by a fault, per thousand. */
 const TEMPTED_PERMILLE = 150;
 
-/** The longest time between a call of `tempt` and its fault, in session timeouts. */
+/** The longest time between a call of `inviteFault` and its fault, in session timeouts. */
 const TEMPTED_DELAY = 0.1;
 
 export class ClientFaults {
@@ -52,7 +52,7 @@ export class ClientFaults {
   }
 
   start(): void {
-    this.#run.onTempted = (runner) => this.#onTempted(runner);
+    this.#run.onFaultInvited = (runner) => this.#onFaultInvited(runner);
     this.#injectLater();
   }
 
@@ -68,7 +68,7 @@ export class ClientFaults {
     });
   }
 
-  #onTempted(runner: PartRunner): void {
+  #onFaultInvited(runner: PartRunner): void {
     if (runner.options.unharmed !== true && chance(this.#random, TEMPTED_PERMILLE)) this.#later(TEMPTED_DELAY, () => this.#inject(runner));
   }
 

@@ -6,7 +6,7 @@ import { millis } from '../world/random-streams.js';
 import { ActorConnector, type Fate } from './actor-connector.js';
 import { ActorProcess } from './actor-process.js';
 import { MessageBatches } from './message-batches.js';
-import type { Actor, Part, SpawnOptions } from './scenario.js';
+import type { Actor, Program, SpawnOptions } from './scenario.js';
 import type { RunEnvironment, ScenarioRun } from './scenario-run.js';
 
 /** The reason with which `finishSignal` aborts. */
@@ -19,7 +19,7 @@ type Span = 'cut off' | 'paused';
 
 interface PartRunnerOptions {
   readonly name: string;
-  readonly part: Part;
+  readonly part: Program;
   readonly options: SpawnOptions;
   readonly environment: RunEnvironment;
   readonly run: ScenarioRun;
@@ -28,7 +28,7 @@ interface PartRunnerOptions {
 export class PartRunner {
   readonly name: string;
   readonly options: SpawnOptions;
-  readonly #part: Part;
+  readonly #part: Program;
   readonly #environment: RunEnvironment;
   readonly #run: ScenarioRun;
   /** The number of processes so far. */
@@ -209,7 +209,7 @@ export class PartRunner {
         random: streams.stream(`actor ${id}`),
         over: this.#over.signal,
         connect,
-        tempt: () => this.#run.onTempted?.(this),
+        inviteFault: () => this.#run.onFaultInvited?.(this),
       }),
     );
   }
@@ -271,7 +271,7 @@ interface ProcessActorOptions {
   readonly random: Random;
   readonly over: AbortSignal;
   readonly connect: () => Promise<Client>;
-  readonly tempt: () => void;
+  readonly inviteFault: () => void;
 }
 
 /** The process of a part, as the part sees it. */
@@ -282,16 +282,17 @@ class ProcessActor implements Actor {
   readonly over: AbortSignal;
   readonly connect: () => Promise<Client>;
   readonly tempt: () => void;
+  readonly inviteFault: () => void;
   client!: Client;
   readonly #process: ActorProcess;
 
-  constructor({ id, process, random, over, connect, tempt }: ProcessActorOptions) {
+  constructor({ id, process, random, over, connect, inviteFault }: ProcessActorOptions) {
     this.id = id;
     this.random = random;
     this.finishSignal = over;
     this.over = over;
     this.connect = connect;
-    this.tempt = tempt;
+    this.inviteFault = this.tempt = inviteFault;
     this.#process = process;
   }
 

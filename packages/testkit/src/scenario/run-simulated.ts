@@ -59,7 +59,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
   const weather: Weather = new Weather({
     ...{ clock, streams, network, ensemble, trace, sometimes: new Sometimes() },
     clients: [],
-    spreads: true,
+    losesOnlyRestorableDisks: true,
     gentle: true,
     isReplaceable: () => false,
     faultEveryMs: knobs.faultEveryMs,

@@ -5,7 +5,7 @@ import type { Verdict } from '../check/verdict.js';
 import type { RandomStreams } from '../world/random-streams.js';
 import type { Fate } from './actor-connector.js';
 import { PartRunner } from './part-runner.js';
-import type { Part, SpawnOptions, Stage } from './scenario.js';
+import type { Program, SpawnOptions, Stage } from './scenario.js';
 
 /** The servers, the time and the random numbers of a run. */
 export interface RunEnvironment {
@@ -47,8 +47,8 @@ export class ScenarioRun implements Stage {
   interruption: Interruption | undefined;
   /** True if processes get some messages only a few promise turns apart. */
   batchesMessages = false;
-  /** Called when an actor has called `tempt`. */
-  onTempted: ((runner: PartRunner) => void) | undefined;
+  /** Called when an actor has called `inviteFault`. */
+  onFaultInvited: ((runner: PartRunner) => void) | undefined;
   /** Called at each failure. */
   onFailure: (() => void) | undefined;
 
@@ -88,7 +88,7 @@ export class ScenarioRun implements Stage {
 
   readonly now = (): number => this.#environment.clock.now();
 
-  readonly spawn = (name: string, part: Part, options: SpawnOptions = {}): Promise<void> => {
+  readonly spawn = (name: string, part: Program, options: SpawnOptions = {}): Promise<void> => {
     const runner = new PartRunner({ name, part, options, environment: this.#environment, run: this });
     this.#runners.push(runner);
     return runner.run();

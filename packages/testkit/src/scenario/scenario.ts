@@ -3,17 +3,17 @@
  * connections and processes fail.
  *
  * A *scenario* is a function of a `Stage`, which stands for the world around it. The scenario
- * starts *parts*. Each part is a program that runs in a process of its own, with a client of its
- * own. The `Actor` that the part is given stands for that process. Meanwhile connections are cut or
+ * starts *programs*. Each program is a program that runs in a process of its own, with a client of its
+ * own. The `Actor` that the program is given stands for that process. Meanwhile connections are cut or
  * go silent, processes stand still until long after their sessions have ended, or die, and servers
- * crash and are partitioned. If the process of a part has died, or its session has ended, the part
+ * crash and are partitioned. If the process of a program has died, or its session has ended, the program
  * runs again from its beginning in a new process, until one of these runs returns.
  *
  * The same scenario can be run in four ways:
  * - `underFaults` runs it under schedules of faults, and shrinks a schedule that makes it fail.
  * - `runSimulated` runs it with simulated servers, under simulated faults, in virtual time. The
  *   same seed gives the same run.
- * - `runWithInterruptions` runs it without faults, once for each request that a part sends. At that
+ * - `runWithInterruptions` runs it without faults, once for each request that a program sends. At that
  *   request the connection is cut or the session ends, before the request was performed or after.
  * - `runLive` runs it by the real clock against servers behind a `Connector`, such as those of
  *   Apache ZooKeeper.
@@ -21,7 +21,7 @@
  * A scenario has to keep these rules:
  * - It takes time and random numbers only from the stage and the actor.
  * - It awaits nothing but the library, `actor.pause`, and what follows from these.
- * - Each part returns soon after `actor.finishSignal` has aborted.
+ * - Each program returns soon after `actor.finishSignal` has aborted.
  * - It states its rules with `stage.always`, or calls `stage.fail` if something does not hold.
  *
  * The code of a process that has died does not go on: its promises stay pending for ever.
@@ -31,16 +31,16 @@
  *   name: 'counting',
  *   async play(stage) {
  *     let added = 0;
- *     const count: Part = async ({ client, over, pause }) => {
+ *     const count: Program = async ({ client, finishSignal, pause }) => {
  *       const counter = new Counter(client, '/count');
- *       while (!over.aborted) {
+ *       while (!finishSignal.aborted) {
  *         await counter.add(1);
  *         added++;
  *         await pause(5);
  *       }
  *     };
  *     await Promise.all(['a', 'b', 'c'].map((name) => stage.spawn(name, count)));
- *     const judge: Part = async ({ client }) => {
+ *     const judge: Program = async ({ client }) => {
  *       const value = await new Counter(client, '/count').get();
  *       if (value < added) stage.fail('NoLostUpdate', `${value} after ${added} additions`);
  *     };
@@ -54,7 +54,7 @@ import type { Random } from '@quorate/ports';
 export interface Scenario {
   /** One word, for the command line. */
   readonly name: string;
-  /** Runs the scenario. Resolves when all of its parts have returned. */
+  /** Runs the scenario. Resolves when all of its programs have returned. */
   play(stage: Stage): Promise<void>;
 }
 
@@ -70,14 +70,14 @@ export interface Stage {
   /** Returns the time of the world in milliseconds. It goes on while a process stands still. */
   now(): number;
   /**
-   * Runs a part, in one process after another. Resolves when one of its runs has returned. Does not
+   * Runs a program, in one process after another. Resolves when one of its runs has returned. Does not
    * resolve if the scenario has failed.
    */
-  spawn(name: string, part: Part, options?: SpawnOptions): Promise<void>;
+  spawn(name: string, program: Program, options?: SpawnOptions): Promise<void>;
   /** @deprecated Use `spawn`. */
-  cast(name: string, part: Part, options?: SpawnOptions): Promise<void>;
+  cast(name: string, program: Program, options?: SpawnOptions): Promise<void>;
   /**
-   * Adds a rule that is checked whenever a part has run and is waiting again. The rule is violated
+   * Adds a rule that is checked whenever a program has run and is waiting again. The rule is violated
    * if `check` returns false or throws. `check` must be synchronous.
    */
   always(rule: string, check: () => unknown): void;
@@ -92,28 +92,28 @@ export interface Stage {
 }
 
 /**
- * A program that runs in a process of its own. An error fails the scenario, unless the session of
- * the process has ended: then the part runs again.
+ * Code that runs in a process of its own. An error fails the scenario, unless the session of
+ * the process has ended: then the program runs again.
  */
-export type Part = (actor: Actor) => Promise<void>;
+export type Program = (actor: Actor) => Promise<void>;
 
 export interface SpawnOptions {
   /** True to spare this process its own faults; false if absent. Servers fail all the same. */
   readonly unharmed?: boolean | undefined;
-  /** Options of the part's clients, besides those that the run sets. */
+  /** Options of the program's clients, besides those that the run sets. */
   readonly client?: Partial<ClientOptions> | undefined;
 }
 
-/** One process that runs a part. */
+/** One process that runs a program. */
 export interface Actor {
-  /** The name of the part. */
+  /** The name of the program. */
   readonly name: string;
-  /** The name of this process: that of the part and a number, such as `a#2`. */
+  /** The name of this process: that of the program and a number, such as `a#2`. */
   readonly id: string;
-  /** A connected client. It is closed when the part returns. */
+  /** A connected client. It is closed when the program returns. */
   readonly client: Client;
   readonly random: Random;
-  /** A signal that aborts when all faults have ended and the part has to finish. */
+  /** A signal that aborts when all faults have ended and the program has to finish. */
   readonly finishSignal: AbortSignal;
   /** @deprecated Use `finishSignal`. */
   readonly over: AbortSignal;
@@ -131,6 +131,8 @@ export interface Actor {
   /** Waits for a time by the clock of the process, or until `signal` aborts. Never rejects. */
   pause(ms: number, signal?: AbortSignal): Promise<void>;
   /** Says that a fault of this process would hurt now. That makes one more likely. */
+  inviteFault(): void;
+  /** @deprecated Use `inviteFault`. */
   tempt(): void;
   /** Connects another client in the same process. The caller closes it. */
   connect(): Promise<Client>;

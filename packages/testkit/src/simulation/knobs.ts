@@ -38,6 +38,8 @@ export interface Knobs {
   /** The mean time between two faults. */
   readonly faultEveryMs: number;
   /** True if a disk is lost only while a quorum of other servers can restore its contents. */
+  readonly losesOnlyRestorableDisks?: boolean;
+  /** @deprecated Use `losesOnlyRestorableDisks`, which has precedence. */
   readonly spreads: boolean;
   /** True if only a quorum recovers in the liveness phase, and the other servers stay broken. */
   readonly coreOnly: boolean;

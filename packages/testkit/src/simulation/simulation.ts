@@ -148,7 +148,7 @@ class Simulation {
       sometimes: this.#sometimes,
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
       // Once too many disks are lost, their servers would rightly found another ensemble.
-      spreads: knobs.spreads || knobs.founds === true,
+      losesOnlyRestorableDisks: (knobs.losesOnlyRestorableDisks ?? knobs.spreads) || knobs.founds === true,
       isReplaceable: (sid) => isReplaceable(witness, ensemble.config, sid),
       settledVersion: (sid) => settledVersion(witness, sid),
       reconfigures: knobs.reconfigures,

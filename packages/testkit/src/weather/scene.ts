@@ -20,7 +20,7 @@ export interface SceneOptions {
   readonly trace: Trace;
   readonly sometimes: Sometimes;
   /** True if a disk is lost only while a quorum of other servers can restore its contents. */
-  readonly spreads: boolean;
+  readonly losesOnlyRestorableDisks: boolean;
   /** The hosts of clients. */
   readonly clients: readonly string[];
   /** Returns true if a quorum of other servers has all of this server's txns and promises. */
@@ -109,7 +109,7 @@ export class Scene {
 
   /** Returns true if this disk may be lost, which normally needs a quorum of other intact disks. */
   canLose(sid: Sid): boolean {
-    return !this.#options.spreads || this.ensemble.isQuorum((other) => other !== sid && this.ensemble.disk(other).counts);
+    return !this.#options.losesOnlyRestorableDisks || this.ensemble.isQuorum((other) => other !== sid && this.ensemble.disk(other).counts);
   }
 
   isReplaceable(sid: Sid): boolean {

@@ -105,7 +105,7 @@ export class Weather {
     const swarm = options.streams.stream('weather: kinds');
     const all = options.gentle === true ? KINDS.filter(([fault]) => GENTLE.has(fault)) : KINDS;
     const some = all.filter(() => chance(swarm, KIND_PERMILLE));
-    const kinds = [...(some.length > 0 ? some : all), ...(options.spreads ? [] : DISASTERS)];
+    const kinds = [...(some.length > 0 ? some : all), ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)];
     this.#kinds = kinds.flatMap(([fault, weight]) => new Array<Fault>(weight).fill(fault));
   }
 

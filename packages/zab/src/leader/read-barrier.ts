@@ -7,9 +7,8 @@
  * - A quorum has answered a heartbeat round that began after the sync arrived. This proves that no
  *   other leader had taken over by then (compare ZOOKEEPER-1675).
  */
-import type { Zxid } from '@quorate/protocol';
+import { hasSameItems, type Zxid } from '@quorate/protocol/internal';
 import type { ChannelId } from '../io.js';
-import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
 import type { Peer } from '../peer.js';
 import { isForwarded, isJoining, type Learner, type Learners } from './learners.js';
@@ -60,7 +59,7 @@ export class ReadBarrier {
     const news: Message = { type: 'PING', round, payload: Uint8Array.from(members) };
     for (const learner of this.#learners.all) {
       if (!(learner.serves || isJoining(learner) || isForwarded(learner))) continue;
-      const knows = isSame(learner.told, members);
+      const knows = hasSameItems(learner.told, members);
       learner.told = members;
       this.#peer.effects.push({ type: 'sendToLearner', channel: learner.channel, message: knows ? message : news });
     }
@@ -106,8 +105,4 @@ export class ReadBarrier {
   #confirmedRound(): number {
     return this.#learners.reachedByQuorum(this.#state.round, ({ serves, round }) => (serves ? round : Number.NEGATIVE_INFINITY));
   }
-}
-
-function isSame(some: readonly Sid[], others: readonly Sid[]): boolean {
-  return some.length === others.length && some.every((sid, index) => sid === others[index]);
 }

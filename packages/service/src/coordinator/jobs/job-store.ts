@@ -7,10 +7,9 @@
  *
  * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
-import type { Client } from '@quorate/client';
+import { type Client, unless } from '@quorate/client/internal';
 import { type Acl, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
-import { unless } from '../unless.js';
 import { decodeRecord, encodeRecord, type JobRecord } from './job-record.js';
 
 export interface StoredJob {

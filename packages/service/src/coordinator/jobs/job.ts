@@ -1,13 +1,11 @@
 /** The loop by which one instance takes part in a job. */
 import type { Client } from '@quorate/client';
 import { joinPath } from '@quorate/protocol';
-import { pause, RecipeError } from '@quorate/recipes';
+import { onAbort, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
-import { onAbort } from '../aborts.js';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context, Instance } from '../context.js';
 import { quoted, znodeName } from '../names.js';
-import { untilLeaseIsGood } from '../sessions.js';
 import { isCausedBy, type Task } from '../tasks.js';
 import { type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
 import type { JobOutcome, JobRecord, RunRecord } from './job-record.js';

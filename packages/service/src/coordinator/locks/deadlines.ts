@@ -1,6 +1,5 @@
 /** Ends the wait for a lock after `timeoutMs`, with an error that says why it took so long. */
-import { RecipeError } from '@quorate/recipes';
-import { onAbort } from '../aborts.js';
+import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { quoted } from '../names.js';
 import type { Sessions } from '../sessions.js';
 import { readHolders, type Sighting } from './query.js';

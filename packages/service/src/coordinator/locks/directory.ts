@@ -1,10 +1,9 @@
 /** The requests to the servers that concern one lock. */
-import type { Client } from '@quorate/client';
+import { type Client, unless } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, parentOf, type Zxid } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { quoted, speltName, znodeName } from '../names.js';
-import { unless } from '../unless.js';
 import { type Entry, entryPrefix, type LockMode, lineOf, parseEntry } from './entries.js';
 
 /** The number of characters of a name that its directory stores, if it does not spell it out. */

@@ -8,11 +8,10 @@
  * The recipes' locks would not do: they belong to one session, and a new name takes them several
  * round trips.
  */
-import type { Client } from '@quorate/client';
-import { randomBelow, type Timer } from '@quorate/ports';
-import { isZooKeeperError, joinPath } from '@quorate/protocol';
-import { pause, RecipeError } from '@quorate/recipes';
-import { untilLeaseIsGood } from '../sessions.js';
+import { type Client, isTransient } from '@quorate/client/internal';
+import { type Timer } from '@quorate/ports';
+import { joinPath } from '@quorate/protocol';
+import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { Task } from '../tasks.js';
 import type { Directory, OwnEntry } from './directory.js';
 import { countHolders, type Entry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
@@ -26,9 +25,6 @@ const ENTRIES_MAX = 1_000;
 
 /** The time after which a holder watches its own entry, in milliseconds. Short holds save that. */
 const SETTLE_MS = 50;
-
-/** The longest pause after a round that has failed, in milliseconds. */
-const PAUSE_MS_MAX = 100;
 
 export interface Request {
   readonly mode: LockMode;
@@ -70,6 +66,8 @@ export class Line {
   /** The client of the last round. */
   #client: Client | undefined;
   #isInRound = false;
+  /** The number of rounds in a row that have ended with a pause. */
+  #setbacks = 0;
   #needsRound = false;
 
   constructor(directory: Directory, owner: LineOwner) {
@@ -124,12 +122,13 @@ export class Line {
       else this.#advance(client, line);
       if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
         this.#directory.remove(client);
-        await pause(client.clock, backOffMs(client));
-      }
+        await pause(client.clock, backOffMs(client.random, ++this.#setbacks));
+      } else this.#setbacks = 0;
     } catch (error) {
-      if (!isPassing(error)) this.failWaiting(error);
-      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client));
-      this.#needsRound = isPassing(error);
+      const mayPass = isTransient(error, 'SESSION_EXPIRED');
+      if (!mayPass) this.failWaiting(error);
+      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client.random, ++this.#setbacks));
+      this.#needsRound = mayPass;
     }
     this.#isInRound = false;
     if (!this.#endIfEmpty() && this.#needsRound) this.#owner.needsRound();
@@ -250,15 +249,4 @@ export class Line {
     this.#owner.onEmpty();
     return true;
   }
-}
-
-function backOffMs({ random }: Client): number {
-  return 1 + randomBelow(random, PAUSE_MS_MAX);
-}
-
-/** Returns true for an error after which a later round may succeed. */
-function isPassing(error: unknown): boolean {
-  return (
-    isZooKeeperError(error, 'CONNECTION_LOSS') || isZooKeeperError(error, 'THROTTLED_OP') || isZooKeeperError(error, 'SESSION_EXPIRED')
-  );
 }

@@ -1,8 +1,7 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
-import { RecipeError } from '@quorate/recipes';
-import { onAbort } from '../aborts.js';
+import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';

@@ -1,10 +1,9 @@
 /** Reads who holds a lock, and who waits for it. */
-import type { Client } from '@quorate/client';
+import { type Client, unless } from '@quorate/client/internal';
 import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
 import { dateOf } from '../../dates.js';
 import type { Instance } from '../context.js';
 import { speltName, znodeName } from '../names.js';
-import { unless } from '../unless.js';
 import { countHolders, type Entry, type LockMode, lineOf } from './entries.js';
 
 /** The number of locks that are read at a time. */

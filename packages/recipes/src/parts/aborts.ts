@@ -1,4 +1,5 @@
 /** Waits that end when a signal aborts. */
+import type { CallOptions } from '@quorate/client';
 
 interface Listeners {
   readonly all: Set<() => void>;
@@ -36,14 +37,16 @@ export async function withSignals<T>(signals: readonly (AbortSignal | undefined)
 }
 
 /**
- * Waits for work that goes on in any case.
+ * Waits for work that goes on in any case. If the caller's signal aborts, only the wait ends.
  *
  * @throws the error of the work, or the signal's reason.
  */
-export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+export function unlessAborted<T>(work: Promise<T>, options: CallOptions | undefined): Promise<T> {
+  const signal = options?.signal;
+  if (signal === undefined) return work;
   return new Promise((resolve, reject) => {
     const stop = onAbort(signal, reject);
-    work.finally(stop).then(resolve, reject);
+    work.then(resolve, reject).finally(stop);
   });
 }
 

@@ -1,0 +1,6 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export * from './index.js';
+export { onAbort, unlessAborted, withSignals } from './parts/aborts.js';
+export { untilLeaseIsGood } from './parts/hold.js';
+export { backOffMs } from './parts/persevere.js';

@@ -3,7 +3,17 @@
  * chunk covers the number of the file, the place of the chunk, and the chunks before it.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import { CRC32_START, counterOf, crc32, crc32Of, crc32OfBytes, crc32OfInt, epochOf, type Zxid } from '@quorate/protocol/internal';
+import {
+  CRC32_START,
+  counterOf,
+  crc32,
+  crc32Of,
+  crc32OfBytes,
+  crc32OfInt,
+  epochOf,
+  hasSameItems,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
@@ -130,7 +140,7 @@ function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace 
     bufferAt = offset;
     return buffer.subarray(0, length);
   }
-  if (!isHeader(yield* bytes(0, HEADER_BYTES), id, zxid)) return false;
+  if (!hasSameItems(yield* bytes(0, HEADER_BYTES), header(id, zxid))) return false;
   let chain = id;
   for (let at = HEADER_BYTES; ; ) {
     const head = held(at, CHUNK_HEADER_BYTES) ?? (yield* bytes(at, CHUNK_HEADER_BYTES));
@@ -158,11 +168,6 @@ function header(id: number, zxid: Zxid): Uint8Array {
   view.setUint32(16, counterOf(zxid));
   view.setUint32(20, crc32(bytes, 0, 20));
   return bytes;
-}
-
-function isHeader(bytes: Uint8Array, id: number, zxid: Zxid): boolean {
-  const expected = header(id, zxid);
-  return bytes.length === expected.length && expected.every((byte, i) => byte === bytes[i]);
 }
 
 function chunkChecksum({ chain, at, chunk }: { readonly chain: number; readonly at: number; readonly chunk: Uint8Array }): number {

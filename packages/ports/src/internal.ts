@@ -6,4 +6,4 @@ export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { allowManyListeners } from './platform/many-listeners.js';
 export { platformValues } from './platform/platform-values.js';
 export { macrotask } from './platform/real-clock.js';
-export { oneIn } from './random.js';
+export { oneIn, pick, shuffled } from './random.js';

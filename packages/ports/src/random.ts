@@ -21,3 +21,18 @@ export function randomBelow(random: Random, bound: number): number {
 export function oneIn(random: Random, times: number): boolean {
   return randomBelow(random, times) === 0;
 }
+
+/** Returns one of the items, all with the same probability. */
+export function pick<T>(random: Random, items: readonly T[]): T {
+  return items[randomBelow(random, items.length)] as T;
+}
+
+/** Returns the items in random order. */
+export function shuffled<T>(random: Random, items: readonly T[]): T[] {
+  const result = [...items];
+  for (let i = result.length - 1; i > 0; i--) {
+    const j = randomBelow(random, i + 1);
+    [result[i], result[j]] = [result[j] as T, result[i] as T];
+  }
+  return result;
+}

@@ -14,13 +14,9 @@ import { ProtocolError } from './protocol-error.js';
 import type {
   AddWatchRequest,
   AuthRequest,
-  CheckRequest,
   CloseSessionRequest,
   CreateRequest,
   CreateTtlRequest,
-  DeleteRequest,
-  GetAclRequest,
-  GetAllChildrenNumberRequest,
   GetChildrenPageRequest,
   GetEphemeralsRequest,
   MultiOp,
@@ -31,14 +27,12 @@ import type {
   ReadRequest,
   ReconfigRequest,
   Request,
-  SetAclRequest,
-  SetDataRequest,
   SetWatches2Request,
   SetWatchesRequest,
-  SyncRequest,
   WatcherRequest,
   WhoAmIRequest,
 } from './requests.js';
+import { pathCodecOf, setAclCodec, setDataCodec, versionCodecOf } from './shared-codecs.js';
 
 /**
  * Decodes a request body. Its buffers are views of `bytes`.
@@ -183,6 +177,11 @@ const CLOSE_SESSION: CloseSessionRequest = Object.freeze({ type: OpCode.closeSes
 const WHO_AM_I: WhoAmIRequest = Object.freeze({ type: OpCode.whoAmI });
 
 const createCodec = createCodecOf(OpCode.create);
+const deleteCodec = versionCodecOf(OpCode.delete);
+const checkCodec = versionCodecOf(OpCode.check);
+const getAclCodec = pathCodecOf(OpCode.getACL);
+const syncCodec = pathCodecOf(OpCode.sync);
+const getAllChildrenNumberCodec = pathCodecOf(OpCode.getAllChildrenNumber);
 const create2Codec = createCodecOf(OpCode.create2);
 const createContainerCodec = createCodecOf(OpCode.createContainer);
 const existsCodec = readCodecOf(OpCode.exists);
@@ -245,67 +244,6 @@ function readCodecOf(type: ReadRequest['type']): Codec<ReadRequest> {
     },
   };
 }
-
-const deleteCodec: Codec<DeleteRequest> = {
-  read(reader) {
-    return { type: OpCode.delete, path: reader.string(), version: reader.int() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writer.int(request.version);
-  },
-};
-
-const setDataCodec: Codec<SetDataRequest> = {
-  read(reader) {
-    return { type: OpCode.setData, path: reader.string(), data: reader.buffer(), version: reader.int() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writer.buffer(request.data);
-    writer.int(request.version);
-  },
-};
-
-const getAclCodec: Codec<GetAclRequest> = {
-  read(reader) {
-    return { type: OpCode.getACL, path: reader.string() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-  },
-};
-
-const setAclCodec: Codec<SetAclRequest> = {
-  read(reader) {
-    return { type: OpCode.setACL, path: reader.string(), acl: readAclList(reader), version: reader.int() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writeAclList(writer, request.acl);
-    writer.int(request.version);
-  },
-};
-
-const syncCodec: Codec<SyncRequest> = {
-  read(reader) {
-    return { type: OpCode.sync, path: reader.string() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-  },
-};
-
-/** Record `CheckVersionRequest`. */
-const checkCodec: Codec<CheckRequest> = {
-  read(reader) {
-    return { type: OpCode.check, path: reader.string(), version: reader.int() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writer.int(request.version);
-  },
-};
 
 /** `MultiOperationRecord`. As in ZooKeeper 3.8.0, create flags are checked later, by the leader. */
 const multiCodec: Codec<MultiRequest> = {
@@ -385,15 +323,6 @@ const getChildrenPageCodec: Codec<GetChildrenPageRequest> = {
     writer.string(request.after);
     writer.zxid(request.czxid);
     writer.int(request.childrenMax);
-  },
-};
-
-const getAllChildrenNumberCodec: Codec<GetAllChildrenNumberRequest> = {
-  read(reader) {
-    return { type: OpCode.getAllChildrenNumber, path: reader.string() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
   },
 };
 

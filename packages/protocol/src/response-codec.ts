@@ -16,7 +16,6 @@ import type { Request } from './requests.js';
 import type {
   AddWatchResponse,
   Create2Response,
-  CreateResponse,
   GetAclResponse,
   GetAllChildrenNumberResponse,
   GetChildren2Response,
@@ -29,9 +28,9 @@ import type {
   OpResult,
   ReadResult,
   Response,
-  SyncResponse,
   WhoAmIResponse,
 } from './responses.js';
+import { pathCodecOf } from './shared-codecs.js';
 import { statCodec } from './stat.js';
 
 /** Reads the reply body for a request of this type. Returns undefined if it has none. */
@@ -141,14 +140,8 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
   }
 }
 
-const createCodec: Codec<CreateResponse> = {
-  read(reader) {
-    return { type: OpCode.create, path: reader.string() };
-  },
-  write(writer, response) {
-    writer.string(response.path);
-  },
-};
+const createCodec = pathCodecOf(OpCode.create);
+const syncCodec = pathCodecOf(OpCode.sync);
 
 const create2Codec: Codec<Create2Response & { readonly type: typeof OpCode.create2 }> = {
   read(reader) {
@@ -199,15 +192,6 @@ const getChildren2Codec: Codec<GetChildren2Response> = {
   write(writer, response) {
     writer.strings(response.children);
     statCodec.write(writer, response.stat);
-  },
-};
-
-const syncCodec: Codec<SyncResponse> = {
-  read(reader) {
-    return { type: OpCode.sync, path: reader.string() };
-  },
-  write(writer, response) {
-    writer.string(response.path);
   },
 };
 

@@ -11,8 +11,8 @@ import { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
+import { setAclCodec, setDataCodec, versionCodecOf } from './shared-codecs.js';
 import type {
-  CheckTxn,
   CloseSessionTxn,
   CreateContainerTxn,
   CreateSessionTxn,
@@ -20,7 +20,6 @@ import type {
   CreateTxn,
   ErrorTxn,
   MultiTxn,
-  SetAclTxn,
   SetDataTxn,
   Txn,
   TxnDigest,
@@ -187,6 +186,7 @@ const digestCodec: Codec<TxnDigest> = {
 };
 
 const createCodec = createCodecOf(OpCode.create);
+const checkCodec = versionCodecOf(OpCode.check);
 const create2Codec = createCodecOf(OpCode.create2);
 
 function createCodecOf(type: CreateTxn['type']): Codec<CreateTxn> {
@@ -249,28 +249,6 @@ const createTtlCodec: Codec<CreateTtlTxn> = {
   },
 };
 
-const setDataCodec: Codec<SetDataTxn> = {
-  read(reader) {
-    return { type: OpCode.setData, path: reader.string(), data: reader.buffer(), version: reader.int() };
-  },
-  write(writer, txn) {
-    writer.string(txn.path);
-    writer.buffer(txn.data);
-    writer.int(txn.version);
-  },
-};
-
-const setAclCodec: Codec<SetAclTxn> = {
-  read(reader) {
-    return { type: OpCode.setACL, path: reader.string(), acl: readAclList(reader), version: reader.int() };
-  },
-  write(writer, txn) {
-    writer.string(txn.path);
-    writeAclList(writer, txn.acl);
-    writer.int(txn.version);
-  },
-};
-
 const createSessionCodec: Codec<CreateSessionTxn> = {
   read(reader) {
     return { type: OpCode.createSession, timeOut: reader.int() };
@@ -297,16 +275,6 @@ function hasRecord(reader: JuteReader): boolean {
   if (reader.remaining === 0) return false;
   return reader.remaining !== DIGEST_BYTES || !reader.startsWith(DIGEST_START);
 }
-
-const checkCodec: Codec<CheckTxn> = {
-  read(reader) {
-    return { type: OpCode.check, path: reader.string(), version: reader.int() };
-  },
-  write(writer, txn) {
-    writer.string(txn.path);
-    writer.int(txn.version);
-  },
-};
 
 const ERROR_BYTES = 4;
 

@@ -1,14 +1,9 @@
 import assert from 'node:assert/strict';
 import { ErrorCode, EventType, OpCode } from '@quorate/protocol';
-import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
 import { LEADER_WAIT_MS_MIN } from '../src/requests/leader-wait.ts';
 import { RecordedClient } from './support/recorded-client.ts';
-import { slowToElect, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
-
-function renewal(session: bigint, timeOut = 10_000) {
-  return { sessionId: session, passwd: sessionPassword(session), timeOut };
-}
+import { renewal, slowToElect, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 
 describe('three servers', () => {
   it('report no role once they are stopped', () => {

@@ -4,13 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { encodeSessionMessage } from '../src/session-messages.ts';
 import { followerOf } from './support/follower.ts';
 import { RecordedClient } from './support/recorded-client.ts';
-import { TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
+import { renewal, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 
 const NO_DATA = new Uint8Array(0);
-
-function renewal(session: bigint, timeOut = 10_000) {
-  return { sessionId: session, passwd: sessionPassword(session), timeOut };
-}
 
 function local(size = 3) {
   return new TestEnsemble(size, { localSessions: true }).ready();

@@ -3,13 +3,9 @@ import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
 import type { Server } from '../src/index.ts';
 import { RecordedClient } from './support/recorded-client.ts';
-import { TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
+import { renewal, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 
 const NO_DATA = new Uint8Array(0);
-
-function renewal(session: bigint, timeOut = 10_000) {
-  return { sessionId: session, passwd: sessionPassword(session), timeOut };
-}
 
 /** Three servers, one of which is cut off after `/a` was made. */
 function cutOff(options = {}): { ensemble: TestEnsemble; alone: Server; heal: () => void } {

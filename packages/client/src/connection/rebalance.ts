@@ -3,8 +3,7 @@
  * `StaticHostProvider.updateServerList`). If the clients were spread evenly before, they are spread
  * evenly afterwards, and as few as possible have moved.
  */
-import { type Random, randomBelow } from '@quorate/ports';
-import { shuffled } from './server-rotation.js';
+import { type Random, randomBelow, shuffled } from '@quorate/ports/internal';
 
 export interface ServerChange {
   /** The client's server. It counts as one of `before`. */
@@ -17,7 +16,7 @@ export interface ServerChange {
 /** Returns the servers to move to, in order of preference; none if the client stays. */
 export function chooseTargets({ current, before, after }: ServerChange, random: Random): number[] {
   const old = new Set([...before, current]);
-  const order = shuffled(after, random);
+  const order = shuffled(random, after);
   const kept = order.filter((server) => old.has(server));
   const added = order.filter((server) => !old.has(server));
   // If the ensemble grows, each server keeps the share old / after of its clients.

@@ -7,7 +7,7 @@
  * not come back at the same instant.
  */
 
-import { type Random, randomBelow } from '@quorate/ports';
+import { type Random, randomBelow, shuffled } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 
 /** The first pause, in milliseconds; it doubles with every further failure. */
@@ -53,7 +53,7 @@ export class ServerRotation {
     this.#random = random;
     this.#first = first;
     this.seeds = Array.from({ length: servers }, (_, index) => index);
-    this.#order = shuffled(this.seeds, random);
+    this.#order = shuffled(random, this.seeds);
     if (first !== undefined) swap(this.#order, 0, this.#order.indexOf(first));
   }
 
@@ -65,8 +65,8 @@ export class ServerRotation {
   /** Replaces the servers. */
   update({ preferred, fallback, current }: ServerLists): void {
     const others = fallback.filter((server) => !preferred.includes(server));
-    this.#order = shuffled(preferred, this.#random).sort((a, b) => Number(a === current) - Number(b === current));
-    this.#fallback = shuffled(others, this.#random);
+    this.#order = shuffled(this.#random, preferred).sort((a, b) => Number(a === current) - Number(b === current));
+    this.#fallback = shuffled(this.#random, others);
   }
 
   /** Returns the index of the server for the next attempt. */
@@ -98,13 +98,6 @@ export class ServerRotation {
   ended(servedMs: number): void {
     this.#failures = servedMs >= STABLE_MS ? 0 : this.#failures + 1;
   }
-}
-
-/** Returns the servers in random order. */
-export function shuffled(servers: readonly number[], random: Random): number[] {
-  const order = [...servers];
-  for (let index = order.length - 1; index > 0; index--) swap(order, index, randomBelow(random, index + 1));
-  return order;
 }
 
 function swap(order: number[], a: number, b: number): void {

@@ -1,7 +1,7 @@
 /** The data of a znode as a value that a schema describes. */
 
 import { randomBelow } from '@quorate/ports';
-import { checkFunction, decodeUtf8, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
+import { checkFunction, decodeUtf8, hasSameItems, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
 import { type CallOptions, type CreateCallOptions, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
 import type { Created } from '../calls/protected-create.js';
 import type { Client } from '../client.js';
@@ -274,7 +274,7 @@ export class TypedValue<Input, Output = Input> {
 }
 
 function isSame(a: Uint8Array, b: Uint8Array | undefined): boolean {
-  return a.length === b?.length && a.every((byte, index) => byte === b[index]);
+  return b !== undefined && hasSameItems(a, b);
 }
 
 /** Returns true for a promise, also for one of another realm or library. */

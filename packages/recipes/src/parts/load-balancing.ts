@@ -1,5 +1,5 @@
 /** Balancers, which choose the instance of a service that gets the next call. */
-import { type Random, randomBelow } from '@quorate/ports';
+import { pick, type Random } from '@quorate/ports/internal';
 import { memberFor } from './consistent-hash.js';
 
 /** An instance, as a balancer sees it. */
@@ -40,7 +40,7 @@ export function roundRobin(): Balancer {
 
 /** Returns a balancer that chooses any instance, all with the same probability. */
 export function anyOfThem(): Balancer {
-  return ({ candidates, random }) => oneOf(candidates, random);
+  return ({ candidates, random }) => pick(random, candidates);
 }
 
 /**
@@ -51,7 +51,7 @@ export function leastLoaded(): Balancer {
   return ({ candidates, random }) => {
     const fewest = candidates.reduce((least, { underWay }) => Math.min(least, underWay), Number.POSITIVE_INFINITY);
     const idle = candidates.filter(({ underWay }) => underWay === fewest);
-    return oneOf(idle, random);
+    return pick(random, idle);
   };
 }
 
@@ -66,17 +66,13 @@ export function leastLoaded(): Balancer {
  */
 export function byKey(): Balancer {
   return ({ candidates, key, random }) => {
-    if (key === undefined) return oneOf(candidates, random);
+    if (key === undefined) return pick(random, candidates);
     const id = memberFor(
       key,
       candidates.map((candidate) => candidate.id),
     );
     return candidates.find((candidate) => candidate.id === id) ?? first(candidates);
   };
-}
-
-function oneOf<Instance>(candidates: readonly Instance[], random: Random): Instance {
-  return candidates[randomBelow(random, candidates.length)] as Instance;
 }
 
 function first<Instance>(candidates: readonly Instance[]): Instance {

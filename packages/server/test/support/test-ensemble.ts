@@ -1,4 +1,5 @@
 import { VirtualClock } from '@quorate/ports';
+import { sessionPassword } from '@quorate/session/internal';
 import { type Config, type Effect, MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { type ClientLink, Server, type ServerOptions } from '../../src/index.ts';
 import { RecordedClient } from './recorded-client.ts';
@@ -101,4 +102,9 @@ export function slowToElect(): TestEnsemble {
   const ensemble = new TestEnsemble(5).ready();
   ensemble.crash((ensemble.followers[0] as Server).sid);
   return ensemble;
+}
+
+/** Returns the fields of a handshake that continues a session. */
+export function renewal(session: bigint, timeOut = 10_000) {
+  return { sessionId: session, passwd: sessionPassword(session), timeOut };
 }

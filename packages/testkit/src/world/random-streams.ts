@@ -1,5 +1,7 @@
 import { type Random, randomBelow, SeededRandom } from '@quorate/ports';
 
+export { pick, shuffled } from '@quorate/ports/internal';
+
 /**
  * Derives independent random streams from one seed. An extra draw in the network does not change
  * the faults or the clients, so a seed keeps most of its meaning as the simulator evolves.
@@ -38,25 +40,10 @@ export function chance(random: Random, permille: number): boolean {
   return permille > 0 && randomBelow(random, 1000) < permille;
 }
 
-/** Returns one of the items, chosen uniformly. */
-export function pick<T>(random: Random, items: readonly T[]): T {
-  return items[randomBelow(random, items.length)] as T;
-}
-
 /**
  * Returns a duration from `low` to `high` ms. It is a multiple of 1/64 ms, so sums are exact and
  * the same on every machine.
  */
 export function millis(random: Random, low: number, high: number): number {
   return between(random, Math.round(low * 64), Math.round(high * 64)) / 64;
-}
-
-/** Returns a copy of the items in random order. */
-export function shuffled<T>(random: Random, items: readonly T[]): T[] {
-  const result = [...items];
-  for (let i = result.length - 1; i > 0; i--) {
-    const j = randomBelow(random, i + 1);
-    [result[i], result[j]] = [result[j] as T, result[i] as T];
-  }
-  return result;
 }

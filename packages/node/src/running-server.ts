@@ -107,11 +107,14 @@ export class RunningServer {
     this.#server = new Server(this.#serverOptions(transport, watch));
     watch?.(this.#server);
     this.#timings?.countsOf(this.#server);
+    const ports = this.#ports;
     this.#view = {
       server: this.#server,
       config,
       startedMs: performance.now(),
-      ports: this.#ports.numbers,
+      get ports() {
+        return { client: ports.client?.current.port, secureClient: ports.secureClient?.current.port };
+      },
       isReady: () => this.#joining === undefined && isReady(this.#server, sid),
       sizes: () => sizesOf(config),
       lastSnapshot: () => this.#store.lastSnapshot,

@@ -16,20 +16,6 @@ export class ServerPorts {
   webSocket: Listener | undefined;
   admin: OpenHttpPort | undefined;
   metrics: OpenHttpPort | undefined;
-  /** The numbers of the client ports, as they are at present. */
-  readonly numbers: ServerView['ports'];
-
-  constructor() {
-    const ports = this;
-    this.numbers = {
-      get client() {
-        return ports.client?.current.port;
-      },
-      get secureClient() {
-        return ports.secureClient?.current.port;
-      },
-    };
-  }
 
   async open(view: ServerView, timings: ServerTimings | undefined): Promise<void> {
     const { client = {}, secureClient, webSocket, admin, metrics, log } = view.config;

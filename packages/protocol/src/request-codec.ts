@@ -207,21 +207,9 @@ function createCodecOf(type: CreateRequest['type']): Codec<CreateRequest> {
 
 /** Record `CreateTTLRequest`. */
 const createTtlCodec: Codec<CreateTtlRequest> = {
-  read(reader) {
-    return {
-      type: OpCode.createTTL,
-      path: reader.string(),
-      data: reader.buffer(),
-      acl: readAclList(reader),
-      flags: reader.int(),
-      ttl: readTtl(reader),
-    };
-  },
+  read: (reader) => ({ ...createCodec.read(reader), type: OpCode.createTTL, ttl: readTtl(reader) }),
   write(writer, request) {
-    writer.string(request.path);
-    writer.buffer(request.data);
-    writeAclList(writer, request.acl);
-    writer.int(request.flags);
+    createCodec.write(writer, { ...request, type: OpCode.create });
     writer.longNumber(request.ttl);
   },
 };
@@ -359,20 +347,14 @@ const setWatchesCodec: Codec<SetWatchesRequest> = {
 const setWatches2Codec: Codec<SetWatches2Request> = {
   read(reader) {
     return {
+      ...setWatchesCodec.read(reader),
       type: OpCode.setWatches2,
-      relativeZxid: reader.zxid(),
-      dataWatches: reader.strings(),
-      existWatches: reader.strings(),
-      childWatches: reader.strings(),
       persistentWatches: reader.strings(),
       persistentRecursiveWatches: reader.strings(),
     };
   },
   write(writer, request) {
-    writer.zxid(request.relativeZxid);
-    writer.strings(request.dataWatches);
-    writer.strings(request.existWatches);
-    writer.strings(request.childWatches);
+    setWatchesCodec.write(writer, { ...request, type: OpCode.setWatches });
     writer.strings(request.persistentWatches);
     writer.strings(request.persistentRecursiveWatches);
   },

@@ -230,21 +230,9 @@ const createContainerCodec: Codec<CreateContainerTxn> = {
 };
 
 const createTtlCodec: Codec<CreateTtlTxn> = {
-  read(reader) {
-    return {
-      type: OpCode.createTTL,
-      path: reader.string(),
-      data: reader.buffer(),
-      acl: readAclList(reader),
-      parentCVersion: reader.int(),
-      ttl: reader.longNumber(),
-    };
-  },
+  read: (reader) => ({ ...createContainerCodec.read(reader), type: OpCode.createTTL, ttl: reader.longNumber() }),
   write(writer, txn) {
-    writer.string(txn.path);
-    writer.buffer(txn.data);
-    writeAclList(writer, txn.acl);
-    writer.int(txn.parentCVersion);
+    createContainerCodec.write(writer, { ...txn, type: OpCode.createContainer });
     writer.longNumber(txn.ttl);
   },
 };

@@ -1,10 +1,11 @@
-import { InvariantError, OPEN_ACL_UNSAFE, OpCode, type Txn, type Zxid } from '@quorate/protocol';
+import { InvariantError, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type NodeHandle } from '../src/index.js';
 import { nameHash } from '../src/name-hash.js';
 import { ZnodeStore } from '../src/znode-store.js';
 import { BUILT_IN, writeSnapshot } from './snapshot-writer.js';
+import { apply, creation } from './txn-generator.js';
 
 const DEPTH = runs(500_000);
 
@@ -15,12 +16,11 @@ test(`every operation works on a path with ${DEPTH} components`, () => {
   // Ignore the format version and the trailing digest.
   expect(Buffer.compare(tree.serialize().subarray(4, bytes.length), bytes.subarray(4))).toBe(0);
   const deepest = '/d'.repeat(DEPTH);
-  const apply = applier(tree);
-  apply(creation(`${deepest}/e`, 1, { ephemeral: true }));
+  apply(tree, creation(`${deepest}/e`, 1, { ephemeral: true }));
   expect(tree.ephemeralsOf(9n)[0] === `${deepest}/e`).toBe(true);
   expect(tree.countBelow(tree.find('/d') as NodeHandle)).toBe(DEPTH);
   expect(tree.approximateDataSize).toBe(DEPTH * (DEPTH + 1) + deepest.length + 2 + '/zookeeper'.length * 3 + '/quota/config'.length);
-  apply({ type: OpCode.delete, path: `${deepest}/e` });
+  apply(tree, { type: OpCode.delete, path: `${deepest}/e` });
   expect(tree.find(`${deepest}/e`)).toBeUndefined();
   expect(tree.childCount(tree.find(deepest) as NodeHandle)).toBe(0);
 }, 180_000);
@@ -28,10 +28,9 @@ test(`every operation works on a path with ${DEPTH} components`, () => {
 test('100,000 children keep their order through scattered deletes and further creates', () => {
   const count = 100_000;
   const tree = new DataTree();
-  const apply = applier(tree);
-  for (let index = 0; index < count; index++) apply(creation(`/n${index}`, index + 1));
-  for (let index = 0; index < count; index += 2) apply({ type: OpCode.delete, path: `/n${(index * 7919) % count}` });
-  for (let index = 0; index < 100; index++) apply(creation(`/m${index}`, count + index + 1));
+  for (let index = 0; index < count; index++) apply(tree, creation(`/n${index}`, index + 1));
+  for (let index = 0; index < count; index += 2) apply(tree, { type: OpCode.delete, path: `/n${(index * 7919) % count}` });
+  for (let index = 0; index < 100; index++) apply(tree, creation(`/m${index}`, count + index + 1));
   const rest = Array.from({ length: count / 2 }, (_, index) => `n${index * 2 + 1}`);
   const expected = ['zookeeper', ...rest, ...Array.from({ length: 100 }, (_, index) => `m${index}`)];
   expect(tree.children(tree.find('/') as NodeHandle).join()).toBe(expected.join());
@@ -39,12 +38,11 @@ test('100,000 children keep their order through scattered deletes and further cr
 
 test('a returned list of children is not affected by later changes', () => {
   const tree = new DataTree();
-  const apply = applier(tree);
   const root = tree.find('/') as NodeHandle;
   const read: (readonly string[])[] = [tree.children(root)];
-  apply(creation('/a', 1));
+  apply(tree, creation('/a', 1));
   read.push(tree.children(root), tree.children(root));
-  apply({ type: OpCode.delete, path: '/a' });
+  apply(tree, { type: OpCode.delete, path: '/a' });
   read.push(tree.children(root));
   expect(read).toEqual([['zookeeper'], ['zookeeper', 'a'], ['zookeeper', 'a'], ['zookeeper']]);
 });
@@ -67,8 +65,8 @@ test.each(['\ud83d', '\ude00', 'a\ude00\ud83d', '\ud83d\ud83d\ude00'])(
   (name) => {
     const tree = new DataTree();
     // Prepare answers BAD_ARGUMENTS: ZooKeeper's rules for a path forbid every surrogate.
-    expect(() => applier(tree)(creation(`/${name}`, 1))).toThrow(InvariantError);
-    applier(tree)(creation('/?', 1));
+    expect(() => apply(tree, creation(`/${name}`, 1))).toThrow(InvariantError);
+    apply(tree, creation('/?', 1));
     expect(tree.find(`/${name}`)).toBeUndefined();
   },
 );
@@ -100,13 +98,3 @@ test('sequential names hash uniformly, and differently under another key', () =>
   expect(one(7, 'ab', 0, 2)).not.toBe(one(8, 'ab', 0, 2));
   expect(one(7, 'a', 0, 1)).not.toBe(one(7, 'a\0', 0, 2));
 });
-
-function creation(path: string, parentCVersion: number, { ephemeral = false } = {}): Txn {
-  return { type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral, parentCVersion };
-}
-
-function applier(tree: DataTree): (txn: Txn) => void {
-  return (txn) => {
-    tree.apply({ clientId: 9n, cxid: 1, zxid: (tree.lastZxid + 1) as Zxid, time: 1, type: txn.type }, txn, () => {});
-  };
-}

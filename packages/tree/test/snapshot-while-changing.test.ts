@@ -1,11 +1,11 @@
-import { OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
+import { OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
 import { TIGHT } from './layout.js';
 import { TreeModel } from './tree-model.js';
-import { type At, attempt, SESSIONS, type Step, steps } from './txn-generator.js';
+import { type At, apply, attempt, SESSIONS, type Step, steps } from './txn-generator.js';
 
 /** A tree that applies the generator's single-txn steps. */
 class Machine {
@@ -67,15 +67,14 @@ function takePiece({ pieces, got, max }: { pieces: Generator<Uint8Array>; got: n
 
 test('returned data stay unchanged through setData, delete and the compaction of their chunk', () => {
   const tree = new DataTree(TIGHT);
-  const apply = applier(tree);
   const create = (path: string, cversion: number, data: Uint8Array): void =>
-    apply({ type: OpCode.create, path, data, acl: READ_ACL_UNSAFE, ephemeral: false, parentCVersion: cversion });
+    apply(tree, { type: OpCode.create, path, data, acl: READ_ACL_UNSAFE, ephemeral: false, parentCVersion: cversion });
   const views: { readonly view: Uint8Array; readonly copy: Uint8Array }[] = [];
   for (let round = 1; round <= 100; round++) {
     const path = `/n${round}`;
     create(path, round, Uint8Array.of(round, 1, 2, 3));
-    if (round > 5) apply({ type: OpCode.setData, path: `/n${round - 5}`, data: new Uint8Array(round).fill(round), version: 1 });
-    if (round > 9) apply({ type: OpCode.delete, path: `/n${round - 9}` });
+    if (round > 5) apply(tree, { type: OpCode.setData, path: `/n${round - 5}`, data: new Uint8Array(round).fill(round), version: 1 });
+    if (round > 9) apply(tree, { type: OpCode.delete, path: `/n${round - 9}` });
     for (const back of [0, 5]) {
       const node = tree.find(`/n${round - back}`);
       const view = node === undefined ? null : tree.data(node);
@@ -87,23 +86,16 @@ test('returned data stay unchanged through setData, delete and the compaction of
 
 test('a snapshot keeps the ephemerals and ACL lists that are removed while it is written', () => {
   const tree = new DataTree();
-  const apply = applier(tree);
   const ephemerals = Array.from({ length: 50 }, (_, index) => `/e${index}`);
   ephemerals.forEach((path, index) => {
     const acl = [{ perms: 31, id: { scheme: 'digest', id: `user${index}:x` } }];
-    apply({ type: OpCode.create, path, data: null, acl, ephemeral: true, parentCVersion: index + 1 });
+    apply(tree, { type: OpCode.create, path, data: null, acl, ephemeral: true, parentCVersion: index + 1 });
   });
   const expected = tree.serialize();
   const pieces = tree.snapshot(100);
   const got = [...(pieces.next().value as Uint8Array)];
-  apply({ type: OpCode.closeSession, paths: ephemerals });
-  apply({ type: OpCode.create, path: '/e7', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: true, parentCVersion: 51 });
+  apply(tree, { type: OpCode.closeSession, paths: ephemerals });
+  apply(tree, { type: OpCode.create, path: '/e7', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: true, parentCVersion: 51 });
   for (const piece of pieces) got.push(...piece);
   expect(Uint8Array.from(got)).toEqual(expected);
 });
-
-function applier(tree: DataTree): (txn: Txn) => void {
-  return (txn) => {
-    tree.apply({ clientId: 9n, cxid: 1, zxid: (tree.lastZxid + 1) as Zxid, time: 1, type: txn.type }, txn, () => {});
-  };
-}

@@ -1,9 +1,10 @@
-import { isProtocolError, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
+import { isProtocolError, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type NodeHandle } from '../src/index.js';
 import { BUILT_IN, type Snapshot, writeSnapshot } from './snapshot-writer.js';
+import { apply, creation } from './txn-generator.js';
 
 const DEPTH = 1000;
 
@@ -29,15 +30,15 @@ test('a tree of 1,000 levels is written and read without recursion', () => {
 
 test('ephemerals come back in order of creation, which is not the order of the tree', () => {
   const tree = new DataTree();
-  for (const [index, path] of ['/a', '/b'].entries()) apply(tree, creation(path, { parentCVersion: index + 1 }));
-  apply(tree, creation('/b/1', { ephemeral: true, parentCVersion: 1 }));
-  apply(tree, creation('/a/2', { ephemeral: true, parentCVersion: 1 }));
+  for (const [index, path] of ['/a', '/b'].entries()) apply(tree, creation(path, index + 1));
+  apply(tree, creation('/b/1', 1, { ephemeral: true }));
+  apply(tree, creation('/a/2', 1, { ephemeral: true }));
   expect(DataTree.deserialize(tree.serialize()).ephemeralsOf(9n)).toEqual(['/b/1', '/a/2']);
 });
 
 test('a tree and its reloaded copy serialize alike, whatever ACL lists were dropped earlier', () => {
   const restricted = (path: string, id: string, parentCVersion: number): Txn =>
-    ({ ...creation(path, { parentCVersion }), acl: [{ perms: 1, id: { scheme: 'digest', id } }] }) as Txn;
+    ({ ...creation(path, parentCVersion), acl: [{ perms: 1, id: { scheme: 'digest', id } }] }) as Txn;
   const tree = new DataTree();
   apply(tree, restricted('/a', 'x:1', 1));
   apply(tree, restricted('/b', 'x:2', 2));
@@ -53,7 +54,7 @@ test('a tree and its reloaded copy serialize alike, whatever ACL lists were drop
 
 test('serialized bytes are not affected by later txns', () => {
   const tree = new DataTree();
-  apply(tree, creation('/a', { parentCVersion: 1 }));
+  apply(tree, creation('/a', 1));
   const bytes = tree.serialize();
   const before = bytes.slice();
   apply(tree, { type: OpCode.setData, path: '/a', data: Uint8Array.of(9), version: 1 });
@@ -134,19 +135,11 @@ test('any bytes give a tree or a ProtocolError, and a tree that was read can be 
 
 function example(): Uint8Array {
   const tree = new DataTree();
-  apply(tree, creation('/a', { parentCVersion: 1 }));
-  apply(tree, { ...creation('/a/b', { parentCVersion: 1 }), acl: READ_ACL_UNSAFE, data: Uint8Array.of(1, 2, 3) } as Txn);
-  apply(tree, creation('/a/e', { ephemeral: true, parentCVersion: 2 }));
-  apply(tree, creation('/f', { ephemeral: true, parentCVersion: 2 }));
+  apply(tree, creation('/a', 1));
+  apply(tree, { ...creation('/a/b', 1), acl: READ_ACL_UNSAFE, data: Uint8Array.of(1, 2, 3) } as Txn);
+  apply(tree, creation('/a/e', 2, { ephemeral: true }));
+  apply(tree, creation('/f', 2, { ephemeral: true }));
   return tree.serialize();
-}
-
-function creation(path: string, { ephemeral = false, parentCVersion }: { ephemeral?: boolean; parentCVersion: number }): Txn {
-  return { type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral, parentCVersion };
-}
-
-function apply(tree: DataTree, txn: Txn): void {
-  tree.apply({ clientId: 9n, cxid: 1, zxid: (tree.lastZxid + 1) as Zxid, time: 1, type: txn.type }, txn, () => {});
 }
 
 /** Deserializes a tree. Returns undefined on a ProtocolError. */

@@ -1,6 +1,7 @@
 /** Generates valid random txns. fast-check draws an attempt, and the model turns it into a txn. */
-import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, OpCode, type OpResult, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol';
+import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, OpCode, type OpResult, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
+import type { DataTree } from '../src/index.js';
 import type { TreeModel } from './tree-model.js';
 
 export const SESSIONS = [0x1000_0000_0000_0001n, 2n, -3n] as const;
@@ -171,4 +172,13 @@ export function attempt(model: TreeModel, { kind, node, name, data, acl: aclInde
     case 'error':
       return { txn: { type: OpCode.error, err: ErrorCode.NO_NODE }, result: { err: ErrorCode.NO_NODE }, changes: [] };
   }
+}
+
+export function creation(path: string, parentCVersion: number, { ephemeral = false } = {}): Txn {
+  return { type: OpCode.create, path, data: null, acl: OPEN_ACL_UNSAFE, ephemeral, parentCVersion };
+}
+
+/** Applies a txn of session 9 under the next zxid. */
+export function apply(tree: DataTree, txn: Txn): void {
+  tree.apply({ clientId: 9n, cxid: 1, zxid: (tree.lastZxid + 1) as Zxid, time: 1, type: txn.type }, txn, () => {});
 }

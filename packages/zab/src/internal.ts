@@ -1,5 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { typeName } from './driver/arguments.js';
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export * from './index.js';

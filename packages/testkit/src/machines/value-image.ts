@@ -2,7 +2,9 @@
  * A value as texts by path. An image is a copy that needs no codec, so it can judge a codec. It
  * covers instances of classes too, except for their private and non-enumerable fields.
  */
+
 import { CRC32_START, crc32Of, crc32OfBytes } from '@quorate/protocol/internal';
+import { typeName } from '@quorate/zab/internal';
 
 export type Image = ReadonlyMap<string, string>;
 
@@ -66,13 +68,13 @@ function textOfObject(value: object): string {
   const bytes = bytesOf(value);
   if (bytes !== undefined) return `${type} of ${bytes.length} bytes with the checksum ${crc32Of(crc32OfBytes(CRC32_START, bytes))}`;
   if (Array.isArray(value)) return `${type}(${value.length})`;
-  if (tagOf(value) === 'RegExp') return `${value as RegExp}`;
-  return tagOf(value) === 'Date' ? `Date(${Number(value)})` : type;
+  if (typeName(value) === 'RegExp') return `${value as RegExp}`;
+  return typeName(value) === 'Date' ? `Date(${Number(value)})` : type;
 }
 
 function* partsOf(value: object): Generator<readonly [step: string, part: unknown]> {
   if (bytesOf(value) !== undefined) return;
-  const tag = tagOf(value);
+  const tag = typeName(value);
   let at = 0;
   if (tag === 'Map' || tag === 'Set') {
     for (const [key, part] of (value as Map<unknown, unknown>).entries()) {
@@ -90,10 +92,5 @@ function* partsOf(value: object): Generator<readonly [step: string, part: unknow
 
 function bytesOf(value: object): Uint8Array | undefined {
   if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-  return tagOf(value) === 'ArrayBuffer' ? new Uint8Array(value as ArrayBuffer) : undefined;
-}
-
-/** Avoids `instanceof`, because test runners have several realms. */
-function tagOf(value: object): string {
-  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+  return typeName(value) === 'ArrayBuffer' ? new Uint8Array(value as ArrayBuffer) : undefined;
 }

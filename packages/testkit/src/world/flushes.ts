@@ -77,3 +77,37 @@ export class Flushes {
     return !this.#calm && chance(random, spikePermille) ? flush * millis(random, 2, 40) : flush;
   }
 }
+
+/** The faults that every simulated disk can have: it is slow or full, or a flush fails. */
+export abstract class FaultyDisk {
+  isFull = false;
+  protected readonly flushes: Flushes;
+  /** The error of the next flush. */
+  protected failure: string | undefined;
+
+  constructor(options: FlushTimes) {
+    this.flushes = new Flushes(options);
+  }
+
+  get slowness(): number {
+    return this.flushes.slowness;
+  }
+
+  set slowness(times: number) {
+    this.flushes.slowness = times;
+  }
+
+  get isSlow(): boolean {
+    return this.flushes.isSlow;
+  }
+
+  calm(): void {
+    this.failure = undefined;
+    this.isFull = false;
+    this.flushes.calm();
+  }
+
+  failOnce(error: string): void {
+    this.failure = error;
+  }
+}

@@ -5,12 +5,13 @@
  * After a crash, this class inspects the disk and reports which pending orders survived. So the
  * checkers get the same events as from `SimDisk`, and can verify the store's own recovery.
  */
+
 import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, type Part } from './disk-content.js';
-import { Flushes } from './flushes.js';
+import { FaultyDisk } from './flushes.js';
 import { between, chance, pick } from './random-streams.js';
 import type { EarlierContent, ServerDisk } from './server-disk.js';
 import { DiskError, type SimDiskOptions } from './sim-disk.js';
@@ -30,9 +31,8 @@ interface Known {
   last: Zxid;
 }
 
-export class LogDisk implements ServerDisk {
+export class LogDisk extends FaultyDisk implements ServerDisk {
   readonly options: SimDiskOptions;
-  isFull = false;
   #disk: MemoryDisk;
   #known: Known;
   #storage: LogStorage | undefined;
@@ -40,16 +40,14 @@ export class LogDisk implements ServerDisk {
   #process: SimProcess | undefined;
   /** Orders that have not completed. */
   #lane: DiskOrder[] = [];
-  readonly #flushes: Flushes;
   readonly #saving = new Set<{ superseded: boolean }>();
   #snapshotsSkipped = 0;
-  #failure: string | undefined;
   /** True if pending writes have survived a crash, and no recovery has rewritten them yet. */
   #hasUnconfirmedWrites = false;
 
   constructor(options: SimDiskOptions) {
+    super(options);
     this.options = options;
-    this.#flushes = new Flushes(options);
     this.#disk = founded(options.mark);
     this.#known = knownOf(imageOf(this.#disk));
   }
@@ -78,7 +76,7 @@ export class LogDisk implements ServerDisk {
       clock: {
         defer: (task) => {
           if (call?.operation === 'flush' || call?.operation === 'flushDirectory')
-            this.#flushes.after(PART_OF_A_FLUSH, () => process.enter(task));
+            this.flushes.after(PART_OF_A_FLUSH, () => process.enter(task));
           else process.defer(task);
         },
       },
@@ -149,31 +147,9 @@ export class LogDisk implements ServerDisk {
 
   // Faults
 
-  get slowness(): number {
-    return this.#flushes.slowness;
-  }
-
-  set slowness(times: number) {
-    this.#flushes.slowness = times;
-  }
-
-  get isSlow(): boolean {
-    return this.#flushes.isSlow;
-  }
-
-  calm(): void {
-    this.#failure = undefined;
-    this.isFull = false;
-    this.#flushes.calm();
-  }
-
-  failOnce(error: string): void {
-    this.#failure = error;
-  }
-
   #faultOf({ operation }: DiskCall): DiskFault | undefined {
-    if (operation === 'flush' && this.#failure !== undefined) {
-      this.#failure = undefined;
+    if (operation === 'flush' && this.failure !== undefined) {
+      this.failure = undefined;
       return 'IO';
     }
     // As on a copy-on-write file system, even a write into reserved space needs free space.
@@ -250,7 +226,7 @@ export class LogDisk implements ServerDisk {
     this.#storage?.close();
     this.#storage = undefined;
     this.#process = undefined;
-    this.#flushes.drop();
+    this.flushes.drop();
     this.#disk = this.#disk.crash(random, { clock: new VirtualClock() });
     const lane = this.#lane;
     this.#lane = [];

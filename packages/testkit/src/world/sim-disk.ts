@@ -7,6 +7,7 @@
  *
  * The disk can also fail, fill up, slow down, rot, roll back or be wiped.
  */
+
 import { assert, type Zxid } from '@quorate/protocol';
 import {
   type Completion,
@@ -19,7 +20,7 @@ import {
   type StoredImage,
 } from '@quorate/zab/internal';
 import { DiskContent, type DiskOrder, type Part } from './disk-content.js';
-import { Flushes, type FlushTimes } from './flushes.js';
+import { FaultyDisk, type FlushTimes } from './flushes.js';
 import { between, chance } from './random-streams.js';
 import type { EarlierContent, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
@@ -67,22 +68,18 @@ interface PendingSnapshot {
   superseded: boolean;
 }
 
-export class SimDisk implements ServerDisk {
+export class SimDisk extends FaultyDisk implements ServerDisk {
   readonly options: SimDiskOptions;
   #content: DiskContent;
   #lane: Pending[] = [];
   #flushing = 0;
   #saving = new Set<PendingSnapshot>();
-  readonly #flushes: Flushes;
-  /** The error message with which the next flush fails. */
-  #failure: string | undefined;
-  isFull = false;
   /** The process that has the disk open. */
   #process: SimProcess | undefined;
 
   constructor(options: SimDiskOptions) {
+    super(options);
     this.options = options;
-    this.#flushes = new Flushes(options);
     this.#content = new DiskContent(options.mark);
   }
 
@@ -97,7 +94,7 @@ export class SimDisk implements ServerDisk {
     return {
       recover: (done) => {
         assertOpen();
-        this.#flushes.after(1, () => process.enter(() => this.#recover(done)));
+        this.flushes.after(1, () => process.enter(() => this.#recover(done)));
       },
       append: (run, done) => order({ type: 'append', run }, done),
       truncate: (zxid, done) => order({ type: 'truncate', zxid }, done),
@@ -127,28 +124,6 @@ export class SimDisk implements ServerDisk {
   }
 
   // Faults
-
-  get slowness(): number {
-    return this.#flushes.slowness;
-  }
-
-  set slowness(times: number) {
-    this.#flushes.slowness = times;
-  }
-
-  get isSlow(): boolean {
-    return this.#flushes.isSlow;
-  }
-
-  calm(): void {
-    this.#failure = undefined;
-    this.isFull = false;
-    this.#flushes.calm();
-  }
-
-  failOnce(error: string): void {
-    this.#failure = error;
-  }
 
   get hasSnapshot(): boolean {
     return this.#content.hasSnapshot;
@@ -205,7 +180,7 @@ export class SimDisk implements ServerDisk {
     if (this.#flushing !== -1) return;
     this.#flushing = this.#lane.length;
     const process = this.#process;
-    this.#flushes.after(1, () => {
+    this.flushes.after(1, () => {
       if (this.#process === process && process !== undefined) this.#endFlush(process);
     });
   };
@@ -215,7 +190,7 @@ export class SimDisk implements ServerDisk {
     this.#flushing = 0;
     const failure = this.#failureOf(flushed);
     if (failure !== undefined) {
-      this.#failure = undefined;
+      this.failure = undefined;
       this.#keepSurvivors([...flushed, ...this.#lane.splice(0)]);
       process.enter(() => (flushed[0] as Pending).done(new DiskError(failure)));
       return;
@@ -231,7 +206,7 @@ export class SimDisk implements ServerDisk {
   }
 
   #failureOf(flushed: readonly Pending[]): string | undefined {
-    if (this.#failure !== undefined) return this.#failure;
+    if (this.failure !== undefined) return this.failure;
     const grows = flushed.some(({ order: { type } }) => type === 'append' || type === 'installSnapshot' || type === 'mend');
     return this.isFull && grows ? 'ENOSPC: no space left on device' : undefined;
   }
@@ -249,7 +224,7 @@ export class SimDisk implements ServerDisk {
     const content = this.#lane.length === 0 ? this.#content : this.#content.copy();
     for (const { order } of this.#lane) content.perform(order);
     const runs = content.read(after, between(this.options.random, 1, 40));
-    this.#flushes.after(1, () => {
+    this.flushes.after(1, () => {
       if (this.#process === process) process.enter(() => done(runs));
     });
   }
@@ -261,7 +236,7 @@ export class SimDisk implements ServerDisk {
   ): void {
     const pending: PendingSnapshot = { zxid, superseded: false };
     this.#saving.add(pending);
-    this.#flushes.after(SNAPSHOT_FLUSHES, () => {
+    this.flushes.after(SNAPSHOT_FLUSHES, () => {
       if (!this.#saving.delete(pending)) return;
       process.enter(() => {
         if (this.#process !== process) return;

@@ -24,7 +24,7 @@ import { FULL_VERSION } from './monitoring/server-version.js';
 import { isReady, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
 import { withoutRepeats } from './monitoring/without-repeats.js';
-import { ServerJoin } from './server-join.js';
+import type { ServerJoin } from './server-join.js';
 import { ensembleConfigOf, foundingOf, membersZnodeOf } from './server-parts.js';
 import { ServerPorts } from './server-ports.js';
 import { removeFormerVoters } from './store/former-voters.js';

@@ -4,10 +4,10 @@ import { GOODBYE_MS } from './clients/limits.js';
 import type { Listener } from './clients/listen.js';
 import { listenWebSocket } from './clients/listen-websocket.js';
 import { MovingListener } from './clients/moving-listener.js';
-import { type ServerConfig } from './config/server-config.js';
+import type { ServerConfig } from './config/server-config.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import type { ServerTimings } from './monitoring/server-timings.js';
-import { type ServerView } from './monitoring/server-view.js';
+import type { ServerView } from './monitoring/server-view.js';
 import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 
 export class ServerPorts {

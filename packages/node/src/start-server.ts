@@ -1,6 +1,6 @@
 /** Starts one server in this process (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
 import { realClock } from '@quorate/ports';
-import { type Transport } from '@quorate/server/internal';
+import type { Transport } from '@quorate/server/internal';
 import { checkImported } from './apache/unimported-data.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { silent } from './monitoring/server-log.js';

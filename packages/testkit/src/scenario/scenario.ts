@@ -3,18 +3,19 @@
  * connections and processes fail.
  *
  * A *scenario* is a function of a `Stage`, which stands for the world around it. The scenario
- * starts *programs*. Each program is a program that runs in a process of its own, with a client of its
- * own. The `Actor` that the program is given stands for that process. Meanwhile connections are cut or
- * go silent, processes stand still until long after their sessions have ended, or die, and servers
- * crash and are partitioned. If the process of a program has died, or its session has ended, the program
- * runs again from its beginning in a new process, until one of these runs returns.
+ * starts *programs*. Each program runs in a process of its own, with a client of
+ * its own. The `Actor` that the program is given stands for that process. Meanwhile connections are
+ * cut or go silent, processes stand still until long after their sessions have ended, or die, and
+ * servers crash and are partitioned. If the process of a program has died, or its session has
+ * ended, the program runs again from its beginning in a new process, until one of these runs
+ * returns.
  *
  * The same scenario can be run in four ways:
  * - `underFaults` runs it under schedules of faults, and shrinks a schedule that makes it fail.
  * - `runSimulated` runs it with simulated servers, under simulated faults, in virtual time. The
  *   same seed gives the same run.
- * - `runWithInterruptions` runs it without faults, once for each request that a program sends. At that
- *   request the connection is cut or the session ends, before the request was performed or after.
+ * - `runWithInterruptions` runs it without faults, once for each request that a program sends. At
+ *   that request the connection is cut or the session ends, before or after it was performed.
  * - `runLive` runs it by the real clock against servers behind a `Connector`, such as those of
  *   Apache ZooKeeper.
  *
@@ -70,15 +71,15 @@ export interface Stage {
   /** Returns the time of the world in milliseconds. It goes on while a process stands still. */
   now(): number;
   /**
-   * Runs a program, in one process after another. Resolves when one of its runs has returned. Does not
-   * resolve if the scenario has failed.
+   * Runs a program, in one process after another. Resolves when one of its runs has returned. Does
+   * not resolve if the scenario has failed.
    */
   spawn(name: string, program: Program, options?: SpawnOptions): Promise<void>;
   /** @deprecated Use `spawn`. */
   cast(name: string, program: Program, options?: SpawnOptions): Promise<void>;
   /**
-   * Adds a rule that is checked whenever a program has run and is waiting again. The rule is violated
-   * if `check` returns false or throws. `check` must be synchronous.
+   * Adds a rule that is checked whenever a program has run and is waiting again. The rule is
+   * violated if `check` returns false or throws. `check` must be synchronous.
    */
   always(rule: string, check: () => unknown): void;
   /** Reports that something does not hold. The first failure counts, and ends the run. */

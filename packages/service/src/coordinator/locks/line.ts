@@ -9,7 +9,7 @@
  * round trips.
  */
 import { type Client, isTransient } from '@quorate/client/internal';
-import { type Timer } from '@quorate/ports';
+import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
 import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { Task } from '../tasks.js';

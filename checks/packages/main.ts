@@ -5,6 +5,9 @@
  * names. That installs many packages and takes minutes.
  *
  * `--manual` tries only the code blocks of the manual.
+ *
+ * `--managers` tries only the commands of docs/installing.md. Without `--all`, one installation
+ * from git builds the package, and in the others `prepare` copies a finished build.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +17,7 @@ import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
 import { tryBundlers } from './bundlers.ts';
 import { tryMachineGuide } from './machine-guide.ts';
-import { documentedLines, isQuick, tryManagers } from './managers.ts';
+import { tryManagers } from './managers.ts';
 import { tryManual } from './manual.ts';
 import { install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
@@ -24,7 +27,9 @@ import { trySuites } from './suites.ts';
 import { tryRepositoryTypes, tryTypes } from './types.ts';
 
 const root = join(import.meta.dirname, '../..');
-const { values } = parseArgs({ options: { all: { type: 'boolean', default: false }, manual: { type: 'boolean', default: false } } });
+const { values } = parseArgs({
+  options: { all: { type: 'boolean', default: false }, manual: { type: 'boolean' }, managers: { type: 'boolean' } },
+});
 const work = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
 process.on('exit', () => rmSync(work, { recursive: true, force: true }));
 
@@ -45,9 +50,11 @@ await run(root, process.execPath, 'scripts/tarball.mjs', tarball);
 if (values.manual) {
   await tryManual((await install(join(work, 'manual'), { quorate: `file:${tarball}`, ...IMPORTED })).folder);
 } else {
-  await trySinglePackage();
-  await tryManagers(join(work, 'managers'), tarball, values.all ? documentedLines() : documentedLines().filter(isQuick));
-  await trySeparatePackages();
+  if (!values.managers) {
+    await trySinglePackage();
+    await trySeparatePackages();
+  }
+  if (values.managers || values.all) await tryManagers(join(work, 'managers'), tarball, { alwaysBuild: values.all });
 }
 
 /** Uses the packages named `@quorate/…`, which `npm run build` has built. */

@@ -29,6 +29,9 @@ const MANAGERS: Readonly<Record<string, Manager>> = {
   'Bun 1': { from: 'bun@1', bin: 'bin/bun.exe' },
 };
 
+/** The manager whose installation from git runs the real build in every form of the check. */
+const BUILDER = 'Yarn 1';
+
 /** Writes through an ensemble on TCP, and loads the parts that have dependencies. */
 const PROGRAM = `import { Ensemble } from 'quorate';
 import { connect, listen, startServer } from 'quorate/node';
@@ -43,14 +46,14 @@ const server = await startServer({ memory: true, client: { port: 0 }, webSocket:
 for (const part of [server, client, listener, ensemble]) await part.close();
 `;
 
-export interface Line {
+interface Line {
   readonly manager: string;
   readonly source: 'a tarball' | 'a git URL';
   readonly command: string;
 }
 
 /** Returns the rows of the page's tables of commands. */
-export function documentedLines(): readonly Line[] {
+function documentedLines(): readonly Line[] {
   const page = readFileSync(join(root, 'docs/installing.md'), 'utf8');
   const lines = [...page.matchAll(/^\| ([^|]+) \| `([^`]+)` \|$/gm)].map(
     ([, manager = '', command = '']): Line => ({ manager, command, source: command.includes('URL') ? 'a git URL' : 'a tarball' }),
@@ -60,18 +63,16 @@ export function documentedLines(): readonly Line[] {
   return lines;
 }
 
-/** Returns true for the lines of the short check. Its other projects are installed with npm. */
-export function isQuick({ manager, source }: Line): boolean {
-  return source === 'a tarball' && ['pnpm 10', 'Yarn 1', 'Bun 1'].includes(manager);
-}
-
-/** Installs with each line, and runs a program and the `quorate` command. */
-export async function tryManagers(work: string, tarball: string, lines: readonly Line[]): Promise<void> {
+/**
+ * Installs with each line, and runs a program and the `quorate` command.
+ * @param alwaysBuild false if only one installation from git is to run the real build.
+ */
+export async function tryManagers(work: string, tarball: string, { alwaysBuild }: { alwaysBuild: boolean }): Promise<void> {
+  const lines = documentedLines();
   const tools = join(work, 'tools');
-  const needed = lines.map(({ manager }) => [aliasOf(manager), `npm:${managerOf(manager).from}`]);
-  if (lines.some(({ manager }) => managerOf(manager).needsNode24)) needed.push(['node', '24']);
-  await install(tools, Object.fromEntries(needed));
-  const commit = (await run(root, 'git', 'rev-parse', 'HEAD')).trim();
+  const managers = Object.entries(MANAGERS).map(([name, { from }]) => [aliasOf(name), `npm:${from}`]);
+  await install(tools, { ...Object.fromEntries(managers), node: '24' });
+  const prebuilt = alwaysBuild ? root : await prebuiltClone(join(work, 'prebuilt'));
   for (const [index, { manager, source, command }] of lines.entries()) {
     const { bin, needsNode24, node = 'node' } = managerOf(manager);
     const [project, path] = [join(work, `project-${index}`), join(work, `path-${index}`)];
@@ -82,13 +83,33 @@ export async function tryManagers(work: string, tarball: string, lines: readonly
     writeFileSync(join(project, 'package.json'), '{ "name": "project", "private": true }');
     writeFileSync(join(project, 'main.mjs'), PROGRAM);
     const type = (line: string) => run(project, 'env', ...environment(path, work), 'sh', '-c', line);
+    const repository = manager === BUILDER ? root : prebuilt;
+    const commit = (await run(repository, 'git', 'rev-parse', 'HEAD')).trim();
     const begun = performance.now();
-    await type(command.replaceAll('URL', `git+${pathToFileURL(root).href}`).replaceAll('COMMIT', commit));
+    // An installation has no deadline, so it yields to whatever else runs.
+    await type(`nice -n 19 ${command.replaceAll('URL', `git+${pathToFileURL(repository).href}`).replaceAll('COMMIT', commit)}`);
     const seconds = Math.round((performance.now() - begun) / 1000);
     assert.match(await type(`${node} main.mjs`), /^blue$/m);
     await type(node === 'node' ? 'node_modules/.bin/quorate version' : 'yarn quorate version');
     console.log(`${manager} installs from ${source} in ${seconds} s, and the package works.`);
   }
+}
+
+/**
+ * Clones the repository, and commits a build script that copies our `dist`. The package manager
+ * must still run `prepare`, and the build tools must still be installed.
+ */
+async function prebuiltClone(folder: string): Promise<string> {
+  await run(root, 'git', 'clone', '--quiet', '.', folder);
+  const script = `import { cpSync } from 'node:fs';
+for (const tool of ['esbuild', 'typescript']) import.meta.resolve(tool);
+cpSync(${JSON.stringify(join(root, 'dist'))}, new URL('../dist', import.meta.url), { recursive: true });
+`;
+  writeFileSync(join(folder, 'scripts/build-package.mjs'), script);
+  await run(folder, 'git', 'switch', '--quiet', '--create', 'prebuilt');
+  const identity = ['-c', 'user.name=Check', '-c', 'user.email=check@example.org', '-c', 'commit.gpgSign=false'];
+  await run(folder, 'git', ...identity, 'commit', '--all', '--message', 'Copy the build');
+  return folder;
 }
 
 /** Returns the arguments of `env` for a user's shell, which has none of our scripts' settings. */

@@ -66,6 +66,9 @@ importers:
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../packages/protocol
+      '@quorate/service':
+        specifier: workspace:*
+        version: link:../packages/service
       '@quorate/session':
         specifier: workspace:*
         version: link:../packages/session

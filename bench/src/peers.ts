@@ -10,20 +10,21 @@ import type { Contender } from './machines/group.js';
 import type { Contestant } from './zab.js';
 
 // This file is run from bench/dist.
-const sources = fileURLToPath(new URL('../peers/', import.meta.url));
+export const peersFolder = fileURLToPath(new URL('../peers/', import.meta.url));
 const built = fileURLToPath(new URL('./', import.meta.url));
 
 /** Another Python on the PATH would not see Debian's packages. */
 const DEBIAN_PYTHON = '/usr/bin/python3';
 
-const packages = ['@coaty/consensus.raft@1.0.0', 'skiff-algorithm@0.8.2'];
+const RAFT_PACKAGES = ['@coaty/consensus.raft@1.0.0', 'skiff-algorithm@0.8.2'];
 
 /** Starts the available peers, and prints how to get the others. */
 export async function findPeers(): Promise<Contestant[]> {
   const commands: string[][] = [];
   if (buildGo('etcd-raft', 'golang-etcd-server-dev'))
     for (const variant of ['plain', 'encoded', 'batched']) commands.push([`${built}etcd-raft`, variant]);
-  if (installPackages()) for (const peer of ['coaty-raft', 'skiff']) commands.push([process.execPath, `${built}peers/${peer}.js`, sources]);
+  if (installPackages(RAFT_PACKAGES, peersFolder))
+    for (const peer of ['coaty-raft', 'skiff']) commands.push([process.execPath, `${built}peers/${peer}.js`, peersFolder]);
   const peers = await Promise.all(commands.map(([command = '', ...args]) => startPeer(command, args)));
   return peers.filter((peer) => peer !== undefined);
 }
@@ -41,7 +42,7 @@ export function findMachinePeers(): Contender[] {
         name: `PySyncObj, ${variant}`,
         neverFlushes: variant !== 'flushed',
         isForSingleCommands: variant === 'single',
-        command: [DEBIAN_PYTHON, `${sources}pysyncobj/main.py`, variant],
+        command: [DEBIAN_PYTHON, `${peersFolder}pysyncobj/main.py`, variant],
       });
   return peers;
 }
@@ -49,7 +50,7 @@ export function findMachinePeers(): Contender[] {
 /** Builds from the sources of a Debian package in GOPATH mode, so nothing is downloaded. */
 function buildGo(folder: string, debianPackage: string): boolean {
   const go = spawnSync('go', ['build', '-o', `${built}${folder}`, '.'], {
-    cwd: `${sources}${folder}`,
+    cwd: `${peersFolder}${folder}`,
     env: { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode', GOTOOLCHAIN: 'local' },
     encoding: 'utf8',
   });
@@ -58,10 +59,11 @@ function buildGo(folder: string, debianPackage: string): boolean {
   return false;
 }
 
-function installPackages(): boolean {
-  if (packages.every((name) => existsSync(`${sources}node_modules/${name.replace(/@[^@]*$/, '')}`))) return true;
+/** Installs npm packages unless the folder has them. Returns false if that fails. */
+export function installPackages(packages: readonly string[], folder: string): boolean {
+  if (packages.every((name) => existsSync(`${folder}node_modules/${name.replace(/@[^@]*$/, '')}`))) return true;
   console.log(`\nInstalling ${packages.join(' and ')} …`);
-  const options = ['--no-save', '--no-package-lock', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', sources];
+  const options = ['--no-save', '--no-package-lock', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', folder];
   const npm = spawnSync('npm', ['install', ...options, ...packages], { encoding: 'utf8', shell: process.platform === 'win32' });
   if (npm.status === 0) return true;
   console.log(`${packages.join(' and ')} are left out: npm could not install them.\n${npm.error?.message ?? npm.stderr}`);

@@ -1,8 +1,9 @@
 /** Builds programs with the code of an earlier release. It needs the git history and npm. */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { buildSync } from 'esbuild';
 import { bundle } from './bundle.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -18,7 +19,7 @@ export function releasedPackages(commit: string, folder: string): string {
 /**
  * Bundles a program with the packages of a commit.
  *
- * @param program a path below that commit's `packages`, or a file that imports only packages.
+ * @param program a path below that commit's `packages`, or a file of the working tree.
  */
 export function releasedProgram(commit: string, program: string | URL, folder: string): Promise<string> {
   const packages = releasedPackages(commit, folder);
@@ -34,6 +35,14 @@ export function releasedProgram(commit: string, program: string | URL, folder: s
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
   execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
   const entry = join(packages, typeof program === 'string' ? program : 'program.ts');
-  if (typeof program !== 'string') copyFileSync(program, entry);
+  if (typeof program !== 'string')
+    buildSync({
+      entryPoints: [fileURLToPath(program)],
+      outfile: entry,
+      bundle: true,
+      packages: 'external',
+      platform: 'node',
+      format: 'esm',
+    });
   return bundle(pathToFileURL(entry), { folder });
 }

@@ -5,11 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The source of each program. Those in `bench` import only packages, to fit any commit. */
+/** The source of each program. Those in `bench` use only public names, to fit any commit. */
 const SOURCES = {
   bin: 'packages/cli/src/bin.ts',
   'embedded/ensemble': 'bench/src/embedded/ensemble.ts',
   'embedded/member': 'bench/src/embedded/member.ts',
+  'locks/coordinator': 'bench/src/compare/locks/programs/coordinator.ts',
+  'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
 } as const;
 export type Program = keyof typeof SOURCES;
 

@@ -7,10 +7,16 @@ import { prepare } from './load.js';
 import { rounded, tableHead, tableRow } from './table.js';
 
 /** The result of each round, for each contestant that took part. */
-export type Results<T> = ReadonlyMap<Contestant, readonly T[]>;
+export type Results<T, C = Contestant> = ReadonlyMap<C, readonly T[]>;
 
-export interface ContestOptions {
-  readonly contestants: readonly Contestant[];
+/** A column of a table. */
+export interface Entrant {
+  readonly name: string;
+  readonly isOurs: boolean;
+}
+
+export interface ContestOptions<C = Contestant> {
+  readonly contestants: readonly C[];
   readonly rounds: number;
   /** The measured time of one round under load. */
   readonly timeMs: number;
@@ -18,27 +24,27 @@ export interface ContestOptions {
   readonly warmupMs: number;
 }
 
-export class Contest {
-  readonly options: ContestOptions;
+export class Contest<C extends Entrant = Contestant> {
+  readonly options: ContestOptions<C>;
   /** The printed rows, with the figure of each round. */
   readonly rows: { table: string; row: string; unit: string; rounds: Record<string, readonly number[]> }[] = [];
-  readonly #pairs: readonly (readonly [ours: Contestant, peer: Contestant])[];
+  readonly #pairs: readonly (readonly [ours: C, peer: C])[];
   #table = '';
 
-  constructor(options: ContestOptions) {
+  constructor(options: ContestOptions<C>) {
     this.options = options;
     const peers = options.contestants.filter(({ isOurs }) => !isOurs);
     this.#pairs = options.contestants.filter(({ isOurs }) => isOurs).flatMap((ours) => peers.map((peer) => [ours, peer] as const));
   }
 
   /** The contestants that have sessions and znodes. */
-  get zookeepers(): readonly Contestant[] {
-    return this.options.contestants.filter(({ protocol }) => protocol === 'zookeeper');
+  get zookeepers(): readonly C[] {
+    return this.options.contestants.filter((contestant) => 'protocol' in contestant && contestant.protocol === 'zookeeper');
   }
 
   /** Measures each contestant once per round. Every second round has the reverse order. */
-  async rounds<T>(contestants: readonly Contestant[], measure: (contestant: Contestant) => Promise<T>): Promise<Results<T>> {
-    const results = new Map(contestants.map((contestant): [Contestant, T[]] => [contestant, []]));
+  async rounds<T>(contestants: readonly C[], measure: (contestant: C) => Promise<T>): Promise<Results<T, C>> {
+    const results = new Map(contestants.map((contestant): [C, T[]] => [contestant, []]));
     for (let round = 0; round < this.options.rounds; round++)
       for (const contestant of round % 2 === 0 ? contestants : contestants.toReversed())
         results.get(contestant)?.push(await measure(contestant));
@@ -52,13 +58,13 @@ export class Contest {
   }
 
   /** Prints a rate, and below it the latency of the same rounds. */
-  printRate(title: string, results: Results<{ readonly perSecond: number; readonly p99Ms: number }>): void {
+  printRate(title: string, results: Results<{ readonly perSecond: number; readonly p99Ms: number }, C>): void {
     this.printRow(title, '/s', results, ({ perSecond }) => perSecond);
     this.printRow(`${title}: p99`, ' ms', results, ({ p99Ms }) => p99Ms);
   }
 
   /** Prints the median and range of each contestant, and of the ratios within a round. */
-  printRow<T>(title: string, unit: string, results: Results<T>, figureOf: (result: T) => number): void {
+  printRow<T>(title: string, unit: string, results: Results<T, C>, figureOf: (result: T) => number): void {
     const figures = new Map([...results].map(([contestant, rounds]) => [contestant, rounds.map(figureOf)]));
     const medians = this.options.contestants.map((contestant) => {
       const rounds = figures.get(contestant);

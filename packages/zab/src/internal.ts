@@ -9,3 +9,4 @@ export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js'
 export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';
 export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';
+export { paced } from './wire/paced.js';

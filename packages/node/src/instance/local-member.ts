@@ -1,6 +1,6 @@
 /** One run of a server under one sid: its channels, and its autopilot if it leads. */
 import type { Completion, Config, Server } from '@quorate/server';
-import { framed } from '@quorate/zab';
+import { framed, paced } from '@quorate/zab/internal';
 import { Autopilot } from './autopilot.js';
 import { Channels } from './channels.js';
 import type { Directory } from './directory.js';
@@ -70,7 +70,8 @@ export class LocalMember {
     const { sid } = server;
     const onViolation = (violation: object): void => host.log.warn({ sid, violation }, 'a peer was cut off');
     const setConfigs = ([committed]: readonly Config[]): void => onConfig(committed as Config);
-    const transport = Object.assign(framed(this.channels, { sid, clock: host.clock, random: host.random, onViolation }), { setConfigs });
+    const wire = framed(this.channels, { sid, clock: host.clock, random: host.random, onViolation });
+    const transport = { ...paced(wire, host.clock), setConfigs };
     const options: LocalServerOptions = {
       ...server,
       transport,

@@ -1,7 +1,7 @@
 /** Runs a replica of a machine in this process, over TCP and files. */
 import { type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports';
-import { framed } from '@quorate/zab';
+import { framed, paced } from '@quorate/zab/internal';
 import { silent } from '../monitoring/server-log.js';
 import { withoutRepeats } from '../monitoring/without-repeats.js';
 import { parseEndpoint } from '../peers/peer-address.js';
@@ -44,9 +44,9 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
   let member: MachineMember<State, C> | undefined;
   try {
     const onViolation = (violation: object): void => limited.warn({ sid, violation }, 'a peer was cut off');
-    const transport = framed(peers, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
+    const wire = framed(peers, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
     await peers.listen();
-    member = new MachineMember(machine, { ...options, voters: [...addresses.keys()], transport, storage, host });
+    member = new MachineMember(machine, { ...options, voters: [...addresses.keys()], transport: paced(wire, realClock), storage, host });
     await member.started();
     machineLog.watch(member);
     return member;

@@ -1,14 +1,18 @@
 /**
- * A stream to a peer over TCP, TLS or WebSocket. Everything sent in one event loop turn goes out in
- * one system call.
+ * A stream to a peer over TCP, TLS or WebSocket. The small messages of one event loop turn go out
+ * in one system call.
  *
  * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
  * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { FrameWriter } from '@quorate/connect/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../clients/limits.js';
+
+/** The size from which bytes are worth a system call of their own. */
+const GATHERED_BYTES_MAX = 32 * 1024;
 
 /** Disables Nagle's algorithm and enables keep-alive. Returns the socket. */
 export function tuned(socket: Socket): Socket {
@@ -21,7 +25,7 @@ export class PeerSocket implements ByteChannel {
   /** The bytes sent before a socket was attached. */
   #early: Uint8Array[] = [];
   #earlyBytes = 0;
-  #corked = false;
+  #writer: FrameWriter | undefined;
   #waitingForRoom: (() => void)[] = [];
   /** True once either end has closed the stream. */
   #closed = false;
@@ -94,20 +98,20 @@ export class PeerSocket implements ByteChannel {
   }
 
   get #waitingBytes(): number {
-    return this.#earlyBytes + (this.#socket?.writableLength ?? 0);
+    return this.#earlyBytes + (this.#writer?.waitingBytes ?? 0);
   }
 
   #write(socket: Duplex, bytes: Uint8Array): void {
-    if (!this.#corked) {
-      this.#corked = true;
-      socket.cork();
-      // nextTick runs after the current callback and before the event loop waits for I/O.
-      process.nextTick(() => {
-        this.#corked = false;
-        socket.uncork();
-      });
+    // All ready sockets are read before an immediate runs, so all that they cause shares a write.
+    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: setImmediate });
+    if (bytes.length < GATHERED_BYTES_MAX) {
+      const { frames } = this.#writer;
+      frames.raw(bytes);
+      if (frames.length >= GATHERED_BYTES_MAX) this.#writer.flush();
+    } else {
+      this.#writer.flush();
+      socket.write(bytes, this.#notifyRoom);
     }
-    socket.write(bytes, this.#notifyRoom);
   }
 
   readonly #notifyRoom = (): void => {
@@ -122,6 +126,7 @@ export class PeerSocket implements ByteChannel {
    * the connection, which can lose what we have sent.
    */
   #linger(socket: Duplex): void {
+    this.#writer?.flush();
     socket.end();
     socket.resume();
     const timer = setTimeout(() => socket.destroy(), LINGER_MS);

@@ -1,6 +1,6 @@
 import { hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
-import { type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab';
+import { paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
 import { configText } from './peer-address.js';
 import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
 
@@ -38,7 +38,7 @@ export async function peerTransport(options: PeerTransportOptions): Promise<Tran
   const text = configText(config, servers);
   const streams = await bindPeerStreams(options);
   const own = servers.get(sid) as { readonly host: string; readonly electionPort: number };
-  return zookeeperWire(streams, {
+  const wire = zookeeperWire(streams, {
     sid,
     peers: [...config.voters, ...(config.observers ?? [])],
     electionAddress: hostPort(own.host, own.electionPort),
@@ -49,4 +49,5 @@ export async function peerTransport(options: PeerTransportOptions): Promise<Tran
     ...(payloads === undefined ? {} : { payloads }),
     ...(onViolation === undefined ? {} : { onViolation }),
   });
+  return paced(wire, clock);
 }

@@ -60,6 +60,8 @@ export interface Knobs {
   readonly codecs: boolean;
   /** True if messages between servers pass through `framed` over byte channels. */
   readonly framed: boolean;
+  /** True if a leader holds back messages for its learners, as it does over TCP under load. */
+  readonly paced?: boolean;
   /** The share of chunks for which a byte channel breaks its contract, per thousand. */
   readonly spoilPermille: number;
 }
@@ -154,6 +156,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
     ttlTicksMin: between(streams.stream('knobs: ttl'), 2, 12),
     codecs: chance(load, 500),
     framed: chance(wire, 500),
+    ...(chance(streams.stream('knobs: pace'), 150) && { paced: true }),
     spoilPermille: pick(wire, [0, 0, 2, 10]),
   };
 }

@@ -8,12 +8,13 @@ import {
   hasQuorum,
   type Input,
   type Mark,
+  paced,
   type Sid,
   type Status,
   type Storage,
   type Transport,
   type WireViolation,
-} from '@quorate/zab';
+} from '@quorate/zab/internal';
 import { LogDisk } from '../world/log-disk.js';
 import { between, type RandomStreams } from '../world/random-streams.js';
 import type { ServerDisk } from '../world/server-disk.js';
@@ -317,6 +318,12 @@ export class SimEnsemble<M extends Machine> {
   }
 
   #transport(sid: Sid, process: SimProcess): Transport {
+    const wire = this.#wire(sid, process);
+    // Simulated clients write too seldom for a streak, so none is needed.
+    return this.#options.knobs.paced === true ? paced(wire, process, 0) : wire;
+  }
+
+  #wire(sid: Sid, process: SimProcess): Transport {
     const { network, knobs, observer } = this.#options;
     const common = { sid, network, process, random: this.#transportRandom };
     if (!knobs.framed) return new SimTransport({ ...common, directory: this.#directory });

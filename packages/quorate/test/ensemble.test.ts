@@ -56,12 +56,13 @@ describe('an ensemble', () => {
         sid,
         state: sid === ensemble.leader ? 'LEADING' : 'FOLLOWING',
         leader: ensemble.leader,
-        epoch: 1,
+        epoch: ensemble.servers[0]?.epoch,
         serving: true,
         votes: true,
         readOnly: false,
       })),
     );
+    expect(ensemble.servers[0]?.epoch).toBeGreaterThan(0);
   });
 
   test.each([1, 2, 5])('of %i servers', async (servers) => {

@@ -3,6 +3,10 @@
 export { fileText } from './file-text.js';
 export { FrameWriter } from './frame-writer.js';
 export * from './index.js';
+export { SASL_TOKEN_BYTES_MAX, type VerifiableMechanism } from './sasl/conversation.js';
+export type { AcceptorCredentials, InitiatorCredentials } from './sasl/credentials.js';
+export { digestMd5Acceptor, digestMd5Initiator } from './sasl/digest-md5.js';
+export { JaasFile, type JavaProperties, readJaas } from './sasl/jaas-file.js';
 export { connectBy, unixConnector } from './tcp-connector.js';
 export { identityOf, renewed, type TlsPart, withCurrentTls } from './tls-files.js';
 export { tlsOptionsOf } from './tls-options.js';

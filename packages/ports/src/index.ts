@@ -5,5 +5,6 @@ export { type DiskCall, type DiskFault, MemoryDisk, type MemoryDiskOptions, type
 export { realClock } from './platform/real-clock.js';
 export { realRandom } from './platform/real-random.js';
 export { type Random, randomBelow } from './random.js';
+export type { SaslExchange, SaslMechanism, SaslStep } from './sasl.js';
 export { SeededRandom } from './seeded-random.js';
 export { VirtualClock } from './virtual-clock.js';

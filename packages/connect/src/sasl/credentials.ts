@@ -1,0 +1,42 @@
+/** The credentials of each side of a login. They come from options or from a `jaas.conf`. */
+
+/** A name and a password. DIGEST-MD5 is obsolete: prefer Kerberos, or certificates. */
+export interface DigestLogin {
+  readonly mechanism: 'DIGEST-MD5';
+  readonly username: string;
+  readonly password: string;
+}
+
+/** A login by Kerberos. Without a keytab, it uses the tickets that `kinit` has fetched. */
+export interface KerberosLogin {
+  readonly mechanism: 'GSSAPI';
+  /** The principal that logs in. Defaults to that of the cache, or the first of the keytab. */
+  readonly principal?: string | undefined;
+  /** The path of a keytab. Tickets are then fetched and renewed as needed, and kept in memory. */
+  readonly keytab?: string | undefined;
+  /**
+   * A ticket cache: a path, a name such as `KEYRING:persistent:1000`, or true for the default
+   * cache. It is read at each login. If there is a keytab too, the cache is tried first.
+   */
+  readonly ticketCache?: string | true | undefined;
+}
+
+/** The users who may log in by DIGEST-MD5. */
+export interface DigestUsers {
+  readonly mechanism: 'DIGEST-MD5';
+  /** The password of each user. */
+  readonly users: ReadonlyMap<string, string>;
+}
+
+/** The identity of a server that checks logins by Kerberos. */
+export interface KerberosService {
+  readonly mechanism: 'GSSAPI';
+  /** The server's principal. Defaults to any principal of the keytab. */
+  readonly principal?: string | undefined;
+  /** The path of the keytab. Defaults to that of the system. */
+  readonly keytab?: string | undefined;
+}
+
+export type InitiatorCredentials = DigestLogin | KerberosLogin;
+
+export type AcceptorCredentials = DigestUsers | KerberosService;

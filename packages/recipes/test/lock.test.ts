@@ -4,7 +4,7 @@
  */
 import { CreateMode } from '@quorate/protocol';
 import { type Client, Ensemble, SeededRandom, VirtualClock } from 'quorate';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Hold, isRecipeError, LeaderSelector, Lock, MultiLock, ReadWriteLock, Semaphore } from '../src/index.js';
 
 let clock: VirtualClock;
@@ -34,6 +34,31 @@ beforeEach(async () => {
 afterEach(() => ensemble.close());
 
 describe('a lock', () => {
+  it('is acquired in one flight, and in two if its directory is missing', async () => {
+    const flights: string[][] = [];
+    let unanswered = 0;
+    for (const name of ['create', 'multi', 'getChildren'] as const) {
+      const call = client[name].bind(client) as (...args: unknown[]) => Promise<never>;
+      vi.spyOn(client, name).mockImplementation((...args: unknown[]) => {
+        if (unanswered === 0) flights.push([]);
+        unanswered++;
+        flights.at(-1)?.push(name);
+        // Any answer ends a flight.
+        const flight = flights.length;
+        return call(...args).finally(() => {
+          if (flight === flights.length) unanswered = 0;
+        });
+      });
+    }
+    const lock = new Lock(client, '/a');
+    for (let cycle = 0; cycle < 2; cycle++) await settled(lock.run(() => {}));
+    expect(flights).toEqual([
+      ['create', 'getChildren'],
+      ['multi', 'create', 'getChildren'],
+      ['create', 'getChildren'],
+    ]);
+  });
+
   it('has one holder at a time, in the order in which they came, with growing tokens', async () => {
     const lock = new Lock(client, '/locks/a');
     const order: number[] = [];

@@ -105,7 +105,7 @@ export class LineLock<Kind extends string = string> {
 
   #standInLine<T>(turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
     const { line, kind, data } = this.#options;
-    return line.stand(kind, data, turn, options);
+    return line.stand(kind, data, turn, { ...options, willLook: true });
   }
 
   async #findObstacle(place: Place, options: CallOptions): Promise<Member<Kind> | undefined> {

@@ -18,7 +18,7 @@
 import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
-import { withParents, type ZnodeOptions } from './parents.js';
+import { makeZnode, withParents, type ZnodeOptions } from './parents.js';
 import { persevere } from './persevere.js';
 import { type Holder, RecipeError } from './recipe-error.js';
 
@@ -39,6 +39,11 @@ export interface Place {
   readonly czxid: Zxid;
   /** The number at the end of the name. */
   readonly number: number;
+}
+
+export interface JoinOptions extends CallOptions {
+  /** True if the caller will ask `before` at once. The listing then travels with the create. */
+  readonly willLook?: boolean;
 }
 
 /** A member of the line, of any client. */
@@ -63,6 +68,8 @@ export class Line<Kind extends string> {
   readonly #options: ZnodeOptions;
   /** The names of the places of this object that wait for their turn. */
   readonly #waiting = new Set<string>();
+  /** The listings that have travelled with a create, until `before` uses them. */
+  readonly #listings = new WeakMap<Place, Promise<readonly string[] | undefined>>();
 
   /**
    * @param names the names of the members. Other znodes in the directory do not stand in the line.
@@ -82,23 +89,40 @@ export class Line<Kind extends string> {
    *
    * @throws RecipeError OUT_OF_RANGE if the numbers of the line are used up.
    */
-  async join(kind: Kind, data: Data | undefined, options?: CallOptions): Promise<Place> {
+  async join(kind: Kind, data: Data | undefined, { willLook, ...options }: JoinOptions = {}): Promise<Place> {
     // From the first read of `leaseSignal` on, only answers of a leader renew the lease. Before
     // that, a server that has lost its leader renews it too. So the property is read before there
     // is a place to hold: no answer of such a server counts for the place.
     void this.#client.leaseSignal;
     const mode = CreateMode.EPHEMERAL_SEQUENTIAL;
     const path = joinPath(this.directory, this.#names[kind][0]);
-    const create = (): Promise<{ path: string; stat: { czxid: Zxid } }> =>
-      this.#client.create(path, data, { mode, protected: true, ...this.#options, ...options });
-    const created = await withParents(this.#client, this.directory, create, { ...this.#options, ...options });
+    let listing: Promise<readonly string[] | undefined> | undefined;
+    const create = (): Promise<{ path: string; stat: { czxid: Zxid } }> => {
+      const creating = this.#client.create(path, data, { mode, protected: true, ...this.#options, ...options });
+      if (willLook === true) listing = this.#listOnce(options);
+      return creating;
+    };
+    const created = await this.#withDirectory(create, { ...this.#options, ...options });
     const name = baseNameOf(created.path);
     const number = this.#parseMember(name)?.number ?? NUMBER_MAX;
     const place = { name, path: created.path, czxid: created.stat.czxid, number };
+    if (listing !== undefined) this.#listings.set(place, listing);
     if (number < NUMBER_MAX) return place;
     await this.leave(place);
     const message = `the numbers of ${this.directory} are used up: they begin anew once it is empty and the ensemble has removed it, which takes about a minute`;
     throw new RecipeError('OUT_OF_RANGE', message);
+  }
+
+  /** Runs a create. If the directory is missing, sends it and the next attempt in one flight. */
+  async #withDirectory<T>(create: () => Promise<T>, options: CallOptions & ZnodeOptions): Promise<T> {
+    try {
+      return await create();
+    } catch (error) {
+      if (this.directory === '/' || !isZooKeeperError(error, 'NO_NODE')) throw error;
+    }
+    // If this fails, `withParents` tries again, and throws the error.
+    makeZnode(this.#client, this.directory, CreateMode.CONTAINER, options).catch(() => {});
+    return withParents(this.#client, this.directory, create, options);
   }
 
   /**
@@ -107,7 +131,7 @@ export class Line<Kind extends string> {
    * @param turn waits or works in the place that it is given.
    * @returns the result of `turn`.
    */
-  async stand<T>(kind: Kind, data: Data | undefined, turn: (place: Place) => Promise<T>, options?: CallOptions): Promise<T> {
+  async stand<T>(kind: Kind, data: Data | undefined, turn: (place: Place) => Promise<T>, options?: JoinOptions): Promise<T> {
     const place = await this.join(kind, data, options);
     let result: T;
     this.#waiting.add(place.name);
@@ -129,15 +153,20 @@ export class Line<Kind extends string> {
    * @throws RecipeError LOST if the place does not exist any more.
    */
   async before(place: Place, options?: WatchOptions): Promise<Member<Kind>[]> {
-    const members = await this.#membersUpTo(place.number, options);
+    const listing = this.#listings.get(place);
+    this.#listings.delete(place);
+    const early = await listing;
+    // If the create had to be repeated, its listing may lack the place.
+    const names = early?.includes(place.name) === true ? early : await this.#listNames(options);
+    const members = await this.#membersUpTo(place.number, names, options);
     const index = members.findIndex(({ name }) => name === place.name);
     if (index < 0) throw new RecipeError('LOST', `${place.path} was removed by somebody else`);
     return members.slice(0, index);
   }
 
   /** Returns all members of the line, the first in line first. */
-  members(options?: WatchOptions): Promise<Member<Kind>[]> {
-    return this.#membersUpTo(Number.POSITIVE_INFINITY, options);
+  async members(options?: WatchOptions): Promise<Member<Kind>[]> {
+    return this.#membersUpTo(Number.POSITIVE_INFINITY, await this.#listNames(options), options);
   }
 
   /**
@@ -158,8 +187,7 @@ export class Line<Kind extends string> {
     return { path, data: data.toString(), session: formatSessionId(stat.ephemeralOwner), joinedAtMs: stat.ctime };
   }
 
-  async #membersUpTo(last: number, options: WatchOptions | undefined): Promise<Member<Kind>[]> {
-    const children = await this.#listNames(options);
+  async #membersUpTo(last: number, children: readonly string[], options: CallOptions | undefined): Promise<Member<Kind>[]> {
     const members: Member<Kind>[] = [];
     const doubtful: Member<Kind>[] = [];
     for (const name of children) {
@@ -188,6 +216,14 @@ export class Line<Kind extends string> {
       if (isZooKeeperError(error, 'NO_AUTH')) return true;
       throw error;
     }
+  }
+
+  /** Returns the names in the directory, or undefined if the one attempt fails. */
+  #listOnce({ signal }: CallOptions): Promise<readonly string[] | undefined> {
+    return this.#client.getChildren(this.directory, { signal, retry: false }).then(
+      ({ children }) => children,
+      () => undefined,
+    );
   }
 
   async #listNames(options: WatchOptions | undefined): Promise<readonly string[]> {

@@ -6,7 +6,10 @@ import { isRecipeError } from '@quorate/recipes';
 import { type Coordinator, type HeldLock, openCoordinator, type Value } from '@quorate/service';
 import { type Actor, Holders, type Scenario, type Stage } from '@quorate/testkit';
 
-const LOCKS = ['a', 'b/c'];
+/** The locks that all callers want, and those that are mostly free. */
+const BUSY = ['a', 'b/c'];
+const QUIET = ['d', 'e', 'f'];
+const LOCKS = [...BUSY, ...QUIET];
 
 /** The time in which everything must run again after the faults, in session timeouts. */
 const RECOVERY = 8;
@@ -60,8 +63,9 @@ class Service {
     const repeat = async (work: () => Promise<void>): Promise<void> => {
       while (!actor.finishSignal.aborted) await work().then(() => actor.pause(randomBelow(actor.random, 1_000)));
     };
-    const request = (): Promise<void> => this.#request(actor, coordinator);
-    await Promise.all([repeat(request), repeat(request), repeat(request), repeat(() => this.#add(count))]);
+    const request = (): Promise<void> => this.#request(actor, coordinator, BUSY, 400);
+    const burst = (): Promise<void> => this.#burst(actor, coordinator);
+    await Promise.all([repeat(request), repeat(request), repeat(request), repeat(burst), repeat(() => this.#add(count))]);
     await this.#expectRecovery(actor, coordinator, count);
     await coordinator.close();
   }
@@ -73,10 +77,18 @@ class Service {
     return openCoordinator(actor, { logger: { info() {}, warn() {}, error } });
   }
 
+  /** Holds locks briefly, in a loop or all at once. That is when the shortcuts are taken. */
+  async #burst(actor: Actor, coordinator: Coordinator): Promise<void> {
+    const request = (): Promise<void> => this.#request(actor, coordinator, QUIET, 5);
+    const length = randomBelow(actor.random, 14);
+    if (oneIn(actor.random, 2)) await Promise.all(Array.from({ length }, request));
+    else for (let index = 0; index < length; index++) await request();
+  }
+
   /** Requests a lock as callers do: they give up, time out, or do not wait at all. */
-  async #request(actor: Actor, { locks }: Coordinator): Promise<void> {
+  async #request(actor: Actor, { locks }: Coordinator, names: readonly string[], holdMsMax: number): Promise<void> {
     const { random } = actor;
-    const name = LOCKS[randomBelow(random, LOCKS.length)] as string;
+    const name = names[randomBelow(random, names.length)] as string;
     const mode = oneIn(random, 3) ? 'shared' : 'exclusive';
     const impatience = new AbortController();
     if (oneIn(random, 4)) void actor.pause(randomBelow(random, 2 ** randomBelow(random, 9))).then(() => impatience.abort(MINE));
@@ -87,7 +99,7 @@ class Service {
       timeoutMs: oneIn(random, 4) ? 150 : undefined,
     } as const;
     try {
-      await locks.request(name, options, (lock) => lock && this.#hold(actor, name, mode, lock, 400));
+      await locks.request(name, options, (lock) => lock && this.#hold(actor, name, mode, lock, holdMsMax));
     } catch (error) {
       if (error !== MINE && !isRecipeError(error, 'TIMEOUT')) this.#stage.fail('NoErrors', `a request has failed: ${error}`);
     }

@@ -56,6 +56,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     await sessions.run(async (client, either) => {
       for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(joinPath(root, folder), { acl, signal: either });
     }, signal);
+    const { clock } = sessions;
     let metrics: Metrics | undefined;
     const telemetry = telemetryOf(sessions, () => metrics);
     const context: Context = {
@@ -66,7 +67,8 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
-      untilSent: sessions.clock === realClock ? afterFlush : () => undefined,
+      atEndOfTurn: clock === realClock ? (task) => process.nextTick(task) : (task) => clock.defer(task),
+      untilSent: clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
     const coordinator = new Coordinator(context, place, locks, closeTimeoutMs);

@@ -20,6 +20,20 @@ function hold({ coordinator }: Member, name: string, options: LockRequestOptions
   return state;
 }
 
+/** Returns a list that gets the name of each call that the member's client makes from now on. */
+function recordCalls(member: Member): string[] {
+  const calls: string[] = [];
+  const client = member.client();
+  for (const name of ['create', 'delete', 'getChildren', 'getData', 'exists', 'multi'] as const) {
+    const call = client[name].bind(client) as (...args: unknown[]) => never;
+    vi.spyOn(client, name).mockImplementation((...args: unknown[]) => {
+      calls.push(name);
+      return call(...args);
+    });
+  }
+  return calls;
+}
+
 /** Returns a connector whose requests take 10 ms to reach the server. */
 function distant(world: World): Connector {
   const inner = world.ensemble.connector();
@@ -80,6 +94,124 @@ test('has sent the release when the caller goes on, because the caller may block
   using writes = vi.spyOn(Socket.prototype, 'write');
   await coordinator.locks.request('customer', () => void writes.mockClear());
   expect(writes.mock.calls.map(([bytes]) => Buffer.from(bytes).toString()).join()).toContain('/quorate/locks/customer/');
+});
+
+test('takes a free lock by one multi, and many locks by few', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const calls = recordCalls(member);
+  const held = Array.from({ length: 64 }, (_, index) => hold(member, `customer/${index}`));
+  await world.pass(1);
+  expect([held.every(({ lock }) => lock), calls]).toEqual([true, ['multi', 'multi']]);
+  for (const each of held) each.release();
+  await world.pass(1);
+  expect(calls).toEqual(Array(6).fill('multi'));
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test.each(['one name', 'new names'])('a loop makes one write for each cycle with %s, and its tokens grow', async (names) => {
+  const world = await World.start();
+  const member = await world.join();
+  const tokens: number[] = [];
+  const loop = async (): Promise<void> => {
+    for (let cycle = 0; cycle < 20; cycle++)
+      await member.coordinator.locks.request(names === 'one name' ? 'x' : `x${cycle}`, (lock) => tokens.push(lock.fencingToken));
+  };
+  await world.settled(loop());
+  await world.settled(loop());
+  expect(tokens.slice(10, 20)).toEqual(tokens.slice(9, 19).map((token) => token + 1));
+  expect(tokens).toEqual([...new Set(tokens)].sort((x, y) => x - y));
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('a release needs no second attempt if another instance has begun to wait', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join({ client: { connector: distant(world) } }), await world.join()];
+  const holder = hold(a, 'x');
+  await world.pass(15);
+  const waiter = hold(b, 'x');
+  await world.pass(1);
+  holder.release();
+  await world.pass(15);
+  expect(waiter.lock?.name).toBe('x');
+  waiter.release();
+});
+
+test('a lock that is taken fails no other lock of its multi, and the next request expects it', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join({ client: { connector: distant(world) } })];
+  const reader = hold(a, 'taken', { mode: 'shared' });
+  await world.pass(1);
+  const timeOf = async (...names: string[]): Promise<number> => {
+    const beganAtMs = world.clock.now();
+    await world.settled(Promise.all(names.map((name) => b.coordinator.locks.request(name, { mode: 'shared' }, () => {}))));
+    return world.clock.now() - beganAtMs;
+  };
+  expect([await timeOf('before', 'taken', 'after'), await timeOf('before', 'taken', 'after')]).toEqual([20, 10]);
+  reader.release();
+  await world.pass(100);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('takes a lock, and leaves nothing, if the answer to its first multi is lost', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const multi = member.client().multi.bind(member.client());
+  vi.spyOn(member.client(), 'multi').mockImplementationOnce(async (operations) => {
+    await multi(operations);
+    throw new ZooKeeperError('CONNECTION_LOSS', 'the answer was lost');
+  });
+  const holder = hold(member, 'x');
+  await world.pass(100);
+  expect([holder.lock?.name, (await world.children('/quorate/locks/x')).length]).toEqual(['x', 1]);
+  holder.release();
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('does not wait for its own entry while the release is repeated', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const holder = hold(member, 'x');
+  await world.pass(100);
+  vi.spyOn(member.client(), 'delete').mockRejectedValueOnce(new ZooKeeperError('THROTTLED_OP', 'the server is busy'));
+  holder.release();
+  const again = holder.done.then(() => member.coordinator.locks.request('x', { ifAvailable: true }, (lock) => lock?.name));
+  expect(await world.settled(again)).toBe('x');
+});
+
+test('passes a lock between the callers of one instance without a round trip', async () => {
+  const world = await World.start();
+  const { locks } = (await world.join({ client: { connector: distant(world) } })).coordinator;
+  const beganAtMs = world.clock.now();
+  const tokens = await world.settled(Promise.all(Array.from({ length: 10 }, () => locks.request('x', (lock) => lock.fencingToken))));
+  expect(world.clock.now() - beganAtMs).toBe(10);
+  expect(tokens).toEqual([...new Set(tokens)].sort((x, y) => x - y));
+});
+
+test('does not pass a lock on by an old listing, because the entry may be gone', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const [first, second] = [hold(a, 'x'), hold(a, 'x')];
+  await world.pass(100);
+  const entry = (await world.children('/quorate/locks/x')).find((name) => name.endsWith('2'));
+  await world.settled(world.operator.delete(`/quorate/locks/x/${entry}`));
+  const other = hold(b, 'x');
+  await world.pass(1);
+  first.release();
+  await world.pass(1);
+  expect([second.lock?.name, other.lock?.name]).toEqual([undefined, 'x']);
+  other.release();
+  second.release();
+});
+
+test('a close right after the last release leaves no directory', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  await world.settled(member.coordinator.locks.request('x', () => void member.coordinator.close()));
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
 });
 
 test('returns the result or the error of the callback, and releases', async () => {

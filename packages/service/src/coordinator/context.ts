@@ -33,6 +33,8 @@ export interface Context {
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;
+  /** Runs a task after the callbacks of promises that are due, and before `untilSent` ends. */
+  readonly atEndOfTurn: (task: () => void) => void;
   /** Waits until the calls so far have left this process. It waits for no server. */
   readonly untilSent: () => Promise<void> | undefined;
 }

@@ -7,12 +7,17 @@ const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it hold
 
 /** The time from a grant until everything is given back. */
 export class Task {
-  readonly #controller = new AbortController();
+  /** The controller of the signal. It is costly, and many tasks never ask for it. */
+  #controller: AbortController | undefined;
+  #aborted: { readonly reason: unknown } | undefined;
   readonly #client: Client;
   readonly #stopFollowing: () => void;
   readonly #onEnd: () => void;
   /** Aborts the signal. Its listeners run in the context in which the task has begun. */
-  readonly abort = bindContext((reason: unknown) => this.#controller.abort(reason));
+  readonly abort = bindContext((reason: unknown) => {
+    this.#aborted ??= { reason };
+    this.#controller?.abort(reason);
+  });
 
   constructor(client: Client, onEnd: () => void) {
     this.#client = client;
@@ -24,6 +29,10 @@ export class Task {
   get signal(): AbortSignal {
     // The read makes the client compare its lease with the clock, which matters after a stall.
     void this.#client.leaseSignal;
+    if (this.#controller === undefined) {
+      this.#controller = new AbortController();
+      if (this.#aborted !== undefined) this.#controller.abort(this.#aborted.reason);
+    }
     return this.#controller.signal;
   }
 

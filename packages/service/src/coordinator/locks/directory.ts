@@ -1,10 +1,10 @@
 /** The requests to the servers that concern one lock. */
-import { type Client, unless } from '@quorate/client/internal';
-import { CreateMode, isZooKeeperError, joinPath, parentOf, type Zxid } from '@quorate/protocol';
+import { type Client, type Operation, unless } from '@quorate/client/internal';
+import { CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type Zxid } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { quoted, speltName, znodeName } from '../names.js';
-import { type Entry, entryPrefix, type LockMode, lineOf, parseEntry } from './entries.js';
+import { type Entry, entryPrefix, firstEntry, type LockMode, lineOf, parseEntry } from './entries.js';
 
 /** The number of characters of a name that its directory stores, if it does not spell it out. */
 const STORED_LENGTH_MAX = 10_000;
@@ -22,13 +22,39 @@ export class Directory {
   readonly #context: Context;
   readonly #name: string;
   readonly #data: string;
+  readonly #leaving: Set<string>;
 
-  constructor(context: Context, parent: string, name: string) {
+  /** @param leaving the entries that this instance has given up, and that may still exist. */
+  constructor(context: Context, parent: string, name: string, leaving: Set<string>) {
     const znode = znodeName(name);
     this.path = joinPath(parent, znode);
     this.#context = context;
     this.#name = name;
+    this.#leaving = leaving;
     this.#data = speltName(znode) === undefined ? JSON.stringify(name.slice(0, STORED_LENGTH_MAX)) : '';
+  }
+
+  /** True if the directory has no data, so that many claims fit into one multi. */
+  get isSmall(): boolean {
+    return this.#data === '';
+  }
+
+  /**
+   * Returns the operations that create the directory with its first entry, and that entry.
+   *
+   * @param serial a number that this session uses only once.
+   */
+  planClaim(client: Client, mode: LockMode, serial: number): { entry: OwnEntry; operations: Operation[] } {
+    const { acl, instance } = this.#context;
+    const znode = firstEntry(`${client.sessionId.toString(16)}-${serial}`, mode, instance);
+    const path = `${this.path}/${znode}`;
+    return {
+      entry: { znode, mode, host: instance.host, pid: instance.pid, sequence: 0, client, path, czxid: NO_ZXID },
+      operations: [
+        { op: 'create', path: this.path, mode: CreateMode.CONTAINER, acl },
+        { op: 'create', path, mode: CreateMode.EPHEMERAL, acl },
+      ],
+    };
   }
 
   /**
@@ -61,34 +87,47 @@ export class Directory {
     return { ...(parseEntry(path.slice(this.path.length + 1)) as Entry), client, path, czxid: stat.czxid };
   }
 
+  /** Returns the line without the entries that this instance has given up. */
   async list(client: Client): Promise<Entry[]> {
-    return lineOf((await unless('NO_NODE', client.getChildren(this.path, { retry: false })))?.children ?? []);
+    const listing = await unless('NO_NODE', client.getChildren(this.path, { retry: false }));
+    return lineOf(listing?.children.filter((znode) => !this.#leaving.has(znode)) ?? []);
   }
 
   /** Sets the `mtime` of an entry, which tells since when it holds the lock. */
   stamp({ client, path }: OwnEntry): void {
-    this.#inBackground(client, () => unless('NO_NODE', client.setData(path, '')));
+    void this.#inBackground(client, () => unless('NO_NODE', client.setData(path, '')));
   }
 
   /** Deletes an entry in the background. */
-  leave({ client, path }: OwnEntry): void {
+  leave(entry: OwnEntry): void {
+    const { client, path } = entry;
     let attempts = 0;
-    this.#inBackground(client, async () => {
+    this.beginLeaving(entry);
+    void this.#inBackground(client, async () => {
       attempts++;
       await unless('NO_NODE', client.delete(path));
       // A removal that was sent behind the first attempt may have come too early.
       if (attempts > 1) this.remove(client);
-    });
+    }).then(() => this.endLeaving(entry));
+  }
+
+  /** Hides an entry from listings until `endLeaving`, so that nobody here waits for it. */
+  beginLeaving({ znode }: OwnEntry): void {
+    this.#leaving.add(znode);
+  }
+
+  endLeaving({ znode }: OwnEntry): void {
+    this.#leaving.delete(znode);
   }
 
   /** Deletes the directory in the background, if it is empty. */
   remove(client: Client): void {
-    this.#inBackground(client, () => unless('NOT_EMPTY', unless('NO_NODE', client.delete(this.path))));
+    void this.#inBackground(client, () => unless('NOT_EMPTY', unless('NO_NODE', client.delete(this.path))));
   }
 
-  /** Repeats a call until it is answered, or the session has ended. */
-  #inBackground(client: Client, call: () => Promise<unknown>): void {
-    unless('SESSION_EXPIRED', persevere(client, call)).catch((err) =>
+  /** Repeats a call until it is answered, or the session has ended. Never rejects. */
+  #inBackground(client: Client, call: () => Promise<unknown>): Promise<unknown> {
+    return unless('SESSION_EXPIRED', persevere(client, call)).catch((err) =>
       this.#context.logger.error({ err, path: this.path }, `the znodes of the lock ${quoted(this.#name)} could not be changed`),
     );
   }

@@ -28,6 +28,11 @@ export function entryPrefix(mode: LockMode, { host, pid }: Instance): string {
   return `${mode}@${host.replace(/[^\w.-]/g, '_')}@${pid}@`;
 }
 
+/** Returns the name of an entry that is created with its directory. Later ones count from 1. */
+export function firstEntry(id: string, mode: LockMode, instance: Instance): string {
+  return `_c_${id}-${entryPrefix(mode, instance)}0000000000`;
+}
+
 /** Returns undefined for a znode that is no entry. */
 export function parseEntry(znode: string): Entry | undefined {
   const [, mode, host = '', pid, number = ''] = ENTRY.exec(znode) ?? [];

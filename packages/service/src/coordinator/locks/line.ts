@@ -5,6 +5,9 @@
  * the directory, creates the missing entries, and lists the line. A request is granted only if a
  * listing shows its entry among the holders, and the lease of the session is good afterwards.
  *
+ * Two shortcuts save work. The first round of a lone request is a claim (batch.ts). And if a recent
+ * listing shows only this instance before a request, the lock passes to it without a round.
+ *
  * The recipes' locks would not do: they belong to one session, and a new name takes them several
  * round trips.
  */
@@ -13,8 +16,10 @@ import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
 import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { Task } from '../tasks.js';
+import type { Batch, InContext } from './batch.js';
 import type { Directory, OwnEntry } from './directory.js';
 import { countHolders, type Entry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
+import type { History } from './history.js';
 import { Watches } from './watches.js';
 
 /** The number of waiting requests that have an entry. Later ones wait in this process. */
@@ -23,7 +28,10 @@ const WAITING_ENTRIES_MAX = 100;
 /** The number of entries of this instance in one line, with those of shared holders. */
 const ENTRIES_MAX = 1_000;
 
-/** The time after which a holder watches its own entry, in milliseconds. Short holds save that. */
+/**
+ * The time for which a listing is trusted to show that an entry exists, in milliseconds. After it a
+ * holder watches its own entry. Short holds save that.
+ */
 const SETTLE_MS = 50;
 
 export interface Request {
@@ -31,8 +39,7 @@ export interface Request {
   readonly ifAvailable: boolean;
   /** The wall time of the request. */
   readonly madeAtMs: number;
-  /** Runs a call in the asynchronous context of the request, so that traces show it there. */
-  readonly inContext: <T>(call: () => T) => T;
+  readonly inContext: InContext;
   /** Starts the request's task. */
   readonly grant: (entry: OwnEntry) => Task;
   /** Tells an `ifAvailable` request that it would have to wait. */
@@ -40,6 +47,8 @@ export interface Request {
   readonly fail: (error: unknown) => void;
   entry?: OwnEntry | undefined;
   hasWaited?: boolean;
+  /** Its entry, if the last listing showed no other instance before that. */
+  clearEntry?: OwnEntry | undefined;
 }
 
 interface Holder {
@@ -50,6 +59,8 @@ interface Holder {
 }
 
 export interface LineOwner {
+  readonly batch: Batch;
+  readonly history: History;
   /** Asks for a call of `round`. */
   needsRound(): void;
   /** Reports that the line has no request any more. It is not used again. */
@@ -65,6 +76,8 @@ export class Line {
   readonly #watches: Watches;
   /** The client of the last round. */
   #client: Client | undefined;
+  /** The time at which the round of the last listing began. */
+  #listedAtMs = -Infinity;
   #isInRound = false;
   /** The number of rounds in a row that have ended with a pause. */
   #setbacks = 0;
@@ -79,6 +92,11 @@ export class Line {
     );
   }
 
+  /** True if the last listing showed an entry of another instance. */
+  get isContended(): boolean {
+    return this.#owner.history.isContended(this.#directory.path);
+  }
+
   add(request: Request): void {
     if (request.ifAvailable && this.#isTakenHere(request.mode)) return request.decline();
     this.waiting.add(request);
@@ -87,9 +105,15 @@ export class Line {
 
   /** Takes a request out, whether it waits or holds. Nobody has to wait for the servers. */
   remove(request: Request): void {
-    this.#holders.get(request)?.settling?.cancel();
+    const holder = this.#holders.get(request);
+    holder?.settling?.cancel();
     if (!this.#holders.delete(request) && !this.waiting.delete(request)) return;
+    if (holder?.settling !== undefined && this.#isEmpty && !this.isContended) {
+      this.#owner.batch.depart(this.#directory, holder.entry, request.inContext);
+      return this.#end();
+    }
     this.#leave(request);
+    this.#handOver();
     if (this.waiting.size > 0) this.poke();
     else this.#endIfEmpty();
   }
@@ -114,12 +138,14 @@ export class Line {
   async round(client: Client): Promise<void> {
     this.#isInRound = true;
     this.#needsRound = false;
+    const mayClaim = this.#client === undefined && this.waiting.size === 1 && this.#directory.isSmall && !this.isContended;
+    const beganAtMs = client.clock.now();
     if (client !== this.#client) this.#watches.clear();
     this.#client = client;
     try {
-      const line = await this.#enterAndList(client);
+      const line = await (mayClaim ? this.#claim(client) : this.#enterAndList(client));
       if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.poke());
-      else this.#advance(client, line);
+      else this.#advance(client, line, beganAtMs);
       if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
         this.#directory.remove(client);
         await pause(client.clock, backOffMs(client.random, ++this.#setbacks));
@@ -132,6 +158,14 @@ export class Line {
     }
     this.#isInRound = false;
     if (!this.#endIfEmpty() && this.#needsRound) this.#owner.needsRound();
+  }
+
+  /** Returns the line if the claim succeeds. Otherwise the request still lacks an entry. */
+  async #claim(client: Client): Promise<Entry[]> {
+    const request = this.waiting.values().next().value as Request;
+    request.entry = await this.#owner.batch.claim(client, this.#directory, request.mode, request.inContext);
+    if (!this.waiting.has(request)) this.#leave(request);
+    return request.entry === undefined ? [] : [request.entry];
   }
 
   async #enterAndList(client: Client): Promise<Entry[]> {
@@ -156,7 +190,7 @@ export class Line {
   }
 
   /** Acts on a listing: aborts holders that it lacks, grants, and watches what is in the way. */
-  #advance(client: Client, line: readonly Entry[]): void {
+  #advance(client: Client, line: readonly Entry[], listedAtMs: number): void {
     const indexes = new Map(line.map(({ znode }, index) => [znode, index]));
     const watched = new Set<string>();
     for (const [request, { entry, task, settling }] of this.#holders) {
@@ -167,14 +201,19 @@ export class Line {
       } else if (settling === undefined && entry.client === client) watched.add(entry.path);
     }
     const holders = countHolders(line);
+    const ordered = this.#inOrder(indexes);
+    const stranger = this.#firstStranger(line);
+    this.#owner.history.onListed(this.#directory.path, stranger !== -1);
+    this.#listedAtMs = listedAtMs;
     let obstacle: Entry | undefined;
-    for (const [request, index] of this.#inOrder(indexes)) {
+    for (const [request, index] of ordered) {
       if (index < holders) this.#grant(request);
       else if (request.ifAvailable) {
         this.remove(request);
         request.decline();
       } else {
         request.hasWaited = true;
+        request.clearEntry = stranger === -1 || index < stranger ? request.entry : undefined;
         obstacle ??= obstacleOf(line, index);
       }
     }
@@ -198,6 +237,24 @@ export class Line {
       last = index > last ? index : Infinity;
     }
     return ordered;
+  }
+
+  /** Returns the index of the first entry that belongs to no request of this line, or -1. */
+  #firstStranger(line: readonly Entry[]): number {
+    const own = new Set([...this.#holders.keys(), ...this.#front()].map(({ entry }) => entry?.znode));
+    return line.findIndex(({ znode }) => !own.has(znode));
+  }
+
+  /** Grants the requests that have waited only for entries which this instance has given up. */
+  #handOver(): void {
+    for (const request of this.waiting) {
+      if (request.entry === undefined || request.entry !== request.clearEntry) return;
+      const { client } = request.entry;
+      if (client.clock.now() - this.#listedAtMs >= SETTLE_MS || client.leaseSignal.aborted) return;
+      const [holder] = this.#holders.keys();
+      if (holder !== undefined && (holder.mode === 'exclusive' || request.mode === 'exclusive')) return;
+      this.#grant(request);
+    }
   }
 
   #grant(request: Request): void {
@@ -242,11 +299,19 @@ export class Line {
     return [...this.#holders.values()].some(({ entry }) => entry.znode === znode && entry.client === this.#client);
   }
 
+  get #isEmpty(): boolean {
+    return !this.#isInRound && this.waiting.size === 0 && this.#holders.size === 0;
+  }
+
   #endIfEmpty(): boolean {
-    if (this.#isInRound || this.waiting.size > 0 || this.#holders.size > 0) return false;
-    this.#watches.clear();
+    if (!this.#isEmpty) return false;
     if (this.#client !== undefined) this.#directory.remove(this.#client);
-    this.#owner.onEmpty();
+    this.#end();
     return true;
+  }
+
+  #end(): void {
+    this.#watches.clear();
+    this.#owner.onEmpty();
   }
 }

@@ -70,9 +70,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
       grant = await telemetry.observe('lock.wait', name, wait);
       if (grant !== undefined) return await hold(name, mode, grant, callback);
     } finally {
-      grant?.release();
-      // If the caller blocked the event loop first, its entry would stay in everybody's way.
-      await context.untilSent();
+      await table.beforeReturn(grant?.release() ?? true);
     }
     return callback(null);
   }

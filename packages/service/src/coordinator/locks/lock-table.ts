@@ -5,8 +5,10 @@ import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
+import { Batch } from './batch.js';
 import { Directory, type OwnEntry } from './directory.js';
 import type { LockMode } from './entries.js';
+import { History } from './history.js';
 import { Line, type Request } from './line.js';
 
 /** The number of requests that may wait in one instance. */
@@ -24,8 +26,11 @@ export interface Wish {
 export interface Grant {
   readonly task: Task;
   readonly fencingToken: Zxid;
-  /** Aborts the task's signal, and then gives the lock back. */
-  release(): void;
+  /**
+   * Aborts the task's signal, and then gives the lock back. Returns false if the release may leave
+   * this process with the next request, because no other instance is known to wait.
+   */
+  release(): boolean;
 }
 
 export class LockTable {
@@ -34,6 +39,10 @@ export class LockTable {
   readonly #lines = new Map<string, Line>();
   /** The lines that need a round. */
   readonly #due = new Set<Line>();
+  readonly #leaving = new Set<string>();
+  readonly #batch = new Batch(() => this.#sendAtEndOfTurn());
+  readonly #history: History;
+  #willSend = false;
   #rounds = 0;
   #waiting = 0;
   #held = 0;
@@ -43,10 +52,15 @@ export class LockTable {
     this.path = path;
     this.#context = context;
     const { sessions } = context;
+    this.#history = new History(sessions.clock);
     sessions.onConnected(() => {
       for (const line of this.#lines.values()) line.poke();
     });
-    onAbort(sessions.ended, (reason) => this.close(reason as Error));
+    onAbort(sessions.ended, (reason) => {
+      this.close(reason as Error);
+      // The session is about to be closed, and would leave its directories behind.
+      this.#batch.send(sessions.client, true);
+    });
   }
 
   get counts(): { readonly held: number; readonly waiting: number } {
@@ -68,6 +82,7 @@ export class LockTable {
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
+    this.#history.onRequested();
     const line = this.#lines.get(name) ?? this.#open(name);
     let stopListening = (): void => {};
     this.#waiting++;
@@ -95,6 +110,16 @@ export class LockTable {
     }
   }
 
+  /**
+   * Waits until the calls so far have left this process, unless the caller is in a loop. If the
+   * caller blocked the event loop first, its entry would stay in everybody's way. But a loop is
+   * about to make its next request, and one write for both costs the servers half as much.
+   */
+  async beforeReturn(isUrgent: boolean): Promise<void> {
+    if (isUrgent || !this.#history.isInLoop) await this.#context.untilSent();
+    this.#history.onReturned();
+  }
+
   /** Rejects the waiting requests and all later ones. Holders keep their locks. */
   close(reason: Error): void {
     this.#closedBy ??= reason;
@@ -103,20 +128,23 @@ export class LockTable {
 
   #grant(line: Line, request: Request, entry: OwnEntry): Grant {
     const task = this.#context.tasks.begin(entry.client);
-    const release = (): void => {
+    const release = (): boolean => {
       this.#held--;
       task.end();
       line.remove(request);
+      return line.isContended;
     };
     this.#held++;
     return { task, fencingToken: entry.czxid, release };
   }
 
   #open(name: string): Line {
-    const line: Line = new Line(new Directory(this.#context, this.path, name), {
+    const line: Line = new Line(new Directory(this.#context, this.path, name, this.#leaving), {
+      batch: this.#batch,
+      history: this.#history,
       needsRound: () => {
         this.#due.add(line);
-        this.#startRounds();
+        this.#sendAtEndOfTurn();
       },
       onEmpty: () => {
         this.#lines.delete(name);
@@ -127,17 +155,28 @@ export class LockTable {
     return line;
   }
 
+  /** Lets the requests and releases of this turn gather, so that they share rounds and multis. */
+  #sendAtEndOfTurn(): void {
+    if (this.#willSend) return;
+    this.#willSend = true;
+    this.#context.atEndOfTurn(() => inRootContext(this.#send));
+  }
+
+  readonly #send = (): void => {
+    this.#startRounds();
+    this.#willSend = false;
+    this.#batch.send(this.#context.sessions.client, !this.#history.isInLoop);
+  };
+
   #startRounds(): void {
     const { sessions } = this.#context;
     while (this.#due.size > 0 && this.#rounds < ROUNDS_MAX && sessions.isConnected && !sessions.ended.aborted) {
       const line = this.#due.values().next().value as Line;
       this.#due.delete(line);
       this.#rounds++;
-      inRootContext(() => {
-        void line.round(sessions.client).then(() => {
-          this.#rounds--;
-          this.#startRounds();
-        });
+      void line.round(sessions.client).then(() => {
+        this.#rounds--;
+        if (this.#due.size > 0) this.#sendAtEndOfTurn();
       });
     }
   }

@@ -1,0 +1,125 @@
+/**
+ * The shortcut for locks that nobody competes for: all that are taken or given back in one turn of
+ * the event loop share a few multis.
+ *
+ * A claim creates a directory together with its first entry. If that succeeds, the entry is alone
+ * in its line, so it holds the lock without a listing. A departure deletes both. If a multi fails,
+ * each of its parts takes the ordinary way, which also reports any error.
+ */
+import { type Client, MultiError, type Operation } from '@quorate/client';
+import { NO_ZXID, type Zxid } from '@quorate/protocol';
+import type { Directory, OwnEntry } from './directory.js';
+import type { LockMode } from './entries.js';
+
+/** The number of parts in one multi. It bounds the size, and the locks that one failure delays. */
+const PARTS_MAX = 32;
+
+/** Runs a call in the asynchronous context of a request, so that traces show it there. */
+export type InContext = <T>(call: () => T) => T;
+
+/** The operations of one lock in a multi. */
+interface Part {
+  readonly operations: readonly Operation[];
+  readonly inContext: InContext;
+  /** The path of the entry that a claim creates. */
+  readonly claimed?: string;
+  /** @param zxid is known only if the multi has a claim. */
+  onDone(zxid: Zxid): void;
+  onFailed(error: unknown): void;
+}
+
+interface Departure {
+  readonly directory: Directory;
+  readonly entry: OwnEntry;
+  readonly inContext: InContext;
+}
+
+export class Batch {
+  readonly #needsSending: () => void;
+  #claims: Part[] = [];
+  #departures: Departure[] = [];
+  #claimCount = 0;
+
+  /** @param needsSending asks for a call of `send` at the end of the turn. */
+  constructor(needsSending: () => void) {
+    this.#needsSending = needsSending;
+  }
+
+  /** Returns the entry that holds the lock, or undefined if the shortcut has failed. */
+  claim(client: Client, directory: Directory, mode: LockMode, inContext: InContext): Promise<OwnEntry | undefined> {
+    const { entry, operations } = directory.planClaim(client, mode, this.#claimCount++);
+    this.#needsSending();
+    return new Promise((resolve) => {
+      this.#claims.push({
+        operations,
+        inContext,
+        claimed: entry.path,
+        onDone: (czxid) => resolve({ ...entry, czxid }),
+        onFailed(error) {
+          // Without an answer the entry may exist. Its name is unique, so deleting it is safe.
+          if (!(error instanceof MultiError)) directory.leave(entry);
+          resolve(undefined);
+        },
+      });
+    });
+  }
+
+  /** Deletes the last entry of this instance, and the directory if no other entry has come. */
+  depart(directory: Directory, entry: OwnEntry, inContext: InContext): void {
+    directory.beginLeaving(entry);
+    this.#departures.push({ directory, entry, inContext });
+    this.#needsSending();
+  }
+
+  /**
+   * Sends the departures, and then the claims.
+   *
+   * @param mayBlock true if this process may not be able to react to a failure soon. Then entries
+   * are deleted by multis of their own, which a newcomer in a directory cannot make fail.
+   */
+  send(client: Client, mayBlock: boolean): void {
+    const first: Part[] = [];
+    const second: Part[] = [];
+    for (const departure of this.#departures) {
+      const [leaving, removal] = partsOf(departure);
+      if (departure.entry.client === client) {
+        (mayBlock ? first : second).push(leaving);
+        second.push(removal);
+      } else for (const part of [leaving, removal]) part.onFailed(undefined);
+    }
+    for (const claim of this.#claims) second.push(claim);
+    this.#departures = [];
+    this.#claims = [];
+    for (const parts of [first, second])
+      for (let from = 0; from < parts.length; from += PARTS_MAX) sendMulti(client, parts.slice(from, from + PARTS_MAX));
+  }
+}
+
+function partsOf({ directory, entry, inContext }: Departure): [leaving: Part, removal: Part] {
+  return [
+    {
+      operations: [{ op: 'delete', path: entry.path }],
+      inContext,
+      onDone: () => directory.endLeaving(entry),
+      onFailed: () => directory.leave(entry),
+    },
+    { operations: [{ op: 'delete', path: directory.path }], inContext, onDone() {}, onFailed: () => directory.remove(entry.client) },
+  ];
+}
+
+function sendMulti(client: Client, parts: readonly Part[]): void {
+  const operations: Operation[] = [];
+  for (const part of parts) operations.push(...part.operations);
+  const { claimed, inContext } = parts.at(-1) as Part;
+  // The fencing token is the zxid of the multi, and only the result of a setData shows it.
+  if (claimed !== undefined) operations.push({ op: 'setData', path: claimed, data: '' });
+  inContext(() => client.multi(operations)).then(
+    (results) => {
+      const last = results.at(-1);
+      for (const part of parts) part.onDone(last?.op === 'setData' ? last.stat.mzxid : NO_ZXID);
+    },
+    (error) => {
+      for (const part of parts) part.onFailed(error);
+    },
+  );
+}

@@ -1,5 +1,5 @@
 // Exits with 0 if the server of this container serves clients. Asks the admin port if zoo.cfg
-// opens it, and otherwise sends `srvr` to a client port.
+// opens it for plain HTTP, and otherwise sends `srvr` to a client port.
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
@@ -13,7 +13,7 @@ function placeOf({ host = '*', port }) {
 }
 
 async function isServing() {
-  if (admin) {
+  if (admin && (!admin.tls || admin.tls.alsoPlain)) {
     const { host, port } = placeOf(admin);
     return (await fetch(`http://${net.isIPv6(host) ? `[${host}]` : host}:${port}/ready`)).ok;
   }

@@ -8,6 +8,7 @@ import { ExitCode, type Io, UsageError } from './io.js';
 export const MAY_STOP_HELP = `quorate may-stop [HOST:PORT] [--wait SECONDS]: checks that a quorum remains if a server stops now
 
 HOST:PORT is the admin port of the server (default 127.0.0.1:8080). HOST: may be omitted.
+For HTTPS write https://HOST:PORT, and name a private authority's file in NODE_EXTRA_CA_CERTS.
 
   --wait SECONDS       while the answer is "not yet", retry every second for up to SECONDS
 
@@ -32,12 +33,13 @@ interface Answer {
 export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: mayStopOptions, allowPositionals: true });
   if (positionals.length > 1) throw new UsageError(`may-stop takes one admin port, not ${positionals.join(' ')}`);
-  const { host = '127.0.0.1', port } = placeOf('may-stop', positionals[0] ?? '8080');
+  const [, scheme = 'http', place = ''] = /^(?:(https?):\/\/)?(.*)$/s.exec(positionals[0] ?? '8080') ?? [];
+  const { host = '127.0.0.1', port } = placeOf('may-stop', place);
   const address = hostPort(host, port);
   if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is not an address: give HOST:PORT, like 127.0.0.1:8080`);
   const endMs = performance.now() + 1_000 * numberOf('--wait', values.wait ?? '0');
   for (let told = ''; ; ) {
-    const { verdict, text } = await ask(address, io.stop);
+    const { verdict, text } = await ask({ scheme, address }, io.stop);
     if (verdict === 'YES') {
       io.stdout.write(`yes: ${text}\n`);
       return ExitCode.OK;
@@ -51,12 +53,12 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
   }
 }
 
-async function ask(address: string, stop: AbortSignal): Promise<Answer> {
+async function ask({ scheme, address }: { readonly scheme: string; readonly address: string }, stop: AbortSignal): Promise<Answer> {
   // Node may collect the signal of `AbortSignal.timeout` if only `AbortSignal.any` refers to it.
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(new Error(`no reply within ${ANSWER_MS_MAX / 1_000} s`)), ANSWER_MS_MAX);
   try {
-    const response = await fetch(`http://${address}/may-stop`, { signal: AbortSignal.any([stop, timeout.signal]) });
+    const response = await fetch(`${scheme}://${address}/may-stop`, { signal: AbortSignal.any([stop, timeout.signal]) });
     const text = (await response.text()).trimEnd();
     if (response.status === 200) return { verdict: 'YES', text };
     if (response.status === 503) return { verdict: 'NOT_YET', text };

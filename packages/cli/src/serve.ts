@@ -246,15 +246,15 @@ function storeOf(
   return { dataDir: checkDataDirectory(dataDir) };
 }
 
-function describeServer(server: RunningServer, { memory, dataDir }: ServerConfig): readonly string[] {
+function describeServer(server: RunningServer, { memory, dataDir, admin, metrics }: ServerConfig): readonly string[] {
   const { sid, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress } = server;
   return [
     `server ${sid}, ${memory === true ? 'in memory: everything is lost with this process' : `data in ${dataDir}`}`,
     ...(clientAddress === undefined ? [] : [`clients ${clientAddress}`]),
     ...(secureClientAddress === undefined ? [] : [`clients by TLS ${secureClientAddress}`]),
     ...(webSocketAddress === undefined ? [] : [`clients by WebSocket ws://${webSocketAddress}`]),
-    ...(adminAddress === undefined ? [] : [`admin http://${adminAddress}/commands`]),
-    ...(metricsAddress === undefined ? [] : [`metrics http://${metricsAddress}/metrics`]),
+    ...(adminAddress === undefined ? [] : [`admin ${admin?.tls ? 'https' : 'http'}://${adminAddress}/commands`]),
+    ...(metricsAddress === undefined ? [] : [`metrics ${metrics?.tls ? 'https' : 'http'}://${metricsAddress}/metrics`]),
   ];
 }
 

@@ -4,6 +4,7 @@ import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION, permissionLetters } from '@quorate/node/internal';
 import { type Acl, CreateMode, isZooKeeperError, type Stat, WatcherType } from '@quorate/protocol';
 import { UsageError } from './io.js';
+import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';
 import { deleteQuota, listQuota, QUOTA_FLAGS, QUOTA_NUMBERS, setQuota } from './shell-quota.js';
 import { aclText, parseAcl, statJson, statText } from './shell-text.js';
@@ -37,6 +38,7 @@ const flag = (short: string) => ({ type: 'boolean', short }) as const;
 const text = (short: string) => ({ type: 'string', short }) as const;
 const STAT = { stat: flag('s') };
 const WATCH = { watch: flag('w') };
+const BASE64 = { base64: flag('b') };
 const VERSION = { version: text('v') };
 
 /** The default number of znodes that `deleteall` deletes in one multi. */
@@ -52,8 +54,8 @@ export const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
       run: create,
     },
   ],
-  ['get', { usage: 'get [-s] [-w] path', args: [1, 1], options: { ...STAT, ...WATCH }, run: get }],
-  ['set', { usage: 'set [-s] [-v version] path data', args: [2, 2], options: { ...STAT, ...VERSION }, run: set }],
+  ['get', { usage: 'get [-s] [-w] [-b|-x] path', args: [1, 1], options: { ...STAT, ...WATCH, ...BASE64, hex: flag('x') }, run: get }],
+  ['set', { usage: 'set [-s] [-b] [-v version] path data', args: [2, 2], options: { ...STAT, ...VERSION, ...BASE64 }, run: set }],
   ['ls', { usage: 'ls [-s] [-w] [-R] path', args: [1, 1], options: { ...STAT, ...WATCH, recursive: flag('R') }, run: ls }],
   ['stat', { usage: 'stat [-w] path', args: [1, 1], options: WATCH, run: stat }],
   ['delete', { usage: 'delete [-v version] path', args: [1, 1], options: VERSION, run: remove }],
@@ -105,11 +107,13 @@ function createModeOf({ sequential = false, ephemeral = false, container = false
 
 async function get({ client, values, args: [path = ''], onEvent }: Call): Promise<Answer> {
   const { data, stat } = await client.getData(path, values.watch === true ? { watch: onEvent } : {});
+  if (values.hex === true) return withStat(values, hexDump(data), { base64: toBase64(data) }, stat);
+  if (values.base64 === true) return withStat(values, toBase64(data), { base64: toBase64(data) }, stat);
   return withStat(values, new TextDecoder().decode(data), dataJson(data), stat);
 }
 
 async function set({ client, values, args: [path = '', data = ''] }: Call): Promise<Answer> {
-  const stat = await client.setData(path, data, versionOf(values));
+  const stat = await client.setData(path, values.base64 === true ? fromBase64(data) : data, versionOf(values));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }
 
@@ -233,7 +237,7 @@ function dataJson(data: Uint8Array): object {
   try {
     return { data: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data) };
   } catch {
-    return { base64: Buffer.from(data).toString('base64') };
+    return { base64: toBase64(data) };
   }
 }
 

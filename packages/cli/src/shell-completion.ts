@@ -8,7 +8,7 @@ import { commands } from './shell-commands.js';
 export async function complete(client: Pick<Client, 'getChildren'>, line: string): Promise<[string[], string]> {
   const last = /\S*$/.exec(line)?.[0] ?? '';
   if (last === line) {
-    const names = [...commands.keys(), 'help', 'history', 'quit'];
+    const names = [...commands.keys(), 'help', 'history', 'quit', 'exit'];
     return [names.filter((name) => name.startsWith(line)).map((name) => `${name} `), line];
   }
   if (!last.startsWith('/')) return [[], last];

@@ -21,7 +21,7 @@ Without a command it reads one command per line from the terminal or standard in
   -r                    accept a read-only server
   --json                show each answer as a line of JSON
 
-Commands, besides help, history and quit:
+Commands, besides help, history and quit (or exit):
 
 ${[...commands.values()].map(({ usage }) => `  ${usage}\n`).join('')}
 Exit code: 0 on success, 1 if the command failed, 2 if it is invalid. A script runs to its end and
@@ -188,7 +188,7 @@ class Shell {
     }
     const [name] = words;
     if (name === undefined) return true;
-    if (name === 'quit' || name === 'close') return false;
+    if (name === 'quit' || name === 'exit' || name === 'close') return false;
     // Keep credentials out of the history.
     this.#history.push(name === 'addauth' ? `addauth ${words[1] ?? ''} …` : line.trim());
     if (this.#history.length > HISTORY_LINES) this.#history.shift();
@@ -258,5 +258,5 @@ function parsed(words: readonly string[], options: NonNullable<Command['options'
 }
 
 function helpText(): string {
-  return [...[...commands.values()].map(({ usage }) => `\t${usage}`), '\thistory', '\tquit'].join('\n');
+  return [...[...commands.values()].map(({ usage }) => `\t${usage}`), '\thistory', '\tquit', '\texit'].join('\n');
 }

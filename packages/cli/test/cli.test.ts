@@ -262,6 +262,22 @@ describe('quorate shell', () => {
     expect([ran.code, ran.out.match(/^Created .*$/gm)?.length]).toEqual([code, 1]);
   });
 
+  test('reads and writes binary data, and ends at exit', async () => {
+    const { clientAddress } = await served();
+    const input = 'create /a\nset -b /a AP9oaQ==\nset -b /a %\nget -b /a\nget -x /a\nexit\ncreate /b\n';
+    const { code, out, err } = await run(['shell', '-server', clientAddress as string], { input });
+    expect([code, err]).toEqual([2, expect.stringContaining('must be base64')]);
+    expect(out.split('\n').slice(1)).toEqual([
+      'AP9oaQ==',
+      '         +-------------------------------------------------+',
+      '         |  0  1  2  3  4  5  6  7  8  9  a  b  c  d  e  f |',
+      '+--------+-------------------------------------------------+----------------+',
+      '|00000000| 00 ff 68 69                                     |..hi            |',
+      '+--------+-------------------------------------------------+----------------+',
+      '',
+    ]);
+  });
+
   test('takes a line of any length (CVE-2016-5017)', async () => {
     const { clientAddress } = await served();
     const lines = [`create /long ${'x'.repeat(1_000_000)}`, `cmd:${'y'.repeat(1_000_000)}`, 'stat /long', 'quit'];

@@ -19,7 +19,15 @@ export type { ClientTls } from './clients/client-tls.js';
 export { type Acceptor, Listener, type ListenOptions, listen } from './clients/listen.js';
 export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
 export type { ListenerCounts } from './clients/listener-counts.js';
-export type { AdminConfig, HttpPort, JoinConfig, OwnTransportConfig, ServerAddress, ServerConfig } from './config/server-config.js';
+export type {
+  AdminConfig,
+  HttpPort,
+  JoinConfig,
+  MetricsConfig,
+  OwnTransportConfig,
+  ServerAddress,
+  ServerConfig,
+} from './config/server-config.js';
 export { readZooCfg, type ZooCfg, ZooCfgError } from './config/zoo-cfg.js';
 export * from './deprecated.js';
 export { backupEnsemble, restoreEnsemble } from './join/ensemble-backup.js';

@@ -242,7 +242,7 @@ export class RunningServer {
     // Each connection sends its pending replies and then closes.
     await this.#ports.closeClientPorts(() => this.#server.stop());
     await this.#store.released;
-    await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close()]);
+    await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
     this.#audit([{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');
     this.#checkWaiters();

@@ -8,7 +8,7 @@ import type { ServerConfig } from './config/server-config.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import type { ServerTimings } from './monitoring/server-timings.js';
 import type { ServerView } from './monitoring/server-view.js';
-import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
+import { type Answerer, type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 
 export class ServerPorts {
   client: MovingListener | undefined;
@@ -16,6 +16,7 @@ export class ServerPorts {
   webSocket: Listener | undefined;
   admin: OpenHttpPort | undefined;
   metrics: OpenHttpPort | undefined;
+  plainMetrics: OpenHttpPort | undefined;
 
   async open(view: ServerView, timings: ServerTimings | undefined): Promise<void> {
     const { client = {}, secureClient, webSocket, admin, metrics, log } = view.config;
@@ -24,13 +25,15 @@ export class ServerPorts {
     if (secureClient !== undefined) this.secureClient = await MovingListener.open(view.server, { log, ...secureClient, words });
     if (webSocket !== undefined) this.webSocket = await listenWebSocket(view.server, { log, ...webSocket });
     if (admin !== undefined) {
-      const { answerAdmin } = await import('./monitoring/admin-port.js');
-      this.admin = await openHttpPort(admin, (method, path, headers) => answerAdmin(view, { method, path, headers }));
+      const { adminAnswerer } = await import('./monitoring/admin-port.js');
+      this.admin = await openHttpPort(admin, adminAnswerer(view), log);
     }
     if (metrics !== undefined) {
       const { Metrics } = await import('./monitoring/metrics.js');
       const source = new Metrics(view, timings?.registry);
-      this.metrics = await openHttpPort(metrics, (method, path) => source.answer(method, path));
+      const answer: Answerer = ({ method, path }) => source.answer(method, path);
+      this.metrics = await openHttpPort(metrics, answer, log);
+      if (metrics.plainPort !== undefined) this.plainMetrics = await openHttpPort({ host: metrics.host, port: metrics.plainPort }, answer);
     }
   }
 

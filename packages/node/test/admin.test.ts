@@ -199,7 +199,9 @@ describe('the admin port', () => {
     const server = await started();
     const { text, type } = await get(server, '/commands');
     expect(type).toBe('text/html');
-    expect([...text.matchAll(/>(\w+)</g)].map(([, name]) => name)).toEqual([...OPEN, ...READ, 'snapshot', ...CHANGE].sort());
+    expect([...text.matchAll(/>(\w+)</g)].map(([, name]) => name)).toEqual(
+      [...OPEN, ...READ, 'snapshot', ...CHANGE, 'shed_connections'].sort(),
+    );
     expect(await command(server, 'nosuch')).toEqual({ status: 404, body: { command: 'nosuch', error: 'Unknown command: nosuch' } });
     expect((await get(server, '/')).status).toBe(404);
   });

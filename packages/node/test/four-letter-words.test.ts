@@ -105,7 +105,8 @@ describe('texts', () => {
         .map((line) => line.split('\t'));
     const ours = pairs(await ask(address, 'mntr'));
     const theirs = new Set(pairs(recorded.get('mntr') as string).map(([name]) => name));
-    expect(ours.filter(([name]) => !theirs.has(name as string))).toEqual([]);
+    // The recording is of 3.8.0, and these counters came with 3.10.
+    expect(ours.filter(([name = '']) => !theirs.has(name) && !/^zk_(op_count|ttl_node)_/.test(name))).toEqual([]);
     expect(ours.slice(2).filter(([, value]) => !/^\d+(\.\d+)?$/.test(value as string))).toEqual([]);
     expect(Object.fromEntries(ours)).toMatchObject({
       zk_server_state: 'standalone',

@@ -13,7 +13,7 @@ async function answerTo(request: string, answer: Answerer): Promise<readonly (st
   return [lines[0], lines.at(-2)];
 }
 
-const echo: Answerer = (method, path) => ({ status: 200, type: 'text/plain', body: `${method} ${path}\n` });
+const echo: Answerer = ({ method, path }) => ({ status: 200, type: 'text/plain', body: `${method} ${path}\n` });
 
 test.each([
   ['GET /ready?a=b', 'HTTP/1.1 200 OK', 'GET /ready'],

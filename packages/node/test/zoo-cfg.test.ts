@@ -277,8 +277,8 @@ describe('keys that decide who gets in', () => {
     ['ssl.clientHostnameVerification=true\nssl.allowReverseDnsLookup=true', 'addresses are never looked up'],
     ['DigestAuthenticationProvider.enabled=false', 'digests cannot be switched off'],
     ['quorum.auth.serverRequireSasl=true', 'there is no SASL'],
-    ['admin.enableServer=true\nadmin.needClientAuth=true', 'the admin port cannot ask for certificates'],
-    ['admin.enableServer=true\nquorate.adminUnrestricted=true\nadmin.snapshot.enabled=false', 'opens the command snapshot too'],
+    ['admin.enableServer=true\nadmin.needClientAuth=true', 'needs admin.forceHttps=true'],
+    ['admin.enableServer=true\nadmin.forceHttps=true', 'needs ssl.quorum.keyStore.location'],
   ])('%j is refused', (lines, message) => {
     expect(() => withFiles(SECURE + lines)).toThrow(message);
   });

@@ -7,6 +7,8 @@
  *
  * Our strict rules would stop a server: an Apache leader predicts some digests wrongly, and may
  * write none. Asking who leads would not do, because a txn's author is unknown after a restart.
+ *
+ * A Quorate leader marks one kind of txn of its own: that in which a version skips −1.
  */
 import { OpCode } from './opcode.js';
 

@@ -2,6 +2,8 @@
 
 export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
+export { adminRank } from './access/admin-rank.js';
+export { authenticate } from './access/authentication.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
 export { serverMessageBytes } from './connections/message-bytes.js';

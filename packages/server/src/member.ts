@@ -124,9 +124,12 @@ export class Member implements Application {
   // Application: callbacks from Zab
 
   deliver(run: Run): void {
-    const { config } = this.#database;
+    const { config, tree } = this.#database;
+    const { added, removed } = tree.ttlCounts;
     this.#front.during(() => {
       for (let i = 0; i < run.payloads.length; i++) this.#deliverOne((run.zxid + i) as Zxid, run.payloads[i] as Uint8Array);
+      this.counts.ttlZnodesCreated += tree.ttlCounts.added - added;
+      this.counts.ttlZnodesDeleted += tree.ttlCounts.removed - removed;
       this.#front.onRunApplied();
     });
     this.#reportConfig(config);

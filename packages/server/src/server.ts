@@ -339,6 +339,14 @@ export class Server {
     this.#member.front.resetConnections();
   }
 
+  /**
+   * Closes each client connection for which `isChosen` returns true, and returns their number. The
+   * sessions live on, so that their clients can move to other servers.
+   */
+  shedConnections(isChosen: () => boolean): number {
+    return this.#member.front.shedConnections(isChosen);
+  }
+
   /** Reads the storage and joins the ensemble. */
   start(): void {
     this.#replica.start();

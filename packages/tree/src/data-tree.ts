@@ -199,6 +199,11 @@ export class DataTree {
     return this.store.ephemerals.sessionOf(owner);
   }
 
+  /** The running totals of znodes with a TTL that this tree has gained and lost. */
+  get ttlCounts(): { readonly added: number; readonly removed: number } {
+    return this.store.ephemerals.ttlCounts;
+  }
+
   /** Records that a session lives, so that its id is not mistaken for a TTL. */
   beginSession(id: bigint): void {
     this.store.ephemerals.beginSession(id);

@@ -32,6 +32,8 @@ export class EphemeralIndex {
   sessionCount = 0;
   /** The number of znodes that sessions own. */
   ephemeralCount = 0;
+  /** The numbers of znodes with a TTL that were ever added, and removed. */
+  readonly ttlCounts = { added: 0, removed: 0 };
   /** The living sessions whose ids look like a TTL. */
   private readonly ambiguous = new Set<bigint>();
   private readonly byOwner = new Map<bigint, Owner>();
@@ -72,6 +74,7 @@ export class EphemeralIndex {
     assert(!owner.nodes.has(node), 'an ephemeral is recorded once');
     nodesToChange(owner).add(node);
     if (this.sessionOf(id) !== 0n) this.ephemeralCount++;
+    else if (id !== CONTAINER_OWNER) this.ttlCounts.added++;
     return owner.number;
   }
 
@@ -85,6 +88,7 @@ export class EphemeralIndex {
     const owned = nodesToChange(owner).delete(node);
     assert(owned, 'an ephemeral stands in the list of its owner');
     if (this.sessionOf(owner.owner) !== 0n) this.ephemeralCount--;
+    else if (owner.owner !== CONTAINER_OWNER) this.ttlCounts.removed++;
     if (owner.nodes.size > 0) return;
     this.byOwner.delete(owner.owner);
     this.byNumber[number] = undefined;

@@ -177,7 +177,7 @@ export class TxnApplier {
     const { path, version } = txn;
     const node = this.store.find(path);
     assert(node !== undefined, 'a changed znode exists');
-    assert(txn.isReconfig === true || version === ((rows.int(node, Int.version) + 1) | 0), 'new data counts the version one up');
+    assert(txn.isReconfig === true || follows(version, rows.int(node, Int.version)), 'new data counts the version one up');
     const lengthBefore = rows.dataLength(node);
     this.store.setData(node, txn.data);
     rows.setInt(node, Int.version, version);
@@ -195,7 +195,7 @@ export class TxnApplier {
     const { rows } = this.store;
     const node = this.store.find(path);
     assert(node !== undefined, 'a znode with a new ACL exists');
-    assert(version === ((rows.int(node, Int.aversion) + 1) | 0), 'a new ACL counts the aversion one up');
+    assert(follows(version, rows.int(node, Int.aversion)), 'a new ACL counts the aversion one up');
     this.store.setAcl(node, acl);
     rows.setInt(node, Int.aversion, version);
     this.digests?.onStatChanged(node);
@@ -242,4 +242,9 @@ function ownerAfter(txn: Creation, session: bigint): bigint {
   if (txn.type === OpCode.createContainer) return CONTAINER_OWNER;
   if (txn.type === OpCode.createTTL) return ttlOwner(txn.ttl);
   return txn.ephemeral ? session : NO_SESSION;
+}
+
+/** Returns true if a version is the next one. A leader may skip −1, but older ones do not. */
+function follows(version: number, previous: number): boolean {
+  return version === ((previous + 1) | 0) || (previous === -2 && version === 0);
 }

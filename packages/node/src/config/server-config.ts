@@ -38,21 +38,35 @@ export interface ServerAddress extends PeerAddress {
   readonly secureClient?: MemberAddress['client'];
 }
 
-/** A port for HTTP. */
+/** A port for HTTP or HTTPS. */
 export interface HttpPort {
   /** The address to bind; `127.0.0.1` by default. */
   readonly host?: string | undefined;
   /** The port, 0 to 65,535; 0 picks a free one. */
   readonly port: number;
+  /** The settings for HTTPS, which are those of a client port; plain HTTP by default. */
+  readonly tls?: ClientTls | undefined;
+}
+
+/** The port for Prometheus. */
+export interface MetricsConfig extends HttpPort {
+  /** A second port on the same host, which serves plain HTTP beside `tls`; none by default. */
+  readonly plainPort?: number | undefined;
 }
 
 /** The admin port (ZooKeeper: `AdminServer`). */
 export interface AdminConfig extends HttpPort {
   /**
-   * True to allow the commands that reveal data or clients, or change state; false by default.
-   * There is no authentication, so only operators must be able to reach the port.
+   * True to allow every command without authentication; false by default. Only operators must then
+   * be able to reach the port.
    */
   readonly unrestricted?: boolean | undefined;
+  /**
+   * True if an id with all permissions on `/` may take snapshots, and run the other commands that
+   * reveal data (`admin.snapshot.enabled`). By default only the superuser may. False closes
+   * `snapshot` to everybody.
+   */
+  readonly snapshot?: boolean | undefined;
   /**
    * Further names under which those commands are served. A request must name the port by one of
    * these, an IP address, `localhost`, `host`, the machine's name or this server's in `servers`.
@@ -127,7 +141,7 @@ export interface ServerConfig extends ChosenOptions {
   /** The admin port; none by default. */
   readonly admin?: AdminConfig | undefined;
   /** A port for Prometheus; none by default. */
-  readonly metrics?: HttpPort | undefined;
+  readonly metrics?: MetricsConfig | undefined;
   /** True to log every change and the client that made it (`audit.enable`); false by default. */
   readonly audit?: boolean | undefined;
   /** The logger. By default nothing is logged. */
@@ -205,9 +219,19 @@ export function checkServerConfig(config: ServerConfig): void {
     throw new TypeError('servers: at least one must vote');
   if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config) && needsAddresses(config))
     checkRecordable(config);
-  for (const [name, port] of [['admin', config.admin] as const, ['metrics', config.metrics] as const])
+  checkHttpPorts(config);
+}
+
+function checkHttpPorts({ admin, metrics }: ServerConfig): void {
+  for (const [name, port] of [['admin', admin] as const, ['metrics', metrics] as const]) {
     if (port !== undefined) checkWhole(`${name}.port`, port.port, 0, 65_535);
-  const { hosts = [] } = config.admin ?? {};
+    // The message must not repeat a key that was given in the wrong place.
+    if (port?.tls !== undefined && !(typeof port.tls === 'object' && port.tls !== null))
+      throw new TypeError(`${name}.tls must be an object with key and cert`);
+  }
+  if (metrics?.plainPort !== undefined) checkWhole('metrics.plainPort', metrics.plainPort, 1, 65_535);
+  if (admin?.snapshot !== undefined) checkBoolean('admin.snapshot', admin.snapshot);
+  const { hosts = [] } = admin ?? {};
   checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'admin.hosts', 'host names without ports', hosts);
 }
 

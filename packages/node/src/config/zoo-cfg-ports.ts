@@ -1,24 +1,21 @@
-/** Reads the ports from zoo.cfg: client (plain, TLS, WebSocket), admin and metrics. */
+/** Reads the client ports from zoo.cfg: plain, TLS and WebSocket. */
 
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import type { ServerConfig } from './server-config.js';
 import type { ClientPlace, Ensemble } from './zoo-cfg-ensemble.js';
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
-import { ADMIN_CLOSED, ADMIN_LOCAL } from './zoo-cfg-notes.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
 /** ZooKeeper's default bind address. */
-const EVERY_ADDRESS = '*';
+export const EVERY_ADDRESS = '*';
 
 const ANY_NUMBER = 0x7fff_ffff;
-const ADMIN_PORT = 8_080;
-const METRICS_PORT = 7_000;
 
 /** The options shared by all client ports. */
 type Shared = Pick<ListenOptions, 'connectionsPerAddressMax' | 'connectionsMax'>;
 
-type Ports = Pick<ServerConfig, 'client' | 'secureClient' | 'webSocket' | 'words' | 'admin' | 'metrics'>;
+type Ports = Pick<ServerConfig, 'client' | 'secureClient' | 'webSocket' | 'words'>;
 
 export function takePorts(keys: ZooCfgKeys, ensemble: Ensemble): Ports {
   const shared: Shared = {
@@ -41,8 +38,6 @@ export function takePorts(keys: ZooCfgKeys, ensemble: Ensemble): Ports {
     ...(secure.port !== undefined && tls !== undefined && { secureClient: { ...shared, host: secure.host, port: secure.port, tls } }),
     ...takeWebSocket(keys, shared, plain.host),
     words: takeWords(keys),
-    ...takeAdmin(keys),
-    ...takeMetrics(keys),
   };
 }
 
@@ -84,38 +79,6 @@ function takeWords(keys: ZooCfgKeys): readonly string[] | undefined {
   if (unknown.length > 0)
     keys.notes.push(`${unknown.join(', ')} in ${entry.key} changes nothing: there are ${WORD_NAMES.join(', ')} and *`);
   return words.filter(isKnown);
-}
-
-function takeAdmin(keys: ZooCfgKeys): Pick<ServerConfig, 'admin'> {
-  const enabled = keys.flag('admin.enableServer');
-  const port = keys.number('admin.serverPort', 1, 65_535) ?? ADMIN_PORT;
-  const host = keys.take('admin.serverAddress')?.value;
-  const unrestricted = keys.flag('quorate.adminUnrestricted') === true;
-  const names = keys.take('quorate.adminHosts');
-  const snapshot = keys.take('admin.snapshot.enabled');
-  const clientAuth = keys.take('admin.needClientAuth');
-  if (enabled === undefined) keys.notes.push(ADMIN_CLOSED);
-  if (enabled !== true) return {};
-  if (clientAuth !== undefined && keys.flagIn(clientAuth) === true)
-    keys.refuse(clientAuth, 'the admin port cannot ask for certificates: leave this out, and put a TLS proxy in front of it');
-  if (snapshot !== undefined && keys.flagIn(snapshot) === !unrestricted) {
-    if (unrestricted) keys.refuse(snapshot, 'quorate.adminUnrestricted=true opens the command snapshot too: leave one of them out');
-    else keys.notes.push('admin.snapshot.enabled changes nothing: quorate.adminUnrestricted=true opens the command snapshot');
-  }
-  if (!unrestricted) return { admin: { host: host ?? EVERY_ADDRESS, port } };
-  if (host === undefined) keys.notes.push(ADMIN_LOCAL);
-  const hosts = names?.value.split(',').map((name) => name.trim());
-  return { admin: { ...(host !== undefined && { host }), port, unrestricted, ...(hosts !== undefined && { hosts }) } };
-}
-
-function takeMetrics(keys: ZooCfgKeys): Pick<ServerConfig, 'metrics'> {
-  const provider = keys.take('metricsProvider.className');
-  const port = keys.number('metricsProvider.httpPort', 0, 65_535) ?? METRICS_PORT;
-  const host = keys.take('metricsProvider.httpHost')?.value ?? EVERY_ADDRESS;
-  if (provider === undefined || /\.(?:Default|Null)MetricsProvider$/.test(provider.value)) return {};
-  if (!provider.value.endsWith('.PrometheusMetricsProvider'))
-    keys.refuse(provider, 'must be org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider, or be left out');
-  return { metrics: { host, port } };
 }
 
 /** Translates 0 and −1, which mean "no limit" in ZooKeeper. */

@@ -7,12 +7,24 @@ import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
 const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
 type Version = (typeof VERSIONS)[number];
 
-/** @param isUsed false if no port has these settings. They are then not checked. */
-export function takeProtocols(keys: ZooCfgKeys, prefix: string, isUsed: boolean): TlsProtocols {
-  const protocol = keys.take(`${prefix}.protocol`);
-  const enabled = keys.take(`${prefix}.enabledProtocols`);
-  const suites = keys.take(`${prefix}.ciphersuites`);
-  if (!isUsed) return {};
+type ProtocolLines = Readonly<Record<'protocol' | 'enabled' | 'suites', Entry | undefined>>;
+
+/** Consumes the keys, and returns a function that checks them. An unused setting is not checked. */
+export function takeProtocols(keys: ZooCfgKeys, prefix: string): () => TlsProtocols {
+  const lines: ProtocolLines = {
+    // The metrics provider has no such key.
+    protocol: prefix.startsWith('ssl') ? keys.take(`${prefix}.protocol`) : undefined,
+    enabled: keys.take(`${prefix}.enabledProtocols`),
+    suites: keys.take(`${prefix}.ciphersuites`),
+  };
+  let protocols: TlsProtocols | undefined;
+  return () => {
+    protocols ??= protocolsOf(keys, lines);
+    return protocols;
+  };
+}
+
+function protocolsOf(keys: ZooCfgKeys, { protocol, enabled, suites }: ProtocolLines): TlsProtocols {
   const allowed = enabled === undefined ? versionsOf(keys, protocol) : listed(keys, enabled, versionNamed, 'TLSv1.2 or TLSv1.3');
   if (suites === undefined) return rangeOf(allowed);
   const ciphers = listed(keys, suites, opensslName, 'suites such as TLS_AES_256_GCM_SHA384 or TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384');

@@ -74,10 +74,20 @@ const applied: readonly KeyGroup[] = [
   { keys: '4lw.commands.whitelist', why: '`srvr` is always answered' },
   { keys: 'admin.enableServer admin.serverPort admin.serverAddress', why: 'the admin port is closed unless `admin.enableServer=true`' },
   {
-    keys: 'admin.snapshot.enabled admin.needClientAuth',
-    why: 'with an open admin port, `admin.needClientAuth=true` is refused. `quorate.adminUnrestricted` opens `snapshot`, and is refused beside `admin.snapshot.enabled=false`',
+    keys: 'admin.forceHttps admin.portUnification admin.needClientAuth',
+    why: '[HTTPS](monitoring.md#https) with the stores of `ssl.quorum.*`. `admin.needClientAuth=true` needs `admin.forceHttps=true`',
   },
-  { keys: 'metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort', why: 'Prometheus' },
+  { keys: 'admin.snapshot.enabled', why: 'unless it is `true`, only the superuser may [take a snapshot](monitoring.md#authentication)' },
+  { keys: 'metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.httpsPort', why: 'Prometheus' },
+  {
+    keys: [
+      'metricsProvider.ssl.keyStore.location metricsProvider.ssl.keyStore.password metricsProvider.ssl.keyStore.passwordPath',
+      'metricsProvider.ssl.keyStore.type metricsProvider.ssl.trustStore.location metricsProvider.ssl.trustStore.password',
+      'metricsProvider.ssl.trustStore.passwordPath metricsProvider.ssl.trustStore.type metricsProvider.ssl.need.client.auth',
+      'metricsProvider.ssl.want.client.auth metricsProvider.ssl.enabledProtocols metricsProvider.ssl.ciphersuites',
+    ].join(' '),
+    why: '[HTTPS](monitoring.md#https) on `metricsProvider.httpsPort`',
+  },
   {
     keys: 'localSessionsEnabled localSessionsUpgradingEnabled readonlymode.enabled',
     why: 'read-only mode begins after 2 s or one tick, whichever is longer, but within two ticks',
@@ -113,7 +123,7 @@ const own: readonly KeyGroup[] = [
     keys: 'quorate.adminUnrestricted',
     why: '`true` [opens](monitoring.md#admin-port) the whole admin port, on 127.0.0.1 unless `admin.serverAddress` names another address',
   },
-  { keys: 'quorate.adminHosts', why: 'further host names of the unrestricted admin port, separated by commas' },
+  { keys: 'quorate.adminHosts', why: 'further host names of the admin port, separated by commas' },
   { keys: 'quorate.insecurePeers', why: '`true` declares that the network between the servers is trusted' },
 ];
 
@@ -163,8 +173,8 @@ const ignored: readonly KeyGroup[] = [
     same: ['false'],
   },
   {
-    keys: 'admin.idleTimeout admin.commandURL admin.portUnification admin.rateLimiterIntervalInMS admin.restore.enabled',
-    why: 'the admin port speaks only HTTP, has limits of its own, serves its commands at /commands, and cannot restore',
+    keys: 'admin.idleTimeout admin.commandURL admin.rateLimiterIntervalInMS admin.restore.enabled',
+    why: 'the admin port has limits of its own, serves its commands at /commands, and cannot restore',
     same: ['/commands'],
   },
   {
@@ -224,15 +234,6 @@ const refused: readonly KeyGroup[] = [
   {
     keys: 'ssl.context.supplier.class ssl.quorum.context.supplier.class',
     why: 'Java classes cannot be loaded: give the files by ssl.keyStore.location and ssl.trustStore.location',
-  },
-  {
-    keys: 'admin.forceHttps',
-    why: 'the admin port speaks only HTTP: leave this out, and put a TLS proxy in front of it',
-    same: ['false'],
-  },
-  {
-    keys: 'metricsProvider.httpsPort',
-    why: 'metrics are served only over HTTP: give metricsProvider.httpPort, and put a TLS proxy in front of it',
   },
   {
     keys: 'DigestAuthenticationProvider.enabled',

@@ -20,14 +20,14 @@ const CLIENT_AUTH = new Map<string, ClientTls['clientCertificates']>([
  */
 export function takeClientTls(keys: ZooCfgKeys, needed: Entry | undefined): ClientTls | undefined {
   const stores = takeStores(keys, 'ssl');
-  const protocols = takeProtocols(keys, 'ssl', needed !== undefined);
+  const protocols = takeProtocols(keys, 'ssl');
   const auth = keys.take('ssl.clientAuth');
   const clientCertificates = CLIENT_AUTH.get(auth?.value.toLowerCase() || 'need');
   if (clientCertificates === undefined) keys.refuse(auth as Entry, 'must be need, want or none');
   const verifyClientAddress = takeClientVerification(keys);
   if (stores.keyStore === undefined && needed !== undefined)
     keys.refuse(needed, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
-  const identity = readIdentity(keys, stores, protocols);
+  const identity = readIdentity(keys, stores, needed === undefined ? {} : protocols());
   return identity && { ...identity, clientCertificates, ...(verifyClientAddress && { verifyClientAddress }) };
 }
 
@@ -46,21 +46,19 @@ function takeClientVerification(keys: ZooCfgKeys): boolean {
 }
 
 /** Returns the TLS settings for peers, or undefined if they do not use TLS. */
-export function takePeerTls(keys: ZooCfgKeys): QuorumTls | undefined {
+export function takePeerTls(keys: ZooCfgKeys, stores: TlsKeys): QuorumTls | undefined {
   const enabled = keys.take('sslQuorum');
   const dialsTls = keys.flagIn(enabled) === true;
   const alsoPlain = keys.flag('portUnification') === true;
-  const stores = takeStores(keys, 'ssl.quorum');
-  const protocols = takeProtocols(keys, 'ssl.quorum', dialsTls || alsoPlain);
   const verification = takePeerVerification(keys);
   if (!dialsTls && !alsoPlain) return undefined;
-  if (stores.keyStore === undefined || stores.trustStore === undefined) {
+  if (!stores.hasKeyStore || !stores.hasTrustStore) {
     const needs = 'needs ssl.quorum.keyStore.location and ssl.quorum.trustStore.location';
     if (dialsTls) keys.refuse(enabled as Entry, needs);
     else keys.notes.push(`portUnification changes nothing: it ${needs}`);
     return undefined;
   }
-  const identity = readIdentity(keys, stores, protocols);
+  const identity = stores.read();
   return identity && { ...identity, ...verification, ...(alsoPlain && { alsoPlain, dialPlain: !dialsTls }) };
 }
 
@@ -69,6 +67,24 @@ function takePeerVerification(keys: ZooCfgKeys): Pick<QuorumTls, 'verifyHosts'> 
   const ofCallers = keys.flag('ssl.quorum.clientHostnameVerification');
   if (ofDialled === false) return { verifyHosts: 'NONE' };
   return ofCallers === false ? { verifyHosts: 'DIALLED' } : {};
+}
+
+/** The stores and protocols under one prefix, such as `ssl.quorum`. Ports may share them. */
+export interface TlsKeys {
+  readonly hasKeyStore: boolean;
+  readonly hasTrustStore: boolean;
+  /** Reads the files. If one is unusable, records an error and returns undefined. */
+  read(): PeerTls | undefined;
+}
+
+export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
+  const stores = takeStores(keys, prefix);
+  const protocols = takeProtocols(keys, prefix);
+  return {
+    hasKeyStore: stores.keyStore !== undefined,
+    hasTrustStore: stores.trustStore !== undefined,
+    read: () => readIdentity(keys, stores, protocols()),
+  };
 }
 
 /** A file of keys or certificates. */

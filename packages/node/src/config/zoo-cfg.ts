@@ -10,10 +10,11 @@ import { isWildcard } from '../peers/peer-address.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
 import { takeFixed } from './zoo-cfg-fixed.js';
+import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { NO_RECONFIG } from './zoo-cfg-notes.js';
 import { takePorts } from './zoo-cfg-ports.js';
-import { takePeerTls } from './zoo-cfg-tls.js';
+import { type TlsKeys, takePeerTls, takeTlsKeys } from './zoo-cfg-tls.js';
 
 export { ZooCfgError } from './zoo-cfg-keys.js';
 
@@ -50,13 +51,16 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
   const isElsewhere = dataLogDir !== undefined && dataLogDir !== dataDir;
   if (isElsewhere) keys.notes.push('dataLogDir changes nothing: log and snapshots are in dataDir, so put that on the fast disk');
   const ensemble = takeEnsemble(keys, dataDir);
+  const quorumTls = takeTlsKeys(keys, 'ssl.quorum');
   const config: ServerConfig = {
     ...takeTimes(keys),
     dataDir,
     ...ensemble.config,
     ...takeReconfig(keys, ensemble.config),
-    ...takePeers(keys),
+    ...takePeers(keys, quorumTls),
     ...takePorts(keys, ensemble),
+    ...takeAdmin(keys, quorumTls),
+    ...takeMetrics(keys),
     ...takeRules(keys),
   };
   takeFixed(keys);
@@ -101,9 +105,9 @@ function takeReconfig(keys: ZooCfgKeys, { servers }: ServerConfig): ServerConfig
   return config;
 }
 
-function takePeers(keys: ZooCfgKeys): ServerConfig {
+function takePeers(keys: ZooCfgKeys, quorumTls: TlsKeys): ServerConfig {
   return {
-    peerTls: takePeerTls(keys),
+    peerTls: takePeerTls(keys, quorumTls),
     peerHost: keys.flag('quorumListenOnAllIPs') === true ? '*' : undefined,
     insecurePeers: keys.flag('quorate.insecurePeers'),
   };

@@ -2,31 +2,33 @@
  * The admin port (`AdminServer`). It serves ZooKeeper's commands as JSON under `/commands`, and
  * `/health`, `/ready` and `/may-stop` for scripts and Kubernetes.
  *
- * Commands that change state or reveal data or clients are disabled, unless `admin.unrestricted`
- * opens them to anyone who can reach the port (CVE-2025-58457). Changes require POST, and requests
- * of foreign web pages are refused. Session ids are hexadecimal strings.
+ * Commands that change state or reveal data or clients need authentication (`admin-access.ts`,
+ * CVE-2025-58457). Changes require POST. Session ids are hexadecimal strings.
  */
-import type { IncomingHttpHeaders } from 'node:http';
+import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
 import { ensembleConfigOf } from '../server-parts.js';
-import type { HttpAnswer } from '../sockets/http-port.js';
+import type { Answerer, HttpAnswer, HttpRequest } from '../sockets/http-port.js';
+import { plainAddress } from '../sockets/plain-address.js';
 import { writeBackup } from '../store/backup-file.js';
-import { isCrossSite, namesThisServer } from './foreign-pages.js';
+import { type Access, denialOf } from './admin-access.js';
 import { configurationOf, confText, environmentOf, grouped } from './four-letter-words.js';
 import { answerMayStop } from './may-stop.js';
 import { operationName } from './operation-names.js';
+import { type Logger, silent } from './server-log.js';
 import { rounded } from './server-report.js';
 import { FULL_VERSION } from './server-version.js';
 import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from './server-view.js';
+import { withoutRepeats } from './without-repeats.js';
 
 interface AdminCommand {
-  /** `OPEN` is always allowed. `READ` reveals data or clients. `CHANGE` changes state. */
-  readonly access: 'OPEN' | 'READ' | 'CHANGE';
+  readonly access: Access;
   /** True if the command works even while the server is not serving clients. */
   readonly always?: boolean;
-  run(view: ServerView): object;
+  /** Returns the fields of the answer, or what is wrong with the body of the request. */
+  run(view: ServerView, body: string | undefined): object | string;
 }
 
 /** The only command that does not return JSON. It streams a backup. */
@@ -48,6 +50,7 @@ const commands: ReadonlyMap<string, AdminCommand> = new Map<string, AdminCommand
   ['observers', { access: 'OPEN', run: ({ server }) => ({ synced_observers: server.synchronizedLearners?.observers ?? 0 }) }],
   ['ruok', { access: 'OPEN', always: true, run: () => ({}) }],
   ['server_stats', { access: 'OPEN', run: serverStats }],
+  ['shed_connections', { access: 'CHANGE', run: shedConnections }],
   [SNAPSHOT, { access: 'READ', run: () => ({}) }],
   ['stat_reset', { access: 'CHANGE', run: ({ server }) => done(server.resetTraffic()) }],
   ['stats', { access: 'READ', run: (view) => ({ ...serverStats(view), connections: view.server.connections.map(connectionJson) }) }],
@@ -72,6 +75,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['lsnp', 'last_snapshot'],
   ['mntr', 'monitor'],
   ['obsr', 'observers'],
+  ['shed', 'shed_connections'],
   ['srst', 'stat_reset'],
   ['srvr', 'server_stats'],
   ['stat', 'stats'],
@@ -80,14 +84,14 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['wchs', 'watch_summary'],
 ]);
 
-interface AdminRequest {
-  readonly method: string;
-  readonly path: string;
-  readonly headers: IncomingHttpHeaders;
+/** Returns the function that answers the requests to an admin port. */
+export function adminAnswerer(view: ServerView): Answerer {
+  const log = withoutRepeats(view.config.log ?? silent);
+  return (request) => answerAdmin(view, request, log);
 }
 
-/** Answers a request to the admin port. */
-export function answerAdmin(view: ServerView, { method, path, headers }: AdminRequest): HttpAnswer {
+function answerAdmin(view: ServerView, request: HttpRequest, log: Logger): HttpAnswer {
+  const { path, headers, socket } = request;
   if (path === '/health') return plain(200, 'ok\n');
   if (path === '/ready') return view.server.isReadOnly || view.isReady() ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
   if (path === '/may-stop') return answerMayStop(view);
@@ -97,32 +101,22 @@ export function answerAdmin(view: ServerView, { method, path, headers }: AdminRe
   const name = shortNames.get(asked) ?? asked;
   const command = commands.get(name);
   if (command === undefined) return refused(404, name, `Unknown command: ${name}`);
-  const fault = pageFault(view, headers, command);
-  return fault === undefined ? answerCommand(view, method, name, command) : refused(403, name, fault);
+  const denial = denialOf(view, request, { name, access: command.access });
+  if (denial === undefined) return answerCommand(view, request, name, command);
+  if (headers.authorization !== undefined)
+    log.warn({ address: plainAddress(socket.remoteAddress), command: name }, `an admin command was refused: ${denial.reason}`);
+  return refused(denial.status, name, denial.reason);
 }
 
-/** Returns a reason to refuse the request if a foreign web page may have made it. */
-function pageFault({ config }: ServerView, headers: IncomingHttpHeaders, { access }: AdminCommand): string | undefined {
-  if (config.admin?.unrestricted !== true) return undefined;
-  if (isCrossSite(headers)) return 'this port does not answer pages of other sites: open its address directly';
-  // Monitoring may use any name for the commands that are always open.
-  if (access === 'OPEN' || namesThisServer(headers, config)) return undefined;
-  return 'the Host header does not name this server: use its IP address, or add the name to admin.hosts (quorate.adminHosts in zoo.cfg)';
-}
-
-function answerCommand(view: ServerView, method: string, name: string, { access, always = false, run }: AdminCommand): HttpAnswer {
-  if (access !== 'OPEN' && view.config.admin?.unrestricted !== true)
-    return refused(
-      403,
-      name,
-      `${name} is closed here: admin.unrestricted opens it, or --admin-unrestricted, or quorate.adminUnrestricted=true in zoo.cfg`,
-    );
+function answerCommand(view: ServerView, { method, body }: HttpRequest, name: string, command: AdminCommand): HttpAnswer {
+  const { access, always = false, run } = command;
   const allowed = access === 'CHANGE' ? ['POST'] : ['GET', 'HEAD'];
   if (!allowed.includes(method)) return refused(405, name, `${name} requires ${allowed[0]}`);
   // The text is ZooKeeper's.
   if (!always && !isRunning(view)) return refused(503, name, 'This ZooKeeper instance is not currently serving requests');
   if (name === SNAPSHOT) return method === 'GET' ? backup(view) : refused(405, name, `${name} requires GET`);
-  return json(200, { ...run(view), command: name, error: null });
+  const fields = run(view, body);
+  return typeof fields === 'string' ? refused(400, name, fields) : json(200, { ...fields, command: name, error: null });
 }
 
 /** Streams a backup of the state. The header `last_zxid` names its zxid, as in ZooKeeper. */
@@ -244,6 +238,24 @@ function serverStats(view: ServerView): object {
     },
     node_count: server.tree.nodeCount,
   };
+}
+
+/** Closes each client connection with the probability that the body names (ZOOKEEPER-5015). */
+function shedConnections({ server, config }: ServerView, body = ''): object | string {
+  const percentage = percentageIn(body);
+  if (percentage === undefined) return 'the body must be JSON with a whole percentage from 0 to 100, such as {"percentage": 25}';
+  const shed = server.shedConnections(() => realRandom.uint32() < (percentage / 100) * 2 ** 32);
+  config.log?.info({ sid: server.sid, percentage, shed }, 'connections were shed');
+  return { connections_shed: shed, percentage_requested: percentage };
+}
+
+function percentageIn(body: string): number | undefined {
+  try {
+    const { percentage } = JSON.parse(body) as { readonly percentage?: unknown };
+    return typeof percentage === 'number' && Number.isInteger(percentage) && percentage >= 0 && percentage <= 100 ? percentage : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 function votingView(view: ServerView): object {

@@ -2,6 +2,7 @@
  * A server's counters for `mntr`, `monitor` and Prometheus, named as in ZooKeeper's
  * `ServerMetrics`.
  */
+import { OpCode } from '@quorate/protocol';
 import type { ServerView } from './server-view.js';
 
 export interface ServerCounter {
@@ -15,6 +16,38 @@ const ofServer = (name: string, help: string, read: (counts: ServerView['server'
   help,
   read: ({ server }) => read(server.counts),
 });
+
+/** The opcodes that each of the counters `op_count_*` sums up. */
+const OPERATIONS: Readonly<Record<string, readonly number[]>> = {
+  add_watch: [OpCode.addWatch],
+  check: [OpCode.check],
+  check_watches: [OpCode.checkWatches],
+  close_session: [OpCode.closeSession],
+  create: [OpCode.create, OpCode.create2, OpCode.createContainer, OpCode.createTTL],
+  create_session: [OpCode.createSession],
+  delete: [OpCode.delete],
+  exists: [OpCode.exists],
+  get_acl: [OpCode.getACL],
+  get_all_children_number: [OpCode.getAllChildrenNumber],
+  get_children: [OpCode.getChildren, OpCode.getChildren2],
+  get_data: [OpCode.getData],
+  get_ephemerals: [OpCode.getEphemerals],
+  multi: [OpCode.multi],
+  multi_read: [OpCode.multiRead],
+  ping: [OpCode.ping],
+  reconfig: [OpCode.reconfig],
+  remove_watches: [OpCode.removeWatches],
+  set_acl: [OpCode.setACL],
+  set_data: [OpCode.setData],
+  set_watches: [OpCode.setWatches, OpCode.setWatches2],
+  sync: [OpCode.sync],
+  who_am_i: [OpCode.whoAmI],
+};
+
+const ofOperations = (name: string, types: readonly number[]): ServerCounter =>
+  ofServer(`op_count_${name}`, `requests of the clients of this server: ${name}`, (counts) =>
+    types.reduce((sum, type) => sum + counts.requests(type), 0),
+  );
 
 /** The counters. Each starts at zero with the server and never decreases. */
 export const SERVER_COUNTERS: readonly ServerCounter[] = [
@@ -42,6 +75,10 @@ export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('request_throttle_wait_count', 'requests that had to wait because too much was under way', (counts) => counts.requestsHeldBack),
   ofServer('large_requests_rejected', 'large requests rejected by the request throttle', (counts) => counts.largeRequestsRejected),
   ofServer('auth_failed_count', 'failed authentication attempts', (counts) => counts.authFailures),
+  ofServer('ttl_node_created_count', 'znodes with a TTL that were created', (counts) => counts.ttlZnodesCreated),
+  ofServer('ttl_node_deleted_count', 'znodes with a TTL that expired or were deleted', (counts) => counts.ttlZnodesDeleted),
+  ofOperations('total', Object.values(OPERATIONS).flat()),
+  ...Object.entries(OPERATIONS).map(([name, types]) => ofOperations(name, types)),
 ];
 
 /** The number of watchers per event, exported to Prometheus as summaries without quantiles. */

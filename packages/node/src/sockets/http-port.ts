@@ -1,11 +1,13 @@
-/** A small HTTP server that routes by method and path, with short timeouts. */
+/** A small HTTP or HTTPS server that routes by method and path, with short timeouts. */
 
-import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import type { AddressInfo, Server, Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { hostPort } from '@quorate/protocol/internal';
 import type { HttpPort } from '../config/server-config.js';
+import type { Logger } from '../monitoring/server-log.js';
+import { httpsFront } from './https-front.js';
 import { listenAt } from './listen-port.js';
 
 export interface HttpAnswer {
@@ -16,14 +18,22 @@ export interface HttpAnswer {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/**
- * Answers a request. A client can forge the headers, so they may be a reason to refuse it but never
- * to trust it (CVE-2024-51504).
- */
-export type Answerer = (method: string, path: string, headers: IncomingHttpHeaders) => HttpAnswer | Promise<HttpAnswer>;
+export interface HttpRequest {
+  readonly method: string;
+  readonly path: string;
+  /** A client can forge these, so they prove nothing but a secret in them (CVE-2024-51504). */
+  readonly headers: IncomingHttpHeaders;
+  /** The body as text; undefined if it is too long. */
+  readonly body: string | undefined;
+  /** The connection, which knows the address and the certificate of the client. */
+  readonly socket: Socket;
+}
+
+export type Answerer = (request: HttpRequest) => HttpAnswer | Promise<HttpAnswer>;
 
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
+const BODY_BYTES_MAX = 4_096;
 
 /** The interval between checks for timed-out requests, in milliseconds. */
 const CHECK_MS = 1_000;
@@ -37,22 +47,23 @@ export interface OpenHttpPort {
   close(): Promise<void>;
 }
 
-/** @throws ListenError if the port cannot be bound. */
-export async function openHttpPort({ host = '127.0.0.1', port }: HttpPort, answer: Answerer): Promise<OpenHttpPort> {
+/** @throws ListenError if the port cannot be bound, TypeError if `tls` cannot be used. */
+export async function openHttpPort({ host = '127.0.0.1', port, tls }: HttpPort, answer: Answerer, log?: Logger): Promise<OpenHttpPort> {
   const { createServer } = await import('node:http');
   const times = { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
-  const server = createServer(times, (request, response) => {
+  const http = createServer(times, (request, response) => {
     // Nothing awaits this promise, so a failure must not become an unhandled rejection.
     respond(request, response, answer).catch(() => response.destroy());
   });
+  const server: Server = tls === undefined ? http : httpsFront(http, tls, log);
+  const sockets = new Set<Socket>();
   server.maxConnections = CONNECTIONS_MAX;
+  server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))));
   await listenAt(server, host, port);
-  return { address: addressOf(server), close: () => closed(server) };
+  return { address: addressOf(server), close: () => closed(server, sockets) };
 }
 
 async function respond(request: IncomingMessage, response: ServerResponse, answer: Answerer): Promise<void> {
-  // No route reads the request body.
-  request.resume();
   const { status, type, body, headers } = await answerTo(request, answer);
   const described = { 'content-type': type, 'cache-control': 'no-store', ...headers };
   response.setTimeout(STALL_MS_MAX, () => response.destroy());
@@ -66,14 +77,31 @@ async function respond(request: IncomingMessage, response: ServerResponse, answe
   response.end(request.method === 'HEAD' ? undefined : body);
 }
 
-async function answerTo({ method = '', url = '', headers }: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
+async function answerTo(request: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
+  const { method = '', url = '', headers, socket } = request;
+  const body = await bodyOf(request);
   const path = pathOf(url);
   if (path === undefined) return { status: 400, type: 'text/plain', body: 'invalid path\n' };
   try {
-    return await answer(method, path, headers);
+    return await answer({ method, path, headers, body, socket });
   } catch {
     return { status: 500, type: 'text/plain', body: 'internal error\n' };
   }
+}
+
+/** Reads the body. Resolves to undefined as soon as it is too long, and discards the rest. */
+function bodyOf(request: IncomingMessage): Promise<string | undefined> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    request.on('data', (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes > BODY_BYTES_MAX) resolve(undefined);
+      else chunks.push(chunk);
+    });
+    request.once('end', () => resolve(Buffer.concat(chunks).toString()));
+    request.once('error', reject);
+  });
 }
 
 /**
@@ -90,9 +118,9 @@ function addressOf(server: Server): string {
   return hostPort(address, port);
 }
 
-function closed(server: Server): Promise<void> {
+function closed(server: Server, sockets: ReadonlySet<Socket>): Promise<void> {
   return new Promise((resolve) => {
     server.close(() => resolve());
-    server.closeAllConnections();
+    for (const socket of sockets) socket.destroy();
   });
 }

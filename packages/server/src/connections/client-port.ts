@@ -285,6 +285,7 @@ export class ClientPort implements Connection {
   }
 
   #processRequest(xid: number, request: Request): void {
+    this.#host.counts.requested(request.type);
     if (this.#openSession.standing !== 'ENSEMBLE' && this.#answerWithoutLeader(xid, request)) return;
     if (isWrite(request)) {
       if (!canBeForwarded(request)) return this.#enqueue(this.#pendingError(xid, ErrorCode.BAD_ARGUMENTS));

@@ -19,6 +19,7 @@ import {
   formatConfig,
   JuteWriter,
   makeZxid,
+  markApacheTxn,
   OpCode,
   type ReconfigRequest,
   type Txn,
@@ -388,7 +389,9 @@ export class Leadership {
     const digest = this.#changes.digest();
     this.#prepared.push({ header, txn, digest });
     this.#lastProposed = header.zxid;
-    const payload = encodeTxn(header, txn, digest, this.#writer);
+    const encoded = encodeTxn(header, txn, digest, this.#writer);
+    // A server of 0.2.0 stops at a version that skips a number, unless Apache's rules apply to it.
+    const payload = this.#changes.versionSkippedAt === header.zxid ? markApacheTxn(encoded) : encoded;
     this.#options.counts.proposed(payload.length);
     const zxid = broadcast.propose(payload);
     assert(zxid === header.zxid, 'a proposal takes the zxid that was announced');

@@ -59,6 +59,8 @@ interface Undo {
 }
 
 export class PendingChanges {
+  /** The last txn in which a version has skipped −1, if any. */
+  versionSkippedAt: Zxid | undefined = undefined;
   readonly #tree: DataTree;
   #newest = new Map<string, ChangeRecord>();
   /**

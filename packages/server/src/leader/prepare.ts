@@ -261,7 +261,7 @@ function prepareSetData(changes: PendingChanges, { path, data, version }: SetDat
   if (txnBytesMax({ path, data }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
   const after = changes.draft(node, zxid);
   changes.setData(after, data);
-  after.version = (node.version + 1) | 0;
+  after.version = nextVersion(changes, node.version, zxid);
   after.mzxid = zxid;
   after.mtime = time;
   changes.record(after);
@@ -281,7 +281,7 @@ function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, 
   if (txnBytesMax({ path, acl }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
   const after = changes.draft(node, zxid);
   after.acl = acl;
-  after.aversion = (node.aversion + 1) | 0;
+  after.aversion = nextVersion(changes, node.aversion, zxid);
   changes.record(after);
   return { type: OpCode.setACL, path, acl, version: after.aversion };
 }
@@ -293,6 +293,13 @@ function prepareCheck(changes: PendingChanges, { path, version }: CheckRequest, 
   if (!permits(node.acl, Permission.READ, authIds)) return ErrorCode.NO_AUTH;
   if (!isExpected(version, node.version)) return ErrorCode.BAD_VERSION;
   return { type: OpCode.check, path, version: (node.version + 1) | 0 };
+}
+
+/** Increments a version, but skips −1, which a request could not insist on (ZOOKEEPER-4743). */
+function nextVersion(changes: PendingChanges, version: number, zxid: Zxid): number {
+  if (version !== -2) return (version + 1) | 0;
+  changes.versionSkippedAt = zxid;
+  return 0;
 }
 
 /** Compares versions. −1 matches any version (`checkAndIncVersion`). */

@@ -2,13 +2,20 @@
  * Counters since the server started (`ServerMetrics`). They do not affect its behaviour, and `srst`
  * does not reset them.
  */
-import { EventType } from '@quorate/protocol';
+import { EventType, OpCode } from '@quorate/protocol';
 import { LatencyCounts } from './latency-counts.js';
 
 /** The number of events of one type (`count`), and of the watchers they fired (`sum`). */
 export interface FiredWatches {
   count: number;
   sum: number;
+}
+
+/** ZooKeeper's opcodes, −11 to 107, differ in their lowest seven bits. */
+const SLOTS = 128;
+
+function slotOf(type: number): number {
+  return type === OpCode.getChildrenPage ? OpCode.getChildren : type & (SLOTS - 1);
 }
 
 export class ServerCounts {
@@ -31,6 +38,9 @@ export class ServerCounts {
   largeRequestsRejected = 0;
   /** Failed addauth requests. */
   authFailures = 0;
+  /** Znodes with a TTL that the txns applied here have created, and deleted. */
+  ttlZnodesCreated = 0;
+  ttlZnodesDeleted = 0;
   /** Sizes of the txns that this server has proposed; −1 before the first. */
   proposalBytesLast = -1;
   proposalBytesMin = -1;
@@ -42,6 +52,18 @@ export class ServerCounts {
   readonly nodeDeletedWatches: FiredWatches = { count: 0, sum: 0 };
   readonly nodeChangedWatches: FiredWatches = { count: 0, sum: 0 };
   readonly nodeChildrenWatches: FiredWatches = { count: 0, sum: 0 };
+  /** The requests of this server's clients, by `slotOf` their opcode. */
+  readonly #requests = new Float64Array(SLOTS);
+
+  /** Counts a request. */
+  requested(type: number): void {
+    (this.#requests[slotOf(type)] as number)++;
+  }
+
+  /** Returns the number of requests with an opcode. Pages of children count as getChildren. */
+  requests(type: number): number {
+    return this.#requests[slotOf(type)] as number;
+  }
 
   /** Records the size of a proposal. */
   proposed(bytes: number): void {

@@ -155,6 +155,13 @@ export class ClientFront {
     for (const port of this.#clients.ports) port.resetTraffic();
   }
 
+  /** Closes the chosen connections, and returns their number. */
+  shedConnections(isChosen: () => boolean): number {
+    const chosen = this.#clients.ports.filter(() => isChosen());
+    for (const port of chosen) port.close();
+    return chosen.length;
+  }
+
   get localSessionCount(): number {
     return this.#localSessions.size;
   }
@@ -467,6 +474,7 @@ export class ClientFront {
         counts.connectionRequests++;
         if (sessionId !== 0n) counts.connectionRevalidations++;
         if (!admitted) counts.connectionsRejected++;
+        else if (sessionId === 0n) counts.requested(OpCode.createSession);
         return admitted;
       },
       onPaused: (port, paused) => this.#clients.setPaused(port, paused),

@@ -34,10 +34,13 @@ const house = [
 
 const staticImports = [{ selector: 'ImportExpression', message: 'Import statically, so that the import table sees it.' }];
 
-/** A Node package may load its own files and Node's modules on demand. The table allows both. */
+/**
+ * A Node package may load its own files and Node's modules on demand. The table allows both. An
+ * optional peer may be missing, so a function `importOptional` hides its name from bundlers.
+ */
 const ownImportsOnDemand = [
   {
-    selector: String.raw`ImportExpression:not([source.value=/^(node:|\.(?!.*\x2f(src|test|packages)\x2f))/])`,
+    selector: String.raw`ImportExpression:not([source.value=/^(node:|\.(?!.*\x2f(src|test|packages)\x2f))/], FunctionDeclaration[id.name="importOptional"] *)`,
     message: 'Import another package statically, so that the import table sees it.',
   },
 ];

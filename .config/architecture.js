@@ -39,7 +39,7 @@ export const packages = {
     libraries: ['fast-check'],
     platform: 'src/platform',
   },
-  connect: { kind: 'node', imports: ['protocol', 'ports', 'client'] },
+  connect: { kind: 'node', imports: ['protocol', 'ports', 'client'], libraries: ['koffi'] },
   node: {
     kind: 'node',
     imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect'],
@@ -53,7 +53,7 @@ export const packages = {
     deterministic: 'src/coordinator',
   },
   // The command is bundled with the code of `node`, so it needs the same libraries.
-  cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'] },
+  cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'koffi', 'node-forge', 'prom-client', 'ws'] },
 };
 
 /**

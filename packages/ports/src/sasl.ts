@@ -19,6 +19,7 @@ export interface SaslExchange {
    *
    * `done` is called once, after `step` has returned, unless the exchange is closed first. The next
    * step must wait for it. An error ends the login. Its message names the cause and has no secret.
+   * It has the property `isTemporary: true` if the cause may pass, as when a KDC is away.
    */
   step(token: Uint8Array, done: (result: SaslStep | Error) => void): void;
   /** Frees what the exchange holds. It must be called in the end, and may be called at any time. */

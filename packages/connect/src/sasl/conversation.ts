@@ -13,15 +13,16 @@ export interface VerifiableMechanism extends SaslMechanism {
 /** The length of the longest token. Active Directory's tickets stay below it (`MaxTokenSize`). */
 export const SASL_TOKEN_BYTES_MAX = 65_536;
 
-/** Creates an exchange. Closing it runs the `finally` blocks of the conversation. */
-export function exchangeOf(begin: (first: Uint8Array) => Conversation): SaslExchange {
+/** Creates an exchange. Closing it aborts the signal, and runs the `finally` blocks. */
+export function exchangeOf(begin: (first: Uint8Array, signal: AbortSignal) => Conversation): SaslExchange {
   let conversation: Conversation | undefined;
-  let isClosed = false;
+  const closing = new AbortController();
+  const { signal } = closing;
 
   async function answer(token: Uint8Array): Promise<SaslStep> {
     if (token.length > SASL_TOKEN_BYTES_MAX)
       throw new Error(`a SASL token may have ${SASL_TOKEN_BYTES_MAX} bytes, but this one has ${token.length}`);
-    conversation ??= begin(token);
+    conversation ??= begin(token, signal);
     const next = await conversation.next(token);
     if (!next.done) return { token: next.value, isComplete: false };
     // A generator that has ended returns nothing, which must not pass for a success.
@@ -31,14 +32,14 @@ export function exchangeOf(begin: (first: Uint8Array) => Conversation): SaslExch
 
   return {
     step(token, done) {
-      if (isClosed) return;
+      if (signal.aborted) return;
       // In a task of its own, an exception of `done` is not mistaken for a failed login.
-      const report = (result: SaslStep | Error): void => queueMicrotask(() => isClosed || done(result));
+      const report = (result: SaslStep | Error): void => queueMicrotask(() => signal.aborted || done(result));
       // The caller may reuse its bytes.
       answer(new Uint8Array(token)).then(report, report);
     },
     close() {
-      isClosed = true;
+      closing.abort();
       conversation?.return({ token: null }).catch(() => {});
     },
   };

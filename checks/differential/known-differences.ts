@@ -292,7 +292,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
-    row: 'the zxid in the answer to sasl (102), where none is configured',
+    row: 'the zxid in the answer to sasl (102)',
     after: 'none',
     explain(pair, { step, actor }) {
       if (typeOf(step) !== OpCode.sasl) return undefined;

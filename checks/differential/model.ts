@@ -97,9 +97,7 @@ class Model {
     } else if (message.kind === 'connect') {
       this.#closePort(port);
     } else if (message.type === OpCode.sasl) {
-      // Without SASL, the reply has a null token.
-      if (message.error.code === 'UNKNOWN_OPCODE') this.#reply(port, message.xid, ErrorCode.OK, { type: OpCode.sasl, token: null });
-      else this.#closePort(port);
+      this.#closePort(port);
     } else if (message.error.code === 'UNKNOWN_OPCODE' || message.type === OpCode.auth) {
       this.#reply(port, message.xid, message.type === OpCode.auth ? ErrorCode.AUTH_FAILED : ErrorCode.UNIMPLEMENTED);
       this.#closePort(port);
@@ -188,6 +186,9 @@ class Model {
         reply(isProved ? ErrorCode.OK : ErrorCode.AUTH_FAILED);
         return isProved ? undefined : this.#closePort(port);
       }
+      case OpCode.sasl:
+        // Without SASL, the reply has a null token.
+        return reply(ErrorCode.OK, { type: OpCode.sasl, token: null });
       case OpCode.getChildrenPage:
         // ZooKeeper has no such request.
         reply(ErrorCode.UNIMPLEMENTED);

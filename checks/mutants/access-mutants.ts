@@ -368,8 +368,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_PORT,
-        find: '        this.#authIds = ids;\n',
-        replace: '        this.#authIds = ids.slice(-1);\n',
+        find: '        this.#setAuthIds(ids);\n',
+        replace: '        this.#setAuthIds(ids.slice(-1));\n',
       },
     ],
   },
@@ -381,8 +381,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_PORT,
-        find: '        if (ids === undefined) return this.#failAuthentication(xid);\n',
-        replace: '        if (ids === undefined) return this.#enqueue(this.#pendingError(xid, ErrorCode.OK));\n',
+        find: '        if (ids === undefined) return this.#failAuthentication(xid, ',
+        replace: '        if (ids === undefined) return this.#enqueue(this.#pendingError(xid, ErrorCode.OK));\n        void (',
       },
     ],
     expects: 'AuthRequest',

@@ -26,7 +26,7 @@ function expectIn(place: string, names: readonly string[], texts = read(place)):
 
 test('every opcode has a request type, a client call and tests', () => {
   const all = namesIn('packages/protocol/src/opcode.ts', /(?<=^ {2})\w+(?=: -?\d)/gm);
-  const notRequests = ['notification', 'deleteContainer', 'sasl', 'createSession', 'error'];
+  const notRequests = ['notification', 'deleteContainer', 'createSession', 'error'];
   const requestsExcept = (...others: string[]) => all.filter((name) => ![...notRequests, ...others].includes(name));
   const opcodesExcept = (...others: string[]) => requestsExcept(...others).map((name) => `OpCode.${name}`);
   for (const file of ['src/requests.ts', 'test/golden.test.ts']) expectIn(`packages/protocol/${file}`, opcodesExcept());
@@ -36,7 +36,7 @@ test('every opcode has a request type, a client call and tests', () => {
   // The client lists children with getChildren2.
   // A `case` only classifies an opcode, so it does not count.
   const client = read('packages/client/src').map((text) => text.replaceAll(/case OpCode\.\w+/g, ''));
-  expectIn('packages/client/src', opcodesExcept('getChildren'), client);
+  expectIn('packages/client/src', opcodesExcept('getChildren', 'sasl'), client);
 });
 
 test('every recipe is exported, documented and tested', () => {

@@ -8,6 +8,7 @@ import {
   importApache,
   isOverridden,
   type RunningServer,
+  readJavaSettings,
   readZooCfg,
   type ServerConfig,
   startServer,
@@ -18,6 +19,7 @@ import { checkDataDirectory } from './given-directory.js';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { isStalled, jsonLog } from './json-log.js';
+import { jvmProperties } from './jvm-flags.js';
 import { plainLog } from './plain-log.js';
 
 export const SERVE_HELP = `quorate serve [zoo.cfg] [options]: runs a ZooKeeper server until SIGINT or SIGTERM
@@ -48,6 +50,8 @@ no preparation: it starts once all voters are reachable and all their directorie
   --metrics-port N     open a port for Prometheus, on 127.0.0.1; HOST:N for another address
   --websocket-port N   open a client port for WebSocket, on the address of the client port
   --websocket-origins A,B  pages that may connect to it, like https://app.example (default none); * for all
+  --jaas FILE          the jaas.conf for logins by SASL (default: -Djava.security.auth.login.config
+                       in $SERVER_JVMFLAGS or $JVMFLAGS)
   --insecure-peers     allow peer ports without TLS on addresses other than loopback
   --audit              log who changes what
   --log                log to stderr, a line of JSON for each event (default: warnings, as text)
@@ -75,6 +79,7 @@ export const serveOptions = {
   'metrics-port': { type: 'string' },
   'websocket-port': { type: 'string' },
   'websocket-origins': { type: 'string' },
+  jaas: { type: 'string' },
   audit: { type: 'boolean' },
   'insecure-peers': { type: 'boolean' },
   log: { type: 'boolean' },
@@ -158,9 +163,10 @@ function configOf(args: readonly string[], io: Io): Served {
   const { values, positionals } = parseArgs({ args: [...args], options: serveOptions, allowPositionals: true });
   const [file, ...more] = positionals;
   if (more.length > 0) throw new UsageError(`serve takes one file, not ${positionals.join(' ')}`);
-  const { config, apacheLogDir, notes }: ZooCfg = file === undefined ? { config: {}, notes: [] } : readZooCfg(file);
+  const { config, apacheLogDir, notes } = readSettings(file, values.jaas);
   for (const note of notes)
-    if (!isOverridden(note, { adminPort: values['admin-port'], joins: values.join !== undefined })) io.stderr.write(`${file}: ${note}\n`);
+    if (!isOverridden(note, { adminPort: values['admin-port'], joins: values.join !== undefined }))
+      io.stderr.write(`${file ?? 'quorate'}: ${note}\n`);
   const { data, memory, host, port, sid, words, audit, log, 'tick-time': tickTime, 'metrics-port': metricsPort } = values;
   if (data !== undefined && memory === true) throw new UsageError('--data and --memory exclude each other');
   return {
@@ -189,6 +195,15 @@ function configOf(args: readonly string[], io: Io): Served {
       log: log === true ? jsonLog(io.stderr) : plainLog(io.stderr),
     },
   };
+}
+
+/** Reads zoo.cfg, and the settings for logins that zkServer.sh would pass to Java. */
+function readSettings(file: string | undefined, jaasFile: string | undefined): ZooCfg {
+  const properties = jvmProperties(process.env.SERVER_JVMFLAGS, process.env.JVMFLAGS);
+  const krb5Conf = properties.get('java.security.krb5.conf');
+  // The system's Kerberos library finds its configuration by this variable.
+  if (krb5Conf !== undefined) process.env.KRB5_CONFIG = krb5Conf;
+  return file === undefined ? readJavaSettings({ jaasFile, properties }) : readZooCfg(file, undefined, { jaasFile, properties });
 }
 
 function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSignal): Pick<ServerConfig, 'join'> {

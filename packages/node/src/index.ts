@@ -19,6 +19,8 @@ export type { ClientTls } from './clients/client-tls.js';
 export { type Acceptor, Listener, type ListenOptions, listen } from './clients/listen.js';
 export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
 export type { ListenerCounts } from './clients/listener-counts.js';
+export { acceptDigestMd5, acceptJaas, acceptKerberos, type KerberosKey } from './clients/sasl-acceptors.js';
+export type { JavaSettings } from './config/java-settings.js';
 export type {
   AdminConfig,
   HttpPort,

@@ -3,6 +3,7 @@
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
 export { listenUnix } from './clients/listen-unix.js';
+export { readJavaSettings } from './config/zoo-cfg.js';
 export { isOverridden } from './config/zoo-cfg-notes.js';
 export * from './index.js';
 export { onSignals as retireOnSignals } from './join/signals.js';

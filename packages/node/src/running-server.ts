@@ -13,6 +13,7 @@ import {
   type Transport,
   VotersAbandonedError,
 } from '@quorate/server/internal';
+import { authFailureLog } from './clients/client-logins.js';
 import { HAND_OVER_TICKS_MAX } from './clients/limits.js';
 import { sumOf } from './clients/listener-counts.js';
 import { isStandalone, type ServerConfig } from './config/server-config.js';
@@ -282,6 +283,7 @@ export class RunningServer {
       founding: this.#founding,
       ...membersZnodeOf(this.#config),
       ...chosenOptions(this.#config, realRandom),
+      onAuthFailure: authFailureLog(this.#config, this.#log),
       onStatus: () => {
         watch?.(this.#server);
         this.#onStatus();

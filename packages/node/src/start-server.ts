@@ -2,6 +2,7 @@
 import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from './apache/unimported-data.js';
+import { withLogins } from './clients/client-logins.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { silent } from './monitoring/server-log.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
@@ -15,6 +16,7 @@ import { ServerStore } from './store/server-store.js';
  *
  * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
  * not imported.
+ * @throws Error if the mechanism in `sasl` lacks its library or its key.
  * @throws ListenError if a port cannot be opened.
  * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
  *
@@ -29,7 +31,7 @@ export function startServer(config: ServerConfig | OwnTransportConfig): Promise<
 
 /** Starts a server like `startServer`, and shows its core to `watch`. */
 export async function startWatchedServer(given: ServerConfig | OwnTransportConfig, watch: EarlyParts['watch']): Promise<RunningServer> {
-  const config = checkedServerConfig(given);
+  const config = await withLogins(checkedServerConfig(given));
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
   const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);

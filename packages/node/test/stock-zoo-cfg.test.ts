@@ -35,7 +35,6 @@ const LOG_DIR = 'dataLogDir changes nothing: log and snapshots are in dataDir, s
 const PRE_ALLOC = 'preAllocSize changes nothing: logs and snapshots have a format of their own';
 
 const JVM = 'metricsProvider.exportJvmInfo changes nothing: there is no JVM';
-const SASL = 'there is no SASL: authenticate clients with a digest, or with a certificate on secureClientPort';
 
 test.each<[string, readonly string[]]>([
   ['debian', ['accepted', ADMIN]],
@@ -44,11 +43,7 @@ test.each<[string, readonly string[]]>([
   ['bitnami', ['accepted', PURGE, PRE_ALLOC, JVM]],
   [
     'bitnami-with-passwords',
-    [
-      `bitnami-with-passwords.cfg:5: ${SASL}`,
-      `bitnami-with-passwords.cfg:6: ${SASL}`,
-      ...[7, 8, 9].map((line) => `bitnami-with-passwords.cfg:${line}: there is no SASL: authenticate servers with sslQuorum=true`),
-    ],
+    [...[7, 8, 9].map((line) => `bitnami-with-passwords.cfg:${line}: there is no SASL: authenticate servers with sslQuorum=true`)],
   ],
   ['confluent', ['accepted', LOG_DIR, 'jute.maxbuffer changes nothing: a request may have 1,048,575 bytes, and an answer any length']],
   ['kafka', ['accepted']],

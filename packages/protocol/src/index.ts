@@ -43,6 +43,7 @@ export {
   type ReadRequest,
   type ReconfigRequest,
   type Request,
+  type SaslRequest,
   type SetAclRequest,
   type SetDataRequest,
   type SetWatches2Request,

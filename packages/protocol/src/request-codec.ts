@@ -90,6 +90,8 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
       return WHO_AM_I;
     case OpCode.auth:
       return authCodec.read(reader);
+    case OpCode.sasl:
+      return { type, token: reader.buffer() ?? new Uint8Array(0) };
     case OpCode.setWatches:
       return setWatchesCodec.read(reader);
     case OpCode.setWatches2:
@@ -107,8 +109,6 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
     case OpCode.closeSession:
       return CLOSE_SESSION;
     default:
-      // A server without SASL still answers a SASL token, but only a well-formed one.
-      if (opcode === OpCode.sasl) reader.buffer();
       throw new ProtocolError('UNKNOWN_OPCODE', `a request has the type ${formatOpCode(type satisfies never)}`);
   }
 }
@@ -151,6 +151,8 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
       return getChildrenPageCodec.write(writer, request);
     case OpCode.auth:
       return authCodec.write(writer, request);
+    case OpCode.sasl:
+      return writer.buffer(request.token);
     case OpCode.setWatches:
       return setWatchesCodec.write(writer, request);
     case OpCode.setWatches2:

@@ -146,6 +146,13 @@ export interface AuthRequest {
   readonly auth: Uint8Array;
 }
 
+/** One token of a login by SASL (`GetSASLRequest`). */
+export interface SaslRequest {
+  readonly type: typeof OpCode.sasl;
+  /** The token. A null token is read as an empty one. */
+  readonly token: Uint8Array;
+}
+
 /** Restores the watches of a previous connection. A watch that missed a change fires at once. */
 export interface SetWatchesRequest {
   readonly type: typeof OpCode.setWatches;
@@ -230,6 +237,7 @@ export type Request =
   | WhoAmIRequest
   | PingRequest
   | AuthRequest
+  | SaslRequest
   | SetWatchesRequest
   | SetWatches2Request
   | AddWatchRequest

@@ -126,7 +126,7 @@ export interface WhoAmIResponse {
   readonly clientInfo: readonly Id[];
 }
 
-/** The reply to a SASL token (`SetSASLResponse`). A null token means that SASL is unsupported. */
+/** The reply to a SASL token (`SetSASLResponse`). A null token ends the login, or refuses it. */
 export interface SaslResponse {
   readonly type: typeof OpCode.sasl;
   readonly token: Uint8Array | null;

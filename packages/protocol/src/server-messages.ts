@@ -31,8 +31,9 @@ export function writeServerMessage(writer: JuteWriter, message: ReplyMessage | E
     writer.string(message.path);
   } else {
     writeHeader(writer, message.xid, message.zxid, message.err);
-    // An error reply has no body, because no client would read it.
-    if (message.err === ErrorCode.OK && message.response !== undefined) writeResponse(writer, message.response);
+    // An error reply has no body, except that Java's client reads the token of a failed login.
+    const { err, response } = message;
+    if (response !== undefined && (err === ErrorCode.OK || response.type === OpCode.sasl)) writeResponse(writer, response);
   }
   writer.endLength(length);
 }

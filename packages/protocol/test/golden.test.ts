@@ -183,6 +183,7 @@ test('requests', () => {
     'fffffffc 00000064',
     '00000000 00000006 646967657374 00000003 753a70',
   );
+  checkRequest(14, { type: OpCode.sasl, token: hex('6162') }, '0000000e 00000066', '00000002 6162');
   // xid -8, type 101; relativeZxid; one path, two, none
   checkRequest(
     -8,

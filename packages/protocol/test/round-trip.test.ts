@@ -67,7 +67,7 @@ test('every request round-trips, as a body and as a message', () => {
     }),
     { ...any.run, numRuns: runs(1500) },
   );
-  expect(seen.size).toBe(29);
+  expect(seen.size).toBe(30);
 });
 
 test('every reply round-trips', () => {

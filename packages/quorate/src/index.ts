@@ -154,11 +154,14 @@ export {
   type ZnodeOptions,
 } from '@quorate/recipes';
 export {
+  type AuthFailure,
+  type AuthScheme,
   type ClientLink,
   type Mark,
   MemoryNetwork,
   MemoryStorage,
   type QuotaExcess,
+  type SaslServerOptions,
   type ServerState,
   type Sid,
   type Storage,

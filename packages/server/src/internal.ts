@@ -3,6 +3,8 @@
 export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';
+export { withoutAliases } from './access/auth-ids.js';
+export { parseAuthToLocal } from './access/auth-to-local.js';
 export { authenticate } from './access/authentication.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
@@ -10,5 +12,6 @@ export { serverMessageBytes } from './connections/message-bytes.js';
 export * from './index.js';
 export { quantileMs } from './monitoring/latency-counts.js';
 export { checkChosenOption, chosenOptions } from './options/option-rules.js';
+export { AUTH_SCHEMES } from './options/sasl-options.js';
 export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
 export { configReader } from './state/config-reader.js';

@@ -249,7 +249,7 @@ export class Member implements Application {
   }
 
   #newLeadership(epoch: number): Leadership {
-    const { broadcast, clock, tickTimeMs, containerCheckIntervalMs, containersPerMinuteMax, containerNeverUsedMaxMs, quotas } =
+    const { broadcast, clock, tickTimeMs, containerCheckIntervalMs, containersPerMinuteMax, containerNeverUsedMaxMs, quotas, sasl } =
       this.#options;
     return new Leadership({
       epoch,
@@ -262,6 +262,7 @@ export class Member implements Application {
       containersPerMinuteMax,
       containerNeverUsedMaxMs,
       quotas,
+      saslAcls: sasl !== undefined && sasl.inAcls !== false,
       reconfig: this.#options.reconfig,
       tell: (to, message) => this.#leader.tell(to, message),
     });

@@ -266,7 +266,7 @@ describe('addauth', () => {
 
   it('with SASL gets a null token, and the connection stays open', () => {
     const { ensemble, client } = solo();
-    client.deliver({ kind: 'malformed', xid: 1, type: OpCode.sasl, error: new ProtocolError('UNKNOWN_OPCODE', 'there is no SASL') });
+    client.send({ type: OpCode.sasl, token: bytes('') });
     client.exists('/');
     ensemble.settle();
     expect(client.replies.map(({ err, response }) => [err, response])).toMatchObject([

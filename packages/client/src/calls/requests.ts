@@ -187,6 +187,8 @@ export function requestBytesAtMost(request: Request): number {
       return fixedBytes(request.path) + aclBytesAtMost(request.acl);
     case OpCode.auth:
       return fixedBytes(request.scheme) + request.auth.length;
+    case OpCode.sasl:
+      return fixedBytes('') + request.token.length;
     case OpCode.reconfig:
       return fixedBytes([request.joiningServers, request.leavingServers, request.newMembers].join(''));
     case OpCode.ping:

@@ -103,6 +103,7 @@ export function changesNothing({ type }: Request): boolean {
     case OpCode.reconfig:
     case OpCode.ping:
     case OpCode.auth:
+    case OpCode.sasl:
     case OpCode.setWatches:
     case OpCode.setWatches2:
     case OpCode.removeWatches:

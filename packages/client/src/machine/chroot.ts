@@ -94,6 +94,7 @@ export function requestBelow(chroot: string, request: Request): Request {
       };
     case OpCode.ping:
     case OpCode.auth:
+    case OpCode.sasl:
     case OpCode.whoAmI:
     case OpCode.reconfig:
     case OpCode.closeSession:

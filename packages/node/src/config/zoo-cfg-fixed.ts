@@ -1,8 +1,6 @@
 /** Consumes the keys of zoo.cfg that are ignored or refused. */
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
-import { KEY_TABLE, type KeyGroup, NO_SASL } from './zoo-cfg-table.js';
-
-const OWN_PROVIDERS = /\.(?:X509|IP|Digest)AuthenticationProvider$/;
+import { KEY_TABLE, type KeyGroup } from './zoo-cfg-table.js';
 
 /** Consumes all fixed keys, adding one note per reason. */
 export function takeFixed(keys: ZooCfgKeys): void {
@@ -11,11 +9,6 @@ export function takeFixed(keys: ZooCfgKeys): void {
     if (names.length > 0) keys.notes.push(`${names.join(', ')} ${names.length === 1 ? 'changes' : 'change'} nothing: ${group.why}`);
   }
   for (const group of KEY_TABLE.refused) for (const entry of given(keys, group)) keys.refuse(entry, group.why);
-  for (const entry of keys.takeBeginning('authProvider.')) {
-    if (entry.value.endsWith('.SASLAuthenticationProvider')) keys.refuse(entry, NO_SASL);
-    else if (!OWN_PROVIDERS.test(entry.value))
-      keys.refuse(entry, `Java classes cannot be loaded: leave ${entry.key} out, and use the schemes digest, ip and x509`);
-  }
 }
 
 /** Returns the entries whose value differs from the fixed behaviour. */

@@ -44,6 +44,9 @@ const SYSTEM = 'zookeeper.';
 /** Keys that must not repeat: a second `server.N` is a numbering mistake, not an override. */
 const IS_SERVER = /^server\.\d+$/;
 
+/** The origin of system properties in messages. They have no line. */
+const PROPERTIES = { file: 'JVMFLAGS', line: 0 };
+
 const IS_PATH = /(?:Dir|File|Path|\.location)$/;
 /** Keys that must not be empty. An empty host would bind every address. */
 const NEEDS_VALUE = /(?:dataDir|Address|httpHost)$/;
@@ -82,10 +85,23 @@ export class ZooCfgKeys {
     }
   }
 
+  /** Adds a system property of ZooKeeper, unless a file has the key: the file wins there too. */
+  addProperty(key: string, value: string): void {
+    const name = key.slice(SYSTEM.length);
+    const line = this.#entries.get(name);
+    if (line !== undefined) {
+      if (line.value !== value) this.notes.push(`-D${key} changes nothing: line ${line.line} overrides it`);
+      return;
+    }
+    const entry = { key, value, ...PROPERTIES };
+    this.#checkValue(entry);
+    this.#entries.set(name, entry);
+  }
+
   /** Rejects values that Java's syntax reads differently from what the author meant. */
   #checkValue(entry: Entry): void {
     const { key, value } = entry;
-    if (key.endsWith('password')) return;
+    if (/password$/i.test(key)) return;
     if (/^["'“„‘].*["'”“’]$/.test(value)) this.refuse(entry, `the quotes around ${value} are part of the value: leave them out`);
     else if (/\s(?:#|\/\/)/.test(value) || (IS_PATH.test(key) && /\s;/.test(value)))
       this.refuse(entry, 'a comment after a value is part of the value: put the comment on its own line');
@@ -145,6 +161,16 @@ export class ZooCfgKeys {
     }
   }
 
+  /** Runs a reader of another file. If it throws, records its error and returns undefined. */
+  attempt<T>(read: () => T): T | undefined {
+    try {
+      return read();
+    } catch (error) {
+      this.refuseFile(undefined, (error as Error).message);
+      return undefined;
+    }
+  }
+
   /** @throws any error of the file system. */
   bytesNow(path: string): Uint8Array {
     const content = this.#read(path);
@@ -153,6 +179,7 @@ export class ZooCfgKeys {
 
   /** Records an error for a line. Only the first error of each line is kept. */
   refuse({ file, line }: Entry, message: string): void {
+    if (line === PROPERTIES.line) return this.refuseFile(file, message);
     if (this.#refusals.some((refusal) => refusal.file === file && refusal.line === line)) return;
     this.#refusals.push({ file, line, message });
   }

@@ -69,7 +69,23 @@ const applied: readonly KeyGroup[] = [
     keys: 'reconfigEnabled standaloneEnabled dynamicConfigFile version',
     why: '[the members can change](reconfiguration.md). The store then overrides `server.N`; `dynamicConfigFile` is read, but never written',
   },
-  { keys: 'authProvider.N', why: "only ZooKeeper's providers for `x509`, `ip` and `digest`, which are always on. Others are refused" },
+  {
+    keys: 'authProvider.N',
+    why: "ZooKeeper's provider for `sasl` allows that scheme in new ACLs. Those for `x509`, `ip` and `digest` are always on. Others are refused",
+  },
+  {
+    keys: 'sasl.serverconfig SASLAuthenticationProvider.superPassword allowSaslFailedClients',
+    why: '[the login by SASL](security.md#logins-by-sasl)',
+  },
+  {
+    keys: 'security.auth_to_local kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal',
+    why: '[the id of a principal](security.md#the-id-of-a-principal)',
+  },
+  {
+    keys: 'sessionRequireClientSASLAuth enforce.auth.enabled enforce.auth.schemes',
+    why: '[a login is required](security.md#require-a-login)',
+  },
+  { keys: 'superUser superUser.N X509AuthenticationProvider.superUser letAnySaslUserDoX', why: '[superusers](security.md#superusers)' },
   { keys: 'DigestAuthenticationProvider.superDigest', why: "the superuser's digest" },
   { keys: '4lw.commands.whitelist', why: '`srvr` is always answered' },
   { keys: 'admin.enableServer admin.serverPort admin.serverAddress', why: 'the admin port is closed unless `admin.enableServer=true`' },
@@ -185,11 +201,23 @@ const ignored: readonly KeyGroup[] = [
   {
     keys: [
       'quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext',
-      'quorum.auth.kerberos.servicePrincipal kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal kerberos.canonicalizeHostNames',
-      'allowSaslFailedClients enforce.auth.schemes',
+      'quorum.auth.kerberos.servicePrincipal kerberos.canonicalizeHostNames',
     ].join(' '),
     why: 'there is no SASL',
     same: ['false'],
+  },
+  {
+    keys: 'requireClientAuthScheme',
+    why: 'ZooKeeper ignores it too, and lets every client in: set sessionRequireClientSASLAuth=true to require a login',
+    same: ['false', 'none'],
+  },
+  {
+    keys: 'jaasLoginRenew kerberos.kinit kerberos.minReloginTimeMs requireKerberosConfig',
+    why: 'a server checks tickets with its keytab, and fetches its own when it needs them',
+  },
+  {
+    keys: 'sasl.client sasl.clientconfig sasl.client.username sasl.client.canonicalize.hostname',
+    why: 'only clients read it',
   },
   { keys: 'observerMasterPort oraclePath', why: 'observers follow the leader, and a majority decides' },
   {
@@ -221,8 +249,6 @@ const ignored: readonly KeyGroup[] = [
   },
 ];
 
-export const NO_SASL = 'there is no SASL: authenticate clients with a digest, or with a certificate on secureClientPort';
-
 const refused: readonly KeyGroup[] = [
   { keys: 'electionAlg', why: 'there is one election algorithm: leave electionAlg out', same: ['3'] },
   {
@@ -244,16 +270,6 @@ const refused: readonly KeyGroup[] = [
     keys: 'quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl',
     why: 'there is no SASL: authenticate servers with sslQuorum=true',
     same: ['false'],
-  },
-  { keys: 'requireClientAuthScheme sessionRequireClientSASLAuth', why: NO_SASL, same: ['false', 'none'] },
-  {
-    keys: 'enforce.auth.enabled',
-    why: 'every client may connect, and ACLs say what it may do: leave this out, or open secureClientPort alone',
-    same: ['false'],
-  },
-  {
-    keys: 'superUser X509AuthenticationProvider.superUser',
-    why: 'only a digest makes a superuser: give DigestAuthenticationProvider.superDigest',
   },
   {
     keys: 'DigestAuthenticationProvider.digestAlg',

@@ -7,11 +7,13 @@
 import { readFileSync } from 'node:fs';
 import type { RequestThrottle } from '@quorate/server';
 import { isWildcard } from '../peers/peer-address.js';
+import { addProperties, type JavaSettings, takeJaas } from './java-settings.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
 import { takeFixed } from './zoo-cfg-fixed.js';
 import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { takeLogins } from './zoo-cfg-logins.js';
 import { NO_RECONFIG } from './zoo-cfg-notes.js';
 import { takePorts } from './zoo-cfg-ports.js';
 import { type TlsKeys, takePeerTls, takeTlsKeys } from './zoo-cfg-tls.js';
@@ -37,14 +39,17 @@ const TICKS_MAX = 10_000;
  * the data directory.
  *
  * @param read reads `zoo.cfg` and the files that it names. Defaults to the file system.
+ * @param java the path of `jaas.conf`, which is always read from the file system, and properties.
  * @throws ZooCfgError that lists every problem with its line and what to do.
  */
-export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file)): ZooCfg {
+export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file), java: JavaSettings = {}): ZooCfg {
   const keys = new ZooCfgKeys(path, read);
   keys.add(path);
   const dynamic = keys.take('dynamicConfigFile');
   if (dynamic !== undefined) keys.add(dynamic.value);
   keys.take('version');
+  addProperties(keys, java);
+  const jaas = takeJaas(keys, java);
   const dataDir = keys.take('dataDir')?.value;
   if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for durable data');
   const dataLogDir = keys.take('dataLogDir')?.value;
@@ -62,10 +67,24 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...takeAdmin(keys, quorumTls),
     ...takeMetrics(keys),
     ...takeRules(keys),
+    ...takeLogins(keys, jaas, java),
   };
   takeFixed(keys);
   keys.finish();
   return { config, ...(isElsewhere && { apacheLogDir: dataLogDir }), notes: keys.notes };
+}
+
+/**
+ * Reads the settings for logins of a server that has no zoo.cfg.
+ *
+ * @throws ZooCfgError that lists every problem.
+ */
+export function readJavaSettings(java: JavaSettings): ZooCfg {
+  const keys = new ZooCfgKeys('serve', (file) => readFileSync(file));
+  addProperties(keys, java);
+  const config = takeLogins(keys, takeJaas(keys, java), java);
+  keys.finish();
+  return { config, notes: keys.notes };
 }
 
 function takeTimes(keys: ZooCfgKeys): ServerConfig {

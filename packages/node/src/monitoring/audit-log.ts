@@ -15,7 +15,7 @@ import {
   OpCode,
   unreachable,
 } from '@quorate/protocol/internal';
-import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome } from '@quorate/server/internal';
+import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome, withoutAliases } from '@quorate/server/internal';
 import { permissionLetters } from './permission-letters.js';
 
 export interface AuditEntry {
@@ -35,7 +35,7 @@ export interface AuditEntry {
 export function auditWrite({ session, authIds, request, answer }: WriteOutcome): readonly AuditEntry[] {
   if (!isWrite(request)) return [];
   const result = answer === undefined ? 'invoked' : answer.err === 0 ? 'success' : 'failure';
-  const users = authIds
+  const users = withoutAliases(authIds)
     .filter(({ scheme }) => scheme !== 'ip')
     .map(({ scheme, id }) => (scheme === 'digest' ? (id.split(':')[0] ?? '') : id || scheme));
   const ip = authIds.find(({ scheme }) => scheme === 'ip')?.id;

@@ -30,7 +30,7 @@ const names: Readonly<Record<number, string>> = {
   [OpCode.addWatch]: 'ADDW',
   [OpCode.whoAmI]: 'HOMI',
   [OpCode.closeSession]: 'CLOS',
-} satisfies Record<Exclude<Request['type'], typeof OpCode.auth>, string>;
+} satisfies Record<Exclude<Request['type'], typeof OpCode.auth | typeof OpCode.sasl>, string>;
 
 /** Returns the short name of an opcode, or `UNKN` if it has none. */
 export function operationName(type: number): string {

@@ -3,13 +3,15 @@
  * `FinalRequestProcessor`).
  *
  * An id of a connection matches an id in an ACL if scheme and id are equal. That covers `world`,
- * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address.
+ * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address, and
+ * `sasl:super` matches every `sasl` id.
  */
-import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
+import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../requests/sizes.js';
-import { type AuthIds, SUPER_SCHEME, withoutAliases } from './auth-ids.js';
+import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from './auth-ids.js';
 import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
+import { parsePrincipal } from './principal.js';
 
 /**
  * Returns true if a connection with these ids has at least one of the permissions in `perms`,
@@ -22,7 +24,7 @@ export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boole
     if ((entry.perms & perms) === 0) continue;
     const { scheme, id } = entry.id;
     if (scheme === 'world' && id === 'anyone') return true;
-    for (const own of ids) if (own.scheme === scheme && (own.id === id || (scheme === 'ip' && isInNetwork(own.id, id)))) return true;
+    for (const own of ids) if (matches(own, scheme, id)) return true;
   }
   for (const own of ids) if (own.scheme === SUPER_SCHEME) return true;
   return false;
@@ -34,8 +36,10 @@ export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boole
  *
  * - INVALID_ACL: the ACL is empty, has an invalid id, or uses `auth` without authentication.
  * - BAD_ARGUMENTS: the result is too large for a txn. Each `auth` entry expands to all ids.
+ *
+ * @param allowsSasl true if the ACL may have ids of the scheme `sasl`.
  */
-export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | number {
+export function resolveAcl(acl: readonly Acl[], ids: AuthIds, allowsSasl = false): readonly Acl[] | number {
   if (acl.length === 0) return ErrorCode.INVALID_ACL;
   if (acl === OPEN_ACL_UNSAFE || (acl.length === 1 && isOpen(acl[0] as Acl))) return OPEN_ACL_UNSAFE;
   const resolved: Acl[] = [];
@@ -50,12 +54,12 @@ export function resolveAcl(acl: readonly Acl[], ids: AuthIds): readonly Acl[] | 
       for (const own of withoutAliases(ids)) {
         // An address is not authentication (isAuthenticated is false for `ip`), and an ACL cannot
         // name the scheme `super`.
-        if (own.scheme !== 'digest' && own.scheme !== 'x509') continue;
+        if (own.scheme !== 'digest' && own.scheme !== 'x509' && !(own.scheme === 'sasl' && allowsSasl)) continue;
         proved = true;
         resolved.push({ perms: entry.perms, id: own });
       }
       if (!proved) return ErrorCode.INVALID_ACL;
-    } else if (isValidId(scheme, id)) {
+    } else if (isValidId(scheme, id, allowsSasl)) {
       resolved.push(entry);
     } else {
       return ErrorCode.INVALID_ACL;
@@ -72,7 +76,12 @@ export function maskDigests(acl: readonly Acl[]): readonly Acl[] {
   });
 }
 
-function isValidId(scheme: string, id: string): boolean {
+function matches(own: Id, scheme: string, id: string): boolean {
+  if (own.scheme !== scheme) return own.scheme === ANY_SASL_SCHEME && scheme === 'sasl' && own.id === id;
+  return own.id === id || (scheme === 'ip' && isInNetwork(own.id, id)) || (scheme === 'sasl' && own.id === 'super');
+}
+
+function isValidId(scheme: string, id: string, allowsSasl: boolean): boolean {
   switch (scheme) {
     case 'world':
       return id === 'anyone';
@@ -83,6 +92,8 @@ function isValidId(scheme: string, id: string): boolean {
     case 'x509':
       // A certificate subject. It only matches if it has the format of `X500Principal.getName`.
       return id.includes('=');
+    case 'sasl':
+      return allowsSasl && parsePrincipal(id) !== undefined;
     default:
       return false;
   }

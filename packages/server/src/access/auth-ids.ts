@@ -7,10 +7,16 @@ export type AuthIds = readonly Id[];
 export const SUPER_SCHEME = 'super';
 
 /**
- * Returns the ids without further spellings of a certificate's subject. Those only match stored
- * ACLs: a client is not told of them, and a new ACL does not get them.
+ * The scheme of an alias that matches a `sasl` id in ACLs (`letAnySaslUserDoX`). An Apache leader
+ * skips an unknown scheme, but would copy a second `sasl` id into the ACLs that say `auth`.
+ */
+export const ANY_SASL_SCHEME = 'any-sasl';
+
+/**
+ * Returns the ids without aliases, such as further spellings of a certificate's subject. Aliases
+ * only match stored ACLs: a client is not told of them, and a new ACL does not get them.
  */
 export function withoutAliases(ids: AuthIds): AuthIds {
   const subjects = ids.map(({ scheme, id }) => (scheme === 'x509' ? id.replace(/\\00/g, '\0').replaceAll('\\', '') : undefined));
-  return ids.filter((_, at) => subjects[at] === undefined || subjects.indexOf(subjects[at]) === at);
+  return ids.filter(({ scheme }, at) => (scheme === 'x509' ? subjects.indexOf(subjects[at]) === at : scheme !== ANY_SASL_SCHEME));
 }

@@ -9,7 +9,8 @@
  *
  *     fresh ──connect──► joining ──session applied here──► open ──► leaving ──► closed
  *
- * A port enters `leaving` on closeSession, a failed addauth or an unknown opcode.
+ * A port enters `leaving` on closeSession, a failed login or an unknown opcode. While the SASL
+ * mechanism examines a token, the port is `authenticating` instead of `open`, and takes no message.
  */
 import {
   assert,
@@ -18,16 +19,17 @@ import {
   type ConnectResponse,
   ErrorCode,
   type EventMessage,
-  type Id,
   type MalformedMessage,
   OpCode,
   type Request,
+  type RequestMessage,
   type Response,
   type SyncRequest,
   type Zxid,
 } from '@quorate/protocol';
 import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
 import type { AuthIds } from '../access/auth-ids.js';
+import type { LoginOutcome } from '../access/sasl-logins.js';
 import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
 import { Fifo } from '../requests/fifo.js';
 import { isWrite } from '../requests/forwarded-request.js';
@@ -45,9 +47,7 @@ import type { ClientLink, PortHost } from './port-host.js';
  */
 export const PENDING_BYTES_MAX = 256 * 1024;
 
-type Phase = 'fresh' | 'joining' | 'open' | 'leaving' | 'closed';
-
-const NO_IDS: AuthIds = [];
+type Phase = 'fresh' | 'joining' | 'open' | 'authenticating' | 'leaving' | 'closed';
 
 export class ClientPort implements Connection {
   readonly #host: PortHost;
@@ -55,6 +55,8 @@ export class ClientPort implements Connection {
   #phase: Phase = 'fresh';
   #session: ConnectedSession | undefined;
   #authIds: AuthIds;
+  /** False until the connection has an id in a scheme that the server enforces, if any. */
+  #isAdmitted: boolean;
   readonly #held: HeldMessages;
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
@@ -72,7 +74,8 @@ export class ClientPort implements Connection {
     this.#host = host;
     this.#link = link;
     this.#held = new HeldMessages(host, (paused) => this.#setPaused(paused));
-    this.#authIds = [...(link.address === undefined ? NO_IDS : [ipId(link.address)]), ...(link.ids ?? NO_IDS)];
+    this.#authIds = host.admission.idsOf(link);
+    this.#isAdmitted = host.admission.admits(this.#authIds);
     this.#traffic = new ConnectionTraffic(host.traffic);
     this.#since = host.wallMs();
   }
@@ -92,6 +95,10 @@ export class ClientPort implements Connection {
 
   get sessionId(): bigint {
     return this.#session?.id ?? 0n;
+  }
+
+  get address(): string | undefined {
+    return this.#link.address;
   }
 
   /** The ids that the connection has authenticated so far. */
@@ -259,29 +266,24 @@ export class ClientPort implements Connection {
       return;
     }
     assert(this.#phase === 'open', 'a request is taken on an open connection');
+    if (!this.#isAdmitted && message.kind !== 'connect' && !isLogin(message)) return this.#turnAway(message.xid);
     switch (message.kind) {
       case 'connect':
         this.close();
         return;
       case 'malformed':
-        if (message.type === OpCode.sasl) return this.#refuseSasl(message);
+        if (message.type === OpCode.sasl) return this.#dropLogin('a SASL request is malformed');
         // An unknown opcode closes the connection, while a malformed body only fails its request. A
         // malformed addauth closes it too: the client must not continue under an identity other
         // than the one it expects.
         if (message.error.code === 'UNKNOWN_OPCODE') this.#replyAndClose(message.xid, ErrorCode.UNIMPLEMENTED);
-        else if (message.type === OpCode.auth) this.#failAuthentication(message.xid);
+        else if (message.type === OpCode.auth) this.#failAuthentication(message.xid, 'an addauth request is malformed');
         else this.#enqueue(this.#pendingError(message.xid, ErrorCode.MARSHALLING_ERROR));
         return;
       default:
         if (this.#waitedMs > this.#host.load.waitMsMax && mayBeThrottled(message.request)) this.#throttle(message.xid);
         else this.#processRequest(message.xid, message.request);
     }
-  }
-
-  /** Replies with a null token, as ZooKeeper does without SASL, so the client stops retrying. */
-  #refuseSasl({ xid, error }: MalformedMessage): void {
-    if (error.code !== 'UNKNOWN_OPCODE') return this.close();
-    this.#enqueue({ ...this.#pendingError(xid, ErrorCode.OK), response: { type: OpCode.sasl, token: null } });
   }
 
   #processRequest(xid: number, request: Request): void {
@@ -300,13 +302,16 @@ export class ClientPort implements Connection {
         this.#beginSync(xid, request);
         return;
       case OpCode.auth: {
-        const ids = this.#host.authenticate(this.#authIds, request.scheme, request.auth);
-        if (ids === undefined) return this.#failAuthentication(xid);
+        const ids = this.#host.admission.addAuth(this.#authIds, request.scheme, request.auth);
+        if (ids === undefined) return this.#failAuthentication(xid, `addauth has failed for the scheme ${JSON.stringify(request.scheme)}`);
         // The ids apply to all later requests, even to a write forwarded before this reply.
-        this.#authIds = ids;
+        this.#setAuthIds(ids);
         this.#enqueue(this.#pendingError(xid, ErrorCode.OK));
         return;
       }
+      case OpCode.sasl:
+        this.#logIn(xid, request.token);
+        return;
       case OpCode.check:
         // Legal within a multi only (ZOOKEEPER-2623).
         this.#enqueue(this.#pendingError(xid, ErrorCode.UNIMPLEMENTED));
@@ -346,9 +351,55 @@ export class ClientPort implements Connection {
     this.#enqueue(this.#pendingError(xid, err));
   }
 
-  #failAuthentication(xid: number): void {
-    this.#host.counts.authFailures++;
+  #failAuthentication(xid: number, reason: string): void {
+    this.#noteAuthFailure(reason);
     this.#replyAndClose(xid, ErrorCode.AUTH_FAILED);
+  }
+
+  #turnAway(xid: number): void {
+    this.#noteAuthFailure(this.#host.admission.demand);
+    this.#replyAndClose(xid, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+  }
+
+  /** Closes without a reply, which a client would take for a final refusal. */
+  #dropLogin(reason: string): void {
+    this.#noteAuthFailure(reason);
+    this.close();
+  }
+
+  #noteAuthFailure(reason: string): void {
+    this.#host.counts.authFailures++;
+    this.#host.admission.report({ address: this.address, session: this.sessionId, reason });
+  }
+
+  #setAuthIds(ids: AuthIds): void {
+    this.#authIds = ids;
+    this.#isAdmitted = this.#host.admission.admits(ids);
+  }
+
+  #logIn(xid: number, token: Uint8Array): void {
+    this.#phase = 'authenticating';
+    this.#host.admission.logins.step(this, token, (outcome) => {
+      try {
+        this.#onLoginOutcome(xid, outcome);
+      } catch (error) {
+        this.#host.fail(error as Error);
+      }
+    });
+  }
+
+  #onLoginOutcome(xid: number, outcome: LoginOutcome): void {
+    if (outcome.type === 'abandoned') return this.#dropLogin(outcome.reason);
+    assert(this.#phase === 'authenticating', 'an outcome answers a token');
+    if (outcome.type === 'accepted') this.#setAuthIds(outcome.ids);
+    else this.#noteAuthFailure(outcome.reason);
+    const { keepsFailedClients, loginError } = this.#host.admission;
+    const ends = outcome.type === 'endless' || (outcome.type === 'failed' && !keepsFailedClients);
+    this.#phase = ends ? 'leaving' : 'open';
+    // Java's client looks only at the token, and takes null for a failure.
+    const response = { type: OpCode.sasl, token: outcome.type === 'accepted' ? outcome.token : null };
+    this.#enqueue({ ...this.#pendingError(xid, ends ? loginError : ErrorCode.OK), response });
+    if (this.#held.length > 0) this.#host.later(this);
   }
 
   #throttle(xid: number): void {
@@ -388,7 +439,7 @@ export class ClientPort implements Connection {
     const latencyMs = sinceMs === undefined ? 0 : atMs - sinceMs;
     this.#traffic.replied(pending, zxid, { latencyMs, atMs });
     if (request !== undefined) this.#host.counts[isWrite(request) ? 'updates' : 'reads'].add(latencyMs);
-    this.#link.send({ kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK ? response : undefined });
+    this.#link.send({ kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK || request === undefined ? response : undefined });
   }
 
   #closeWhenDone(): void {
@@ -456,6 +507,7 @@ function mayBeThrottled({ type }: Request): boolean {
   switch (type) {
     case OpCode.ping:
     case OpCode.auth:
+    case OpCode.sasl:
     case OpCode.setWatches:
     case OpCode.setWatches2:
     case OpCode.closeSession:
@@ -474,6 +526,8 @@ function connectResponse(answer: Omit<ConnectResponse, 'kind' | 'protocolVersion
   return { kind: 'connected', protocolVersion: 0, ...answer };
 }
 
-function ipId(address: string): Id {
-  return { scheme: 'ip', id: address };
+/** Returns true for the messages that a client may send before it is admitted. */
+function isLogin(message: RequestMessage | MalformedMessage): boolean {
+  const { type } = message.kind === 'request' ? message.request : message;
+  return type === OpCode.auth || type === OpCode.sasl;
 }

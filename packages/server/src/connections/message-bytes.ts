@@ -65,6 +65,8 @@ function bodyBytes(request: Request): number {
       return request.path.length + aclBytes(request.acl);
     case OpCode.auth:
       return request.auth.length;
+    case OpCode.sasl:
+      return request.token.length;
     case OpCode.setWatches:
       return listBytes(request.dataWatches) + listBytes(request.existWatches) + listBytes(request.childWatches);
     case OpCode.setWatches2: {

@@ -1,6 +1,6 @@
 /** The two sides of a `ClientPort`: the link to its client, and its server. */
 import type { ConnectRequest, Id, Request, ServerMessage, Zxid } from '@quorate/protocol';
-import type { AuthIds } from '../access/auth-ids.js';
+import type { Admission } from '../access/admission.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import type { Traffic } from '../monitoring/traffic.js';
 import type { PendingRequest } from '../requests/pending-request.js';
@@ -45,8 +45,7 @@ export interface PortHost {
   forward(session: ConnectedSession, pending: PendingRequest): void;
   sync(pending: PendingRequest): void;
   answer(pending: PendingRequest, request: Request): LocalAnswer;
-  /** Returns the connection's ids after an addauth, or undefined if it failed. */
-  authenticate(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined;
+  readonly admission: Admission;
   /** The outstanding requests of all clients of the server. */
   readonly load: Load;
   /** The traffic counts of all connections together. */

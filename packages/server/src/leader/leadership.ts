@@ -61,6 +61,8 @@ export interface LeadershipOptions {
   /** The limit on deletions of such znodes per minute. */
   readonly containersPerMinuteMax: number;
   readonly quotas: QuotaPolicy;
+  /** True if new ACLs may use the scheme `sasl`. */
+  readonly saslAcls?: boolean | undefined;
   /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
   readonly containerNeverUsedMaxMs: number;
   /** The rules for changing the members. Without them, the members are fixed. */
@@ -374,11 +376,11 @@ export class Leadership {
 
   #proposeWrite(forwarded: ForwardedRequest, request: TreeWrite): void {
     const { session, cxid, authIds, local } = forwarded;
-    const { broadcast, clock, quotas, reconfig } = this.#options;
+    const { broadcast, clock, quotas, saslAcls, reconfig } = this.#options;
     if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
-    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas };
+    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, saslAcls };
     this.#propose(session, cxid, prepare(this.#changes, request, context), time);
   }
 

@@ -58,6 +58,8 @@ export interface PrepareContext {
   readonly session: bigint;
   readonly authIds: AuthIds;
   readonly quotas: QuotaPolicy;
+  /** True if new ACLs may use the scheme `sasl`. */
+  readonly saslAcls?: boolean | undefined;
   /** True for a local session, which cannot own ephemerals. */
   readonly local?: boolean;
 }
@@ -183,7 +185,7 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   if (context.local === true && isEphemeral(mode)) return ErrorCode.EPHEMERAL_ON_LOCAL_SESSION;
   const parentPath = parentPathOf(request.path);
   if (parentPath === undefined) return ErrorCode.BAD_ARGUMENTS;
-  const acl = resolveAcl(request.acl, authIds);
+  const acl = resolveAcl(request.acl, authIds, context.saslAcls);
   if (typeof acl === 'number') return acl;
   const parent = changes.find(parentPath);
   if (parent === undefined) return ErrorCode.NO_NODE;
@@ -269,10 +271,10 @@ function prepareSetData(changes: PendingChanges, { path, data, version }: SetDat
   return { type: OpCode.setData, path, data, version: after.version };
 }
 
-function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, authIds }: PrepareContext): Outcome {
+function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, authIds, saslAcls }: PrepareContext): Outcome {
   const { path, version } = request;
   if (pathFault(path) !== undefined) return ErrorCode.BAD_ARGUMENTS;
-  const acl = resolveAcl(request.acl, authIds);
+  const acl = resolveAcl(request.acl, authIds, saslAcls);
   if (typeof acl === 'number') return acl;
   const node = changes.find(path);
   if (node === undefined) return ErrorCode.NO_NODE;

@@ -36,7 +36,7 @@ export class ServerCounts {
   requestsHeldBack = 0;
   /** Requests that exceeded the limit on large requests. */
   largeRequestsRejected = 0;
-  /** Failed addauth requests. */
+  /** Failed addauth requests and SASL logins. */
   authFailures = 0;
   /** Znodes with a TTL that the txns applied here have created, and deleted. */
   ttlZnodesCreated = 0;

@@ -1,6 +1,8 @@
+import type { AuthFailure } from '../access/admission.js';
 import type { ConnectionThrottle } from '../connections/connection-throttle.js';
 import type { RequestThrottle } from '../connections/load.js';
 import type { QuotaExcess } from '../leader/quota.js';
+import type { AuthScheme, SaslServerOptions } from './sasl-options.js';
 
 /** The options that a user can set, however the server is started. */
 export interface ChosenOptions {
@@ -63,6 +65,17 @@ export interface ChosenOptions {
   readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;
   /** The superuser's digest id: `super:` and a base64 hash. There is no superuser when absent. */
   readonly superDigest?: string | undefined;
+  /** The subject of the superuser's certificate (`X509AuthenticationProvider.superUser`). */
+  readonly superX509?: string | undefined;
+  /** The login by SASL, and the scheme `sasl` in ACLs; neither when absent. */
+  readonly sasl?: SaslServerOptions | undefined;
+  /**
+   * The schemes in one of which a client needs an id (`enforce.auth.schemes`). Until it has one,
+   * any request but a login closes its connection. When absent, every client is served.
+   */
+  readonly enforceAuth?: readonly AuthScheme[] | undefined;
+  /** Called when a client fails to authenticate, or is turned away for it. Must not throw. */
+  readonly onAuthFailure?: ((failure: AuthFailure) => void) | undefined;
   /**
    * True if the leader attaches the tree's digest to each txn, and a server stops if its own digest
    * differs (`zookeeper.digest.enabled`); true when absent.

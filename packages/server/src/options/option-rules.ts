@@ -1,9 +1,10 @@
 /** Validates server options. An error names the option, its rule and the rejected value. */
 
 import type { Random } from '@quorate/ports';
-import { checkBoolean, checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
+import { checkBoolean, checkFunction, checkOption, checkString, checkWhole } from '@quorate/protocol/internal';
 import type { ServerOptions } from '../server.js';
 import type { ChosenOptions } from './chosen-options.js';
+import { checkSaslOptions, checkSchemes } from './sasl-options.js';
 
 /** A check that throws a TypeError if an option has an invalid value. */
 type Rule = (name: string, value: unknown) => void;
@@ -30,6 +31,10 @@ const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
   connectionThrottle: positiveNumbers(['tokensMax', 'tokensPerSecond'], ['newSessionTokens', 'localSessionTokens', 'renewTokens']),
   onQuotaExcess: checkFunction,
   superDigest: checkSuperDigest,
+  superX509: checkString,
+  sasl: checkSaslOptions,
+  enforceAuth: checkSchemes,
+  onAuthFailure: checkFunction,
 };
 
 /**

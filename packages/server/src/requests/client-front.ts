@@ -23,8 +23,8 @@ import {
 import type { SessionIds } from '@quorate/session/internal';
 import type { TxnResult } from '@quorate/tree';
 import type { Status } from '@quorate/zab';
+import { Admission, type AdmissionOptions } from '../access/admission.js';
 import type { AuthIds } from '../access/auth-ids.js';
-import { authenticate } from '../access/authentication.js';
 import { ClientPort } from '../connections/client-port.js';
 import { Clients } from '../connections/clients.js';
 import type { ConnectedSession } from '../connections/connected-session.js';
@@ -56,7 +56,7 @@ export interface FrontHost {
   readonly status: Status;
 }
 
-export interface ClientFrontOptions {
+export interface ClientFrontOptions extends AdmissionOptions {
   readonly host: FrontHost;
   readonly leader: LeaderLink;
   readonly syncs: Syncs;
@@ -74,7 +74,6 @@ export interface ClientFrontOptions {
   readonly localSessions: boolean;
   readonly localSessionsUpgrading: boolean;
   readonly readOnlyMode: boolean;
-  readonly superDigest: string | undefined;
   /**
    * The data of `/zookeeper/config` until a configuration is recorded; undefined to use the data in
    * the tree.
@@ -97,6 +96,7 @@ const NO_STAMP = 0;
 export class ClientFront {
   readonly #options: ClientFrontOptions;
   readonly #clients: Clients;
+  readonly #admission: Admission;
   readonly #handshakes: Handshakes;
   readonly #localSessions: LocalSessions;
   readonly #readOnly: ReadOnlyMode;
@@ -113,6 +113,7 @@ export class ClientFront {
     this.#options = options;
     const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
     this.#clients = new Clients(clock);
+    this.#admission = new Admission(options, clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(options.requestThrottle);
     const { connectionThrottle } = options;
@@ -194,7 +195,7 @@ export class ClientFront {
     return this.#clients.takeTouched();
   }
 
-  /** Checks the timeouts of local sessions, handshakes and read-only mode. Called every tick. */
+  /** Checks the timeouts of local sessions, handshakes, logins and read-only mode, every tick. */
   tick(): void {
     this.#clients.hearPaused();
     const { clock, counts } = this.#options;
@@ -203,6 +204,7 @@ export class ClientFront {
       this.#closeConnection(session);
     }
     counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
+    this.#admission.logins.tick();
     this.#readOnly.tick();
   }
 
@@ -412,6 +414,7 @@ export class ClientFront {
   #onPortClosed(port: ClientPort): void {
     for (const pending of port.session?.forwarded ?? []) this.#onWrite(port.sessionId, pending, undefined);
     this.#clients.remove(port);
+    this.#admission.logins.remove(port);
     this.#handshakes.onPortClosed(port);
     this.#options.watches.removeAll(port);
   }
@@ -455,7 +458,9 @@ export class ClientFront {
         const { tree, config } = host.database;
         return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
       },
-      authenticate: (ids, scheme, auth) => authenticate(ids, { scheme, auth, superDigest: this.#options.superDigest }),
+      get admission() {
+        return front.#admission;
+      },
       get load() {
         return front.load;
       },

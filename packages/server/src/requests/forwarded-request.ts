@@ -81,6 +81,7 @@ export function isWrite(request: Request): request is ClientWrite {
     case OpCode.sync:
     case OpCode.ping:
     case OpCode.auth:
+    case OpCode.sasl:
     case OpCode.setWatches:
     case OpCode.setWatches2:
     case OpCode.addWatch:

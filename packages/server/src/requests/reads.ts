@@ -47,7 +47,10 @@ const DONE: LocalAnswer = { err: ErrorCode.OK, response: undefined };
 
 /** Answers a request that needs no txn. An operation missing here does not compile. */
 export function answerLocally(tree: DataTree, watches: WatchEvents, pending: PendingRequest, request: Request): LocalAnswer {
-  assert(!isWrite(request) && request.type !== OpCode.auth && request.type !== OpCode.check, 'the port answers auth and check itself');
+  assert(
+    !isWrite(request) && request.type !== OpCode.auth && request.type !== OpCode.sasl && request.type !== OpCode.check,
+    'the port answers logins and check itself',
+  );
   switch (request.type) {
     case OpCode.exists:
     case OpCode.getData:

@@ -103,6 +103,7 @@ export function requestsOf(path: fc.Arbitrary<string>, acl: fc.Arbitrary<Acl[]>)
     fc.record({ type: fc.constant(OpCode.whoAmI) }),
     fc.record({ type: fc.constant(OpCode.ping) }),
     fc.record({ type: fc.constant(OpCode.auth), authType: int32, scheme: text, auth: bytes }),
+    fc.record({ type: fc.constant(OpCode.sasl), token: bytes }),
     fc.record({
       type: fc.constant(OpCode.setWatches),
       relativeZxid: zxid,

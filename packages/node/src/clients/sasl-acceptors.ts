@@ -1,0 +1,60 @@
+/** The mechanisms by which the client port checks logins (`SecurityUtils.createSaslServer`). */
+import { type AcceptorCredentials, digestMd5Acceptor, readJaas } from '@quorate/connect/internal';
+import type { SaslMechanism } from '@quorate/ports';
+import { checkOptions, checkString } from '@quorate/protocol/internal';
+
+/** The names that ZooKeeper's clients use in DIGEST-MD5. */
+const DIGEST_NAMES = { service: 'zookeeper', serverName: 'zk-sasl-md5' };
+
+/** The section of `jaas.conf` for the client port. */
+export const SERVER_SECTION = 'Server';
+
+/** The identity of a server in Kerberos. */
+export interface KerberosKey {
+  /** The server's principal, such as `zookeeper/zk1.example.com`; by default any in the keytab. */
+  readonly principal?: string | undefined;
+  /** The path of the keytab; by default that of the system. */
+  readonly keytab?: string | undefined;
+}
+
+/**
+ * Returns a mechanism that checks logins by Kerberos, for `sasl.mechanism`. It needs the package
+ * `koffi` and the system's GSSAPI library.
+ */
+export function acceptKerberos(key: KerberosKey = {}): SaslMechanism {
+  checkOptions('acceptKerberos', key, ['principal', 'keytab']);
+  for (const [name, value] of Object.entries(key)) if (value !== undefined) checkString(name, value);
+  return acceptorOf({ ...key, mechanism: 'GSSAPI' });
+}
+
+/**
+ * Returns a mechanism that checks passwords by DIGEST-MD5, for `sasl.mechanism`. DIGEST-MD5 is
+ * obsolete: prefer Kerberos or certificates.
+ *
+ * @param passwords the password of each user.
+ */
+export function acceptDigestMd5(passwords: Readonly<Record<string, string>> | ReadonlyMap<string, string>): SaslMechanism {
+  // No message repeats a value, because it may be a password.
+  if (typeof passwords !== 'object' || passwords === null || Array.isArray(passwords))
+    throw new TypeError('acceptDigestMd5 needs an object with the password of each user');
+  const users = new Map<string, string>(passwords instanceof Map ? passwords : Object.entries(passwords));
+  for (const [user, password] of users)
+    if (typeof password !== 'string') throw new TypeError(`the password of ${JSON.stringify(user)} must be a string`);
+  return acceptorOf({ mechanism: 'DIGEST-MD5', users });
+}
+
+/**
+ * Returns the mechanism that a section of a `jaas.conf` describes, for `sasl.mechanism`.
+ *
+ * @throws Error that names the file, if it cannot be read, has a mistake or lacks the section.
+ */
+export function acceptJaas(path: string, section = SERVER_SECTION): SaslMechanism {
+  checkString('path', path);
+  checkString('section', section);
+  return acceptorOf(readJaas(path).acceptor(section));
+}
+
+export function acceptorOf(credentials: AcceptorCredentials): SaslMechanism {
+  if (credentials.mechanism === 'GSSAPI') throw new Error('Kerberos is not available at the client port');
+  return digestMd5Acceptor({ ...DIGEST_NAMES, users: credentials.users });
+}

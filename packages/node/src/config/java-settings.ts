@@ -1,0 +1,40 @@
+/** The settings that Apache's server gets from its command line, and not from zoo.cfg. */
+import { type JaasFile, readJaas } from '@quorate/connect/internal';
+import type { ZooCfgKeys } from './zoo-cfg-keys.js';
+
+/** The arguments of `java` besides the path of zoo.cfg. */
+export interface JavaSettings {
+  /** The path of `jaas.conf`. It overrides the property `java.security.auth.login.config`. */
+  readonly jaasFile?: string | undefined;
+  /**
+   * System properties, as `-D` sets them. Of ZooKeeper's, only those for logins are applied, and
+   * zoo.cfg overrides them. All are available as `${name}` in `jaas.conf`.
+   */
+  readonly properties?: ReadonlyMap<string, string> | undefined;
+}
+
+const PREFIX = 'zookeeper.';
+
+/** The beginnings of the keys that are also read as system properties. */
+const LOGIN_KEYS = [
+  ...['authProvider.', 'superUser', 'X509AuthenticationProvider.superUser', 'SASLAuthenticationProvider.superPassword'],
+  ...['sessionRequireClientSASLAuth', 'enforce.auth.', 'allowSaslFailedClients', 'letAnySaslUserDoX', 'sasl.serverconfig'],
+  ...['security.auth_to_local', 'kerberos.removeHostFromPrincipal', 'kerberos.removeRealmFromPrincipal'],
+];
+
+/** Adds the system properties for logins to the keys, and notes ZooKeeper's other properties. */
+export function addProperties(keys: ZooCfgKeys, { properties = new Map() }: JavaSettings): void {
+  const others: string[] = [];
+  for (const [key, value] of properties) {
+    if (LOGIN_KEYS.some((name) => key.startsWith(PREFIX + name))) keys.addProperty(key, value);
+    else if (key.startsWith(PREFIX)) others.push(`-D${key}`);
+  }
+  if (others.length > 0)
+    keys.notes.push(`${others.join(', ')} ${others.length === 1 ? 'changes' : 'change'} nothing: only properties for logins are read`);
+}
+
+/** Reads `jaas.conf`, if the settings name one. If that fails, records an error. */
+export function takeJaas(keys: ZooCfgKeys, { jaasFile, properties }: JavaSettings): JaasFile | undefined {
+  const path = jaasFile ?? properties?.get('java.security.auth.login.config');
+  return path === undefined ? undefined : keys.attempt(() => readJaas(path, properties));
+}

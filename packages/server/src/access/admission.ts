@@ -1,0 +1,78 @@
+/** Decides which ids a connection has, and whether it is served (`AuthenticationHelper`). */
+import type { Clock } from '@quorate/ports';
+import { ErrorCode } from '@quorate/protocol';
+import type { ClientLink } from '../connections/port-host.js';
+import type { ChosenOptions } from '../options/chosen-options.js';
+import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { authenticate } from './authentication.js';
+import { SaslLogins } from './sasl-logins.js';
+
+/** A client has failed to log in, or was turned away because it has not logged in. */
+export interface AuthFailure {
+  /** The client's address; undefined if its link has none. */
+  readonly address: string | undefined;
+  readonly session: bigint;
+  /** The cause. It holds no secret, but may quote a name that the client chose. */
+  readonly reason: string;
+}
+
+export type AdmissionOptions = Pick<ChosenOptions, 'superDigest' | 'superX509' | 'sasl' | 'enforceAuth' | 'onAuthFailure'>;
+
+/** The length at which a reason is cut, because a client chooses parts of it. */
+const REASON_LENGTH_MAX = 500;
+
+export class Admission {
+  readonly logins: SaslLogins;
+  readonly #options: AdmissionOptions;
+  readonly #schemes: readonly string[] | undefined;
+
+  constructor(options: AdmissionOptions, clock: Clock) {
+    this.#options = options;
+    this.#schemes = options.enforceAuth;
+    this.logins = new SaslLogins(options.sasl ?? {}, clock);
+  }
+
+  /** The error for a failed SASL login. */
+  get loginError(): number {
+    return this.#isSaslEnforced ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
+  }
+
+  /** True if a client stays connected after a failed SASL login. */
+  get keepsFailedClients(): boolean {
+    return this.#options.sasl?.allowFailedClients === true && !this.#isSaslEnforced;
+  }
+
+  /** The reason why a connection that is not admitted is turned away. */
+  get demand(): string {
+    return `the client has not authenticated by ${this.#schemes?.join(' or ')}, which this server requires`;
+  }
+
+  /** Returns the ids that a connection has before its first message. */
+  idsOf({ address, ids = [] }: ClientLink): AuthIds {
+    const subject = ids.find(({ scheme, id }) => scheme === 'x509' && id === this.#options.superX509);
+    return [
+      ...(address === undefined ? [] : [{ scheme: 'ip', id: address }]),
+      ...(subject === undefined ? [] : [{ scheme: SUPER_SCHEME, id: subject.id }]),
+      ...ids,
+    ];
+  }
+
+  /** Returns the connection's ids after an addauth, or undefined if it failed. */
+  addAuth(ids: AuthIds, scheme: string, auth: Uint8Array): AuthIds | undefined {
+    return authenticate(ids, { scheme, auth, superDigest: this.#options.superDigest });
+  }
+
+  /** Returns true if a connection with these ids may do more than authenticate. */
+  admits(ids: AuthIds): boolean {
+    const schemes = this.#schemes;
+    return schemes === undefined || ids.some(({ scheme }) => schemes.includes(scheme));
+  }
+
+  report({ address, session, reason }: AuthFailure): void {
+    this.#options.onAuthFailure?.({ address, session, reason: reason.slice(0, REASON_LENGTH_MAX) });
+  }
+
+  get #isSaslEnforced(): boolean {
+    return this.#schemes?.includes('sasl') === true;
+  }
+}

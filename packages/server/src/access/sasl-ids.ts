@@ -1,0 +1,42 @@
+/** Turns an authenticated name into ids (`SaslServerCallbackHandler`, `processSasl`). */
+import type { Id } from '@quorate/protocol';
+import type { SaslServerOptions } from '../options/sasl-options.js';
+import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { type AuthToLocal, parseAuthToLocal, shortName } from './auth-to-local.js';
+import { parsePrincipal } from './principal.js';
+
+export class SaslIds {
+  readonly #options: SaslServerOptions;
+  readonly #rules: AuthToLocal;
+
+  /** @throws TypeError if `authToLocal` is invalid. */
+  constructor(options: SaslServerOptions) {
+    const rules = parseAuthToLocal(options.authToLocal ?? 'DEFAULT');
+    if (typeof rules === 'string') throw new TypeError(`sasl.authToLocal: ${rules}`);
+    this.#options = options;
+    this.#rules = rules;
+  }
+
+  /** Returns the ids that a login adds, or undefined if the name is no principal. */
+  of(name: string): AuthIds | undefined {
+    const id = this.#idOf(name);
+    if (id === undefined) return undefined;
+    const { superUsers = [], anyUser } = this.#options;
+    const ids: Id[] = [{ scheme: 'sasl', id }];
+    if (superUsers.includes(id)) ids.push({ scheme: SUPER_SCHEME, id: '' });
+    if (anyUser !== undefined) ids.push({ scheme: ANY_SASL_SCHEME, id: anyUser });
+    return ids;
+  }
+
+  #idOf(name: string): string | undefined {
+    const principal = parsePrincipal(name);
+    if (principal === undefined) return undefined;
+    const { defaultRealm, removeHostFromPrincipal = false, removeRealmFromPrincipal = false } = this.#options;
+    const short = shortName(this.#rules, principal, defaultRealm);
+    // The name stays whole, so that `alice` of a foreign realm never becomes the local `alice`.
+    if (short === undefined) return name;
+    const host = principal.host === undefined || removeHostFromPrincipal ? '' : `/${principal.host}`;
+    const realm = principal.realm === undefined || removeRealmFromPrincipal ? '' : `@${principal.realm}`;
+    return short + host + realm;
+  }
+}

@@ -8,6 +8,8 @@ import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.
 
 /** The size of one write of zeros, in bytes. */
 const ZEROS_BYTES = 1024 * 1024;
+/** The source of all such writes. Fresh arrays of this size would hasten full collections. */
+const ZEROS = new Uint8Array(ZEROS_BYTES);
 
 /**
  * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
@@ -269,7 +271,7 @@ class File implements DiskFile {
    */
   #writeZeros(from: number, to: number, callback: Callback<undefined>): void {
     if (from >= to || this.#owner.isClosed()) return callback(null, undefined);
-    const zeros = new Uint8Array(Math.min(ZEROS_BYTES, to - from));
+    const zeros = ZEROS.subarray(0, Math.min(ZEROS_BYTES, to - from));
     this.#unflushedBytes += zeros.length;
     this.#writeFrom(zeros, 0, from, (error) => {
       if (error) return callback(error, undefined);

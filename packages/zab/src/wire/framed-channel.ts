@@ -1,5 +1,5 @@
 /** A learner channel over a framed link. It encodes and decodes the messages. */
-import { isProtocolError, type JuteWriter, type Zxid } from '@quorate/protocol';
+import { isProtocolError, JuteWriter, type Zxid } from '@quorate/protocol';
 import type { Channel, ChannelHandler } from '../driver/transport.js';
 import type { Run } from '../log.js';
 import type { Message } from '../messages.js';
@@ -12,14 +12,32 @@ import { decodeMessage, encodeMessage } from './message-codec.js';
  */
 export const RUN_BYTES_MAX = 1024 * 1024;
 
+/** Encodes a message once, although a leader sends it to one learner after the other. */
+export class MessageEncoder {
+  readonly #writer = new JuteWriter();
+  #message: Message | undefined;
+  #bodies: readonly Uint8Array[] = [];
+
+  /** Returns the encoded message, or several if it has a large run. They must not be changed. */
+  bodiesOf(message: Message): readonly Uint8Array[] {
+    if (message === this.#message) return this.#bodies;
+    this.#bodies =
+      message.type === 'PROPOSAL' || message.type === 'INFORM'
+        ? cutRun(message.run, RUN_BYTES_MAX).map((run) => encodeMessage({ type: message.type, run }, this.#writer))
+        : [encodeMessage(message, this.#writer)];
+    this.#message = message;
+    return this.#bodies;
+  }
+}
+
 export class FramedChannel implements Channel, LinkHandler {
   readonly #link: FramedLink;
-  readonly #writer: JuteWriter;
+  readonly #encoder: MessageEncoder;
   #handler: ChannelHandler | undefined;
 
-  constructor(link: FramedLink, writer: JuteWriter) {
+  constructor(link: FramedLink, encoder: MessageEncoder) {
     this.#link = link;
-    this.#writer = writer;
+    this.#encoder = encoder;
     link.handle(this);
   }
 
@@ -31,11 +49,7 @@ export class FramedChannel implements Channel, LinkHandler {
   /** @throws RangeError if a single payload does not fit in `FRAME_BODY_BYTES_MAX`. */
   send(message: Message): void {
     if (this.#link.isClosed) return;
-    if (message.type !== 'PROPOSAL' && message.type !== 'INFORM') {
-      this.#link.send(encodeMessage(message, this.#writer));
-      return;
-    }
-    for (const run of cutRun(message.run, RUN_BYTES_MAX)) this.#link.send(encodeMessage({ type: message.type, run }, this.#writer));
+    for (const body of this.#encoder.bodiesOf(message)) this.#link.send(body);
   }
 
   awaitRoom(ready: () => void): void {

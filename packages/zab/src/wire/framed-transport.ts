@@ -5,7 +5,7 @@ import type { Config, Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { ByteTransport } from './byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
-import { FramedChannel } from './framed-channel.js';
+import { FramedChannel, MessageEncoder } from './framed-channel.js';
 import { FramedLink, type LinkContext } from './framed-link.js';
 import { checkEnsembleId, decodeNotification } from './message-codec.js';
 import type { WireViolation } from './violation.js';
@@ -57,6 +57,7 @@ class FramedTransport implements Transport {
   readonly #bytes: ByteTransport;
   readonly #context: LinkContext;
   readonly #writer = new JuteWriter();
+  readonly #encoder = new MessageEncoder();
   readonly #senders = new Map<Sid, ElectionSender>();
   /** The latest election channel from each peer. It may be closed. */
   readonly #electors = new Map<Sid, FramedLink>();
@@ -97,7 +98,7 @@ class FramedTransport implements Transport {
   }
 
   open(to: Sid, handler: ChannelHandler): Channel {
-    const channel = new FramedChannel(FramedLink.open(this.#context, this.#bytes, { peer: to, purpose: 'LEARNER' }), this.#writer);
+    const channel = new FramedChannel(FramedLink.open(this.#context, this.#bytes, { peer: to, purpose: 'LEARNER' }), this.#encoder);
     channel.handle(handler);
     return channel;
   }
@@ -120,7 +121,7 @@ class FramedTransport implements Transport {
   }
 
   #acceptLearner(link: FramedLink): void {
-    const channel = new FramedChannel(link, this.#writer);
+    const channel = new FramedChannel(link, this.#encoder);
     channel.handle((this.#handler as TransportHandler).onChannel(link.peer, channel));
   }
 

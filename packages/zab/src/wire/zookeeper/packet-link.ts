@@ -7,8 +7,8 @@ import type { Sid } from '../../membership/config.js';
 import type { Message } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
-import { cutRun, RUN_BYTES_MAX } from '../framed-channel.js';
-import { decodeMessage, encodeMessage } from '../message-codec.js';
+import type { MessageEncoder } from '../framed-channel.js';
+import { decodeMessage } from '../message-codec.js';
 import type { WireFault, WireViolation } from '../violation.js';
 import { NO_IDS, PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
 
@@ -25,6 +25,7 @@ export interface PacketHandler {
 /** The state that all links of a server share. */
 export interface PacketContext {
   readonly writer: JuteWriter;
+  readonly encoder: MessageEncoder;
   /** Links that are not closed. */
   readonly links: Set<PacketLink>;
   onViolation(violation: WireViolation): void;
@@ -75,8 +76,9 @@ export class PacketLink implements ByteChannelHandler {
    * @throws RangeError if a single payload is too large.
    */
   sendMessage(message: Message): void {
-    if (message.type !== 'PROPOSAL' && message.type !== 'INFORM') return this.#sendOne(message);
-    for (const run of cutRun(message.run, RUN_BYTES_MAX)) this.#sendOne({ type: message.type, run });
+    if (this.#closed) return;
+    for (const data of this.#context.encoder.bodiesOf(message))
+      this.send({ type: PacketType.QUORATE, zxid: NO_ZXID, data, authinfo: NO_IDS });
   }
 
   awaitRoom(ready: () => void): void {
@@ -136,11 +138,6 @@ export class PacketLink implements ByteChannelHandler {
     const packet = takePacket(this.#queue);
     if (packet !== undefined) this.#handler.onPacket(packet);
     return packet !== undefined;
-  }
-
-  #sendOne(message: Message): void {
-    if (this.#closed) return;
-    this.send({ type: PacketType.QUORATE, zxid: NO_ZXID, data: encodeMessage(message, this.#context.writer), authinfo: NO_IDS });
   }
 
   #markClosed(): void {

@@ -6,6 +6,7 @@ import type { Notification } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannelHandler } from '../byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from '../frame.js';
+import { MessageEncoder } from '../framed-channel.js';
 import type { WireViolation } from '../violation.js';
 import { ElectionPeer } from './election-peer.js';
 import type { PacketContext, PacketLink } from './packet-link.js';
@@ -96,6 +97,7 @@ class ZookeeperTransport implements Transport {
       answerTimeoutMs,
       payloads,
       writer: new JuteWriter(),
+      encoder: new MessageEncoder(),
       links: new Set<PacketLink>(),
       admits: (peer) => peer !== sid && (this.#isDynamic || this.#members.has(peer)),
       acceptLearner: (from, channel) => (this.#handler as TransportHandler).onChannel(from, channel),

@@ -14,6 +14,7 @@ const PENDING_CHANGES = 'packages/server/src/leader/pending-changes.ts';
 const PREPARE = 'packages/server/src/leader/prepare.ts';
 const READS = 'packages/server/src/requests/reads.ts';
 const SESSION_TRACKER = 'packages/session/src/session-tracker.ts';
+const SYNCS = 'packages/server/src/requests/syncs.ts';
 const WATCH_EVENTS = 'packages/server/src/state/watch-events.ts';
 const WATCH_TABLE = 'packages/session/src/watch-table.ts';
 const ZNODE_STORE = 'packages/tree/src/znode-store.ts';
@@ -144,12 +145,12 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HANDSHAKES,
-        find: '    this.#options.host.syncSession(attempt.session);\n',
+        find: '    this.#options.host.sync(() => this.#onSynced(attempt));\n',
         replace: `    if (lives) {
       attempt.stage = 'APPLYING';
       this.#applying++;
       this.#finishIfApplied(attempt);
-    } else this.#options.host.syncSession(attempt.session);
+    } else this.#options.host.sync(() => this.#onSynced(attempt));
 `,
       },
     ],
@@ -465,10 +466,26 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'behind-sync',
-    title: 'requests after a sync do not wait for it',
+    title: 'a write after a sync does not wait for it',
     origin: 'this code',
     level: 'server',
-    edits: [{ file: CLIENT_PORT, find: '    this.#synchronizing = true;\n', replace: '' }],
+    edits: [{ file: CLIENT_PORT, find: '    this.#unansweredSyncs++;\n', replace: '' }],
+  },
+  {
+    id: 'sync-joins-late',
+    title: 'a sync shares a round that began before it arrived',
+    origin: 'etcd’s ReadIndex',
+    level: 'server',
+    edits: [
+      {
+        file: SYNCS,
+        find: '    if (this.#gathered.push(waiter) === 1)',
+        replace: `    const begun = this.#begun.get(this.#nextTag - 1);
+    if (begun !== undefined) this.#begun.set(this.#nextTag - 1, [...begun, waiter]);
+    else if (this.#gathered.push(waiter) === 1)`,
+      },
+    ],
+    expects: 'SyncFreshness',
   },
   {
     id: 'reply-zxid',

@@ -67,7 +67,7 @@ export class Member implements Application {
     this.#database = new Database(new DataTree(tree));
     this.#watches = new WatchEvents(this.#database.tree, this.counts);
     this.#leader = new LeaderLink({ sid, broadcast, onMessage: (message) => this.#front.onMessage(message) });
-    this.#syncs = new Syncs(broadcast);
+    this.#syncs = new Syncs(broadcast, options.clock);
     const parts = { host: this, leader: this.#leader, syncs: this.#syncs, watches: this.#watches, counts: this.counts };
     this.#front = new ClientFront({ ...options, ...parts });
   }
@@ -191,8 +191,7 @@ export class Member implements Application {
   }
 
   onSynced(tag: number): void {
-    const waiting = this.#syncs.end(tag);
-    if (waiting !== undefined) this.#front.during(() => this.#front.onSynced(waiting));
+    this.#front.during(() => this.#syncs.end(tag));
   }
 
   #deliverOne(zxid: Zxid, payload: Uint8Array): void {
@@ -231,6 +230,7 @@ export class Member implements Application {
   #serve(status: Status): void {
     if (this.#leadership !== undefined) {
       this.#leadership.resume(status.epoch);
+      this.#syncs.repeatAll();
     } else {
       if (status.state === 'LEADING') this.#leader.leadership = this.#newLeadership(status.epoch);
       if (this.#recordsConfig) this.#leader.leadership?.recordConfig();

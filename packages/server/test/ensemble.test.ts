@@ -380,6 +380,54 @@ describe('three servers', () => {
     }
   });
 
+  it('sync: those of one turn share one round, and are answered in order', () => {
+    const ensemble = new TestEnsemble().ready();
+    for (const server of ensemble.servers.values()) {
+      const clients = [ensemble.client(server), ensemble.client(server)];
+      const sent: string[] = [];
+      ensemble.onEffect = (_sid, effect) => {
+        if (effect.type === 'sendToLearner') sent.push(effect.message.type);
+      };
+      const xids = clients.map((client) =>
+        Array.from({ length: 16 }, () => [client.send({ type: OpCode.sync, path: '/' }), client.exists('/')]).flat(),
+      );
+      ensemble.settle();
+      expect(clients.map(({ replies }) => replies.map(({ xid }) => xid))).toEqual(xids);
+      expect(sent).toEqual(server === ensemble.leader ? ['PING', 'PING'] : ['PING', 'PING', 'SYNC']);
+    }
+  });
+
+  it('sync: a round that has begun does not answer a later one', () => {
+    const ensemble = new TestEnsemble().ready();
+    const client = ensemble.client(ensemble.followers[0]!);
+    let isAnswered = false;
+    ensemble.onEffect = (_sid, effect) => {
+      isAnswered ||= effect.type === 'sendToLearner' && effect.message.type === 'SYNC';
+    };
+    const first = client.send({ type: OpCode.sync, path: '/' });
+    while (!isAnswered) ensemble.clock.step();
+    const second = client.send({ type: OpCode.sync, path: '/' });
+    while (client.err(first) === undefined) ensemble.clock.step();
+    expect(client.err(second)).toBeUndefined();
+    ensemble.settle();
+    expect(client.err(second)).toBe('OK');
+  });
+
+  it('sync: is answered whenever it arrives during a hand-over', () => {
+    for (const place of [0, 1, 2]) {
+      const ensemble = new TestEnsemble().ready();
+      const client = ensemble.client([ensemble.leader, ...ensemble.followers][place]!);
+      ensemble.leader.handOver();
+      const xids = Array.from({ length: 100 }, () => {
+        const xid = client.send({ type: OpCode.sync, path: '/' });
+        ensemble.clock.step();
+        return xid;
+      });
+      ensemble.ready().settle();
+      expect(client.replies.map(({ xid }) => xid)).toEqual(xids);
+    }
+  });
+
   it('close the links of a server that has to take a snapshot', () => {
     const ensemble = new TestEnsemble(3, { snapshotEvery: 50 }).ready();
     const [away] = ensemble.followers;

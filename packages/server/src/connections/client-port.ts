@@ -4,8 +4,8 @@
  *
  * Writes go to the leader at once and are answered when their txn is applied here. A read waits for
  * the earlier writes of its connection and then sees the current tree. Replies are sent in request
- * order. A sync blocks all later requests. Otherwise a later write could be applied before the
- * reads in between are answered.
+ * order. A sync begins at once, and the reads behind it wait for it. A write is held until the
+ * syncs before it are answered. Otherwise it could be applied before the reads in between.
  *
  *     fresh ──connect──► joining ──session applied here──► open ──► leaving ──► closed
  *
@@ -61,8 +61,7 @@ export class ClientPort implements Connection {
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
-  /** True while a sync is unanswered. */
-  #synchronizing = false;
+  #unansweredSyncs = 0;
   /** True while a message is processed. A message received from inside `link.send` must wait. */
   #processing = false;
   readonly #traffic: ConnectionTraffic;
@@ -136,7 +135,7 @@ export class ClientPort implements Connection {
     this.#traffic.received();
     if (this.#host.refusing) return this.close();
     this.heard();
-    if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess()) {
+    if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess(message)) {
       if (!this.#held.tryPush(message)) this.close();
       if (this.#host.busy) this.#host.later(this);
       return;
@@ -169,7 +168,7 @@ export class ClientPort implements Connection {
   /** Processes as many buffered messages as possible. */
   run(): void {
     if (this.#processing) return;
-    while (this.#held.length > 0 && this.#canProcess()) {
+    while (this.#held.length > 0 && this.#canProcess(this.#held.first as ClientMessage)) {
       const { message, sinceMs } = this.#held.shift();
       this.#processGuarded(message, sinceMs);
     }
@@ -237,10 +236,11 @@ export class ClientPort implements Connection {
 
   // Processing messages
 
-  #canProcess(): boolean {
+  #canProcess(message: ClientMessage): boolean {
     if (!this.#host.serving) return false;
     if (this.#phase === 'fresh') return true;
-    if (this.#phase !== 'open' || this.#synchronizing) return false;
+    if (this.#phase !== 'open') return false;
+    if (this.#unansweredSyncs > 0 && (message.kind !== 'request' || isWrite(message.request))) return false;
     return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
   }
 
@@ -341,7 +341,7 @@ export class ClientPort implements Connection {
   #beginSync(xid: number, request: SyncRequest): void {
     const pending = this.#pendingRequest(xid, request, true);
     this.#push(pending, bytesOf(pending));
-    this.#synchronizing = true;
+    this.#unansweredSyncs++;
     this.#host.sync(pending);
   }
 
@@ -427,7 +427,7 @@ export class ClientPort implements Connection {
       this.#reply(pending, this.#host.lastZxid, pending.err, pending.response);
       return;
     }
-    if (pending.request.type === OpCode.sync) this.#synchronizing = false;
+    if (pending.request.type === OpCode.sync) this.#unansweredSyncs--;
     const { err, response } = this.#host.answer(pending, pending.request);
     this.#reply(pending, this.#host.lastZxid, err, response);
   }

@@ -30,8 +30,8 @@ export interface HandshakeHost {
   readonly localSessions: LocalSessions;
   /** Asks the leader to move the session to this server. */
   renew(session: bigint, timeOut: number): void;
-  /** Starts a sync, which ends in `onSynced` for the same session. */
-  syncSession(session: bigint): void;
+  /** Starts a sync. `done` is not called if the leader changes first. */
+  sync(done: () => void): void;
   /** Closes the session's connection to this server, if it has one. */
   closeHere(session: bigint): void;
   /** Attaches the session to the port. */
@@ -166,9 +166,10 @@ export class Handshakes {
     for (const attempt of [...this.#byPort.values()]) this.#finishIfApplied(attempt);
   }
 
-  onSynced(session: bigint): void {
-    const attempt = this.#bySession.get(session);
-    if (attempt === undefined || attempt.stage !== 'CONFIRMING') return;
+  #onSynced(attempt: Attempt): void {
+    const { session } = attempt;
+    // The sync of an abandoned attempt began too early to confirm a later one.
+    if (this.#bySession.get(session) !== attempt || attempt.stage !== 'CONFIRMING') return;
     if (attempt.lives || this.#options.host.localSessions.has(session)) {
       attempt.stage = 'APPLYING';
       this.#applying++;
@@ -232,7 +233,7 @@ export class Handshakes {
     attempt.lives = lives;
     attempt.stamp = stamp;
     attempt.zxid = zxid;
-    this.#options.host.syncSession(attempt.session);
+    this.#options.host.sync(() => this.#onSynced(attempt));
   }
 
   #finishIfApplied(attempt: Attempt): void {

@@ -253,7 +253,7 @@ export class ClientFront {
     leader.hold(this.#clients.sessions.filter(({ standing }) => standing === 'ENSEMBLE'));
     this.#revertUpgrades();
     for (const session of this.#clients.sessions) for (const pending of session.forwarded) this.#forward(session, pending);
-    syncs.repeat();
+    syncs.repeatRequests();
     this.#handshakes.restart();
   }
 
@@ -291,11 +291,6 @@ export class ClientFront {
   /** Called after a run of txns has been applied. */
   onRunApplied(): void {
     this.#handshakes.onApplied();
-  }
-
-  onSynced(waiting: PendingRequest | bigint): void {
-    if (typeof waiting === 'bigint') this.#handshakes.onSynced(waiting);
-    else waiting.port.synced(waiting);
   }
 
   /** Handles a session message from the leader. */
@@ -452,7 +447,7 @@ export class ClientFront {
         session.forwarded.push(pending);
         front.#forward(session, pending);
       },
-      sync: (pending) => this.#options.syncs.begin(pending),
+      sync: (pending) => this.#options.syncs.add(pending),
       answer(pending: PendingRequest, request: Request): LocalAnswer {
         const { host, watches, members } = front.#options;
         const { tree, config } = host.database;
@@ -502,7 +497,7 @@ export class ClientFront {
       createSession: (session, timeOut) =>
         this.#options.leader.forward({ session, cxid: NO_CXID, authIds: NO_IDS, request: { type: OpCode.createSession, timeOut } }),
       renew: (session, timeOut) => this.#options.leader.renew(session, timeOut),
-      syncSession: (session) => this.#options.syncs.begin(session),
+      sync: (done) => this.#options.syncs.add(done),
       closeHere: (session) => this.#closeConnection(session),
       open: (port, session, timeOut, stamp) => this.#openSession(port, session, timeOut, stamp),
     };

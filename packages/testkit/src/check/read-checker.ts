@@ -60,6 +60,8 @@ export class ReadChecker {
   /** Checks the reply to a sync from a server whose state is at `index`. */
   onSync(sent: SentRequest, index: number): void {
     this.#history.sometimes.note('sync and read checked');
+    if (sent.connection.unanswered.some(({ request }) => request.type === OpCode.sync))
+      this.#history.sometimes.note('sync answered while a later one waited');
     if (index < sent.shownBefore)
       this.#history.verdict.fail(
         'SyncFreshness',

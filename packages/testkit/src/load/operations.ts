@@ -104,6 +104,11 @@ export class Operations {
     ];
   }
 
+  /** Returns a sync and the read that waits for it. */
+  freshRead(): readonly Request[] {
+    return [{ type: OpCode.sync, path: this.#path() }, this.#read()];
+  }
+
   /** Returns a write and some reads that must wait for it. */
   beforeProof(): readonly Request[] {
     const write: Request = { type: OpCode.setData, path: this.#path(), data: this.#data(), version: -1 };

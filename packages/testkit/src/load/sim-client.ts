@@ -185,9 +185,17 @@ export class SimClient {
       this.#authenticate(pick(this.#random, [ANN, BOB]));
     }
     if (chance(this.#random, 1)) this.#authenticate(undefined);
+    if (chance(this.#random, 15)) this.#readFreshly(between(this.#random, 2, 8));
     // Bursts put several requests in flight at once.
     const count = chance(this.#random, 150) ? between(this.#random, 2, 5) : 1;
     for (let i = 0; i < count; i++) this.#sendRequest(this.#operations.next());
+  }
+
+  /** Sends syncs with their reads at short intervals, so that some arrive during a round. */
+  #readFreshly(count: number): void {
+    if (count === 0 || this.#settled || this.#closing) return;
+    for (const request of this.#operations.freshRead()) this.submit(request, () => {});
+    this.#process?.setTimer(millis(this.#random, 0, this.#options.knobs.thinkMs), () => this.#readFreshly(count - 1));
   }
 
   /**

@@ -150,6 +150,7 @@ const CLIENT_CONDITIONS = [
   'identity proved',
   'proof refused',
   'sync and read checked',
+  'sync answered while a later one waited',
   'watch fired',
   'event withheld from who may not read',
   'watch armed again on another connection',

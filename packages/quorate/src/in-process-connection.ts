@@ -197,9 +197,11 @@ export class InProcessConnection implements Connection {
 /** Copies the data and names that belong to the tree, because the receiver may change them. */
 function withOwnData(message: ServerMessage): ServerMessage {
   if (message.kind !== 'reply') return message;
-  const { response } = message;
+  const { kind, xid, zxid, err, response } = message;
   switch (response?.type) {
     case OpCode.getData:
+      // The most frequent reply is copied field by field, which is quicker than a spread.
+      return { kind, xid, zxid, err, response: { type: response.type, data: response.data?.slice() ?? null, stat: response.stat } };
     case OpCode.getChildren:
     case OpCode.getChildren2:
       return { ...message, response: copied(response) };

@@ -169,6 +169,11 @@ export class DataTree {
     return this.store.childNames(node);
   }
 
+  /** Returns the present names of a znode's children one by one, while the tree may change. */
+  frozenChildren(node: NodeHandle): Generator<string, void> {
+    return namesFrom(this.liveInt(node, Int.firstChild) as NodeHandle, this.store.rows.freeze());
+  }
+
   childCount(node: NodeHandle): number {
     return this.liveInt(node, Int.childCount);
   }
@@ -403,4 +408,9 @@ export class DataTree {
 
 function nextOf(rows: ZnodePages, node: NodeHandle): NodeHandle {
   return rows.int(node, Int.nextSibling) as NodeHandle;
+}
+
+/** Yields the names of a znode and its later siblings. */
+function* namesFrom(first: NodeHandle, rows: ZnodePages): Generator<string, void> {
+  for (let node = first; node !== NO_NODE; node = rows.int(node, Int.nextSibling) as NodeHandle) yield rows.name(node);
 }

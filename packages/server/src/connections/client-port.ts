@@ -21,9 +21,11 @@ import {
   type EventMessage,
   type MalformedMessage,
   OpCode,
+  type ReplyMessage,
   type Request,
   type RequestMessage,
   type Response,
+  type ServerMessage,
   type SyncRequest,
   type Zxid,
 } from '@quorate/protocol';
@@ -33,11 +35,14 @@ import type { LoginOutcome } from '../access/sasl-logins.js';
 import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
 import { Fifo } from '../requests/fifo.js';
 import { isWrite } from '../requests/forwarded-request.js';
+import type { LongList } from '../requests/long-lists.js';
 import type { Connection, PendingRequest } from '../requests/pending-request.js';
+import type { LocalAnswer } from '../requests/reads.js';
 import { canBeForwarded } from '../requests/sizes.js';
 import type { ConnectedSession } from './connected-session.js';
 import { HeldMessages } from './held-messages.js';
 import { MESSAGE_BYTES_MIN, requestBytes } from './message-bytes.js';
+import { Outbox } from './outbox.js';
 import type { ClientLink, PortHost } from './port-host.js';
 
 /**
@@ -62,6 +67,8 @@ export class ClientPort implements Connection {
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
   #unansweredSyncs = 0;
+  /** Defined while a long list is built. No message is processed meanwhile. */
+  #outbox: Outbox | undefined;
   /** True while a message is processed. A message received from inside `link.send` must wait. */
   #processing = false;
   readonly #traffic: ConnectionTraffic;
@@ -159,6 +166,7 @@ export class ClientPort implements Connection {
   #releaseResources(): void {
     this.#phase = 'closed';
     this.#held.clear();
+    this.#outbox = undefined;
     while (this.#pending.length > 0) this.#shiftPending();
     this.#host.onPortClosed(this);
   }
@@ -204,7 +212,7 @@ export class ClientPort implements Connection {
   sendEvent(event: EventMessage): void {
     if (this.#phase === 'closed') return;
     this.#traffic.sent();
-    this.#link.send(event);
+    this.#send(event);
   }
 
   /** Replies to a write whose txn was applied, and then to the reads that waited for it. */
@@ -227,6 +235,20 @@ export class ClientPort implements Connection {
     if (this.#held.length > 0) this.#host.later(this);
   }
 
+  /** Sends the reply whose list has been built, and the messages that waited for it. */
+  onListed(answer: LocalAnswer): void {
+    const outbox = this.#outbox;
+    assert(outbox !== undefined, 'a list is built for a reply in the outbox');
+    outbox.complete(answer, (message) => {
+      if (!this.isClosed) this.#link.send(message);
+    });
+    if (outbox.hasOverflown) return this.close();
+    if (!outbox.isEmpty) return;
+    this.#outbox = undefined;
+    this.#closeWhenDone();
+    if (this.#held.length > 0) this.#host.later(this);
+  }
+
   /** Closes the connection. The client does not learn the outcome of unanswered requests. */
   close(): void {
     if (this.#phase === 'closed') return;
@@ -239,7 +261,7 @@ export class ClientPort implements Connection {
   #canProcess(message: ClientMessage): boolean {
     if (!this.#host.serving) return false;
     if (this.#phase === 'fresh') return true;
-    if (this.#phase !== 'open') return false;
+    if (this.#phase !== 'open' || this.#outbox !== undefined) return false;
     if (this.#unansweredSyncs > 0 && (message.kind !== 'request' || isWrite(message.request))) return false;
     return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
   }
@@ -428,22 +450,30 @@ export class ClientPort implements Connection {
       return;
     }
     if (pending.request.type === OpCode.sync) this.#unansweredSyncs--;
-    const { err, response } = this.#host.answer(pending, pending.request);
-    this.#reply(pending, this.#host.lastZxid, err, response);
+    const { err, response, list } = this.#host.answer(pending, pending.request);
+    this.#reply(pending, this.#host.lastZxid, err, response, list);
   }
 
-  #reply(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void {
+  #reply(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined, list?: LongList): void {
     if (this.#phase === 'closed') return;
     const { xid, sinceMs, request } = pending;
     const atMs = this.#host.nowMs();
     const latencyMs = sinceMs === undefined ? 0 : atMs - sinceMs;
     this.#traffic.replied(pending, zxid, { latencyMs, atMs });
     if (request !== undefined) this.#host.counts[isWrite(request) ? 'updates' : 'reads'].add(latencyMs);
-    this.#link.send({ kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK || request === undefined ? response : undefined });
+    const reply: ReplyMessage = { kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK || request === undefined ? response : undefined };
+    if (list === undefined) return this.#send(reply);
+    this.#outbox ??= new Outbox();
+    if (this.#outbox.tryPush(reply, list)) this.#host.longLists.build(list, this);
+  }
+
+  #send(message: ServerMessage): void {
+    if (this.#outbox === undefined) this.#link.send(message);
+    else this.#outbox.tryPush(message);
   }
 
   #closeWhenDone(): void {
-    if (this.#phase === 'leaving' && this.#pending.length === 0) this.close();
+    if (this.#phase === 'leaving' && this.#pending.length === 0 && this.#outbox === undefined) this.close();
   }
 
   #pendingRequest(xid: number, request: Request, waiting: boolean): PendingRequest {

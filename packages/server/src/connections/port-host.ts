@@ -3,6 +3,7 @@ import type { ConnectRequest, Id, Request, ServerMessage, Zxid } from '@quorate/
 import type { Admission } from '../access/admission.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import type { Traffic } from '../monitoring/traffic.js';
+import type { LongLists } from '../requests/long-lists.js';
 import type { PendingRequest } from '../requests/pending-request.js';
 import type { LocalAnswer } from '../requests/reads.js';
 import type { ClientPort } from './client-port.js';
@@ -46,6 +47,7 @@ export interface PortHost {
   sync(pending: PendingRequest): void;
   answer(pending: PendingRequest, request: Request): LocalAnswer;
   readonly admission: Admission;
+  readonly longLists: LongLists;
   /** The outstanding requests of all clients of the server. */
   readonly load: Load;
   /** The traffic counts of all connections together. */

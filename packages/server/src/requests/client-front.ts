@@ -45,6 +45,7 @@ import { isAnswerTo, responseTo } from './answers.js';
 import { isWrite, type LocalOrigin } from './forwarded-request.js';
 import type { LeaderLink } from './leader-link.js';
 import { LeaderWait } from './leader-wait.js';
+import { LongLists } from './long-lists.js';
 import { withMembers } from './members-znode.js';
 import type { PendingRequest } from './pending-request.js';
 import { answerLocally, type LocalAnswer } from './reads.js';
@@ -105,6 +106,7 @@ export class ClientFront {
   /** The connection throttle, if one is configured. */
   readonly #gate: ConnectionGate | undefined;
   readonly #leaderWait: LeaderWait;
+  readonly #longLists: LongLists;
   /** True if this server has been without a leader since it last served. */
   #leaderLost = true;
   #stopped = false;
@@ -115,6 +117,7 @@ export class ClientFront {
     this.#clients = new Clients(clock);
     this.#admission = new Admission(options, clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
+    this.#longLists = new LongLists(clock, options.onFailure);
     this.load = new Load(options.requestThrottle);
     const { connectionThrottle } = options;
     if (connectionThrottle !== undefined) this.#gate = new ConnectionGate(connectionThrottle, clock);
@@ -455,6 +458,9 @@ export class ClientFront {
       },
       get admission() {
         return front.#admission;
+      },
+      get longLists() {
+        return front.#longLists;
       },
       get load() {
         return front.load;

@@ -30,6 +30,7 @@ import { maskDigests, permits } from '../access/acl.js';
 import { responseBytes } from '../connections/message-bytes.js';
 import type { WatchEvents } from '../state/watch-events.js';
 import { isWrite } from './forwarded-request.js';
+import { type LongList, SHORT_LIST_MAX } from './long-lists.js';
 import type { PendingRequest } from './pending-request.js';
 import { ephemeralsWith, whoAmI } from './self-reads.js';
 import { fitsReply, REPLY_BYTES_MAX } from './sizes.js';
@@ -38,6 +39,8 @@ import { fitsReply, REPLY_BYTES_MAX } from './sizes.js';
 export interface LocalAnswer {
   readonly err: number;
   readonly response: Response | undefined;
+  /** The list from which the response is still to be built. */
+  readonly list?: LongList | undefined;
 }
 
 /** The length of all names in a page of children, in UTF-16 units, excluding the last one. */
@@ -54,9 +57,10 @@ export function answerLocally(tree: DataTree, watches: WatchEvents, pending: Pen
   switch (request.type) {
     case OpCode.exists:
     case OpCode.getData:
+      return answerRead(tree, watches, pending, request);
     case OpCode.getChildren:
     case OpCode.getChildren2:
-      return answerRead(tree, watches, pending, request);
+      return answerLongList(tree, watches, pending, request) ?? answerRead(tree, watches, pending, request);
     case OpCode.getACL:
       return answerGetAcl(tree, pending, request);
     case OpCode.multiRead:
@@ -117,6 +121,27 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
       if (watch) watches.add('child', path, port);
       return { err: ErrorCode.OK, response: { type, children: tree.children(node), stat } };
   }
+}
+
+/**
+ * Begins the answer to a permitted read of very many children. Returns undefined for any other
+ * read. The watch is set now, so it stays even if the list proves too long for a reply.
+ */
+function answerLongList(
+  tree: DataTree,
+  watches: WatchEvents,
+  { port, authIds }: PendingRequest,
+  request: ReadRequest,
+): LocalAnswer | undefined {
+  const { type, path, watch } = request;
+  const node = tree.find(path);
+  if (node === undefined || tree.childCount(node) <= SHORT_LIST_MAX) return undefined;
+  if ((watch && watches.isFull(port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
+  if (watch) watches.add('child', path, port);
+  const stat = tree.stat(node);
+  const respond = (children: readonly string[]): Response =>
+    type === OpCode.getChildren2 ? { type, children, stat } : { type: OpCode.getChildren, children };
+  return { ...DONE, list: { count: stat.numChildren, names: tree.frozenChildren(node), respond } };
 }
 
 /** Requires READ or ADMIN. Digests are masked without ADMIN (CVE-2019-0201). */

@@ -36,7 +36,10 @@ export const REQUEST_BYTES_MAX = TXN_BYTES_MAX - AUTH_IDS_BYTES_MAX;
 /** The limit on the lists and values in one reply. It is below `outboxBytesMax`. */
 export const REPLY_BYTES_MAX = 60 * 1024 * 1024;
 
-const LENGTH_BYTES = 4;
+/** The prefix of a string on the wire. */
+export const LENGTH_BYTES = 4;
+
+const PRINTABLE_ASCII = /^[ -~]*$/;
 
 /** The bytes of an ACL's entry besides its strings: the permissions and two lengths. */
 const ENTRY_BYTES = 12;
@@ -84,8 +87,13 @@ export function fitsReply(texts: readonly string[]): boolean {
   // Measure exactly only if the upper bound is over the limit.
   if (pathsBytesMax(texts) <= REPLY_BYTES_MAX) return true;
   let bytes = 0;
-  for (const text of texts) bytes += LENGTH_BYTES + encodeUtf8(text).length;
+  for (const text of texts) bytes += listEntryBytes(text);
   return bytes <= REPLY_BYTES_MAX;
+}
+
+/** Returns the encoded size of a name or path in a list. */
+export function listEntryBytes(text: string): number {
+  return LENGTH_BYTES + (PRINTABLE_ASCII.test(text) ? text : encodeUtf8(text)).length;
 }
 
 /** Returns an upper bound on the encoded size of a list of paths. */

@@ -92,6 +92,8 @@ async function compare(): Promise<boolean> {
   const known = ['rates', 'locks', ...Object.keys({ ...RATES, ...EVENTS, ...works })];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new RangeError(`unknown part or workload '${unknown}'; choose from ${known.join(', ')}`);
+  // Each child process and each folder has a listener that removes it at exit.
+  process.setMaxListeners(0);
   const contest = new Contest({
     contestants: [...values.peer.map(peerOf), quorate()],
     rounds: whole('rounds', rounds, 1),

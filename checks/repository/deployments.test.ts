@@ -57,6 +57,23 @@ test('the leader closes the channel of a removed instance that does not close it
   expect(leader.synchronizedLearners).toEqual({ followers: 2, observers: 0 });
 });
 
+test('settled instances seldom call each other, unless an address is silent', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  const connect = vi.spyOn(world.network, 'connect');
+  const callsInAMinute = (): number => {
+    world.clock.advance(15_000);
+    connect.mockClear();
+    world.clock.advance(60_000);
+    return connect.mock.calls.length;
+  };
+  expect(callsInAMinute()).toBeLessThanOrEqual(3 * 2);
+  service.foreignAddresses.add(world.newAddress());
+  service.publish();
+  expect(callsInAMinute()).toBeGreaterThan(3 * 2 * 8);
+});
+
 test('a seed always gives the same history', () => {
   expect(play(drawHistory(2)).record).toEqual(play(drawHistory(2)).record);
 });

@@ -1,5 +1,5 @@
 /** A server that runs in this process: its core, its store and its ports, and what it logs. */
-import { type Clock, realClock, realRandom, type Timer } from '@quorate/ports';
+import { type Clock, realClock, realRandom, setTick, TickClock, type Timer } from '@quorate/ports/internal';
 import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
@@ -65,7 +65,7 @@ export interface EarlyParts {
 export class RunningServer {
   readonly sid: Sid;
   readonly #config: ServerConfig;
-  readonly #clock: Clock = realClock;
+  readonly #clock: Clock = new TickClock(realClock);
   readonly #log: Logger;
   /** Undefined if the server has no port for metrics. */
   readonly #timings: ServerTimings | undefined;
@@ -387,7 +387,7 @@ export class RunningServer {
   /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */
   #watchWaiting(): void {
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
-    this.#waitingTimer = this.#clock.setTimer(tickTimeMs, () => {
+    this.#waitingTimer = setTick(this.#clock, tickTimeMs, () => {
       this.#watchWaiting();
       this.#noteConfig();
       const { status } = this;

@@ -7,3 +7,4 @@ export { allowManyListeners } from './platform/many-listeners.js';
 export { platformValues } from './platform/platform-values.js';
 export { macrotask } from './platform/real-clock.js';
 export { oneIn, pick, shuffled } from './random.js';
+export { setTick, TickClock } from './tick-clock.js';

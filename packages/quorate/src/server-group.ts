@@ -1,6 +1,6 @@
 /** The servers of an in-process ensemble: starts and stops them, and reports their changes. */
 import { EventStream } from '@quorate/client/internal';
-import { type Clock, type Random, realClock, realRandom } from '@quorate/ports';
+import { type Clock, type Random, realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { membersOf } from '@quorate/protocol/internal';
 import {
   type Config,
@@ -58,14 +58,14 @@ export class ServerGroup {
     this.options = options;
     this.clock = options.clock ?? realClock;
     if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
-      this.serverClock = new BackgroundClock(this.clock);
+      this.serverClock = new TickClock(new BackgroundClock(this.clock));
       this.hold = new ProcessHold({
         clock: this.clock,
         graceMs: SYNC_LIMIT * (options.tickTimeMs ?? TICK_TIME_MS),
         isAwaited: () => this.#watchers.size > 0,
       });
     } else {
-      this.serverClock = this.clock;
+      this.serverClock = options.clock ?? new TickClock(realClock);
     }
     this.random = options.random ?? realRandom;
     this.network = options.transport === undefined ? new MemoryNetwork({ clock: this.clock }) : undefined;

@@ -2,7 +2,7 @@
  * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
  * does no I/O itself; the clock, transport and storage are passed in.
  */
-import type { Clock, Timer } from '@quorate/ports';
+import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
 import { ErrorCode, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
@@ -419,7 +419,7 @@ export class Server {
   }
 
   #setTimer(): void {
-    this.#timer = this.#options.clock.setTimer(this.#tickTimeMs, () => {
+    this.#timer = setTick(this.#options.clock, this.#tickTimeMs, () => {
       if (this.#stopped) return;
       this.#setTimer();
       try {

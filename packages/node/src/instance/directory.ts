@@ -108,6 +108,14 @@ export class Directory {
     return this.#listed.some((address) => !known.includes(address) && this.#contacts.get(address)?.id === undefined);
   }
 
+  /** True if a member of this ensemble has replied at every address that is probed. */
+  get hasOnlyMembers(): boolean {
+    return [...this.#addresses].every((address) => {
+      const greeting = this.#greetings.get(this.#contacts.get(address)?.id ?? '');
+      return greeting?.phase === 'RUNNING' && this.#isKin(greeting) && this.#owner.isMember(greeting.id);
+    });
+  }
+
   get survey(): Survey {
     const reachable = this.#reachable(this.#listed);
     const silent = [...reachable].filter((address) => this.#contacts.get(address)?.id === undefined);
@@ -152,7 +160,25 @@ export class Directory {
     const addresses = this.#addresses;
     this.#forgetAllBut(addresses);
     for (const address of addresses) this.probe(address);
-    this.#resolve();
+    this.resolve();
+  }
+
+  /** Resolves `members` if it is a name. After a failure, the earlier addresses stay in use. */
+  resolve(): void {
+    const { members } = this.#settings;
+    if (typeof members !== 'string' || this.#resolvingSinceMs !== undefined) return;
+    this.#resolvingSinceMs = this.#host.clock.now();
+    this.#host.resolve(members, (result) => {
+      this.#resolvingSinceMs = undefined;
+      this.#announcedMs = undefined;
+      if (result instanceof Error) {
+        this.#lookupFailure = result.message;
+        return;
+      }
+      this.#listed = result;
+      this.#lookupFailure = result.length === 0 ? 'no addresses' : undefined;
+      this.explore();
+    });
   }
 
   /** Tells the others that this instance stops, and looks for heirs. */
@@ -260,23 +286,5 @@ export class Directory {
       this.#greetings.delete(id);
       this.#answered.delete(id);
     }
-  }
-
-  /** Resolves `members` if it is a name. After a failure, the earlier addresses stay in use. */
-  #resolve(): void {
-    const { members } = this.#settings;
-    if (typeof members !== 'string' || this.#resolvingSinceMs !== undefined) return;
-    this.#resolvingSinceMs = this.#host.clock.now();
-    this.#host.resolve(members, (result) => {
-      this.#resolvingSinceMs = undefined;
-      this.#announcedMs = undefined;
-      if (result instanceof Error) {
-        this.#lookupFailure = result.message;
-        return;
-      }
-      this.#listed = result;
-      this.#lookupFailure = result.length === 0 ? 'no addresses' : undefined;
-      this.explore();
-    });
   }
 }

@@ -4,8 +4,8 @@
  *
  * This file paces the steps, answers calls, and serves the service and its operator.
  */
-import type { Timer } from '@quorate/ports';
-import { formatZxid, type Zxid } from '@quorate/protocol';
+import { setTick, type Timer } from '@quorate/ports/internal';
+import { formatZxid, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Server } from '@quorate/server';
 import type { ByteChannel } from '@quorate/zab';
 import { CALL_TIMEOUT_MS, Call } from './call.js';
@@ -24,6 +24,15 @@ import { Waits } from './waits.js';
  * instance sends probes at about the same rate, however large the service is.
  */
 const STEPS_PER_PROBE = { waiting: 3, idle: 20 };
+
+/** The steps in a tick while the instance rests. They fall together with the server's timers. */
+const RESTING_STEPS_PER_TICK = 2;
+
+/**
+ * The rounds of probes that a resting instance leaves out in a row, if it knows only members. Each
+ * probe is a new connection. The leader sees in Zab if a member fails, and a new process calls.
+ */
+const SKIPPED_ROUNDS_MAX = 9;
 
 export interface InstanceHandler {
   /** Called at each step, with the reason why the instance is not ready, if there is one. */
@@ -54,6 +63,9 @@ export class Instance {
   /** The latest reason why a confirmation is incomplete. */
   #doubt: string | undefined;
   #stepsSinceRefresh = 0;
+  #skippedRounds = 0;
+  /** True if the last step found nothing to do or to wait for. */
+  #isResting = false;
   #timer: Timer | undefined;
   #isEnding = false;
 
@@ -62,7 +74,14 @@ export class Instance {
     this.#settings = settings;
     this.#handler = handler;
     this.#waits = new Waits(host.clock);
-    this.#membership = new Membership({ identity, host, settings, wasReady: () => this.#wasReady, onFailure: (error) => this.#end(error) });
+    this.#membership = new Membership({
+      identity,
+      host,
+      settings,
+      wasReady: () => this.#wasReady,
+      onStatus: () => this.#wake(),
+      onFailure: (error) => this.#end(error),
+    });
     this.#confirmation = new Confirmation(this.directory);
   }
 
@@ -104,6 +123,7 @@ export class Instance {
       if (greeting === undefined) return this.#handler.onRequest(text, call);
       // The reply comes first, because this greeting may make the instance forget its history.
       call.say(this.#membership.greeting());
+      this.#wake();
       const isKnown = greeting.name === this.#settings.name && this.directory.note(greeting);
       if (!isKnown || greeting.opensChannel !== true || this.#membership.member?.channels.accept(call, greeting) !== true) call.close();
     };
@@ -118,6 +138,7 @@ export class Instance {
    */
   awaitReady(done: (isReady: boolean) => void): () => void {
     const confirmation = new Confirmation(this.directory);
+    this.#wake();
     return this.#waits.until(
       () => !this.#isStaying || (this.#confirms(confirmation) && this.isReady),
       () => done(this.#isStaying),
@@ -153,6 +174,7 @@ export class Instance {
     const dueMs = this.#host.clock.now() + Math.max(CALL_TIMEOUT_MS, 2 * syncLimit * tickTimeMs);
     const isDue = (): boolean => this.#host.clock.now() >= dueMs && !membership.isBusy;
     this.directory.refresh();
+    this.#wake();
     this.#waits.until(isDue, () => {
       if (!this.#isStaying) return done({ refusal: `${listen} is stopping` });
       const plan = planRecovery(membership.greeting(), this.directory.kin, this.config);
@@ -163,18 +185,46 @@ export class Instance {
   }
 
   #step(): void {
-    this.#timer = this.#host.clock.setTimer(this.#settings.tickTimeMs / STEPS_PER_TICK, () => this.#step());
+    this.#stepsSinceRefresh += this.#isResting ? STEPS_PER_TICK / RESTING_STEPS_PER_TICK : 1;
+    this.#isResting = false;
     try {
       const reason = this.#membership.step();
       if (this.#isEnding) return;
       this.#doubt = undefined;
       this.#keepReady();
       this.#waits.check();
+      this.#isResting = reason === undefined && this.#mayRest;
+      this.#scheduleStep();
       this.#probe();
       this.#handler.onStep(reason ?? this.#doubt);
     } catch (error) {
       this.#end(error as Error);
     }
+  }
+
+  #scheduleStep(): void {
+    this.#timer?.cancel();
+    if (this.#isEnding) return;
+    const { clock } = this.#host;
+    const { tickTimeMs } = this.#settings;
+    const step = (): void => this.#step();
+    this.#timer = this.#isResting
+      ? setTick(clock, tickTimeMs / RESTING_STEPS_PER_TICK, step)
+      : clock.setTimer(tickTimeMs / STEPS_PER_TICK, step);
+  }
+
+  /** Returns to the normal pace, because something has happened. */
+  #wake(): void {
+    if (!this.#isResting) return;
+    this.#isResting = false;
+    this.#scheduleStep();
+  }
+
+  /** True if the instance is ready and nobody waits. A leader must also have all its members. */
+  get #mayRest(): boolean {
+    const { member, isCurrent, isBusy, config } = this.#membership;
+    if (!this.isReady || !this.#waits.isEmpty || !isCurrent || isBusy) return false;
+    return this.server?.status.state !== 'LEADING' || member?.verdict?.staying.length === membersOf(config).length;
   }
 
   get #isStaying(): boolean {
@@ -215,13 +265,17 @@ export class Instance {
       const awaited = this.#isStaying ? leader : this.#membership.member?.leader;
       if (awaited !== undefined) directory.probeInstance(awaited.id);
     }
-    if (++this.#stepsSinceRefresh <= (directory.present.length + 1) * STEPS_PER_PROBE[isIdle ? 'idle' : 'waiting']) return;
+    if (this.#stepsSinceRefresh <= (directory.present.length + 1) * STEPS_PER_PROBE[isIdle ? 'idle' : 'waiting']) return;
     this.#stepsSinceRefresh = 0;
-    directory.refresh();
+    const skips = this.#isResting && this.#skippedRounds < SKIPPED_ROUNDS_MAX && directory.hasOnlyMembers;
+    this.#skippedRounds = skips ? this.#skippedRounds + 1 : 0;
+    if (skips) directory.resolve();
+    else directory.refresh();
   }
 
   #announce(phase: Phase): void {
     this.#membership.phase = phase;
+    this.#wake();
     if (!this.#isEnding) this.directory.announce();
   }
 

@@ -28,6 +28,8 @@ interface MembershipOptions {
   readonly settings: Settings;
   /** Returns true if the service may have used this instance's data. */
   wasReady(): boolean;
+  /** Called when the status of the server has changed. */
+  onStatus(): void;
   /** Receives the error that ends the instance. */
   onFailure(error: Error): void;
 }
@@ -189,7 +191,10 @@ export class Membership {
       ...{ host, settings, identity, directory },
       config: () => this.config,
       onConfig: (config) => this.#learn(config),
-      onStatus: (server) => this.#onStatus(server),
+      onStatus: (server) => {
+        this.#onStatus(server);
+        this.#options.onStatus();
+      },
       onEnd: onFailure,
     });
     this.#member = member;

@@ -1,6 +1,6 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
 import { lookup } from 'node:dns/promises';
-import { realClock, realRandom } from '@quorate/ports';
+import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Completion, Server } from '@quorate/server';
 import type { ByteChannel } from '@quorate/zab';
@@ -22,7 +22,7 @@ interface HostParts {
 }
 
 export class NodeHost implements Host {
-  readonly clock = realClock;
+  readonly clock = new TickClock(realClock);
   readonly random = realRandom;
   readonly log: Host['log'];
   readonly files: Files;

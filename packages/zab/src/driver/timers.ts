@@ -1,5 +1,5 @@
 /** The core's named timers on a clock. */
-import type { Clock, Timer } from '@quorate/ports';
+import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
 import type { Input, TimerName } from '../io.js';
 
 export class Timers {
@@ -16,13 +16,13 @@ export class Timers {
 
   set(name: TimerName, ms: number): void {
     this.cancel(name);
-    const timer = this.#clock.setTimer(ms, () => {
+    const fire = (): void => {
       const input: Input = { type: 'timer', name };
       this.#timers.delete(name);
       this.#firedTimers.set(name, input);
       this.#enqueue(input);
-    });
-    this.#timers.set(name, timer);
+    };
+    this.#timers.set(name, name === 'tick' ? setTick(this.#clock, ms, fire) : this.#clock.setTimer(ms, fire));
   }
 
   cancel(name: TimerName): void {

@@ -140,11 +140,11 @@ export class ClientPort implements Connection {
   receive(message: ClientMessage): void {
     if (this.#phase === 'closed' || this.#phase === 'leaving') return;
     this.#traffic.received();
-    if (this.#host.refusing) return this.close();
+    if (this.#host.isRefusing()) return this.close();
     this.heard();
-    if (this.#held.length > 0 || this.#processing || this.#host.busy || !this.#canProcess(message)) {
+    if (this.#held.length > 0 || this.#processing || this.#host.isBusy() || !this.#canProcess(message)) {
       if (!this.#held.tryPush(message)) this.close();
-      if (this.#host.busy) this.#host.later(this);
+      if (this.#host.isBusy()) this.#host.later(this);
       return;
     }
     this.#processGuarded(message, undefined);
@@ -259,7 +259,7 @@ export class ClientPort implements Connection {
   // Processing messages
 
   #canProcess(message: ClientMessage): boolean {
-    if (!this.#host.serving) return false;
+    if (!this.#host.isServing()) return false;
     if (this.#phase === 'fresh') return true;
     if (this.#phase !== 'open' || this.#outbox !== undefined) return false;
     if (this.#unansweredSyncs > 0 && (message.kind !== 'request' || isWrite(message.request))) return false;
@@ -446,12 +446,12 @@ export class ClientPort implements Connection {
 
   #answer(pending: PendingRequest): void {
     if (pending.request === undefined) {
-      this.#reply(pending, this.#host.lastZxid, pending.err, pending.response);
+      this.#reply(pending, this.#host.lastZxid(), pending.err, pending.response);
       return;
     }
     if (pending.request.type === OpCode.sync) this.#unansweredSyncs--;
     const { err, response, list } = this.#host.answer(pending, pending.request);
-    this.#reply(pending, this.#host.lastZxid, err, response, list);
+    this.#reply(pending, this.#host.lastZxid(), err, response, list);
   }
 
   #reply(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined, list?: LongList): void {
@@ -461,7 +461,8 @@ export class ClientPort implements Connection {
     const latencyMs = sinceMs === undefined ? 0 : atMs - sinceMs;
     this.#traffic.replied(pending, zxid, { latencyMs, atMs });
     if (request !== undefined) this.#host.counts[isWrite(request) ? 'updates' : 'reads'].add(latencyMs);
-    const reply: ReplyMessage = { kind: 'reply', xid, zxid, err, response: err === ErrorCode.OK || request === undefined ? response : undefined };
+    const hasBody = err === ErrorCode.OK || request === undefined;
+    const reply: ReplyMessage = { kind: 'reply', xid, zxid, err, response: hasBody ? response : undefined };
     if (list === undefined) return this.#send(reply);
     this.#outbox ??= new Outbox();
     if (this.#outbox.tryPush(reply, list)) this.#host.longLists.build(list, this);

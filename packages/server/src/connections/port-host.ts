@@ -32,13 +32,13 @@ export interface ClientLink {
 
 /** The services that a port needs from its server. */
 export interface PortHost {
-  /** True while requests may be processed. */
-  readonly serving: boolean;
-  /** True if the server has no leader and clients should try another server. */
-  readonly refusing: boolean;
-  /** True while the server must not be interrupted. The port then calls `later`. */
-  readonly busy: boolean;
-  readonly lastZxid: Zxid;
+  /** Returns true while requests may be processed. */
+  isServing(): boolean;
+  /** Returns true if the server has no leader and clients should try another server. */
+  isRefusing(): boolean;
+  /** Returns true while the server must not be interrupted. The port then calls `later`. */
+  isBusy(): boolean;
+  lastZxid(): Zxid;
   /** Runs the port again once the server is not busy any more. */
   later(port: ClientPort): void;
   /** Starts the handshake, which ends in `joined`, `refuse` or `close` on the port. */

@@ -10,7 +10,6 @@
 import type { Clock } from '@quorate/ports';
 import {
   assert,
-  type ConnectRequest,
   epochOf,
   makeZxid,
   OpCode,
@@ -48,7 +47,7 @@ import { LeaderWait } from './leader-wait.js';
 import { LongLists } from './long-lists.js';
 import { withMembers } from './members-znode.js';
 import type { PendingRequest } from './pending-request.js';
-import { answerLocally, type LocalAnswer } from './reads.js';
+import { answerLocally } from './reads.js';
 import type { Syncs } from './syncs.js';
 
 /** The server state that the front reads. */
@@ -106,7 +105,7 @@ export class ClientFront {
   /** The connection throttle, if one is configured. */
   readonly #gate: ConnectionGate | undefined;
   readonly #leaderWait: LeaderWait;
-  readonly #longLists: LongLists;
+  readonly #portHost: PortHost;
   /** True if this server has been without a leader since it last served. */
   #leaderLost = true;
   #stopped = false;
@@ -117,8 +116,8 @@ export class ClientFront {
     this.#clients = new Clients(clock);
     this.#admission = new Admission(options, clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
-    this.#longLists = new LongLists(clock, options.onFailure);
     this.load = new Load(options.requestThrottle);
+    this.#portHost = this.#makePortHost();
     const { connectionThrottle } = options;
     if (connectionThrottle !== undefined) this.#gate = new ConnectionGate(connectionThrottle, clock);
     this.#localSessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
@@ -424,59 +423,39 @@ export class ClientFront {
 
   // Callbacks for ports and handshakes
 
-  readonly #portHost: PortHost = this.#makePortHost();
-
+  /** Returns an object without getters, because V8 keeps a literal with getters in a slow form. */
   #makePortHost(): PortHost {
-    const front = this;
     return {
-      get serving() {
-        return front.#acceptsRequests;
-      },
-      get refusing() {
-        return !front.#acceptsRequests && front.#leaderWait.isOver;
-      },
-      get busy() {
-        return front.#clients.busy;
-      },
-      get lastZxid() {
-        return front.#options.host.database.lastZxid;
-      },
+      isServing: () => this.#acceptsRequests,
+      isRefusing: () => !this.#acceptsRequests && this.#leaderWait.isOver,
+      isBusy: () => this.#clients.busy,
+      lastZxid: () => this.#options.host.database.lastZxid,
       later: (port) => this.#clients.later(port),
-      join(port: ClientPort, connect: ConnectRequest) {
-        if (front.#readOnly.isOn) front.#readOnly.join(port, connect);
-        else front.#handshakes.begin(port, connect);
+      join: (port, connect) => {
+        if (this.#readOnly.isOn) this.#readOnly.join(port, connect);
+        else this.#handshakes.begin(port, connect);
       },
-      forward(session: ConnectedSession, pending: PendingRequest) {
+      forward: (session, pending) => {
         session.forwarded.push(pending);
-        front.#forward(session, pending);
+        this.#forward(session, pending);
       },
       sync: (pending) => this.#options.syncs.add(pending),
-      answer(pending: PendingRequest, request: Request): LocalAnswer {
-        const { host, watches, members } = front.#options;
+      answer: (pending, request) => {
+        const { host, watches, members } = this.#options;
         const { tree, config } = host.database;
         return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
       },
-      get admission() {
-        return front.#admission;
-      },
-      get longLists() {
-        return front.#longLists;
-      },
-      get load() {
-        return front.load;
-      },
-      get traffic() {
-        return front.traffic;
-      },
-      get counts() {
-        return front.#options.counts;
-      },
+      admission: this.#admission,
+      longLists: new LongLists(this.#options.clock, this.#options.onFailure),
+      load: this.load,
+      traffic: this.traffic,
+      counts: this.#options.counts,
       nowMs: () => this.#options.clock.now(),
       wallMs: () => this.#options.clock.wallNow(),
-      admits({ sessionId }: ConnectRequest) {
-        const { counts, localSessions } = front.#options;
+      admits: ({ sessionId }) => {
+        const { counts, localSessions } = this.#options;
         const begins = localSessions ? 'local' : 'new';
-        const admitted = front.#gate?.admits(sessionId === 0n ? begins : 'renewed') ?? true;
+        const admitted = this.#gate?.admits(sessionId === 0n ? begins : 'renewed') ?? true;
         counts.connectionRequests++;
         if (sessionId !== 0n) counts.connectionRevalidations++;
         if (!admitted) counts.connectionsRejected++;

@@ -114,8 +114,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_PORT,
-        find: "this.#link.send({ kind: 'reply', xid, zxid,",
-        replace: "this.#link.send({ kind: 'reply', xid: xid > 1 ? xid - 1 : xid, zxid,",
+        find: "{ kind: 'reply', xid, zxid,",
+        replace: "{ kind: 'reply', xid: xid > 1 ? xid - 1 : xid, zxid,",
       },
     ],
     expects: 'FifoClientOrder',

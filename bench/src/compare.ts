@@ -58,7 +58,7 @@ const RATES: Parts = {
 };
 
 /** The parts that the name `rates` stands for: one row for each kind of work. */
-const MAIN_RATES = ['core', 'creates', 'embedded'];
+const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {

@@ -63,6 +63,10 @@ const GROUPS = {
     differential: { shows: "random histories get Apache's answers", needs: `unless --model: ${APACHE}` },
     mixed: { shows: 'a Quorate server works among Apache servers', needs: APACHE },
     moves: { shows: 'a tree moves from Apache to Quorate and back unchanged', needs: APACHE },
+    sasl: {
+      shows: 'logins by Kerberos and DIGEST-MD5 work as they do with Apache',
+      needs: 'zookeeper default-jdk-headless krb5-kdc krb5-admin-server krb5-user python3-kazoo python3-pure-sasl python3-kerberos',
+    },
     reconfig: {
       shows: 'replacing every server under load loses no write and no session',
       needs: 'unless --only turnover --ours: zookeeper python3-kazoo libcurator-recipes-java default-jdk-headless',

@@ -36,6 +36,7 @@ import { decodeMessage, decodeNotification, encodeMessage, encodeNotification } 
 import * as peer from '../../packages/zab/test/wire/arbitraries.ts';
 import { apacheTargets } from './apache-files.ts';
 import { linkTargets } from './links.ts';
+import { loginTargets } from './logins.ts';
 import { packetTargets } from './peer-packets.ts';
 import { databaseOf, stateOf } from './server-state.ts';
 import { storeTargets } from './stores.ts';
@@ -102,6 +103,7 @@ export function fuzzTargets(seed: number): readonly FuzzTarget[] {
     ...packetTargets(seed),
     ...linkTargets(seed),
     ...textTargets(),
+    ...loginTargets(),
   ];
 }
 

@@ -66,6 +66,9 @@ export class Kdc {
   async resume(): Promise<void> {
     const child = spawn(KDC, ['-n', '-r', REALM], { env: { ...process.env, ...this.env }, stdio: ['ignore', 'ignore', 'pipe'] });
     this.#process = child;
+    const kill = (): void => void child.kill('SIGKILL');
+    process.once('exit', kill);
+    child.once('exit', () => process.off('exit', kill));
     let log = '';
     await new Promise<void>((resolve, reject) => {
       child.stderr.on('data', (chunk) => {

@@ -16,6 +16,7 @@ import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
 import { tryBundlers } from './bundlers.ts';
+import { tryWithKoffi, tryWithoutKoffi } from './kerberos.ts';
 import { tryMachineGuide } from './machine-guide.ts';
 import { tryManagers } from './managers.ts';
 import { tryManual } from './manual.ts';
@@ -105,6 +106,8 @@ async function trySinglePackage(): Promise<void> {
   await Promise.all([trySuites(folder), tryManual(folder)]);
   await tryMachineGuide(folder);
   await tryServices(folder);
+  await tryWithoutKoffi(folder);
+  await tryWithKoffi((await install(join(work, 'kerberos'), { quorate: `file:${tarball}`, koffi: '3' })).folder);
   await tryBundlers(folder, join(work, 'bundles'));
   if (!values.all) return;
   const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });

@@ -13,3 +13,9 @@ export function jvmProperties(...variables: readonly (string | undefined)[]): Re
     }),
   );
 }
+
+/** Makes the system's Kerberos library read the `krb5.conf` that Java would read. */
+export function useKrb5Conf(properties: ReadonlyMap<string, string>): void {
+  const path = properties.get('java.security.krb5.conf');
+  if (path !== undefined) process.env.KRB5_CONFIG = path;
+}

@@ -15,11 +15,12 @@ import {
   type ZooCfg,
 } from '@quorate/node/internal';
 import { formatZxid } from '@quorate/protocol';
+import { clientLogin } from './client-login.js';
 import { checkDataDirectory } from './given-directory.js';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { isStalled, jsonLog } from './json-log.js';
-import { jvmProperties } from './jvm-flags.js';
+import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
 import { plainLog } from './plain-log.js';
 
 export const SERVE_HELP = `quorate serve [zoo.cfg] [options]: runs a ZooKeeper server until SIGINT or SIGTERM
@@ -199,11 +200,13 @@ function configOf(args: readonly string[], io: Io): Served {
 
 /** Reads zoo.cfg, and the settings for logins that zkServer.sh would pass to Java. */
 function readSettings(file: string | undefined, jaasFile: string | undefined): ZooCfg {
-  const properties = jvmProperties(process.env.SERVER_JVMFLAGS, process.env.JVMFLAGS);
-  const krb5Conf = properties.get('java.security.krb5.conf');
-  // The system's Kerberos library finds its configuration by this variable.
-  if (krb5Conf !== undefined) process.env.KRB5_CONFIG = krb5Conf;
+  const properties = serverProperties();
+  useKrb5Conf(properties);
   return file === undefined ? readJavaSettings({ jaasFile, properties }) : readZooCfg(file, undefined, { jaasFile, properties });
+}
+
+function serverProperties(): ReadonlyMap<string, string> {
+  return jvmProperties(process.env.SERVER_JVMFLAGS, process.env.JVMFLAGS);
 }
 
 function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSignal): Pick<ServerConfig, 'join'> {
@@ -214,7 +217,10 @@ function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSig
   }
   if (isSecure && secureClient === undefined) throw new UsageError('--join-tls needs secureClientPort and its ssl.* stores in zoo.cfg');
   const auth = file === undefined ? process.env.QUORATE_JOIN_AUTH || undefined : readFileSync(file, 'utf8').trim();
-  return { join: { hosts, auth, tls: isSecure ? secureClient?.tls : undefined, signal } };
+  // The server's file need not have a section for clients, so it is not passed as one that must.
+  const properties = new Map(serverProperties());
+  if (values.jaas !== undefined) properties.set('java.security.auth.login.config', values.jaas);
+  return { join: { hosts, auth, sasl: clientLogin(undefined, properties), tls: isSecure ? secureClient?.tls : undefined, signal } };
 }
 
 function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'admin'> {

@@ -6,7 +6,9 @@ import { parseArgs } from 'node:util';
 import { type Client, isFinal } from '@quorate/client/internal';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
+import { clientLogin } from './client-login.js';
 import { ExitCode, type Io, UsageError } from './io.js';
+import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
 import { type Answer, type Command, commands } from './shell-commands.js';
 import { complete } from './shell-completion.js';
 import { errorText, eventText } from './shell-text.js';
@@ -19,6 +21,8 @@ Without a command it reads one command per line from the terminal or standard in
   -server HOST:PORT,…   the servers (default 127.0.0.1:2181)
   -timeout MS           the requested session timeout (default 30000)
   -r                    accept a read-only server
+  -jaas FILE            log in by SASL, with the section Client of a jaas.conf (default:
+                        -Djava.security.auth.login.config in $CLIENT_JVMFLAGS or $JVMFLAGS)
   --json                show each answer as a line of JSON
 
 Commands, besides help, history and quit (or exit):
@@ -32,6 +36,7 @@ export const shellOptions = {
   server: { type: 'string' },
   timeout: { type: 'string' },
   r: { type: 'boolean' },
+  jaas: { type: 'string' },
   json: { type: 'boolean' },
 } as const;
 
@@ -54,6 +59,7 @@ interface Options {
   readonly hosts: string;
   readonly sessionTimeoutMs: number;
   readonly canBeReadOnly: boolean;
+  readonly jaas: string | undefined;
   readonly json: boolean;
   readonly command: readonly string[];
 }
@@ -61,9 +67,12 @@ interface Options {
 export async function shell(args: readonly string[], io: Io): Promise<ExitCode> {
   const options = optionsOf(args);
   const { hosts, sessionTimeoutMs, canBeReadOnly, command } = options;
+  const properties = jvmProperties(process.env.CLIENT_JVMFLAGS, process.env.JVMFLAGS);
+  useKrb5Conf(properties);
+  const sasl = clientLogin(options.jaas, properties);
   const patience = { connectTimeoutMs: CONNECT_TIMEOUT_MS, signal: io.stop };
   // Like zkCli.sh, the shell stays with the servers that the operator has named.
-  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false, ...patience }).catch((error) => {
+  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, sasl, followEnsemble: false, ...patience }).catch((error) => {
     if (io.stop.aborted) throw new Error(`no server of ${hosts} answers`);
     throw isZooKeeperError(error, 'CONNECTION_LOSS') ? new Error(`no server of ${hosts} answers: ${error.message}`) : error;
   });
@@ -90,11 +99,12 @@ function optionsOf(args: readonly string[]): Options {
     if (!isOption(name)) throw new UsageError(`there is no option ${args[at]}: quorate shell --help lists them`);
     values[name] = shellOptions[name].type === 'string' ? valueOf(args, ++at, name) : '';
   }
-  const { server = '127.0.0.1:2181', timeout, r, json } = values;
+  const { server = '127.0.0.1:2181', timeout, r, jaas, json } = values;
   return {
     hosts: server,
     sessionTimeoutMs: timeout === undefined ? SESSION_TIMEOUT_MS : Number(timeout),
     canBeReadOnly: r !== undefined,
+    jaas,
     json: json !== undefined,
     command: args.slice(at),
   };
@@ -149,8 +159,14 @@ class Shell {
     lines.close();
     // A user at a terminal has already seen the failures.
     if (!isFinal(this.#client.state)) return (this.#io.stdin as { isTTY?: boolean }).isTTY === true ? ExitCode.OK : this.#failure;
-    this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}`);
+    this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}${this.#loginFailure}`);
     return ExitCode.FAILED;
+  }
+
+  /** The reason after a colon, if a login has failed; otherwise empty. */
+  get #loginFailure(): string {
+    const { state, disconnectReason } = this.#client;
+    return state === 'AUTH_FAILED' && disconnectReason !== undefined ? `: ${disconnectReason.message}` : '';
   }
 
   #openLines(): Interface {

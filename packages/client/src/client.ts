@@ -70,7 +70,8 @@ import type { Watcher } from './watches/watch-registry.js';
  *   `retry` says.
  * - `SESSION_EXPIRED`: the session has ended or the client was closed, for good. Nothing was done,
  *   unless the message says that the call was sent before.
- * - `AUTH_FAILED`: a server has refused the credentials of `addAuth`. Nothing was done.
+ * - `AUTH_FAILED`: a server has refused the credentials of `addAuth`, or the login by SASL has
+ *   failed. Nothing was done.
  * - `BAD_ARGUMENTS`: a path, version or size breaks a rule that the message names.
  * - `NO_AUTH`: the ACL forbids it.
  * - `THROTTLED_OP`: too many calls are waiting (`callsMax`, `callBytesMax`), or the server has too
@@ -91,6 +92,7 @@ export class Client extends SessionHolder {
    * @throws TypeError if an option breaks the rule in its description.
    * @throws ZooKeeperError CONNECTION_LOSS if no server has accepted the client in time. The
    * message says how the attempt at each server has failed.
+   * @throws ZooKeeperError AUTH_FAILED if the login by SASL fails.
    * @throws ZooKeeperError SESSION_EXPIRED if the session of the option `session` does not exist
    * any more.
    * @throws the reason of the signal. If the platform made that reason, its `cause` says why there

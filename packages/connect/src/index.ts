@@ -1,6 +1,8 @@
 export { CertificateError, type CertificateErrorCode } from './certificate-error.js';
 export * from './deprecated.js';
 export { HostResolver, type HostResolverOptions } from './host-resolver.js';
+export type { JaasLogin, KerberosTarget, SaslLogin } from './sasl/client-login.js';
+export type { DigestLogin, KerberosLogin } from './sasl/credentials.js';
 export { type ConnectorTls, connect, type TcpConnectorOptions, tcpConnector } from './tcp-connector.js';
 export { type RenewableTls, type TlsFiles, tlsFiles } from './tls-files.js';
 export type { TlsProtocols } from './tls-options.js';

@@ -20,13 +20,14 @@ import {
   type ServerAddress,
   ServerMessageReader,
 } from '@quorate/client/internal';
-import { realRandom } from '@quorate/ports';
+import { realRandom, type SaslMechanism } from '@quorate/ports';
 import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
 import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
+import { clientMechanism, type SaslLogin } from './sasl/client-login.js';
 import type { RenewableTls } from './tls-files.js';
 import { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
 
@@ -38,6 +39,8 @@ export interface TcpConnectorOptions {
   readonly responseBytesMax?: number | undefined;
   /** The TLS settings. Without them the client uses plain TCP. */
   readonly tls?: ConnectorTls | undefined;
+  /** The login by Kerberos or DIGEST-MD5 on each connection. By default there is none. */
+  readonly sasl?: SaslLogin | undefined;
 }
 
 /**
@@ -69,7 +72,8 @@ const FRAME_BYTES_LIMIT = 0x7fff_ffff;
  * @param hosts as in ZooKeeper: `'10.0.0.1:2181,10.0.0.2:2181'`. The port defaults to 2181, IPv6
  * addresses go in brackets, and a trailing `/app` sets a chroot. For SRV records, use
  * `'dns-srv://_zookeeper._tcp.example.com/app'`.
- * @throws TypeError if the connect string is invalid.
+ * @throws TypeError if the connect string or an option is invalid.
+ * @throws Error if the `jaas.conf` of the option `sasl` cannot be read, or has a mistake.
  */
 export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): Connector {
   return connectorTo(placesOf(hosts, options));
@@ -91,8 +95,8 @@ export async function connect(
   hosts: string,
   options: Omit<ClientOptions, 'connector'> & CallOptions & TcpConnectorOptions = {},
 ): Promise<Client> {
-  const { responseBytesMax, tls, ...own } = options;
-  return connectBy(tcpConnector(hosts, { responseBytesMax, tls }), own);
+  const { responseBytesMax, tls, sasl, ...own } = options;
+  return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), own);
 }
 
 /**
@@ -114,7 +118,7 @@ export async function connectBy(connector: Connector, options: Omit<ClientOption
       ...options,
       // The signal below is our own, so it must not switch off the default timeout.
       connectTimeoutMs: options.connectTimeoutMs ?? (signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
-      connector: connectorTo({ ...connector.places, chroot: connector.chroot }, (error) => givingUp.abort(error)),
+      connector: connectorTo({ ...connector.places, chroot: connector.chroot, sasl: connector.sasl }, (error) => givingUp.abort(error)),
       signal: givingUp.signal,
     });
   } finally {
@@ -131,16 +135,18 @@ interface Places {
   readonly responseBytesMax: number;
   /** Undefined without TLS. */
   readonly contextOf: (() => ConnectionOptions) | undefined;
+  readonly sasl: SaslMechanism | undefined;
 }
 
-function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls }: TcpConnectorOptions): Places {
+function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sasl: login }: TcpConnectorOptions): Places {
   if (!Number.isInteger(responseBytesMax) || responseBytesMax < 1 || responseBytesMax > FRAME_BYTES_LIMIT)
     throw new TypeError(`responseBytesMax must be a whole number from 1 to ${FRAME_BYTES_LIMIT}, not ${String(responseBytesMax)}`);
   const isService = typeof text === 'string' && text.startsWith(DNS_SRV);
   const { servers: hosts, chroot } = parseConnectString(isService ? text.slice(DNS_SRV.length) : text);
   if (isService && hosts.length > 1) throw new TypeError(`${JSON.stringify(text)}: a service stands for all servers, so name only one`);
   const contextOf = tls === undefined ? undefined : secureContexts(tls);
-  return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, contextOf };
+  const sasl = login === undefined ? undefined : clientMechanism(login);
+  return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, contextOf, sasl };
 }
 
 interface TcpConnector extends Connector {
@@ -165,6 +171,7 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
   return {
     places,
     chroot,
+    sasl: places.sasl,
     /** The number of servers known so far. One name may resolve to several. */
     get servers() {
       return connections.servers;
@@ -214,6 +221,7 @@ class TcpConnections {
 
   open({ host, port }: ServerAddress, connection: TcpConnection): void {
     if (connection.isClosed) return;
+    connection.host = host;
     const { contextOf } = this.#places;
     const place = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
     if (contextOf === undefined) return connection.carry(connectSocket({ ...place, noDelay: true }), 'connect');
@@ -260,6 +268,7 @@ function secureContexts(tls: ConnectorTls): () => ConnectionOptions {
 }
 
 class TcpConnection implements Connection {
+  host: string | undefined;
   readonly #reader: ServerMessageReader;
   /** Undefined until the server's address is known. */
   #socket: Socket | undefined;

@@ -4,6 +4,7 @@ export {
   type ConnectorTls,
   connect,
   type RenewableTls,
+  type SaslLogin,
   type TcpConnectorOptions,
   type TlsFiles,
   type TlsIdentity,

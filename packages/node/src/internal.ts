@@ -1,5 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { readJaas } from '@quorate/connect/internal';
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
 export { listenUnix } from './clients/listen-unix.js';

@@ -28,6 +28,7 @@ const USED_STORE = 'its store has been in use: give it an empty directory';
 const REFUSALS: Readonly<Record<string, string>> = {
   NO_AUTH: `it may not write ${CONFIG_PATH}: give credentials by join.auth, --join-auth-file or QUORATE_JOIN_AUTH`,
   AUTH_FAILED: 'its credentials were rejected',
+  SESSION_CLOSED_REQUIRE_SASL_AUTH: 'the members demand a login: give join.sasl, or a section Client in jaas.conf',
   RECONFIG_DISABLED: 'the members need reconfigEnabled=true',
   UNIMPLEMENTED: 'the members need reconfigEnabled=true, and a single one also standaloneEnabled=false',
   BAD_ARGUMENTS: 'a member has one of its ports, or the ensemble has groups and needs a full reconfig',
@@ -110,19 +111,20 @@ export class ServerJoin {
 
   /** Runs `work` with a new session and the current configuration, until it succeeds. */
   async #retry<T>(signal: AbortSignal, work: (member: Client, current: Config) => T | Promise<T>): Promise<T> {
-    const { hosts, tls, auth } = this.#join;
+    const { hosts, tls, sasl, auth } = this.#join;
     const log = withoutRepeats(this.#config.log ?? silent, { keyOf: (fields) => String('code' in fields && fields.code) });
     for (; ; await pause(RETRY_MS, undefined, { signal })) {
       let member: Client | undefined;
       try {
-        member = await connect(hosts, { tls, signal, connectTimeoutMs: CONNECT_MS_MAX });
+        member = await connect(hosts, { tls, sasl, signal, connectTimeoutMs: CONNECT_MS_MAX });
         if (auth !== undefined) await member.addAuth('digest', auth, { signal });
         await member.sync(CONFIG_PATH, { signal });
         return await work(member, await member.config({ signal }));
       } catch (error) {
         if (!isZooKeeperError(error)) throw error;
         const advice = REFUSALS[error.code];
-        if (advice !== undefined) throw this.#refusal(advice, { cause: error });
+        const detail = error.code === 'AUTH_FAILED' && error.cause !== undefined ? ` (${error.message})` : '';
+        if (advice !== undefined) throw this.#refusal(advice + detail, { cause: error });
         log.warn({ sid: this.#own.sid, code: error.code, err: error }, 'retrying to join');
       } finally {
         await member?.close({ signal: AbortSignal.timeout(CLOSE_MS_MAX) }).catch(() => {});

@@ -133,6 +133,7 @@ export class PromiseCall<T> extends Call {
 
   /** Returns a hint about which znode is missing: for a create that is the parent. */
   protected explain(code: ErrorName): string | undefined {
+    if (code === 'SESSION_CLOSED_REQUIRE_SASL_AUTH') return 'the server demands a login: connect with the option sasl, or call addAuth';
     if (code !== 'NO_NODE' || !('path' in this.request)) return undefined;
     const chroot = this.terms?.chroot;
     const isCreate = operationOf(this.request) === 'create';
@@ -168,6 +169,6 @@ export class ExistsCall<T> extends PromiseCall<T | undefined> {
 const explanations: ReadonlyMap<ErrorName, string> = new Map([
   ['CONNECTION_LOSS', 'the connection ended before the answer came: the request may or may not have been performed'],
   ['SESSION_EXPIRED', 'the session has ended for good: the request was not performed, go on with a new client'],
-  ['AUTH_FAILED', 'a server has refused the credentials of addAuth, and the client has ended: the request was not performed'],
+  ['AUTH_FAILED', 'the credentials of addAuth or of the login have failed, and the client has ended: the request was not performed'],
   ['THROTTLED_OP', 'too many calls wait for an answer: the request was not sent'],
 ]);

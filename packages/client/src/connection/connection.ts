@@ -5,10 +5,13 @@
  * Within one process the messages are passed as they are. Over TCP (`quorate/node`) they are
  * encoded. Messages are immutable: after a message was sent, nobody changes the bytes in it.
  */
+import type { SaslMechanism } from '@quorate/ports';
 import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/protocol';
 
 /** A connection to a server, as the client uses it. */
 export interface Connection {
+  /** The host of the server, once the connection is open. Kerberos finds the server by it. */
+  readonly host?: string | undefined;
   /**
    * Sends a message. Messages arrive in the order of sending. On a closed connection this does
    * nothing.
@@ -53,6 +56,8 @@ export interface Connector {
    * absent. The client adds it to each path, so the connector need not.
    */
   readonly chroot?: string | undefined;
+  /** The mechanism by which clients log in on each connection. They do not when it is absent. */
+  readonly sasl?: SaslMechanism | undefined;
   /**
    * Begins to connect to a server.
    *

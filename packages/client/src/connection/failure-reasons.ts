@@ -62,6 +62,7 @@ export function expiredError(stoodStillMs: number, lastLoss: Error | undefined):
 
 /** Returns the error for callers that wait for a connection of a client that has ended. */
 export function endedError(state: ClientState, cause: Error | undefined): ZooKeeperError {
+  if (state === 'AUTH_FAILED' && cause !== undefined) return new ZooKeeperError('AUTH_FAILED', cause.message, { cause });
   if (state === 'AUTH_FAILED')
     return new ZooKeeperError('AUTH_FAILED', 'the client has ended: a server has refused the credentials of addAuth');
   const how = state === 'CLOSED' ? 'the client was closed' : 'the session is gone';

@@ -41,6 +41,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
     get servers() {
       return connector.servers;
     },
+    sasl: connector.sasl,
     indexOfMember: connector.indexOfMember?.bind(connector),
     subscribeToConfig: connector.subscribeToConfig?.bind(connector),
     connect(index: number, handler: ConnectionHandler): Connection {
@@ -54,6 +55,9 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
         onClose: (reason) => handler.onClose(reason),
       });
       return {
+        get host() {
+          return connection.host;
+        },
         send: (message) =>
           connection.send(message.kind === 'request' ? { ...message, request: requestBelow(chroot, message.request) } : message),
         close: () => connection.close(),

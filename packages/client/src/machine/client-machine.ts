@@ -9,8 +9,8 @@
  *   once. The machine does not send it again.
  * - A call that was not sent yet waits for the next connection.
  * - A move to another member fails no call. New calls wait until the sent ones are answered.
- * - On a new connection the machine first sends the credentials, then the watches, then the waiting
- *   calls (ZooKeeper: `SendThread.primeConnection`).
+ * - On a new connection the machine first logs in by SASL. Then it sends the credentials, the
+ *   watches, and the waiting calls (ZooKeeper: `SendThread.primeConnection`).
  *
  * A callback may call the machine again. `submit`, `addAuth` and `close` call none before they
  * return, except that `close` calls `onLeaseOver`.
@@ -51,9 +51,10 @@ import { ClientSession } from './client-session.js';
 import type { ClientState, FinalState } from './client-state.js';
 import { CloseCall } from './close-call.js';
 import { Heartbeat } from './heartbeat.js';
+import { Login, type LoginFault } from './login.js';
 import { nextXid } from './xid.js';
 
-/** The state of the machine's one connection. `READY` means that the handshake is done. */
+/** The state of the machine's one connection. `READY` follows the handshake and the login. */
 type Phase = 'NEW' | 'PAUSING' | 'OPENING' | 'READY' | 'ENDED';
 
 export class ClientMachine {
@@ -85,6 +86,9 @@ export class ClientMachine {
   #timer: Timer | undefined;
   /** The timer that makes the client end as EXPIRED if no server is connected for too long. */
   #expiryTimer: Timer | undefined;
+  /** The login on the current connection, while it lasts. The phase is `OPENING` then. */
+  #login: Login | undefined;
+  #hasBeenReady = false;
   #readyAt = 0;
   /** The time at which the current attempt began. */
   #attemptBegan = 0;
@@ -204,7 +208,7 @@ export class ClientMachine {
    * connected.
    */
   get attemptFailures(): readonly Error[] {
-    return [...this.#attemptFailures.values()];
+    return [...this.#attemptFailures.values(), ...(this.#login === undefined ? [] : [this.#login.delay])];
   }
 
   /** The highest zxid that this client has seen. */
@@ -349,7 +353,7 @@ export class ClientMachine {
   #limitAttempt(ms: number): void {
     this.#timer?.cancel();
     this.#timer = this.#clock.setTimer(Math.max(0, ms), () =>
-      this.#onLost(new Error(`no session within ${Math.ceil(this.#attemptMs)} ms`)),
+      this.#onLost(this.#login?.delay ?? new Error(`no session within ${Math.ceil(this.#attemptMs)} ms`)),
     );
   }
 
@@ -396,6 +400,36 @@ export class ClientMachine {
     assert(this.#phase === 'OPENING', 'a handshake ends once');
     // The handshake has told the server that this client accepts no read-only server.
     if (message.readOnly && !this.#canBeReadOnly) return this.#onLost(new Error('the server can only read'));
+    const mechanism = this.#connector.sasl;
+    if (mechanism === undefined) return this.#becomeReady(message);
+    this.#limitAttempt(this.#attemptMs);
+    this.#login = new Login({
+      mechanism,
+      host: this.#connection?.host ?? '',
+      send: (request) => {
+        this.#xid = nextXid(this.#xid);
+        this.#connection?.send({ kind: 'request', xid: this.#xid, request });
+        return this.#xid;
+      },
+      onSuccess: () => this.#becomeReady(message),
+      onFailure: (error, fault) => this.#onLoginFailure(error, fault),
+    });
+    this.#login.start();
+  }
+
+  /**
+   * Ends the client, or tries again. A mechanism that has worked before may work again while the
+   * session lives, as after the renewal of a ticket. One that has never worked is set up wrongly.
+   */
+  #onLoginFailure(error: Error, fault: LoginFault): void {
+    if (fault === 'outage' || (fault === 'mechanism' && this.#hasBeenReady)) return this.#onLost(error);
+    this.#disconnectReason = error;
+    this.#enterFinalState('AUTH_FAILED');
+  }
+
+  #becomeReady(message: ConnectResponse): void {
+    this.#login = undefined;
+    this.#hasBeenReady = true;
     this.#timer?.cancel();
     this.#expiryTimer?.cancel();
     this.#expiryTimer = undefined;
@@ -469,6 +503,11 @@ export class ClientMachine {
     handTo(handler);
     this.#handshakeAt = sentAt;
     this.#onConnected(response);
+    if (this.#login !== undefined) {
+      this.#disconnectReason = new Error('the client is moving to a server that takes writes');
+      this.#startExpiry();
+      this.#reportState();
+    }
     fail(lost, 'CONNECTION_LOSS', new Error('the client has moved to a server that takes writes'));
   }
 
@@ -503,6 +542,8 @@ export class ClientMachine {
     this.#handler = undefined;
     this.#connection = undefined;
     this.#timer?.cancel();
+    this.#login?.stop();
+    this.#login = undefined;
     this.#isMoving = false;
     this.#cancelMoves();
     this.#heartbeat.stop();
@@ -568,6 +609,8 @@ export class ClientMachine {
 
   #onMessage(message: ServerMessage): void {
     this.#heartbeat.heard();
+    if (this.#login !== undefined)
+      return message.kind === 'reply' && this.#login.awaits(message) ? this.#login.onReply(message) : this.#onLost(protocolError());
     if (message.kind === 'connected') return this.#phase === 'OPENING' ? this.#onConnected(message) : this.#onLost(protocolError());
     // A server that speaks the protocol answers the handshake before it sends anything else.
     if (this.#phase !== 'READY') return this.#onLost(protocolError());
@@ -644,9 +687,9 @@ export class ClientMachine {
     return this.#finalState === 'AUTH_FAILED' ? 'AUTH_FAILED' : 'SESSION_EXPIRED';
   }
 
-  /** The reason why the session has expired; undefined if the client ended in another way. */
+  /** The reason why the session has expired or the login has failed; otherwise undefined. */
   get #endReason(): Error | undefined {
-    return this.#finalState === 'EXPIRED' ? this.#disconnectReason : undefined;
+    return this.#finalState === 'EXPIRED' || this.#finalState === 'AUTH_FAILED' ? this.#disconnectReason : undefined;
   }
 
   #refuse(call: Call, code: ErrorName): void {

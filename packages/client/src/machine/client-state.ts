@@ -7,7 +7,7 @@
  * - `CONNECTED_READ_ONLY`: a server that has lost the ensemble answers reads, and the client looks
  *   for another one. Only clients with `canBeReadOnly` have this state.
  * - `EXPIRED`: the session is gone, with its ephemeral znodes and its watches. Final.
- * - `AUTH_FAILED`: a server has refused the credentials of `addAuth`. Final.
+ * - `AUTH_FAILED`: the credentials of `addAuth` were refused, or the login has failed. Final.
  * - `CLOSED`: `close` was called. Final.
  */
 export type ClientState = 'CONNECTING' | 'CONNECTED' | 'CONNECTED_READ_ONLY' | 'EXPIRED' | 'AUTH_FAILED' | 'CLOSED';

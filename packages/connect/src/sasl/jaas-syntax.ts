@@ -74,7 +74,8 @@ type Kind = keyof typeof DESCRIPTIONS;
 
 /** To Java, each character from U+00A0 on is a letter. */
 const WORD = /[A-Za-z$_*\u00a0-\uffff][\w$*.\u00a0-\uffff-]*/y;
-const REST_OF_LINE = /[^\r\n]*/y;
+/** One slash is enough for Java, which skips the next character even if it ends the line. */
+const LINE_COMMENT = /\/.?[^\r\n]*/sy;
 const ESCAPE = /\\([0-3][0-7]{2}|[0-7]{1,2}|.)/gs;
 const CONTROLS: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
@@ -124,8 +125,7 @@ class Tokens {
         const close = text.indexOf('*/', at + 2);
         at = close === -1 ? text.length : close + 2;
       } else {
-        // A single slash begins a comment too, so a path needs quotes.
-        at += text[at] === '/' ? this.#match(REST_OF_LINE, at).length : 1;
+        at += text[at] === '/' ? this.#match(LINE_COMMENT, at).length : 1;
       }
     }
     return at;

@@ -1,5 +1,5 @@
 /** The options of `startServer`, and their validation. */
-import type { ConnectorTls } from '@quorate/connect';
+import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import {
   checkBoolean,
   checkFunction,
@@ -80,6 +80,8 @@ export interface JoinConfig {
   readonly hosts: string;
   /** The `user:password` of a digest id that may write `/zookeeper/config`; none by default. */
   readonly auth?: string | undefined;
+  /** The login by SASL at `hosts`; none by default. */
+  readonly sasl?: SaslLogin | undefined;
   /** The TLS settings, if `hosts` are secure client ports. */
   readonly tls?: ConnectorTls | undefined;
   /** A signal that ends a new server's wait for a first answer. It waits at most a minute. */

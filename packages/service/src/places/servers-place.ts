@@ -8,9 +8,9 @@ export class ServersPlace implements Place {
   readonly #connector: Connector;
   readonly #auth: string | undefined;
 
-  /** @throws TypeError if the connect string or the TLS settings are invalid. */
-  constructor({ connect, tls, auth }: SecuredServers) {
-    this.#connector = tcpConnector(connect, { tls });
+  /** @throws TypeError if the connect string, or the settings of TLS or SASL, are invalid. */
+  constructor({ connect, tls, sasl, auth }: SecuredServers) {
+    this.#connector = tcpConnector(connect, { tls, sasl });
     this.#auth = auth;
   }
 

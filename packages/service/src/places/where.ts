@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Client } from '@quorate/client';
-import type { ConnectorTls } from '@quorate/connect';
+import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
 
 /** Separate servers that need more than a connect string. */
@@ -11,6 +11,8 @@ export interface SecuredServers {
   readonly connect: string;
   /** The TLS settings; plain TCP by default. */
   readonly tls?: ConnectorTls | undefined;
+  /** The login by Kerberos or DIGEST-MD5; none by default. */
+  readonly sasl?: SaslLogin | undefined;
   /** The `user:password` of a digest id; none by default. */
   readonly auth?: string | undefined;
 }
@@ -26,7 +28,7 @@ export interface SessionSource {
  * - `'memory'`: in this process, for tests.
  * - `'file:DIRECTORY'`, or such a URL: in one of the processes that name the directory.
  * - `{ join }`: in the instances of the service, with the options of `joinEnsemble`.
- * - A connect string, or `{ connect, tls, auth }`: on separate servers.
+ * - A connect string, or `{ connect, tls, auth, sasl }`: on separate servers.
  * - An `Ensemble`, or any other object whose `connect()` returns a client.
  */
 export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | SessionSource;
@@ -92,7 +94,7 @@ function pathOfUrl(text: string): string {
 }
 
 function checkServers(servers: SecuredServers): SecuredServers {
-  checkKeys(servers, ['connect', 'tls', 'auth']);
+  checkKeys(servers, ['connect', 'tls', 'auth', 'sasl']);
   const { connect, auth } = servers;
   if (typeof connect !== 'string') throw new TypeError("connect must be a connect string like 'zk1:2181,zk2:2181/app'");
   const hosts = connect.trim();

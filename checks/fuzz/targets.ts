@@ -37,6 +37,7 @@ import * as peer from '../../packages/zab/test/wire/arbitraries.ts';
 import { apacheTargets } from './apache-files.ts';
 import { linkTargets } from './links.ts';
 import { loginTargets } from './logins.ts';
+import { peerLoginTargets } from './peer-logins.ts';
 import { packetTargets } from './peer-packets.ts';
 import { databaseOf, stateOf } from './server-state.ts';
 import { storeTargets } from './stores.ts';
@@ -101,6 +102,7 @@ export function fuzzTargets(seed: number): readonly FuzzTarget[] {
     ...storeTargets(),
     ...apacheTargets(),
     ...packetTargets(seed),
+    ...peerLoginTargets(),
     ...linkTargets(seed),
     ...textTargets(),
     ...loginTargets(),

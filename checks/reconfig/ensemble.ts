@@ -18,6 +18,10 @@ export interface Setup {
   readonly program: string;
   readonly folder: string;
   readonly tickTimeMs: number;
+  /** Further lines for every zoo.cfg. */
+  readonly lines?: readonly string[];
+  /** The path of a `jaas.conf` for every server, and the options with which Java finds its KDC. */
+  readonly logins?: { readonly jaas: string; readonly java: readonly string[] };
 }
 
 export const JVM = ['-Xmx200m', ...QUICK_JVM];
@@ -47,13 +51,17 @@ export class Member extends ServerProcess {
   }
 
   /** Writes the server's files. Both makers get the same zoo.cfg. */
-  install({ program, tickTimeMs }: Setup, servers: readonly string[]): void {
+  install({ program, tickTimeMs, lines = [], logins }: Setup, servers: readonly string[]): void {
     const file = writeZooCfg(this, [
       ...[`tickTime=${tickTimeMs}`, 'initLimit=20', 'syncLimit=10', 'preAllocSize=1024', 'admin.enableServer=false'],
       ...['reconfigEnabled=true', 'standaloneEnabled=false', `DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`, ...servers],
+      ...lines,
     ]);
-    const java = apacheCommand(file, [...JVM, ...APACHE_PROPERTIES], { classPath: `${JAR}:/usr/share/java/slf4j-simple.jar` });
-    this.command = this.maker === 'Apache' ? java : [process.execPath, program, 'serve', file];
+    const forLogins = logins === undefined ? [] : [`-Djava.security.auth.login.config=${logins.jaas}`, ...logins.java];
+    const java = apacheCommand(file, [...JVM, ...APACHE_PROPERTIES, ...forLogins], {
+      classPath: `${JAR}:/usr/share/java/slf4j-simple.jar`,
+    });
+    this.command = this.maker === 'Apache' ? java : [process.execPath, program, 'serve', file, ...(logins ? ['--jaas', logins.jaas] : [])];
   }
 }
 

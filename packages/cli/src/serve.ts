@@ -53,7 +53,7 @@ no preparation: it starts once all voters are reachable and all their directorie
   --websocket-origins A,B  pages that may connect to it, like https://app.example (default none); * for all
   --jaas FILE          the jaas.conf for logins by SASL (default: -Djava.security.auth.login.config
                        in $SERVER_JVMFLAGS or $JVMFLAGS)
-  --insecure-peers     allow peer ports without TLS on addresses other than loopback
+  --insecure-peers     allow peer ports without TLS or SASL on addresses other than loopback
   --audit              log who changes what
   --log                log to stderr, a line of JSON for each event (default: warnings, as text)
 

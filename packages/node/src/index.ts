@@ -44,6 +44,7 @@ export type { Logger } from './monitoring/server-log.js';
 export type { Mode } from './monitoring/server-report.js';
 export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './open-ensemble.js';
 export type { PeerAddress } from './peers/peer-address.js';
+export type { PeerSasl } from './peers/peer-sasl.js';
 export type { PeerStreamsOptions } from './peers/peer-streams.js';
 export type { PeerTls, QuorumTls } from './peers/peer-tls.js';
 export { type PeerTransportOptions, peerTransport } from './peers/peer-transport.js';

@@ -204,6 +204,7 @@ export async function transportOf(config: ServerConfig, logger: Logger): Promise
     servers: new Map(servers.map((server) => [server.sid, server])),
     bindHost: peerHost,
     tls: peerTls,
+    sasl: config.peerSasl,
     insecurePeers,
     log,
     reconfigEnabled: config.reconfigEnabled,

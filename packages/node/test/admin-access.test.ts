@@ -91,6 +91,12 @@ describe('authentication', () => {
     for (const header of ['digest any:thing', 'ip']) expect(await statuses(`http://${adminAddress}`, header)).toEqual([403, 403, 403]);
   });
 
+  test('a certificate can be that of the superuser', async () => {
+    const { adminAddress } = await started({ superX509: 'CN=operator', admin: { port: 0, tls: { ...own, ca } } });
+    expect(await statuses(`https://${adminAddress}`, 'x509', operator)).toEqual([200, 200, 200]);
+    expect(await statuses(`https://${adminAddress}`, 'x509', own)).toEqual([403, 403, 403]);
+  });
+
   test('a certificate and an address are ids, but not for a foreign page', async () => {
     const server = await started({ admin: { port: 0, snapshot: true, tls: { ...own, ca, clientCertificates: 'OPTIONAL' } } });
     await (await connected(server)).setACL('/', [entry('x509', 'CN=operator'), entry('ip', '127.0.0.0/8')]);

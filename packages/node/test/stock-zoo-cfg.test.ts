@@ -43,7 +43,12 @@ test.each<[string, readonly string[]]>([
   ['bitnami', ['accepted', PURGE, PRE_ALLOC, JVM]],
   [
     'bitnami-with-passwords',
-    [...[7, 8, 9].map((line) => `bitnami-with-passwords.cfg:${line}: there is no SASL: authenticate servers with sslQuorum=true`)],
+    [
+      'accepted',
+      'quorum.auth.* changes nothing: this server has no peers',
+      expect.stringContaining('no client can log in by SASL: name a jaas.conf'),
+      expect.stringContaining('requireClientAuthScheme changes nothing'),
+    ],
   ],
   ['confluent', ['accepted', LOG_DIR, 'jute.maxbuffer changes nothing: a request may have 1,048,575 bytes, and an answer any length']],
   ['kafka', ['accepted']],

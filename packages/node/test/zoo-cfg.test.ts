@@ -276,7 +276,7 @@ describe('keys that decide who gets in', () => {
     ['ssl.ciphersuites=TLS_AES_128_GCM_SHA256\nssl.enabledProtocols=TLSv1.2', 'has no suite for TLSv1.2'],
     ['ssl.clientHostnameVerification=true\nssl.allowReverseDnsLookup=true', 'addresses are never looked up'],
     ['DigestAuthenticationProvider.enabled=false', 'digests cannot be switched off'],
-    ['quorum.auth.serverRequireSasl=true', 'there is no SASL'],
+    ['quorum.auth.serverRequireSasl=true', 'needs quorum.auth.learnerRequireSasl=true'],
     ['admin.enableServer=true\nadmin.needClientAuth=true', 'needs admin.forceHttps=true'],
     ['admin.enableServer=true\nadmin.forceHttps=true', 'needs ssl.quorum.keyStore.location'],
   ])('%j is refused', (lines, message) => {

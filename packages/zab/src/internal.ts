@@ -10,3 +10,4 @@ export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';
 export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';
 export { paced } from './wire/paced.js';
+export { AuthenticatedStreams, type PeerLoginFailure, type PeerLoginOptions } from './wire/zookeeper/authenticated-streams.js';

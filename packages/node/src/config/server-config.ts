@@ -25,6 +25,7 @@ import type { WebsocketListenOptions } from '../clients/listen-websocket.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { isWordName, WORD_NAMES } from '../monitoring/word-names.js';
 import { isWildcard, type PeerAddress } from '../peers/peer-address.js';
+import { checkPeerSasl, type PeerSasl } from '../peers/peer-sasl.js';
 import type { QuorumTls } from '../peers/peer-tls.js';
 
 /** One server of an ensemble and its address (`server.N=host:quorumPort:electionPort`). */
@@ -155,7 +156,9 @@ export interface ServerConfig extends ChosenOptions {
   readonly peerHost?: string | undefined;
   /** TLS between the servers (`sslQuorum`); none by default. */
   readonly peerTls?: QuorumTls | undefined;
-  /** True to allow peer ports without TLS on addresses other than loopback; false by default. */
+  /** Logins between the servers (`quorum.auth.*`); none by default. */
+  readonly peerSasl?: PeerSasl | undefined;
+  /** True to allow peer ports without TLS or a required login beyond loopback; false by default. */
   readonly insecurePeers?: boolean | undefined;
   /** Called when a configuration is applied. A server that catches up may report old ones first. */
   readonly onConfig?: ((config: Config) => void) | undefined;
@@ -211,6 +214,7 @@ export function checkServerConfig(config: ServerConfig): void {
       checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value);
     else if (name === 'dataDir') checkOption(typeof value === 'string' && value !== '', name, 'the path of a directory', value);
     else if (name === 'peerHost') checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value);
+    else if (name === 'peerSasl') checkPeerLogins(config);
     else if (name === 'join') checkJoin(config);
     else if (name === 'words') checkWords(value);
     else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1, needsAddresses(config));
@@ -270,6 +274,12 @@ function checkJoin(config: ServerConfig): void {
     throw new TypeError('join excludes abandonVoters and reconfigEnabled: false');
   if (config.client === false && config.secureClient === undefined)
     throw new TypeError('join needs a client port, which the configuration names');
+}
+
+function checkPeerLogins({ peerSasl, transport }: ServerConfig): void {
+  if (typeof peerSasl !== 'object' || peerSasl === null) throw new TypeError('peerSasl must be an object with accept and login');
+  if (transport !== undefined) throw new TypeError('peerSasl and transport exclude each other: an own transport checks its peers itself');
+  checkPeerSasl(peerSasl);
 }
 
 function checkStore({ dataDir, memory = false, storage }: ServerConfig): void {

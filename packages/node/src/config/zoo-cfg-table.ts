@@ -62,6 +62,13 @@ const applied: readonly KeyGroup[] = [
     why: "a server's certificate must name its host in `server.N`. The first key switches that check off, the second only for servers that connect to this one",
   },
   {
+    keys: [
+      'quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl quorum.auth.kerberos.servicePrincipal',
+      'quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext',
+    ].join(' '),
+    why: '[SASL between the servers](security.md#between-servers)',
+  },
+  {
     keys: 'server.N peerType group.N weight.N quorumListenOnAllIPs',
     why: '`host:port:port[:observer][;clientPort[;secureClientPort]]`. `myid` in `dataDir` says which server this is; a single server needs none',
   },
@@ -198,14 +205,7 @@ const ignored: readonly KeyGroup[] = [
     why: 'metrics need no threads of their own',
   },
   { keys: 'IPAuthenticationProvider.usexforwardedfor', why: 'the address of a client is that of its connection', same: ['false'] },
-  {
-    keys: [
-      'quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext',
-      'quorum.auth.kerberos.servicePrincipal kerberos.canonicalizeHostNames',
-    ].join(' '),
-    why: 'there is no SASL',
-    same: ['false'],
-  },
+  { keys: 'kerberos.canonicalizeHostNames', why: 'a principal must name the host as server.N spells it', same: ['false'] },
   {
     keys: 'requireClientAuthScheme',
     why: 'ZooKeeper ignores it too, and lets every client in: set sessionRequireClientSASLAuth=true to require a login',
@@ -265,11 +265,6 @@ const refused: readonly KeyGroup[] = [
     keys: 'DigestAuthenticationProvider.enabled',
     why: 'digests cannot be switched off: leave this out, and remove them from ACLs and superDigest',
     same: ['true'],
-  },
-  {
-    keys: 'quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl',
-    why: 'there is no SASL: authenticate servers with sslQuorum=true',
-    same: ['false'],
   },
   {
     keys: 'DigestAuthenticationProvider.digestAlg',

@@ -15,6 +15,7 @@ import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
 import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeLogins } from './zoo-cfg-logins.js';
 import { NO_RECONFIG } from './zoo-cfg-notes.js';
+import { takePeerSasl } from './zoo-cfg-peer-sasl.js';
 import { takePorts } from './zoo-cfg-ports.js';
 import { type TlsKeys, takePeerTls, takeTlsKeys } from './zoo-cfg-tls.js';
 
@@ -63,6 +64,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...ensemble.config,
     ...takeReconfig(keys, ensemble.config),
     ...takePeers(keys, quorumTls),
+    ...takePeerSasl(keys, jaas, ensemble.config),
     ...takePorts(keys, ensemble),
     ...takeAdmin(keys, quorumTls),
     ...takeMetrics(keys),

@@ -51,7 +51,7 @@ function denialOfCaller({ config, server }: ServerView, request: HttpRequest, ac
   // A page in a browser has the address of the browser's machine.
   if (scheme === 'ip' && !namesThisServer(request.headers, config)) return forbidden(FOREIGN_HOST);
   const { tree } = server;
-  const rank = adminRank(tree.acl(tree.find('/') as NodeHandle), ids);
+  const rank = adminRank(tree.acl(tree.find('/') as NodeHandle), ids, config.superX509);
   if (rank === 'NONE') return forbidden('the caller is not the superuser, and the ACL of / does not name it with all permissions (cdrwa)');
   // Anybody can become the owner of an open root, and would then read past every other ACL.
   if (rank === 'ROOT_OWNER' && access === 'READ' && config.admin?.snapshot !== true)

@@ -10,18 +10,21 @@ import type { Logger } from '../monitoring/server-log.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../sockets/first-byte.js';
 import { listenAt } from '../sockets/listen-port.js';
 import { type Endpoint, isLoopback, type PeerAddress } from './peer-address.js';
+import type { PeerSasl } from './peer-sasl.js';
 import type { PeerContext, QuorumTls } from './peer-tls.js';
 
 export interface PeerPortsOptions {
   /** The address to bind. Defaults to this server's host in `servers`. */
   readonly bindHost?: string | undefined;
   readonly tls?: QuorumTls | undefined;
+  /** Logins between the servers; none by default. */
+  readonly sasl?: PeerSasl | undefined;
   /**
-   * True to allow a non-loopback port without TLS; false by default. Anyone who can reach the port
-   * can then impersonate a server.
+   * True to allow a non-loopback port without TLS or a required login; false by default. Anyone who
+   * can reach the port can then impersonate a server.
    */
   readonly insecurePeers?: boolean | undefined;
-  /** The logger for failed TLS handshakes. Each cause is logged at most once a minute. */
+  /** The logger for failed TLS handshakes and logins. It gets each cause at most once a minute. */
   readonly log?: Logger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
@@ -34,8 +37,9 @@ interface Port {
   wasConfigured: boolean;
 }
 
-/** @throws TypeError if a port on this host would be exposed without TLS. */
-export function checkExposure(host: string, { tls, insecurePeers = false }: PeerPortsOptions): void {
+/** @throws TypeError if a port on this host would be exposed without TLS or a required login. */
+export function checkExposure(host: string, { tls, sasl, insecurePeers = false }: PeerPortsOptions): void {
+  if (sasl !== undefined && sasl.required !== false) return;
   if ((tls === undefined || tls.dialPlain === true) && !insecurePeers && !isLoopback(host))
     throw new TypeError(
       `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,

@@ -6,6 +6,7 @@ import type { Clock, Random } from '@quorate/ports';
 import { hostPort } from '@quorate/protocol/internal';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
+import { plainAddress } from '../sockets/plain-address.js';
 import { ownNameKnown } from './own-name.js';
 import { type Endpoint, type PeerAddress, parseEndpoint } from './peer-address.js';
 import { type DialOptions, dial } from './peer-dial.js';
@@ -204,6 +205,7 @@ export class TcpPeerStreams implements PeerStreams {
     };
     const accepted: AcceptedStream = {
       purpose,
+      address: plainAddress(socket.remoteAddress) || undefined,
       mayBe,
       send: (bytes) => stream.send(bytes),
       awaitRoom: (ready) => stream.awaitRoom(ready),

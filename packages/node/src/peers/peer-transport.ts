@@ -1,7 +1,8 @@
 import { hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
-import { paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
+import { AuthenticatedStreams, paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
 import { configText } from './peer-address.js';
+import { peerLoginsOf } from './peer-sasl.js';
 import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
 
 export interface PeerTransportOptions extends PeerStreamsOptions {
@@ -22,6 +23,7 @@ export interface PeerTransportOptions extends PeerStreamsOptions {
  * when this resolves. `stop` releases them even if the transport was never started.
  *
  * @throws ListenError if a port cannot be bound, TypeError if an option is invalid.
+ * @throws Error if `sasl` lacks its library, keytab or key.
  *
  * @example
  * const at = (sid) => ({ host: '127.0.0.1', quorumPort: 2887 + sid, electionPort: 3887 + sid });
@@ -36,7 +38,10 @@ export interface PeerTransportOptions extends PeerStreamsOptions {
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);
-  const streams = await bindPeerStreams(options);
+  const logins = options.sasl && (await peerLoginsOf(options.sasl, sid, options.log));
+  const hosts = new Map([...servers].map(([peer, { host }]) => [peer, host]));
+  const bound = await bindPeerStreams(options);
+  const streams = logins === undefined ? bound : new AuthenticatedStreams(bound, { ...logins, hosts, clock });
   const own = servers.get(sid) as { readonly host: string; readonly electionPort: number };
   const wire = zookeeperWire(streams, {
     sid,

@@ -11,8 +11,8 @@ const EACH_PERMISSION = [Permission.READ, Permission.WRITE, Permission.CREATE, P
  * Returns the rank of a caller. Permissions of `world:anyone` do not count, unlike in ZooKeeper:
  * the root of a new tree is open, so any made-up password would pass.
  */
-export function adminRank(rootAcl: readonly Acl[], ids: AuthIds): AdminRank {
-  if (ids.some(({ scheme }) => scheme === SUPER_SCHEME)) return 'SUPERUSER';
+export function adminRank(rootAcl: readonly Acl[], ids: AuthIds, superX509: string | undefined): AdminRank {
+  if (ids.some(({ scheme, id }) => scheme === SUPER_SCHEME || (scheme === 'x509' && id === superX509))) return 'SUPERUSER';
   const named = rootAcl.filter(({ id }) => id.scheme !== 'world');
   return named.length > 0 && EACH_PERMISSION.every((permission) => permits(named, permission, ids)) ? 'ROOT_OWNER' : 'NONE';
 }

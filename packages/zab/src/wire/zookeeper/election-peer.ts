@@ -43,7 +43,7 @@ const DIALLED_BACK_MS_MIN = 400;
  * The age below which a connection survives a request to dial back. Such a request was probably
  * sent before the connection was made.
  */
-const YOUNG_MS = 1_000;
+export const YOUNG_MS = 1_000;
 
 export class ElectionPeer {
   readonly #options: ElectionPeerOptions;

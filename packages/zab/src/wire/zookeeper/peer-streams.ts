@@ -31,6 +31,8 @@ export interface PeerStreams {
 /** An incoming stream. */
 export interface AcceptedStream extends ByteChannel {
   readonly purpose: ChannelPurpose;
+  /** The address of the other end, for logs. */
+  readonly address?: string | undefined;
   /**
    * Returns true if the peer's certificate matches server `sid`, or if peers are not verified.
    *

@@ -17,6 +17,7 @@ import { readConfig, type Sid } from '../../membership/config.js';
 import type { Notification, Vote } from '../../messages.js';
 import type { ByteQueue } from '../byte-queue.js';
 import { readConfigNews, writeConfigNews } from '../message-codec.js';
+import { rejectLoginPacket } from './login-packet.js';
 
 /** The protocol versions of a hello. The second allows several addresses, separated by `|`. */
 const PROTOCOLS: readonly bigint[] = [-65536n, -65535n];
@@ -101,6 +102,7 @@ export function writeNotification(writer: JuteWriter, { state, electionEpoch, vo
 export function takeNotification(queue: ByteQueue, from: Sid, reconfigEnabled = false): Notification | undefined {
   if (queue.length < LENGTH_BYTES) return undefined;
   const length = new JuteReader(queue.peek(LENGTH_BYTES)).int();
+  rejectLoginPacket(length);
   if (length < NOTIFICATION_BYTES_MIN || length > NOTIFICATION_BYTES_MAX)
     throw new ProtocolError(
       'FRAME_TOO_LONG',

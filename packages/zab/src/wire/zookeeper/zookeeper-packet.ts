@@ -6,6 +6,7 @@ import { isProtocolError, JuteReader, type JuteWriter, ProtocolError, type Zxid 
 import type { ByteQueue } from '../byte-queue.js';
 import { FRAME_BODY_BYTES_MAX } from '../frame.js';
 import { LEADER_CODES } from '../message-codec.js';
+import { rejectLoginPacket } from './login-packet.js';
 
 /** ZooKeeper's packet types (class `Leader`), plus one for Quorate. */
 export const PacketType = {
@@ -55,6 +56,7 @@ export function takePacket(queue: ByteQueue): QuorumPacket | undefined {
   if (queue.length < HEAD_BYTES) return undefined;
   const head = new JuteReader(queue.peek(HEAD_BYTES));
   const type = head.int();
+  rejectLoginPacket(type);
   const zxid = head.zxid();
   const length = head.int();
   if (length < -1) throw new ProtocolError('NEGATIVE_LENGTH', `the data of a packet have the length ${length}`);

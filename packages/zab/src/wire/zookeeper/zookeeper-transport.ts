@@ -59,8 +59,8 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
  * quorum stream to each server. Quorate servers use it among themselves, and to elect and follow
  * Apache servers (docs/decisions/peers-in-zookeepers-bytes.md).
  *
- * This protocol detects neither lost nor corrupt bytes, and authenticates nobody. It relies on TCP
- * and TLS for that.
+ * This protocol detects neither lost nor corrupt bytes, and authenticates nobody. It relies on TCP,
+ * TLS and `AuthenticatedStreams` for that.
  */
 export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOptions): Transport {
   return new ZookeeperTransport(streams, options);

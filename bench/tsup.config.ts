@@ -13,6 +13,7 @@ export default defineConfig({
     'embedded/member': 'bench/src/embedded/member.ts',
     'locks/coordinator': 'bench/src/compare/locks/programs/coordinator.ts',
     'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
+    'locks/one-write': 'bench/src/compare/locks/programs/one-write.ts',
     'locks/peer': 'bench/src/compare/locks/programs/peer.ts',
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',

@@ -58,9 +58,9 @@ async function printTables(contest: Contest<LockEntrant>, measure: (entrant: Loc
   for (const [title, results] of measured) contest.printRow(title, ' µs', results, ({ cpuUs }) => cpuUs);
 }
 
-/** Returns false for etcd3 under contention, because its lock fails instead of waiting. */
+/** Returns false if callers compete, and the entrant cannot make them wait. */
 function isAble({ library }: LockEntrant, { callers, names }: LockLoad): boolean {
-  return library !== 'etcd' || callers === 1 || names === 'new';
+  return (library !== 'etcd' && library !== 'none') || callers === 1 || names === 'new';
 }
 
 /** The process in which the callers of one entrant run. */
@@ -76,11 +76,11 @@ class Callers {
     this.#child = fork(program, args);
   }
 
-  /** Connects, and runs each load. The peers' servers have no JIT compiler, so need less time. */
+  /** Connects, and runs each load. Only Quorate's servers need time for a JIT compiler. */
   async warmUp(warmupMs: number): Promise<void> {
     await this.#ask({ ports: this.#cluster.ports });
     const loads = Object.values(LOADS).filter((load) => isAble(this.#entrant, load));
-    const totalMs = this.#entrant.library === 'quorate' ? warmupMs : warmupMs / 3;
+    const totalMs = this.#entrant.library === 'quorate' ? 1.5 * warmupMs : warmupMs / 3;
     for (const load of loads) await this.#ask({ ...load, timeMs: totalMs / loads.length });
   }
 

@@ -9,7 +9,7 @@ import { type Contestant, etcd } from '../contestants.js';
 const PACKAGES = ['redis-semaphore@5.8.0', 'ioredis@5.9.2', 'etcd3@1.1.2'];
 
 export interface LockEntrant extends Entrant {
-  readonly library: 'quorate' | 'redlock' | 'redis' | 'etcd';
+  readonly library: 'quorate' | 'none' | 'redlock' | 'redis' | 'etcd';
   /** The program of the callers, and its arguments. */
   readonly command: readonly [string, ...string[]];
   /** The servers. Entrants with the same object share them. */
@@ -17,7 +17,7 @@ export interface LockEntrant extends Entrant {
   readonly setup: Setup;
 }
 
-/** Returns the locks of a build of Quorate; none for any other contestant. */
+/** Returns the locks of a build of Quorate, and their bound; none for any other contestant. */
 export function locksOf(launcher: Contestant): LockEntrant[] {
   const { build, isOurs, name } = launcher;
   if (build === undefined) return [];
@@ -30,7 +30,9 @@ export function locksOf(launcher: Contestant): LockEntrant[] {
     setup: THREE_DURABLE,
   });
   const recipe = entrant('Lock.run', 'locks/recipe');
-  return build.has('packages/service') ? [entrant('coordinator.locks', 'locks/coordinator'), recipe] : [recipe];
+  const locks = build.has('packages/service') ? [entrant('coordinator.locks', 'locks/coordinator'), recipe] : [recipe];
+  const bound: LockEntrant = { ...recipe, name: 'one setData', isOurs: false, library: 'none', command: [built('locks/one-write.js')] };
+  return isOurs ? [...locks, bound] : locks;
 }
 
 /** Returns the available peers, and prints how to get the others. */

@@ -260,6 +260,8 @@ describe('three servers', () => {
     const ensemble = new TestEnsemble().ready();
     const { leader } = ensemble;
     const old = ensemble.client(leader);
+    // The handshake shares this sync, which begins before Zab has taken the write.
+    ensemble.client(leader).send({ type: OpCode.sync, path: '/' });
     old.create('/just-before');
     const moved = new RecordedClient(leader).connect(renewal(old.sessionId));
     while (moved.connected === undefined) ensemble.clock.step();

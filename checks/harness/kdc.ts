@@ -79,6 +79,11 @@ export class Kdc {
     });
   }
 
+  /** Makes the KDC accept connections and answer none, until `stop`. */
+  freeze(): void {
+    this.#process?.kill('SIGSTOP');
+  }
+
   async stop(): Promise<void> {
     const child = this.#process;
     this.#process = undefined;

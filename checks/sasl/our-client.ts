@@ -1,6 +1,7 @@
 /** Our client logs in at two of Apache's servers that demand a login, one for each mechanism. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { access } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -42,6 +43,7 @@ export const ourClient: Part = async (stage) => {
     const ports = { digest: first.port, kerberos: second.port };
     await digestScenes(stage, ports);
     await kerberosScenes(stage, ports);
+    await silentKdcScene(stage, ports);
     await renewalScenes(stage, ports);
   } finally {
     await Promise.all(servers.map((server) => server.kill()));
@@ -71,6 +73,10 @@ async function digestScenes({ scene, folder }: Stage, { digest, kerberos }: Port
     // Apache's server 3.8 checks an unknown user against the password of the last known one.
     await refused(digest, { ...BOB, username: 'eve', password: 'none' }, /the name or the password is wrong/);
     await refused(kerberos, BOB, /another mechanism/);
+  });
+  await scene('a client without a login is told to use one', async () => {
+    await using client = await connect(`localhost:${digest}`, { connectTimeoutMs: WAIT_MS });
+    await assert.rejects(client.create('/open'), { code: 'SESSION_CLOSED_REQUIRE_SASL_AUTH', message: /the option sasl/ });
   });
 }
 
@@ -113,6 +119,23 @@ async function kerberosScenes({ scene, kdc, folder }: Stage, { digest, kerberos 
       }
     }),
   );
+}
+
+async function silentKdcScene({ scene, kdc }: Stage, { kerberos }: Ports): Promise<void> {
+  const sasl = { mechanism: 'GSSAPI', keytab: kdc.keytab('patient', 'patient') } as const;
+  await scene("a KDC that never answers is named, and leaves Node's threads to the files", async () => {
+    kdc.freeze();
+    try {
+      const connecting = Array.from({ length: 8 }, () => connect(`localhost:${kerberos}`, { sasl, connectTimeoutMs: 2000 }));
+      await Promise.all(connecting.map((each) => assert.rejects(each, { code: 'CONNECTION_LOSS', message: /a KDC that does not answer/ })));
+      // The library waits for the KDC more than ten seconds.
+      assert.equal(await Promise.race([access(sasl.keytab), pause(5000, 'the threads are busy', { ref: false })]), undefined);
+    } finally {
+      await kdc.stop();
+      await kdc.resume();
+    }
+    await admitted(kerberos, sasl, `patient@${REALM}`);
+  });
 }
 
 async function renewalScenes({ scene, kdc, folder }: Stage, { kerberos }: Ports): Promise<void> {

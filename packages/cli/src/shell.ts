@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { type Client, isFinal } from '@quorate/client/internal';
+import { type Client, isFinal, LoginError } from '@quorate/client/internal';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { clientLogin } from './client-login.js';
@@ -165,8 +165,8 @@ class Shell {
 
   /** The reason after a colon, if a login has failed; otherwise empty. */
   get #loginFailure(): string {
-    const { state, disconnectReason } = this.#client;
-    return state === 'AUTH_FAILED' && disconnectReason !== undefined ? `: ${disconnectReason.message}` : '';
+    const reason = this.#client.disconnectReason;
+    return reason instanceof LoginError || reason?.cause instanceof LoginError ? `: ${reason.message}` : '';
   }
 
   #openLines(): Interface {

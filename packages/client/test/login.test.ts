@@ -127,6 +127,20 @@ describe('a client with a login', () => {
     expect(client.state).toBe('CONNECTED');
   });
 
+  test('names the login if the session expires for want of it', () => {
+    const { clock, ensemble, sasl, options, logIn } = setUp();
+    const client = new Client(options);
+    ensemble.handshake();
+    logIn();
+    ensemble.last.cut();
+    for (; client.state === 'CONNECTING'; clock.advance(5)) {
+      if (ensemble.last.closed) continue;
+      ensemble.handshake();
+      sasl.answer(outage());
+    }
+    expect(client.disconnectReason?.message).toBe('the session has expired, because the login by SCRIPT has failed: no KDC');
+  });
+
   test('pauses between its attempts during an outage', () => {
     const { clock, ensemble, sasl, options } = setUp();
     const client = new Client(options);

@@ -2,6 +2,9 @@
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import type { ClientState } from '../machine/client-state.js';
 
+/** The reason why a login by SASL has not succeeded. */
+export class LoginError extends Error {}
+
 /**
  * Returns the message of an error. If a host name has several addresses, the error of an attempt
  * has no message of its own, but an error for each address. Then their messages are joined.
@@ -53,6 +56,7 @@ export function refusedError(): Error {
  * time.
  */
 export function expiredError(stoodStillMs: number, lastLoss: Error | undefined): Error {
+  if (lastLoss instanceof LoginError) return new Error(`the session has expired, because ${lastLoss.message}`, { cause: lastLoss });
   const why =
     stoodStillMs > 0
       ? `no timer of this process ran for ${Math.round(stoodStillMs / 1000)} s, as in a hidden browser tab, on a machine that sleeps, or behind a long computation`

@@ -7,6 +7,7 @@
  */
 import type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';
 import { ErrorCode, OpCode, type ReplyMessage, type SaslRequest } from '@quorate/protocol/internal';
+import { LoginError } from '../connection/failure-reasons.js';
 
 /** The number of tokens that a client sends at most. Kerberos needs three. */
 export const LOGIN_ROUNDS_MAX = 8;
@@ -48,7 +49,7 @@ export class Login {
   /** The error for a caller that stops waiting now. */
   get delay(): Error {
     const awaited = this.#xid === undefined ? 'its credentials, which may come from a KDC that does not answer' : "the server's answer";
-    return new Error(`the login by ${this.#options.mechanism.name} has waited too long for ${awaited}`);
+    return new LoginError(`the login by ${this.#options.mechanism.name} has waited too long for ${awaited}`);
   }
 
   start(): void {
@@ -111,6 +112,9 @@ export class Login {
 
   #fail(reason: string, fault: LoginFault, cause?: Error): void {
     this.stop();
-    this.#options.onFailure(new Error(`the login by ${this.#options.mechanism.name} has failed: ${reason}`, cause && { cause }), fault);
+    this.#options.onFailure(
+      new LoginError(`the login by ${this.#options.mechanism.name} has failed: ${reason}`, cause && { cause }),
+      fault,
+    );
   }
 }

@@ -10,7 +10,7 @@ import { access, constants } from 'node:fs/promises';
 import { type Conversation, exchangeOf, shown, type VerifiableMechanism } from './conversation.js';
 import type { KerberosLogin, KerberosService } from './credentials.js';
 import { type ContextStep, type CredentialStore, GssContext, GssError } from './gss-context.js';
-import { type GssLibrary, gssLibrary } from './gss-library.js';
+import { gssLibrary } from './gss-library.js';
 import { destroyMemoryCache } from './kerberos-settings.js';
 
 export interface GssapiInitiatorOptions extends Omit<KerberosLogin, 'mechanism'> {
@@ -40,7 +40,7 @@ const KRB5 = {
   PREAUTH_FAILED: -1765328360,
 } as const;
 
-const unusedCaches = new FinalizationRegistry<() => Promise<void>>((destroy) => void destroy().catch(() => {}));
+const unusedCaches = new FinalizationRegistry<string>((name) => void destroyMemoryCache(name).catch(() => {}));
 
 /** Creates the side that logs in. */
 export function gssapiInitiator(options: GssapiInitiatorOptions): VerifiableMechanism {
@@ -72,7 +72,7 @@ async function* initiate(tickets: Tickets, peerHost: string, signal: AbortSignal
   const library = await gssLibrary();
   const context = new GssContext(library);
   try {
-    const { service, token } = await library.remoteCalls.run(() => tickets.present(library, context, peerHost), signal);
+    const { service, token } = await library.remoteCalls.run(() => tickets.present(context, peerHost), signal);
     const locally = <T>(task: () => Promise<T>): Promise<T> =>
       explained(`the server has not proved that it is ${service}`, library.localCalls.run(task, signal));
     let step: ContextStep = { token, isEstablished: false };
@@ -121,71 +121,78 @@ async function findKey(context: GssContext, { principal, keytab }: Omit<Kerberos
   await explained(`${where} has no key for ${principal ?? 'any principal'}`, context.acquire('accept', principal, { keytab }));
 }
 
+/** The first token of a login, and the principal for which it is. */
+interface Presented {
+  readonly service: string;
+  readonly token: Uint8Array;
+}
+
 /** The sources of the tickets of one initiator. */
 class Tickets {
   readonly #options: GssapiInitiatorOptions;
   /** The cache for tickets from the keytab. The library renews them after half of their life. */
   readonly #memoryCache = `MEMORY:${randomUUID()}`;
-  #isRegistered = false;
+  /** True if that cache has tickets, which may have expired. */
+  #isFilled = false;
 
   constructor(options: GssapiInitiatorOptions) {
     this.#options = options;
   }
 
-  /** Returns the first token for a host. It asks the KDC only if no valid ticket is at hand. */
-  async present(library: GssLibrary, context: GssContext, host: string): Promise<{ service: string; token: Uint8Array }> {
-    const { keytab, ticketCache } = this.#options;
+  /** Returns the first token for a host. */
+  async present(context: GssContext, host: string): Promise<Presented> {
+    const { principal, keytab, ticketCache } = this.#options;
     if (keytab === undefined || ticketCache !== undefined) {
       const ccache = ticketCache === true ? undefined : ticketCache;
+      const cache = ccache === undefined ? 'the default ticket cache' : `the ticket cache ${ccache}`;
+      const noTicket = `${cache} has no valid Kerberos ticket${principal === undefined ? '' : ` of ${principal}`}, so run kinit`;
       try {
-        return await this.#presentFrom(context, host, { ccache });
+        return await this.#presentAs(await explained(noTicket, this.#find(context, { ccache })), context, host);
       } catch (error) {
         if (keytab === undefined) throw error;
-        context.release();
       }
     }
     await checkKeytab(keytab);
-    const destroy = destroyMemoryCache.bind(undefined, library, this.#memoryCache);
-    if (!this.#isRegistered) unusedCaches.register(this, destroy);
-    this.#isRegistered = true;
-    return this.#presentFrom(context, host, { ccache: this.#memoryCache, client_keytab: keytab }, destroy);
+    const noTicket = `${principal ?? 'the client'} gets no Kerberos ticket with the keytab ${keytab}`;
+    return this.#presentAs(await explained(noTicket, this.#fetch(context, keytab)), context, host);
   }
 
-  async #presentFrom(
-    context: GssContext,
-    host: string,
-    store: CredentialStore,
-    forget?: () => Promise<void>,
-  ): Promise<{ service: string; token: Uint8Array }> {
-    const { principal, serverPrincipal } = this.#options;
-    const findTickets = async (): Promise<string> => {
-      context.release();
-      await context.acquire('initiate', principal, store);
-      return context.ownName();
-    };
-    // With expired tickets in the cache, the library hides why it cannot renew them, and does not
-    // try again for 30 seconds.
-    const found = forget === undefined ? findTickets() : findTickets().catch(() => forget().then(findTickets));
-    const ownName = await explained(noTicket(principal, store), forget === undefined ? found : found.catch(blameKeytab));
-    const name = serverPrincipal.replaceAll('_HOST', () => host.toLowerCase());
+  /** Makes sure that the memory cache has valid tickets, and returns their principal. */
+  async #fetch(context: GssContext, keytab: string): Promise<string> {
+    try {
+      const name = await this.#find(context, { ccache: this.#memoryCache, client_keytab: keytab });
+      if (!this.#isFilled) unusedCaches.register(this, this.#memoryCache, this);
+      this.#isFilled = true;
+      return name;
+    } catch (error) {
+      await destroyMemoryCache(this.#memoryCache);
+      if (!this.#isFilled) throw blamingKeytab(error as Error);
+      // With expired tickets in its cache, the library does not say why it cannot renew them.
+      this.#isFilled = false;
+      unusedCaches.unregister(this);
+      return this.#fetch(context, keytab);
+    }
+  }
+
+  async #find(context: GssContext, store: CredentialStore): Promise<string> {
+    context.release();
+    await context.acquire('initiate', this.#options.principal, store);
+    return context.ownName();
+  }
+
+  async #presentAs(ownName: string, context: GssContext, host: string): Promise<Presented> {
+    const name = this.#options.serverPrincipal.replaceAll('_HOST', () => host.toLowerCase().replace(/\.$/, ''));
     const service = name.includes('@') ? name : name + ownName.slice(ownName.lastIndexOf('@'));
     const { token } = await explained(`${ownName} gets no ticket for the server's principal ${service}`, context.initiate(service, EMPTY));
     return { service, token };
   }
 }
 
-function noTicket(principal: string | undefined, { ccache, client_keytab: keytab }: CredentialStore): string {
-  if (keytab !== undefined) return `${principal ?? 'the client'} gets no Kerberos ticket with the keytab ${keytab}`;
-  const cache = ccache === undefined ? 'the default ticket cache' : `the ticket cache ${ccache}`;
-  return `${cache} has no valid Kerberos ticket${principal === undefined ? '' : ` of ${principal}`}, so run kinit`;
-}
-
-/** Throws the error, in clearer words if the library's do not point to the keytab. */
-function blameKeytab(cause: Error): never {
-  if (hasStatus(cause, KRB5.FCC_NOFILE, KRB5.CC_NOTFOUND)) throw new Error('the file has no key for that principal', { cause });
-  if (hasStatus(cause, KRB5.BAD_INTEGRITY, KRB5.PREAUTH_FAILED))
-    throw new Error(`its key is wrong or outdated (${cause.message})`, { cause });
-  throw cause;
+/** Returns the error in clearer words, if those of the library do not point to the keytab. */
+function blamingKeytab(cause: Error): Error {
+  if (hasStatus(cause, KRB5.FCC_NOFILE, KRB5.CC_NOTFOUND)) return new Error('the file has no key for that principal', { cause });
+  const isWrong = hasStatus(cause, KRB5.BAD_INTEGRITY, KRB5.PREAUTH_FAILED);
+  return isWrong ? new Error(`its key is wrong or outdated (${cause.message})`, { cause }) : cause;
 }
 
 function hasStatus(error: unknown, ...statuses: readonly number[]): boolean {

@@ -17,7 +17,8 @@ export async function defaultRealm(): Promise<string | undefined> {
 }
 
 /** Destroys a cache of the kind `MEMORY:`, which would otherwise last as long as the process. */
-export function destroyMemoryCache(library: GssLibrary, name: string): Promise<void> {
+export async function destroyMemoryCache(name: string): Promise<void> {
+  const library = await gssLibrary();
   return withContext(library, async (context) => {
     const cache: [Pointer] = [null];
     if (library.ccResolve(context, name, cache) === 0) library.ccDestroy(context, cache[0]);

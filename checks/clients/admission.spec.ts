@@ -10,15 +10,10 @@ import type { ConnectionOptions } from 'node:tls';
 import { connect, readZooCfg, startServer } from '@quorate/node';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../harness/admission.ts';
-import { apacheCommand, JAR, JVM } from '../harness/apache.ts';
+import { apacheCommand, JVM, TLS_CLASS_PATH } from '../harness/apache.ts';
 import { Authority, type Issued } from '../harness/certificates.ts';
 import { freePorts } from '../harness/free-ports.ts';
 import { ServerProcess, writeZooCfg } from '../harness/server-process.ts';
-
-/** TLS needs Netty, and the manifest of Debian's jar omits some of its parts. */
-const CLASS_PATH = [JAR, ...['codec', 'resolver', 'transport-native-unix-common'].map((part) => `/usr/share/java/netty-${part}.jar`)].join(
-  ':',
-);
 
 // Each test starts a JVM.
 vi.setConfig({ maxConcurrency: 2 });
@@ -79,7 +74,7 @@ async function compare({ lines, isReady, look }: Scene): Promise<{ readonly apac
     await vi.waitUntil(isReady, { timeout: 40_000 });
     return look();
   };
-  const java = new ServerProcess(place, apacheCommand(file, ['-Xmx128m', ...JVM], { classPath: CLASS_PATH }));
+  const java = new ServerProcess(place, apacheCommand(file, ['-Xmx128m', ...JVM], { classPath: TLS_CLASS_PATH }));
   java.launch();
   const apache = await lookWhenReady().finally(() => java.stop());
   const server = await startServer({ ...readZooCfg(file).config, dataDir: undefined, memory: true });

@@ -19,6 +19,11 @@ import { type Started, tcpWay } from './way.ts';
 
 /** Debian's jar. Its manifest names the libraries that it needs. */
 export const JAR = '/usr/share/java/zookeeper.jar';
+/** TLS needs Netty, and the manifest of Debian's jar omits some of its parts. */
+export const TLS_CLASS_PATH = [
+  JAR,
+  ...['codec', 'resolver', 'transport-native-unix-common'].map((part) => `/usr/share/java/netty-${part}.jar`),
+].join(':');
 /** Options for a JVM that starts quickly, and shares a machine with others. */
 export const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 

@@ -27,16 +27,24 @@ export class Kdc {
   };
   /** The option that makes Java use this KDC. */
   readonly javaOption = `-Djava.security.krb5.conf=${this.krb5Conf}`;
+  readonly realm: string;
   #process: ChildProcess | undefined;
 
-  /** Creates a realm and starts its KDC. This process, and its later children, then use it. */
-  static async start(): Promise<Kdc> {
+  private constructor(realm: string) {
+    this.realm = realm;
+  }
+
+  /**
+   * Creates a realm and starts its KDC. If it is `REALM`, this process and its later children then
+   * use it. Any other realm is used only through `env`.
+   */
+  static async start(realm = REALM): Promise<Kdc> {
     if (!existsSync(KDC)) throw new RangeError(`there is no ${KDC}: install Debian's krb5-kdc, krb5-admin-server and krb5-user`);
     const [port] = await freePorts(1);
-    const kdc = new Kdc();
-    writeFileSync(kdc.krb5Conf, krb5Conf(kdc.folder, `127.0.0.1:${port}`));
-    Object.assign(process.env, kdc.env);
-    kdc.#run('/usr/sbin/kdb5_util', ['create', '-s', '-r', REALM, '-P', 'master']);
+    const kdc = new Kdc(realm);
+    writeFileSync(kdc.krb5Conf, krb5Conf(kdc, `127.0.0.1:${port}`));
+    if (realm === REALM) Object.assign(process.env, kdc.env);
+    kdc.#run('/usr/sbin/kdb5_util', ['create', '-s', '-r', realm, '-P', 'master']);
     await kdc.resume();
     return kdc;
   }
@@ -53,7 +61,7 @@ export class Kdc {
 
   /** Runs commands of `kadmin`. */
   admin(...commands: readonly string[]): void {
-    this.#run('/usr/sbin/kadmin.local', ['-r', REALM, '-p', 'admin'], `${commands.join('\n')}\n`);
+    this.#run('/usr/sbin/kadmin.local', ['-r', this.realm, '-p', 'admin'], `${commands.join('\n')}\n`);
   }
 
   /** Fetches a ticket, and returns the path of its cache. */
@@ -64,7 +72,7 @@ export class Kdc {
 
   /** Starts the KDC, also after `stop`, and resolves when it listens. */
   async resume(): Promise<void> {
-    const child = spawn(KDC, ['-n', '-r', REALM], { env: { ...process.env, ...this.env }, stdio: ['ignore', 'ignore', 'pipe'] });
+    const child = spawn(KDC, ['-n', '-r', this.realm], { env: { ...process.env, ...this.env }, stdio: ['ignore', 'ignore', 'pipe'] });
     this.#process = child;
     const kill = (): void => void child.kill('SIGKILL');
     process.once('exit', kill);
@@ -114,9 +122,9 @@ export function keytabSection(section: string, { principal, keytab }: { readonly
   return `${section} {\n  com.sun.security.auth.module.Krb5LoginModule required\n  ${options};\n};\n`;
 }
 
-function krb5Conf(folder: string, address: string): string {
+function krb5Conf({ folder, realm }: Kdc, address: string): string {
   return `[libdefaults]
-  default_realm = ${REALM}
+  default_realm = ${realm}
   dns_lookup_kdc = false
   dns_lookup_realm = false
   dns_uri_lookup = false
@@ -124,7 +132,7 @@ function krb5Conf(folder: string, address: string): string {
   rdns = false
   udp_preference_limit = 1
 [realms]
-  ${REALM} = {
+  ${realm} = {
     kdc = ${address}
     kdc_listen = ${address}
     kdc_tcp_listen = ${address}

@@ -1,5 +1,6 @@
 /** A byte-level route to one server: over TCP, or in process on a virtual clock. */
 import { connect } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import {
   decodeClientMessage,
   decodeConnectRequest,
@@ -32,12 +33,13 @@ export interface Way {
   drive(isDone: () => boolean): void;
 }
 
-export function tcpWay(port: number): Way {
+export function tcpWay(port: number, tls?: ConnectionOptions): Way {
   return {
     clock: realClock,
     drive() {},
     dial(receiver) {
-      const socket = connect({ port, host: '127.0.0.1', noDelay: true });
+      const place = { port, host: '127.0.0.1', noDelay: true };
+      const socket = tls === undefined ? connect(place) : connectTls({ ...place, ...tls });
       socket.on('data', (chunk) => receiver.onBytes(chunk));
       // Ignore the error, because 'close' follows.
       socket.on('error', () => {});

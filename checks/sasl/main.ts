@@ -4,6 +4,10 @@
  *
  *     --only client   our client and our shell log in at Apache's server
  *     --only jaas     we read a jaas.conf as the JDK does
+ *     --only zkcli    zkCli.sh logs in at our server; kazoo gives up at one without SASL
+ *     --only kazoo    kazoo's own SASL tests pass at our server
+ *     --only files    the same files admit the same clients at Apache's server and at ours
+ *     --only mixed    with --full: a login at our follower counts at Apache's leader
  *     --full          more cases
  *
  * Exits with 1 if a scene fails, and with 2 if it cannot start.
@@ -13,12 +17,20 @@ import { inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
 import { Kdc } from '../harness/kdc.ts';
 import { jaasAsTheJdk } from './jaas-as-the-jdk.ts';
+import { kazooSuite } from './kazoo-suite.ts';
 import { ourClient } from './our-client.ts';
 import type { Part } from './part.ts';
+import { sameFiles } from './same-files.ts';
+import { theirClients } from './their-clients.ts';
+import { underApachesLeader } from './under-apaches-leader.ts';
 
 const PARTS: Readonly<Record<string, Part>> = {
   client: ourClient,
   jaas: jaasAsTheJdk,
+  zkcli: theirClients,
+  kazoo: kazooSuite,
+  files: sameFiles,
+  mixed: underApachesLeader,
 };
 
 async function main(): Promise<boolean> {

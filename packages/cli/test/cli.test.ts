@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { type Acceptor, listen, openEnsemble, type RunningServer, readZooCfg, startServer } from '@quorate/node';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { main } from '../src/index.js';
 
 const closers: (() => unknown)[] = [];
@@ -86,6 +86,7 @@ describe('quorate', () => {
     [['serve', '--memory', '--port', 'x'], 2, 'quorate: --port takes a whole number, not "x"'],
     [['serve', '--memory', '--port', '70000'], 2, 'quorate: port must be a whole number from 0 to 65535, not 70000'],
     [['serve', '--memory', '--data', '/tmp'], 2, 'quorate: --data and --memory exclude each other'],
+    [['serve', '--memory', '--jaas', '/no/jaas.conf'], 2, 'the JAAS file /no/jaas.conf cannot be read'],
     [['serve', '--memory', '--nosuch'], 2, "quorate: Unknown option '--nosuch'"],
     [['serve', '/no/zoo.cfg'], 2, 'quorate: /no/zoo.cfg: cannot be read'],
     [['serve', '--memory', '--websocket-origins', '*'], 2, 'quorate: --websocket-origins needs --websocket-port'],
@@ -474,4 +475,31 @@ test('the shell shows and changes the members', async () => {
   const fromFile = await shell(`addauth digest super:secret\nreconfig -s -file ${file}`);
   expect(fromFile.out).toMatch(/participant\nserver.3=observer\n.*dataVersion = -1/s);
   await expect.poll(() => place.ensemble?.servers.map(({ sid }) => sid), { timeout: 60_000 }).toEqual([1, 3]);
+});
+
+test.each(['--jaas', 'SERVER_JVMFLAGS'])('serve finds jaas.conf by %s, and shows its passwords nowhere', async (way) => {
+  const write = (name: string, text: string): string => {
+    const path = join(folder(), name);
+    writeFileSync(path, text);
+    return path;
+  };
+  const jaas = write('server.conf', 'Server { M required user_bob="CANARY"; };');
+  const named = way === '--jaas' ? '/no/jaas.conf' : jaas;
+  closers.push(() => vi.unstubAllEnvs());
+  vi.stubEnv('SERVER_JVMFLAGS', `-Xmx1g -Djava.security.auth.login.config=${named} -Dzookeeper.superUser=eve`);
+  vi.stubEnv('JVMFLAGS', '-Dzookeeper.superUser=bob  -Dzookeeper.SASLAuthenticationProvider.superPassword=CANARY');
+  const shells: Ran[] = [];
+  const server = await run(['serve', '--memory', '--port', '0', '--log', '--audit', ...(way === '--jaas' ? [way, jaas] : [])], {
+    until: /serving as/,
+    async before(out) {
+      for (const password of ['CANARY', 'CANARY2']) {
+        const login = write('client.conf', `Client { M required username=bob password=${password}; };`);
+        shells.push(await run(['shell', '-server', /clients (\S+)/.exec(out)?.[1] as string, '-jaas', login, 'whoami']));
+      }
+    },
+  });
+  expect(shells.map(({ code }) => code)).toEqual([0, 1]);
+  expect(shells[0]?.out).toMatch(/sasl: bob\nsuper/);
+  expect(server.err).toMatch(/the password of the user .+bob.+ is wrong/);
+  expect(JSON.stringify([server, shells])).not.toContain('CANARY');
 });

@@ -3,6 +3,7 @@
 export { fileText } from './file-text.js';
 export { FrameWriter } from './frame-writer.js';
 export * from './index.js';
+export { clientMechanism } from './sasl/client-login.js';
 export { SASL_TOKEN_BYTES_MAX, type VerifiableMechanism } from './sasl/conversation.js';
 export type { AcceptorCredentials, InitiatorCredentials } from './sasl/credentials.js';
 export { digestMd5Acceptor, digestMd5Initiator } from './sasl/digest-md5.js';

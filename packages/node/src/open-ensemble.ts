@@ -1,6 +1,6 @@
 /** Opens an ensemble by a string, so that one program works in process and over the network. */
 import { type CallOptions, type Client, type ClientOptions, type Connector, isFinal, parseConnectString } from '@quorate/client/internal';
-import { connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect/internal';
+import { clientMechanism, connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { Ensemble, EnsembleError, type EnsembleOptions, SERVERS_MAX } from 'quorate';
 
@@ -28,8 +28,10 @@ export async function openEnsemble(at: string, options: OpenEnsembleOptions = {}
   if (!memory) return new OpenedEnsemble(tcpConnector(at, options), undefined);
   const { servers, chroot } = parseMemory(at, memory.groups?.rest ?? '');
   const signal = options.signal === undefined ? {} : { signal: options.signal };
+  // Like `tls`, a login is left out if the ensemble in this process has no use for it.
+  const sasl = options.sasl && options.ensemble?.sasl?.mechanism && clientMechanism(options.sasl);
   const ensemble = await Ensemble.start({ ...options.ensemble, ...signal, servers });
-  return new OpenedEnsemble({ ...ensemble.connector(), chroot }, ensemble);
+  return new OpenedEnsemble({ ...ensemble.connector(), chroot, sasl }, ensemble);
 }
 
 function parseMemory(at: string, rest: string): { servers: number; chroot: string | undefined } {

@@ -1,13 +1,21 @@
 /** Logins at the client port: their settings in ZooKeeper's files, and the log of failures. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { digestMd5Initiator } from '@quorate/connect/internal';
 import type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';
 import { NO_ZXID, OpCode, type ServerMessage } from '@quorate/protocol';
 import { afterAll, describe, expect, test } from 'vitest';
-import { defaultRealm } from '../src/clients/default-realm.js';
-import { acceptDigestMd5, acceptJaas, type JavaSettings, type RunningServer, readZooCfg, startServer, type ZooCfg } from '../src/index.js';
+import {
+  acceptDigestMd5,
+  acceptJaas,
+  type JavaSettings,
+  openEnsemble,
+  type RunningServer,
+  readZooCfg,
+  startServer,
+  type ZooCfg,
+} from '../src/index.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-logins-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -96,15 +104,6 @@ describe('zoo.cfg', () => {
   });
 });
 
-test('the default realm is the first in krb5.conf and its includes', () => {
-  mkdirSync(join(folder, 'conf.d'));
-  file('conf.d/a.bak', '[libdefaults]\ndefault_realm = BACKUP');
-  file('conf.d/b.conf', '[realms]\ndefault_realm = OTHER\n[libdefaults]\r\n # default_realm = OLD\r\n default_realm = HOME\r\n');
-  const main = file('krb5.conf', `includedir ${join(folder, 'conf.d')}\n[libdefaults]\ndefault_realm = LATE`);
-  const loop = file('loop.conf', `include ${join(folder, 'loop.conf')}`);
-  expect([defaultRealm([join(folder, 'none'), main].join(delimiter)), defaultRealm(loop)]).toEqual(['HOME', undefined]);
-});
-
 /** Sends a token that begins no login, and resolves when the server has answered it. */
 function tryToken(server: RunningServer, address: string): Promise<ServerMessage> {
   return new Promise((resolve) => {
@@ -135,6 +134,15 @@ describe('startServer', () => {
     const mechanism = { ...acceptDigestMd5({}), verify: () => Promise.reject(new Error('no keytab')) };
     await expect(startServer({ memory: true, sasl: { mechanism } })).rejects.toThrow('no keytab');
   });
+});
+
+test('the clients of an ensemble in this process log in', async () => {
+  const sasl = { mechanism: 'DIGEST-MD5', username: 'bob', password: 'canary' } as const;
+  const ensemble = { sasl: { mechanism: acceptJaas(jaasFile) }, enforceAuth: ['sasl'] } as const;
+  await using secured = await openEnsemble('memory:3/app', { sasl, ensemble });
+  expect(await (await secured.connect()).whoAmI()).toEqual([{ scheme: 'sasl', id: 'bob' }]);
+  await using open = await openEnsemble('memory:1', { sasl });
+  expect(await (await open.connect()).whoAmI()).toEqual([]);
 });
 
 test('acceptDigestMd5 knows only the given users, and repeats no password', async () => {

@@ -1,11 +1,10 @@
 /** Prepares a server for the logins of its clients, and logs those that fail. */
-import type { VerifiableMechanism } from '@quorate/connect/internal';
+import { defaultRealm, type VerifiableMechanism } from '@quorate/connect/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
 import type { AuthFailure } from '@quorate/server';
 import type { ServerConfig } from '../config/server-config.js';
 import type { Logger } from '../monitoring/server-log.js';
 import { withoutRepeats } from '../monitoring/without-repeats.js';
-import { defaultRealm } from './default-realm.js';
 
 /**
  * Returns the options with Kerberos's default realm.
@@ -20,7 +19,8 @@ export async function withLogins(config: ServerConfig): Promise<ServerConfig> {
     return config;
   }
   await (sasl.mechanism as Partial<VerifiableMechanism>).verify?.();
-  return { ...config, sasl: { ...sasl, defaultRealm: sasl.defaultRealm ?? defaultRealm() } };
+  if (sasl.mechanism.name !== 'GSSAPI' || sasl.defaultRealm !== undefined) return config;
+  return { ...config, sasl: { ...sasl, defaultRealm: await defaultRealm() } };
 }
 
 /** Returns the callback that logs a failure, at most once a minute for each address and cause. */

@@ -1,10 +1,7 @@
 /** The mechanisms by which the client port checks logins (`SecurityUtils.createSaslServer`). */
-import { type AcceptorCredentials, digestMd5Acceptor, readJaas } from '@quorate/connect/internal';
+import { CLIENT_PORT_NAMES, readJaas, saslAcceptor } from '@quorate/connect/internal';
 import type { SaslMechanism } from '@quorate/ports';
 import { checkOptions, checkString } from '@quorate/protocol/internal';
-
-/** The names that ZooKeeper's clients use in DIGEST-MD5. */
-const DIGEST_NAMES = { service: 'zookeeper', serverName: 'zk-sasl-md5' };
 
 /** The section of `jaas.conf` for the client port. */
 export const SERVER_SECTION = 'Server';
@@ -24,7 +21,7 @@ export interface KerberosKey {
 export function acceptKerberos(key: KerberosKey = {}): SaslMechanism {
   checkOptions('acceptKerberos', key, ['principal', 'keytab']);
   for (const [name, value] of Object.entries(key)) if (value !== undefined) checkString(name, value);
-  return acceptorOf({ ...key, mechanism: 'GSSAPI' });
+  return saslAcceptor({ ...key, mechanism: 'GSSAPI' }, CLIENT_PORT_NAMES);
 }
 
 /**
@@ -40,7 +37,7 @@ export function acceptDigestMd5(passwords: Readonly<Record<string, string>> | Re
   const users = new Map<string, string>(passwords instanceof Map ? passwords : Object.entries(passwords));
   for (const [user, password] of users)
     if (typeof password !== 'string') throw new TypeError(`the password of ${JSON.stringify(user)} must be a string`);
-  return acceptorOf({ mechanism: 'DIGEST-MD5', users });
+  return saslAcceptor({ mechanism: 'DIGEST-MD5', users }, CLIENT_PORT_NAMES);
 }
 
 /**
@@ -51,10 +48,5 @@ export function acceptDigestMd5(passwords: Readonly<Record<string, string>> | Re
 export function acceptJaas(path: string, section = SERVER_SECTION): SaslMechanism {
   checkString('path', path);
   checkString('section', section);
-  return acceptorOf(readJaas(path).acceptor(section));
-}
-
-export function acceptorOf(credentials: AcceptorCredentials): SaslMechanism {
-  if (credentials.mechanism === 'GSSAPI') throw new Error('Kerberos is not available at the client port');
-  return digestMd5Acceptor({ ...DIGEST_NAMES, users: credentials.users });
+  return saslAcceptor(readJaas(path).acceptor(section), CLIENT_PORT_NAMES);
 }

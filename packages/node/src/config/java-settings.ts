@@ -17,7 +17,8 @@ const PREFIX = 'zookeeper.';
 
 /** The beginnings of the keys that are also read as system properties. */
 const LOGIN_KEYS = [
-  ...['authProvider.', 'superUser', 'X509AuthenticationProvider.superUser', 'SASLAuthenticationProvider.superPassword'],
+  ...['authProvider.', 'superUser', 'X509AuthenticationProvider.superUser'],
+  ...['DigestAuthenticationProvider.superDigest', 'SASLAuthenticationProvider.superPassword'],
   ...['sessionRequireClientSASLAuth', 'enforce.auth.', 'allowSaslFailedClients', 'letAnySaslUserDoX', 'sasl.serverconfig'],
   ...['security.auth_to_local', 'kerberos.removeHostFromPrincipal', 'kerberos.removeRealmFromPrincipal'],
 ];

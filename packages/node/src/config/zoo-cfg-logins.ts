@@ -2,10 +2,10 @@
  * Reads how clients log in: the keys of zoo.cfg, and the server's section of `jaas.conf`
  * (`ServerCnxnFactory.configureSaslLogin`, `AuthenticationHelper`, `ProviderRegistry`).
  */
-import type { JaasFile } from '@quorate/connect/internal';
+import { CLIENT_PORT_NAMES, type JaasFile, saslAcceptor } from '@quorate/connect/internal';
 import type { SaslMechanism } from '@quorate/ports';
 import { AUTH_SCHEMES, type AuthScheme, parseAuthToLocal, type SaslServerOptions } from '@quorate/server/internal';
-import { acceptorOf, SERVER_SECTION } from '../clients/sasl-acceptors.js';
+import { SERVER_SECTION } from '../clients/sasl-acceptors.js';
 import type { JavaSettings } from './java-settings.js';
 import type { ServerConfig } from './server-config.js';
 import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
@@ -34,6 +34,7 @@ export function takeLogins(keys: ZooCfgKeys, jaas: JaasFile | undefined, { prope
   return {
     sasl: mechanism !== undefined || inAcls ? sasl : undefined,
     enforceAuth: takeEnforced(keys, mechanism !== undefined),
+    superDigest: takeSuperDigest(keys),
     superX509: keys.take('X509AuthenticationProvider.superUser')?.value,
   };
 }
@@ -47,12 +48,12 @@ function takeMechanism(keys: ZooCfgKeys, jaas: JaasFile | undefined): SaslMechan
     return undefined;
   }
   const credentials = keys.attempt(() => jaas.acceptor(named?.value ?? SERVER_SECTION));
-  if (credentials?.mechanism !== 'DIGEST-MD5') return credentials && acceptorOf(credentials);
+  if (credentials?.mechanism !== 'DIGEST-MD5') return credentials && saslAcceptor(credentials, CLIENT_PORT_NAMES);
   const users = new Map(credentials.users);
   // As in ZooKeeper, the key replaces the password of `super`, but does not create that user.
   if (superPassword !== undefined && users.has('super')) users.set('super', superPassword);
   if (users.size === 0) keys.notes.push(`no client can log in by SASL: ${jaas.path} has no option user_NAME="password" for the server`);
-  return acceptorOf({ ...credentials, users });
+  return saslAcceptor({ ...credentials, users }, CLIENT_PORT_NAMES);
 }
 
 /** Consumes `authProvider.N`. Returns true if one provides the scheme `sasl`. */
@@ -62,6 +63,13 @@ function takeProviders(keys: ZooCfgKeys): boolean {
     if (entry.value !== SASL_PROVIDER && !OTHER_PROVIDERS.test(entry.value))
       keys.refuse(entry, `Java classes cannot be loaded: leave ${entry.key} out, and use the schemes sasl, x509, digest and ip`);
   return providers.some(({ value }) => value === SASL_PROVIDER);
+}
+
+function takeSuperDigest(keys: ZooCfgKeys): string | undefined {
+  const entry = keys.take('DigestAuthenticationProvider.superDigest');
+  // The digest is a secret, so the message does not repeat it.
+  if (entry !== undefined && !entry.value.startsWith('super:')) keys.refuse(entry, `${entry.key} must be super: and a digest`);
+  return entry?.value;
 }
 
 function takeAuthToLocal(keys: ZooCfgKeys): string | undefined {

@@ -143,17 +143,9 @@ function takeRules(keys: ZooCfgKeys): ServerConfig {
     enforceQuota: keys.flag('enforceQuota'),
     digest: keys.flag('digest.enabled'),
     audit: keys.flag('audit.enable'),
-    superDigest: takeSuperDigest(keys),
     requestThrottle: takeRequestThrottle(keys),
     connectionThrottle: takeConnectionThrottle(keys),
   };
-}
-
-function takeSuperDigest(keys: ZooCfgKeys): string | undefined {
-  const entry = keys.take('DigestAuthenticationProvider.superDigest');
-  // The digest is a secret, so the message does not repeat it.
-  if (entry !== undefined && !entry.value.startsWith('super:')) keys.refuse(entry, `${entry.key} must be super: and a digest`);
-  return entry?.value;
 }
 
 function takeRequestThrottle(keys: ZooCfgKeys): RequestThrottle | undefined {

@@ -3,8 +3,8 @@ import type { Clock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
 import type { ClientLink } from '../connections/port-host.js';
 import type { ChosenOptions } from '../options/chosen-options.js';
-import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
-import { authenticate } from './authentication.js';
+import type { AuthIds } from './auth-ids.js';
+import { authenticate, withSuperX509 } from './authentication.js';
 import { SaslLogins } from './sasl-logins.js';
 
 /** A client has failed to log in, or was turned away because it has not logged in. */
@@ -49,12 +49,8 @@ export class Admission {
 
   /** Returns the ids that a connection has before its first message. */
   idsOf({ address, ids = [] }: ClientLink): AuthIds {
-    const subject = ids.find(({ scheme, id }) => scheme === 'x509' && id === this.#options.superX509);
-    return [
-      ...(address === undefined ? [] : [{ scheme: 'ip', id: address }]),
-      ...(subject === undefined ? [] : [{ scheme: SUPER_SCHEME, id: subject.id }]),
-      ...ids,
-    ];
+    const proved = withSuperX509(ids, this.#options.superX509);
+    return address === undefined ? proved : [{ scheme: 'ip', id: address }, ...proved];
   }
 
   /** Returns the connection's ids after an addauth, or undefined if it failed. */

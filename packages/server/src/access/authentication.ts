@@ -1,6 +1,6 @@
 import { readPayload } from '../payload.js';
 import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../requests/sizes.js';
-import type { AuthIds } from './auth-ids.js';
+import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
 import { addDigestAuth } from './digest-auth.js';
 
 /**
@@ -18,4 +18,10 @@ export function authenticate(
   if (scheme !== 'digest') return undefined;
   const proved = readPayload(auth, (bytes) => addDigestAuth(ids, bytes, superDigest));
   return proved !== undefined && authIdsBytes(proved) <= AUTH_IDS_BYTES_MAX ? proved : undefined;
+}
+
+/** Returns the ids of a link, with that of the superuser if its certificate has this subject. */
+export function withSuperX509(ids: AuthIds, subject: string | undefined): AuthIds {
+  const own = ids.find(({ scheme, id }) => scheme === 'x509' && id === subject);
+  return own === undefined ? ids : [{ scheme: SUPER_SCHEME, id: own.id }, ...ids];
 }

@@ -9,6 +9,7 @@
  *     --peer NAME       zookeeper (default), etcd, a commit of this repository, or the path of
  *                       another build of our command
  *     --node 24         runs everything on this version of Node, fetched from the npm registry
+ *     --znodes 1000000  the size of the part `million`
  *     --quick           a short run
  *     --rounds 10 --ms 1000 --warmup-ms 10000 --json FILE
  *
@@ -30,13 +31,18 @@ import { ONE_IN_MEMORY, THREE_DURABLE } from './compare/cluster.js';
 import { Contest } from './compare/contest.js';
 import { apache, type Contestant, etcd, quorate, quorateAt } from './compare/contestants.js';
 import { compareEmbeddedReads, compareIdleness } from './compare/embedded.js';
-import { compareFreeze, compareRestart, compareStartAndKill } from './compare/lifetimes.js';
+import { compareFreeze, compareStartAndKill } from './compare/lifetimes.js';
 import { compareLocks } from './compare/locks/compare-locks.js';
 import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
 import { compareRates, type RateRow } from './compare/rates.js';
+import { compareRestart } from './compare/restart.js';
 
-type Parts = Readonly<Record<string, (contest: Contest, isQuick: boolean) => Promise<void>>>;
+interface PartOptions {
+  readonly znodes: number;
+}
+
+type Parts = Readonly<Record<string, (contest: Contest, options: PartOptions) => Promise<void>>>;
 
 /** The parts that print tables of their own. */
 const RATES: Parts = {
@@ -66,7 +72,7 @@ const EVENTS: Parts = {
   frozen: compareFreeze,
   sessions: compareSessions,
   idle: compareIdleness,
-  million: (contest, isQuick) => compareRestart(contest, isQuick ? 64_000 : 1_000_000),
+  million: (contest, { znodes }) => compareRestart(contest, znodes),
 };
 
 async function compare(): Promise<boolean> {
@@ -78,6 +84,7 @@ async function compare(): Promise<boolean> {
       rounds: { type: 'string' },
       ms: { type: 'string' },
       'warmup-ms': { type: 'string' },
+      znodes: { type: 'string' },
       json: { type: 'string' },
       load: { type: 'string', multiple: true, default: ['8x100'] },
       durable: { type: 'boolean', default: false },
@@ -100,11 +107,12 @@ async function compare(): Promise<boolean> {
     timeMs: whole('ms', ms, 100),
     warmupMs: whole('warmup-ms', warmupMs, 0),
   });
+  const partOptions = { znodes: whole('znodes', values.znodes ?? (quick ? '64000' : '1000000'), 1) };
   const workloads = names.filter((name): name is Work => name in works);
   if (workloads.length > 0) await compareRates(contest, values.durable ? THREE_DURABLE : ONE_IN_MEMORY, rowsOf(workloads, values.load));
-  for (const name of names) await RATES[name]?.(contest, quick);
+  for (const name of names) await RATES[name]?.(contest, partOptions);
   if (names.some((name) => name in EVENTS)) contest.printHead('less is better');
-  for (const name of names) await EVENTS[name]?.(contest, quick);
+  for (const name of names) await EVENTS[name]?.(contest, partOptions);
   if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);
   return true;

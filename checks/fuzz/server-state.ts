@@ -22,6 +22,6 @@ export function databaseOf(znodes: number): Database {
 }
 
 /** Returns the snapshot of a database. */
-export function stateOf(database: Database): Uint8Array {
-  return new Uint8Array(Buffer.concat([...database.snapshot()]));
+export function stateOf(database: Database, form: 'snapshot' | 'localSnapshot' = 'snapshot'): Uint8Array {
+  return new Uint8Array(Buffer.concat([...database[form]()]));
 }

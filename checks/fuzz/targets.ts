@@ -99,6 +99,11 @@ export function fuzzTargets(seed: number): readonly FuzzTarget[] {
       corpus: [3, 20].map((znodes) => stateOf(databaseOf(znodes))),
       read: (bytes) => Database.deserialize(bytes, NO_ZXID),
     },
+    {
+      name: 'snapshot: pages of a server',
+      corpus: [3, 20].map((znodes) => stateOf(databaseOf(znodes), 'localSnapshot')),
+      read: (bytes) => Database.deserialize(bytes, NO_ZXID),
+    },
     ...storeTargets(),
     ...apacheTargets(),
     ...packetTargets(seed),

@@ -293,8 +293,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: REPLICA,
-        find: '    const zxid = this.#applied;\n',
-        replace: '    const zxid = (this.#peer as Peer).state.log.lastZxid;\n',
+        find: 'applied: () => this.#applied,',
+        replace: 'applied: () => (this.#peer as Peer).state.log.lastZxid,',
       },
     ],
   },
@@ -851,8 +851,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: REPLICA,
-        find: '    const zxid = this.#applied;\n    this.#options.storage.saveSnapshot',
-        replace: '    const zxid = (this.#peer as Peer).state.lastDelivered;\n    this.#options.storage.saveSnapshot',
+        find: 'applied: () => this.#applied,',
+        replace: 'applied: () => (this.#peer as Peer).state.lastDelivered,',
       },
     ],
   },

@@ -2,6 +2,7 @@
 import { LogStorage } from '@quorate/log';
 import { ContractError, StorageFaults } from '@quorate/testkit';
 import { damageCopies } from './matrix.ts';
+import { keepTree } from './pages.ts';
 import type { StorageOrder } from './parts.ts';
 import { rot } from './rot.ts';
 import { count, FAILED_CALLS, POWER_LOSSES, type Tally } from './tally.ts';
@@ -26,6 +27,7 @@ async function runOrder({ part, seed }: StorageOrder): Promise<Tally> {
     }
     if (part === 'rot') rot(await faults(seed, 10, 4096).files(), seed, tally);
     if (part === 'matrix') damageCopies(seed, tally);
+    if (part === 'pages') keepTree(seed, tally);
     if (part === 'faults') await faults(seed, 10).failEachCall();
   } catch (error) {
     if (!(error instanceof ContractError)) throw error;

@@ -14,6 +14,7 @@ import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
 import { COMBINATIONS } from './matrix.ts';
 import { MUTANTS } from './mutants.ts';
+import { LIVES } from './pages.ts';
 import { CHILD, type Part, type RunOptions, runPart } from './parts.ts';
 import { FLIPS } from './rot.ts';
 import { FAILED_CALLS, POWER_LOSSES } from './tally.ts';
@@ -24,6 +25,7 @@ const PARTS: readonly Part[] = [
   { name: 'rot', counted: FLIPS, enough: 524_288 },
   { name: 'faults', counted: FAILED_CALLS, enough: 3_000 },
   { name: 'matrix', counted: COMBINATIONS, enough: 4_096 },
+  { name: 'pages', counted: LIVES, enough: 5_000 },
 ];
 
 const FAILURES_SHOWN = 3;

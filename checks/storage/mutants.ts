@@ -96,6 +96,11 @@ export const MUTANTS: readonly Mutant[] = [
     edit('log-storage', `    if (superseded) return;\n`, ''),
     edit('log-storage', 'if (!pending.superseded) yield* this.#restructure', 'if (entry.id > 0) yield* this.#restructure'),
   ),
+  mutant('pages-unfrozen', 'a snapshot shows changes that came after its start', {
+    file: 'packages/tree/src/row-pages.ts',
+    find: 'for (const page of this.pages) page.shared = true;',
+    replace: '',
+  }),
   mutant(
     'failure-forgotten',
     'after a failure later calls go on',

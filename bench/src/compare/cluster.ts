@@ -2,7 +2,7 @@
  * Runs the servers of one contestant on 127.0.0.1. All contestants are launched in the same way:
  * with empty directories, with the same environment, and in this process's scheduling group.
  */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,6 +12,8 @@ import { choosePlaces, type Place, ServerProcess } from '../../../checks/harness
 const MEMORY_FOLDER = '/dev/shm';
 const START_MS_MAX = 60_000;
 const POLL_MS = 20;
+/** The unit of `Stats.blocks`. */
+const BLOCK_BYTES = 512;
 
 export interface Setup {
   readonly servers: number;
@@ -61,6 +63,12 @@ export class Cluster {
 
   get pids(): number[] {
     return this.members.map(({ pid }) => pid as number);
+  }
+
+  /** The room that the files of all servers take on the disk. */
+  get diskBytes(): number {
+    const paths = readdirSync(this.#folder, { recursive: true, encoding: 'utf8' }).map((name) => join(this.#folder, name));
+    return paths.reduce((sum, path) => sum + BLOCK_BYTES * (statSync(path, { throwIfNoEntry: false })?.blocks ?? 0), 0);
   }
 
   start(): void {

@@ -1,7 +1,7 @@
 /** The limits of a store. */
 
 /** The most space for the records of a segment, by default, in bytes. */
-export const SEGMENT_BYTES = 64 * 1024 * 1024;
+export const SEGMENT_BYTES = 16 * 1024 * 1024;
 
 /** The length of a segment on a volume that is nearly full, in bytes. */
 export const SEGMENT_BYTES_MIN = 64 * 1024;

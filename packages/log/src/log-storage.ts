@@ -40,7 +40,7 @@ export interface LogStorageOptions {
   readonly clock: Pick<Clock, 'defer'> & Partial<Pick<Clock, 'setTimer'>>;
   /**
    * The room that is reserved for the records of a segment, in bytes. By default it grows with the
-   * data, from 1 MiB to 64 MiB. Segments are shorter after a start, and on a small volume.
+   * data, from 1 MiB to 16 MiB. Segments are shorter after a start, and on a small volume.
    */
   readonly segmentBytes?: number;
   /**
@@ -69,7 +69,9 @@ export class LogStorage implements Storage {
   readonly #manifest: ManifestStore;
   readonly #tasks: Tasks;
   readonly #spare = new SpareSegment();
-  #recovered: Recovered | undefined;
+  #isOpen = false;
+  /** The contents at the start. They take much memory, and the first write outdates them. */
+  #image: StoredImage | undefined;
   /** True if the history is damaged. Nothing may be added to it until it is cut or replaced. */
   #damaged = false;
   #segments: Segment[] = [];
@@ -117,7 +119,7 @@ export class LogStorage implements Storage {
 
   *#format(mark: Mark): Steps<void> {
     if (mark.ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
-    const { image } = yield* this.#open();
+    const image = yield* this.#open();
     const isEmpty = image.acceptedEpoch === 0 && image.mark === undefined && image.snapshot === undefined && image.runs.length === 0;
     if (!isEmpty || image.damage !== undefined) throw new RangeError('only an empty store can be formatted: this one has been in use');
     yield* this.#manifest.update((manifest) => ({ ...manifest, mark }));
@@ -128,17 +130,19 @@ export class LogStorage implements Storage {
   }
 
   *#recover(): Steps<StoredImage> {
-    const { image } = yield* this.#open();
+    const image = yield* this.#open();
     const { mark } = this.#manifest.current;
     return { ...image, mark };
   }
 
   /** Locks the disk, reads it, and ensures that the next start would read the same. */
-  *#open(): Steps<Recovered> {
-    if (this.#recovered !== undefined) return this.#recovered;
+  *#open(): Steps<StoredImage> {
+    if (this.#image !== undefined) return this.#image;
+    if (this.#isOpen) throw new RangeError('this store is in use: to read it again, close it and make a new LogStorage');
     yield* wait<void>((done) => this.#disk.lock(done));
     const recovered = yield* recover(this.#disk, this.#manifest);
-    this.#recovered = recovered;
+    this.#isOpen = true;
+    this.#image = recovered.image;
     this.#damaged = recovered.damage !== undefined;
     // If a crash has left an empty segment, another one with a new number replaces it.
     this.#segments = recovered.segments.filter(({ isEmpty }) => !isEmpty);
@@ -149,7 +153,7 @@ export class LogStorage implements Storage {
     // A damaged store stays as it is, as evidence, and because more of it may be readable one day.
     if (!this.#damaged) yield* this.#settle(recovered);
     else if (!recovered.manifest.historyLost) yield* this.#manifest.settle();
-    return recovered;
+    return recovered.image;
   }
 
   /**
@@ -210,7 +214,8 @@ export class LogStorage implements Storage {
   }
 
   #order(order: Order): void {
-    assert(this.#recovered !== undefined, 'a store is recovered before it is written');
+    assert(this.#isOpen, 'a store is recovered before it is written');
+    this.#image = undefined;
     this.#lane.add(order);
   }
 

@@ -60,8 +60,11 @@ export const EMPTY_MANIFEST: Manifest = {
 };
 
 const MAGIC = 0x514d_414e;
-/** The version of the format. In version 2 a mark had only the name of the ensemble. */
-const VERSION = 3;
+/**
+ * The version of the format. In version 2 a mark had only the name of the ensemble. Version 4 has
+ * the fields of 3. It turns away releases that would take a server's snapshot of pages for damage.
+ */
+const VERSION = 4;
 const OLDEST_VERSION = 2;
 /**
  * The length of the magic number, the version, the number of the copy, and the total length, in

@@ -30,6 +30,9 @@ const CHUNK_HEADER_BYTES = 8;
 /** The size of the largest chunk, in bytes. Larger pieces of the application are cut. */
 const CHUNK_BYTES_MAX = 64 * 1024;
 
+/** The size of a read at a start. The reader may keep the bytes, so 16 chunks should fill it. */
+const LOAD_BYTES = 16 * (CHUNK_HEADER_BYTES + CHUNK_BYTES_MAX) + HEADER_BYTES;
+
 interface Writing {
   readonly pace?: SnapshotPace;
   /** Frees some room on a full disk. Returns false if nothing is left to free. */
@@ -83,19 +86,18 @@ function* withRoom<T>(call: (done: (result: T | DiskError) => void) => void, mak
   }
 }
 
-/** Returns the chunks as they are stored, each with its length and checksum. */
-function* encodeChunks(id: number, pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
+/** Returns the chunks as they are stored, each after its length and checksum. */
+function* encodeChunks(id: number, pieces: Iterable<Uint8Array>): Iterable<[head: Uint8Array, chunk: Uint8Array]> {
   let at = HEADER_BYTES;
   let chain = id;
   for (const chunk of chunksOf(pieces)) {
-    const bytes = new Uint8Array(CHUNK_HEADER_BYTES + chunk.length);
-    const view = new DataView(bytes.buffer);
+    const head = new Uint8Array(CHUNK_HEADER_BYTES);
+    const view = new DataView(head.buffer);
     chain = chunkChecksum({ chain, at, chunk });
     view.setUint32(0, chunk.length);
     view.setUint32(4, chain);
-    bytes.set(chunk, CHUNK_HEADER_BYTES);
-    yield bytes;
-    at += bytes.length;
+    yield [head, chunk];
+    at += CHUNK_HEADER_BYTES + chunk.length;
   }
 }
 
@@ -135,7 +137,7 @@ function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace 
   const held = (offset: number, length: number): Uint8Array | undefined =>
     offset + length > bufferAt + buffer.length ? undefined : buffer.subarray(offset - bufferAt, offset - bufferAt + length);
   function* bytes(offset: number, length: number): Steps<Uint8Array> {
-    const wanted = Math.max(READ_BYTES, length, (pace?.takeChunks() ?? 0) * CHUNK_BYTES_MAX);
+    const wanted = pace === undefined ? LOAD_BYTES : Math.max(READ_BYTES, pace.takeChunks() * CHUNK_BYTES_MAX);
     buffer = yield* wait<Uint8Array>((done) => file.read(offset, wanted, done));
     bufferAt = offset;
     return buffer.subarray(0, length);

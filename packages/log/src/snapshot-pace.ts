@@ -6,8 +6,8 @@
  */
 import { concatBytes } from '@quorate/protocol/internal';
 
-/** The growth of the log that earns one more chunk, in bytes: the size of a piece of the tree. */
-const LOG_BYTES_PER_CHUNK = 32 * 1024;
+/** The growth of the log that earns one more chunk, in bytes. A start replays that growth. */
+const LOG_BYTES_PER_CHUNK = 8 * 1024;
 
 /** The most chunks in one call. It bounds the time that a snapshot adds to a turn. */
 const CHUNKS_MAX = 64;
@@ -26,17 +26,17 @@ export class SnapshotPace {
     return Math.min(CHUNKS_MAX, 1 + earned);
   }
 
-  /** Joins the chunks of each write. The first write has one chunk. */
-  *gather(chunks: Iterable<Uint8Array>): Iterable<Uint8Array> {
-    const gathered: Uint8Array[] = [];
+  /** Joins the chunks of each write, each given in parts. The first write has one chunk. */
+  *gather(chunks: Iterable<readonly Uint8Array[]>): Iterable<Uint8Array> {
+    const gathered: (readonly Uint8Array[])[] = [];
     let count = 1;
     this.#loggedBytes = 0;
     for (const chunk of chunks) {
       gathered.push(chunk);
       if (gathered.length < count) continue;
-      yield concatBytes(gathered.splice(0));
+      yield concatBytes(gathered.splice(0).flat());
       count = this.takeChunks();
     }
-    if (gathered.length > 0) yield concatBytes(gathered);
+    if (gathered.length > 0) yield concatBytes(gathered.flat());
   }
 }

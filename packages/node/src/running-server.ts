@@ -240,6 +240,7 @@ export class RunningServer {
     this.#waitingTimer?.cancel();
     this.#joining?.abort();
     if (this.#failure === undefined) await this.#handOver();
+    if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.
     await this.#ports.closeClientPorts(() => this.#server.stop());
     await this.#store.released;
@@ -248,6 +249,12 @@ export class RunningServer {
     this.#log.info({ sid: this.sid }, 'closed');
     this.#checkWaiters();
     this.#resolveEnded(this.#failure);
+  }
+
+  #saveSnapshot(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#failure !== undefined || !this.#server.snapshotBeforeStop(resolve)) resolve();
+    });
   }
 
   /**

@@ -16,8 +16,8 @@ import {
   OpCode,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { DataTree, type DataTreeOptions } from '@quorate/tree';
-import type { Application, Config, Run, Sid, Status } from '@quorate/zab';
+import { DataTree, type DataTreeOptions, finish, type Steps } from '@quorate/tree/internal';
+import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ClientLink } from './connections/port-host.js';
@@ -33,7 +33,6 @@ import { LeaderLink } from './requests/leader-link.js';
 import { Syncs } from './requests/syncs.js';
 import { decodeSessionMessage, decodeTouches, encodeTouches } from './session-messages.js';
 import { Database } from './state/database.js';
-import { joined } from './state/pieces.js';
 import { WatchEvents } from './state/watch-events.js';
 
 export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader' | 'syncs' | 'watches' | 'counts'> {
@@ -51,8 +50,10 @@ export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader
   readonly onPassedOver?: ((zxid: Zxid, error: Error) => void) | undefined;
 }
 
-export class Member implements Application {
+export class Member implements Application, QuickRestart {
   readonly counts = new ServerCounts();
+  /** The number of changes that were applied beyond one for each txn. */
+  extraChanges = 0;
   readonly #options: MemberOptions;
   #database: Database;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
@@ -144,14 +145,23 @@ export class Member implements Application {
     return this.#database.snapshot();
   }
 
+  localSnapshot(): Iterable<Uint8Array> {
+    return this.#database.localSnapshot();
+  }
+
+  restore(pieces: readonly Uint8Array[], zxid: Zxid): void {
+    finish(this.restoreInSteps(pieces, zxid));
+  }
+
   /**
    * Replaces the state with a snapshot. The server cannot tell which watches should fire, so it
    * closes its connections. Clients catch up through setWatches when they reconnect.
    */
-  restore(pieces: readonly Uint8Array[], zxid: Zxid): void {
+  *restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid): Steps<void> {
+    const database = yield* Database.load({ pieces, zxid }, this.#options.tree, true);
     const { config } = this.#database;
     this.#front.during(() => {
-      this.#database = Database.deserialize(joined(pieces), zxid, this.#options.tree);
+      this.#database = database;
       if (this.#options.reconfig?.enabled === true) this.#database.config ??= Database.configOf({ pieces, zxid }, true);
       this.#watches.reset(this.#database.tree);
       this.#front.onRestored();
@@ -212,6 +222,8 @@ export class Member implements Application {
     const decoded: DecodedTxn = this.#leadership?.takePrepared(zxid) ?? decodeTxn(payload);
     const { header, txn, digest, fromApache } = this.#database.complete(decoded);
     assert(header.zxid === zxid, 'a txn has the zxid under which it is delivered');
+    if (txn.type === OpCode.multi) this.extraChanges += Math.max(0, txn.txns.length - 1);
+    else if (txn.type === OpCode.closeSession) this.extraChanges += txn.paths?.length ?? 0;
     this.#watches.begin(zxid, txn);
     const result = this.#database.apply(header, txn, this.#watches.onChange, fromApache);
     this.#database.checkDigest(digest, fromApache);

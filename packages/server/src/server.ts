@@ -179,6 +179,7 @@ export class Server {
       storage,
       clock,
       application: this.#member,
+      quickRestart: this.#member,
       copyBytes: false,
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
@@ -357,6 +358,17 @@ export class Server {
     this.#setTimer();
   }
 
+  /**
+   * Saves a snapshot before a stop, if that makes the next start notably quicker. The server goes
+   * on serving meanwhile.
+   *
+   * @param done called when the snapshot is durable or the server has stopped, or after 2 s.
+   * @returns false if no snapshot is worth the wait. `done` is not called then.
+   */
+  snapshotBeforeStop(done: () => void): boolean {
+    return this.#replica.snapshotBeforeStop(done);
+  }
+
   /** Stops abruptly, like a crash, and closes every link. A new `Server` may reuse the storage. */
   stop(): void {
     if (this.#stopped) return;
@@ -424,6 +436,7 @@ export class Server {
       this.#setTimer();
       try {
         this.#member.tick();
+        this.#replica.snapshotIfIdle();
       } catch (error) {
         this.#fail(error as Error);
       }

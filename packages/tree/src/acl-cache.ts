@@ -50,6 +50,11 @@ export class AclCache {
     return number;
   }
 
+  /** Adds a user to a list that already has one. */
+  acquireAgain(number: number): void {
+    if (number !== OPEN_ACL) this.entry(number).users++;
+  }
+
   /** Removes a user of a list. The list is dropped with its last user. */
   release(number: number): void {
     if (number === OPEN_ACL) return;

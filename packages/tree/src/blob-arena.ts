@@ -19,6 +19,7 @@
  * average no more bytes are copied than written.
  */
 import { assert, decodeUtf8, encodeUtf8 } from '@quorate/protocol/internal';
+import type { NameHash } from './name-hash.js';
 
 /** The place that means "no blob". */
 export const NO_BLOB = -1;
@@ -47,11 +48,14 @@ const FIRST_OWN_PLACE = NO_BLOB - OWN_MAX;
 const CHUNKS_MAX = (2 ** 32 - 2 ** 28) >>> PLACE_BITS;
 
 const OWNER_BYTES = 4;
+const SLASH = 0x2f;
 
 /** The znodes, as far as the arena needs them to move their blobs. */
 export interface BlobOwners {
   /** Returns the place of a znode's blob. */
   blobOf(owner: number): number;
+  /** Returns true if a number is that of a row without a blob. */
+  lacksBlob(owner: number): boolean;
   /** Sets the place of a znode's blob. */
   moveBlob(owner: number, to: number): void;
 }
@@ -129,7 +133,7 @@ export class BlobArena {
     this.locate(blob);
     const number = blob >>> PLACE_BITS;
     const chunk = this.chunk(number);
-    chunk.live -= sizeOf(this.dataAt + Math.max(this.dataBytes, 0) - offsetOf(blob));
+    chunk.live -= this.sizeFrom(offsetOf(blob));
     if (number !== this.open) this.emptyIfHalfUnused(number, chunk);
   }
 
@@ -162,6 +166,14 @@ export class BlobArena {
     return this.bytes.subarray(this.nameAt, this.dataAt);
   }
 
+  /** Returns the hash of the name. It makes no string of a name in ASCII. */
+  hashOfName(blob: number, parent: number, hash: NameHash): number {
+    this.locate(blob);
+    if (this.isAscii) return hash(parent, this.bytes, this.nameAt, this.dataAt);
+    const name = decodeUtf8(this.bytes, this.nameAt, this.dataAt);
+    return hash(parent, name, 0, name.length);
+  }
+
   /** Returns true if the name is `text` from `start` to `end`. */
   hasName(blob: number, text: string, start: number, end: number): boolean {
     this.locate(blob);
@@ -175,10 +187,12 @@ export class BlobArena {
   /**
    * Returns the blobs as they are now, to be read only. This takes time in proportion to the number
    * of chunks.
+   *
+   * @param owners the znodes as they are now.
    */
-  freeze(): BlobArena {
-    const frozen = new BlobArena(this.owners, this.chunkBytes);
-    frozen.chunks = this.chunks.slice();
+  freeze(owners: BlobOwners): BlobArena {
+    const frozen = new BlobArena(owners, this.chunkBytes);
+    frozen.chunks = this.chunks.map((chunk) => chunk && { ...chunk });
     frozen.own = this.own.slice();
     return frozen;
   }
@@ -189,12 +203,64 @@ export class BlobArena {
     return this.own.reduce((sum, bytes) => sum + (bytes?.length ?? 0), shared);
   }
 
+  // Snapshots
+
+  /** Returns the lengths of the arrays that `pack` makes. */
+  packedLengths(): number[] {
+    return [...this.chunks.map((chunk) => chunk?.live ?? 0), ...this.own.map((bytes) => bytes?.length ?? 0)].filter((length) => length > 0);
+  }
+
+  /** Returns copies of the chunks without their unused blobs, and then of the other arrays. */
+  *pack(): Generator<Uint8Array> {
+    for (const [number, chunk] of this.chunks.entries()) if (chunk !== undefined && chunk.live > 0) yield this.packChunk(number, chunk);
+    for (const bytes of this.own) if (bytes !== undefined) yield bytes.slice();
+  }
+
+  private packChunk(number: number, { bytes, end, live }: Chunk): Uint8Array {
+    const packed = bytes.slice(0, end);
+    if (live === end) return packed;
+    let length = 0;
+    for (let at = 0; at < end; ) {
+      const isUsed = this.owners.blobOf(this.locateIn(bytes, at)) === placeOf(number, at);
+      const size = this.sizeFrom(at);
+      if (isUsed) {
+        packed.copyWithin(length, at, at + size);
+        length += size;
+      }
+      at += size;
+    }
+    assert(length === live, 'a chunk knows the size of its blobs that are in use');
+    return packed.subarray(0, length);
+  }
+
+  /**
+   * Takes over an array that `pack` has made, without copying it, and gives each blob to its znode.
+   * Returns false if the array is malformed. The arena is then of no use.
+   */
+  adopt(bytes: Uint8Array): boolean {
+    const number = this.chunks.length;
+    const isChunk = bytes.length <= this.chunkBytes && number < this.chunksMax;
+    if (isChunk) this.chunks.push({ bytes, end: bytes.length, live: bytes.length });
+    for (let at = 0; at < bytes.length; ) {
+      const owner = this.locateIn(bytes, at);
+      const end = at + this.sizeFrom(at);
+      const isWhole = this.dataBytes >= -1 && this.dataAt + Math.max(this.dataBytes, 0) <= end && end <= bytes.length;
+      if (!isWhole || !this.owners.lacksBlob(owner)) return false;
+      if (!isName(bytes, this.nameAt, this.dataAt, this.isAscii)) return false;
+      this.owners.moveBlob(owner, isChunk ? placeOf(number, at) : FIRST_OWN_PLACE + this.own.push(bytes.subarray(at, end)) - 1);
+      at = end;
+    }
+    return bytes.length > 0;
+  }
+
   // Reading
 
   /** Finds the parts of a blob, and returns its owner. */
   private locate(blob: number): number {
-    const bytes = this.bytesOf(blob);
-    const start = offsetOf(blob);
+    return this.locateIn(this.bytesOf(blob), offsetOf(blob));
+  }
+
+  private locateIn(bytes: Uint8Array, start: number): number {
     this.bytes = bytes;
     this.at = start + OWNER_BYTES;
     const nameHead = this.varint();
@@ -205,6 +271,11 @@ export class BlobArena {
     return readOwner(bytes, start);
   }
 
+  /** Returns the size of the blob that was located last, given its offset. */
+  private sizeFrom(start: number): number {
+    return sizeOf(this.dataAt + Math.max(this.dataBytes, 0) - start);
+  }
+
   private varint(): number {
     let value = this.bytes[this.at++] as number;
     if (value < 0x80) return value;
@@ -212,7 +283,8 @@ export class BlobArena {
     for (let shift = 7; ; shift += 7) {
       const byte = this.bytes[this.at++] as number;
       value |= (byte & 0x7f) << shift;
-      if (byte < 0x80) return value;
+      // This test also ends the loop at the end of a malformed array.
+      if ((byte & 0x80) === 0) return value;
     }
   }
 
@@ -253,7 +325,7 @@ export class BlobArena {
     const { end } = open;
     open.end += size;
     open.live += size;
-    return (this.open << PLACE_BITS) | (end >>> 2);
+    return placeOf(this.open, end);
   }
 
   private allocateOwn(size: number): number {
@@ -295,9 +367,9 @@ export class BlobArena {
 
   private copyLiving(number: number, { bytes, end }: Chunk): void {
     for (let at = 0; at < end; ) {
-      const blob = (number << PLACE_BITS) | (at >>> 2);
+      const blob = placeOf(number, at);
       const owner = this.locate(blob);
-      const size = sizeOf(this.dataAt + Math.max(this.dataBytes, 0) - at);
+      const size = this.sizeFrom(at);
       if (this.owners.blobOf(owner) === blob) {
         const to = this.allocate(size);
         this.bytesOf(to).set(bytes.subarray(at, at + size), offsetOf(to));
@@ -312,6 +384,10 @@ function isOwn(blob: number): boolean {
   return blob < NO_BLOB && blob >= FIRST_OWN_PLACE;
 }
 
+function placeOf(chunk: number, offset: number): number {
+  return (chunk << PLACE_BITS) | (offset >>> 2);
+}
+
 function offsetOf(blob: number): number {
   return isOwn(blob) ? 0 : (blob & PLACE_MASK) << 2;
 }
@@ -323,6 +399,13 @@ function sizeOf(bytes: number): number {
 
 function isAscii(text: string, start: number): boolean {
   for (let index = start; index < text.length; index++) if (text.charCodeAt(index) > 0x7f) return false;
+  return true;
+}
+
+/** Returns true if the bytes have no slash, and are ASCII if they claim to be. */
+function isName(bytes: Uint8Array, start: number, end: number, claimsAscii: boolean): boolean {
+  const byteMax = claimsAscii ? 0x7f : 0xff;
+  for (let at = start; at < end; at++) if (bytes[at] === SLASH || (bytes[at] as number) > byteMax) return false;
   return true;
 }
 

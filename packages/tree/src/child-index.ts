@@ -8,11 +8,14 @@
  */
 import { assert } from '@quorate/protocol';
 import type { NameHash } from './name-hash.js';
-import { Int, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
+import { STEP_ZNODES, type Steps } from './steps.js';
+import { Int, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
 
 const PAGE_BITS = 10;
 const PAGE = 1 << PAGE_BITS;
 const PAGE_MASK = PAGE - 1;
+
+const BUILD_STEP_BUCKETS = 16 * PAGE;
 
 export class ChildIndex {
   private readonly rows: ZnodePages;
@@ -64,6 +67,54 @@ export class ChildIndex {
     this.push(this.bucketOf(hash), node);
     this.count++;
     if (this.count > this.buckets) this.split();
+  }
+
+  /**
+   * Adds all znodes to an empty index. Each must be prepared. Returns false if two children of
+   * one parent have the same name.
+   */
+  *build(): Steps<boolean> {
+    assert(this.count === 0, 'only an empty index is built');
+    const { rows } = this;
+    while (this.buckets < rows.count) if (this.addBucket() % BUILD_STEP_BUCKETS === 0) yield;
+    const filters = new Uint16Array(this.buckets);
+    for (let from = ROOT + 1; from < rows.used; from += STEP_ZNODES) {
+      if (!this.addRows(from, Math.min(rows.used, from + STEP_ZNODES), filters)) return false;
+      yield;
+    }
+    return true;
+  }
+
+  /** Sets the parent of a loaded znode, and its hash for `build`. */
+  prepare(node: NodeHandle, parent: NodeHandle): void {
+    const { rows } = this;
+    rows.setInt(node, Int.parent, parent);
+    rows.setInt(node, Int.hash, rows.blobs.hashOfName(rows.blobOf(node), parent, this.hash));
+  }
+
+  /**
+   * Adds the znodes of some rows. To search a bucket means reading rows all over the memory, which
+   * would take most of a start. So each bucket has a Bloom filter that rules out most searches.
+   */
+  private addRows(from: number, to: number, filters: Uint16Array): boolean {
+    const { rows } = this;
+    for (let node = from as NodeHandle; node < to; node++) {
+      if (!rows.isLive(node)) continue;
+      const hash = rows.int(node, Int.hash);
+      const bucket = this.bucketOf(hash);
+      const bits = (1 << (hash >>> 28)) | (1 << ((hash >>> 24) & 15));
+      const filter = filters[bucket] as number;
+      if ((filter & bits) === bits && this.hasTwin(node, hash)) return false;
+      filters[bucket] = filter | bits;
+      this.push(bucket, node);
+      this.count++;
+    }
+    return true;
+  }
+
+  private hasTwin(node: NodeHandle, hash: number): boolean {
+    const name = this.rows.name(node);
+    return this.findHashed(hash, this.rows.int(node, Int.parent) as NodeHandle, name, 0, name.length) !== undefined;
   }
 
   delete(node: NodeHandle): void {

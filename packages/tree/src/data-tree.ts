@@ -14,14 +14,22 @@ import {
 import { readApacheTree } from './apache-snapshot.js';
 import { builtInZnodes } from './built-in-znodes.js';
 import { DigestUpkeep } from './digest-upkeep.js';
+import { PageLoader } from './page-loader.js';
+import { encodePages } from './page-snapshot.js';
+import type { PieceReader } from './piece-reader.js';
 import { QUOTA_PATH, type Usage } from './quota.js';
 import { recountStats, usageBelow } from './quota-stats.js';
-import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot } from './tree-digest.js';
-import { decodeTree, encodePieces, encodeTree } from './tree-snapshot.js';
+import { finish, type Steps } from './steps.js';
+import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
+import { type DecodedTree, decodeTree, encodePieces, encodeTree } from './tree-snapshot.js';
 import { TxnApplier } from './txn-applier.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
+
+/** The number of rows, in all and for each znode, above which a tree is sparse. */
+const SPARSE_ROWS_MIN = 16 * 1024;
+const ROWS_PER_ZNODE_MAX = 4;
 
 /** The page of a znode's children that a client asks for. */
 export interface ChildrenPage {
@@ -61,13 +69,16 @@ export class DataTree {
   /**
    * @param store the znodes of the tree; the built-in znodes when absent. It is given for a tree
    * that was read from a snapshot.
+   * @param sum the sum of the digests that the store's rows have. When absent, they are computed.
    */
-  constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options)) {
+  constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options), sum?: TreeDigest) {
     this.store = store;
     const quotaRoot = store.find(QUOTA_PATH);
     assert(quotaRoot !== undefined, 'a tree has its built-in znodes');
     this.quotaRoot = quotaRoot;
     this.digests = options.digest === false ? undefined : new DigestUpkeep(store, quotaRoot);
+    if (sum !== undefined) this.digests?.sum.set(sum);
+    else if (this.digests !== undefined) finish(this.digests.rebuild());
     this.applier = new TxnApplier(this, store, this.digests);
   }
 
@@ -365,6 +376,22 @@ export class DataTree {
     return encodePieces(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.digests?.sum.copy() }, pieceBytesMax);
   }
 
+  /** @internal True if most rows are free. Only reading a `snapshot` gives them back. */
+  get isSparse(): boolean {
+    const { used, count } = this.store.rows;
+    return used > SPARSE_ROWS_MIN && used > ROWS_PER_ZNODE_MAX * count;
+  }
+
+  /**
+   * Returns the tree like `snapshot`, but as it lies in memory. That is many times quicker to write
+   * and to read. Equal trees may make different bytes, and a large znode makes a large piece.
+   *
+   * @internal
+   */
+  pages(): Generator<Uint8Array> {
+    return encodePages(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.digests?.sum.copy() });
+  }
+
   /**
    * Returns the tree that `serialize` has written. It is equal in everything that can be observed.
    *
@@ -372,9 +399,34 @@ export class DataTree {
    * can be read, but do not form a tree, or form one with another digest.
    */
   static deserialize(bytes: Uint8Array, options?: DataTreeOptions): DataTree {
-    const { store, lastZxid, digest } = decodeTree(bytes, options);
-    const tree = new DataTree(options, store);
+    return finish(DataTree.deserializeInSteps(bytes, options));
+  }
+
+  /** @internal Does the work of `deserialize` in short steps. */
+  static *deserializeInSteps(bytes: Uint8Array, options: DataTreeOptions = {}): Steps<DataTree> {
+    return yield* DataTree.of(yield* decodeTree(bytes, options), options, { sum: new TreeDigest(), rebuilds: true });
+  }
+
+  /**
+   * @internal Reads what `pages` has written, in short steps. The tree keeps parts of the pieces.
+   *
+   * @param trustsDigests true to take the digest of each znode as it was stored.
+   * @throws ProtocolError like `deserialize`.
+   */
+  static *readPages(input: PieceReader, options: DataTreeOptions = {}, trustsDigests = false): Steps<DataTree> {
+    const loaded = yield* new PageLoader(input, options).load();
+    const rebuilds = !trustsDigests || loaded.digest?.version !== loaded.sum.version;
+    return yield* DataTree.of(loaded, options, { sum: loaded.sum, rebuilds });
+  }
+
+  private static *of(
+    { store, lastZxid, digest }: DecodedTree,
+    options: DataTreeOptions,
+    { sum, rebuilds }: { readonly sum: TreeDigest; readonly rebuilds: boolean },
+  ): Steps<DataTree> {
+    const tree = new DataTree(options, store, sum);
     tree.lastZxid = lastZxid;
+    if (rebuilds && tree.digests !== undefined) yield* tree.digests.rebuild();
     if (digest !== undefined && tree.digest !== undefined && !agree(digest, tree.digest)) {
       throw new ProtocolError(
         'BAD_VALUE',

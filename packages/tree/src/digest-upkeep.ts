@@ -1,3 +1,4 @@
+import { endsStep, type Steps } from './steps.js';
 import { childRemainder, contentRemainder, dataRemainder, ROOT_REMAINDER, statSlot, TreeDigest, znodeDigest } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
@@ -13,7 +14,6 @@ export class DigestUpkeep {
   constructor(store: ZnodeStore, quotaRoot: NodeHandle) {
     this.store = store;
     this.quotaRoot = quotaRoot;
-    this.rebuild();
   }
 
   /** Updates the digest after a change of a znode's Stat. */
@@ -52,24 +52,27 @@ export class DigestUpkeep {
     return true;
   }
 
-  /**
-   * Computes the digest of a new store. Its rows are in use without gaps, and the row of each
-   * parent comes before those of its children.
-   */
-  private rebuild(): void {
+  /** Computes the digests of all znodes from their contents. */
+  *rebuild(): Steps<void> {
     const { rows } = this.store;
-    const paths = new Int32Array(rows.count).fill(ROOT_REMAINDER);
-    const outside = new Uint8Array(rows.count);
-    for (let node = ROOT; node < rows.count; node++) {
-      const parent = rows.int(node, Int.parent) as NodeHandle;
-      if (parent !== NO_NODE) {
-        paths[node] = childRemainder(paths[parent] as number, rows.nameBytes(node));
-        outside[node] = parent === rows.int(this.quotaRoot, Int.parent) ? 1 : (outside[parent] as number);
+    const outside = rows.int(this.quotaRoot, Int.parent);
+    this.rebuildOne(ROOT, ROOT_REMAINDER);
+    const parents = [{ node: ROOT, path: ROOT_REMAINDER }];
+    let count = 0;
+    for (let parent = parents.pop(); parent !== undefined; parent = parents.pop())
+      for (let node = rows.int(parent.node, Int.firstChild) as NodeHandle; node !== NO_NODE; ) {
+        const path = childRemainder(parent.path, rows.nameBytes(node));
+        this.rebuildOne(node, path);
+        if (node !== outside && rows.int(node, Int.childCount) > 0) parents.push({ node, path });
+        node = rows.int(node, Int.nextSibling) as NodeHandle;
+        if (endsStep(++count)) yield;
       }
-      if (outside[node] === 1) continue;
-      const content = dataRemainder(paths[node] as number, rows.data(node));
-      rows.setInt(node, Int.content, content);
-      this.updateDigest(node);
-    }
+  }
+
+  /** @param path the remainder of the znode's path. */
+  private rebuildOne(node: NodeHandle, path: number): void {
+    const { rows } = this.store;
+    rows.setInt(node, Int.content, dataRemainder(path, rows.data(node)));
+    this.updateDigest(node);
   }
 }

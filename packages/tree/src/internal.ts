@@ -1,6 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export * from './index.js';
+export { PieceReader } from './piece-reader.js';
 export {
   formatQuota,
   formatQuotaNumbers,
@@ -15,4 +16,5 @@ export {
   statsPathOf,
   usageOf,
 } from './quota.js';
+export { finish, type Steps } from './steps.js';
 export { agree, contentRemainder, formatDigest, isDigested, TreeDigest, znodeDigest } from './tree-digest.js';

@@ -10,9 +10,10 @@
 
 /**
  * Returns the hash of a child of `parent`, an int32. The name of the child is `text` from `start`
- * to `end`. The hash has no visible effect.
+ * to `end`. A name in ASCII may be given as bytes, and has the same hash. The hash has no visible
+ * effect.
  */
-export type NameHash = (parent: number, text: string, start: number, end: number) => number;
+export type NameHash = (parent: number, text: string | Uint8Array, start: number, end: number) => number;
 
 /** The number of rounds after the last word. */
 const FINAL_ROUNDS = 3;
@@ -47,10 +48,14 @@ export function nameHash(seed: number): NameHash {
       v2 = (v2 << 16) | (v2 >>> 16);
       v0 ^= word;
       rounds--;
-      if (at < end) word = at + 1 < end ? text.charCodeAt(at) | (text.charCodeAt(at + 1) << 16) : text.charCodeAt(at);
+      if (at < end) word = at + 1 < end ? unitAt(text, at) | (unitAt(text, at + 1) << 16) : unitAt(text, at);
       else word = 0;
       if (rounds === FINAL_ROUNDS) v2 ^= 0xff ^ (end - start);
     }
     return v1 ^ v3;
   };
+}
+
+export function unitAt(text: string | Uint8Array, at: number): number {
+  return typeof text === 'string' ? text.charCodeAt(at) : (text[at] as number);
 }

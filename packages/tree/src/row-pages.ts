@@ -55,7 +55,7 @@ export class RowPages {
    * The number of rows that were ever in use, which is also the number of the next fresh row.
    * Invariant: count <= used.
    */
-  private used = 0;
+  used = 0;
   /** The first free row. Free rows are a linked list through their first int. */
   private firstFree = NO_ROW;
   private readonly shape: RowShape;
@@ -141,7 +141,8 @@ export class RowPages {
     return row;
   }
 
-  private pageToChange(row: number): Page {
+  /** Returns the page of a row, for callers that change many of its numbers at once. */
+  pageToChange(row: number): Page {
     const page = this.pages[row >>> ROW_BITS] as Page;
     return page.shared ? this.copyPage(row >>> ROW_BITS, this.rowsOf(row >>> ROW_BITS)) : page;
   }

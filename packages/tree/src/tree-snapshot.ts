@@ -36,18 +36,19 @@ import {
 } from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS, isBuiltIn } from './built-in-znodes.js';
 import { NO_OWNER } from './ephemeral-index.js';
+import { endsStep, type Steps } from './steps.js';
 import { Int, Long, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
 import { type StoreImage, type StoreLayout, ZnodeStore } from './znode-store.js';
 
 const FORMAT_VERSION = 2;
 const FORMAT_VERSION_WITHOUT_DIGEST = 1;
-const NO_DIGEST: TxnDigest = { version: 0, high: 0, low: 0 };
+export const NO_DIGEST: TxnDigest = { version: 0, high: 0, low: 0 };
 
 /**
  * The length of the longest path. No request can name a longer one, because no frame is longer. So
  * none is read back either.
  */
-const PATH_LENGTH_MAX = 0xfffff;
+export const PATH_LENGTH_MAX = 0xfffff;
 
 /** The size of the pieces that `encodeTree` joins, in bytes. */
 const PIECE_BYTES = 64 * 1024;
@@ -82,13 +83,18 @@ export function* encodePieces(image: StoreImage, moment: Moment, pieceBytesMax: 
   }
 }
 
+/** A tree that was read, and the moment that its snapshot claims to show. */
+export interface DecodedTree extends Moment {
+  readonly store: ZnodeStore;
+}
+
 /**
  * Reads a tree that `encodeTree` has written. It checks that the znodes make a tree, but not the
  * digest.
  *
  * @throws ProtocolError if the bytes do not encode a tree.
  */
-export function decodeTree(bytes: Uint8Array, layout?: StoreLayout): { store: ZnodeStore; lastZxid: Zxid; digest: TxnDigest | undefined } {
+export function* decodeTree(bytes: Uint8Array, layout?: StoreLayout): Steps<DecodedTree> {
   // The reader need not copy buffers, because the store copies the data that it gets.
   const reader = JuteReader.sharing(bytes);
   const format = reader.int();
@@ -96,11 +102,17 @@ export function decodeTree(bytes: Uint8Array, layout?: StoreLayout): { store: Zn
   const lastZxid = reader.zxid();
   check(lastZxid >= 0, 'the zxid of a snapshot is not negative');
   const lists = reader.vector(readAclList, 4);
-  const nodes = readZnodes(reader, lists, layout);
-  readEphemerals(reader, nodes);
-  const digest = format === FORMAT_VERSION ? { version: reader.int(), high: reader.int() >>> 0, low: reader.int() >>> 0 } : NO_DIGEST;
+  const store = yield* readZnodes(reader, lists, layout);
+  yield* readEphemerals(reader, store);
+  const digest = format === FORMAT_VERSION ? readDigest(reader) : undefined;
   reader.finish();
-  return { store: nodes.store, lastZxid, digest: digest.version === NO_DIGEST.version ? undefined : digest };
+  return { store, lastZxid, digest };
+}
+
+/** Reads the digest of a tree; undefined if the tree kept none. */
+export function readDigest(reader: JuteReader): TxnDigest | undefined {
+  const digest = { version: reader.int(), high: reader.int() >>> 0, low: reader.int() >>> 0 };
+  return digest.version === NO_DIGEST.version ? undefined : digest;
 }
 
 /** Writes a tree. Yields each time that `stepBytes` are in the writer, and at the end. */
@@ -192,16 +204,10 @@ function* writeEphemerals(
   }
 }
 
-/** The znodes that were read. The handle of each is its position in the snapshot. */
-interface Znodes {
-  readonly store: ZnodeStore;
-  readonly count: number;
-}
-
 /**
  * Reads all znodes. A new store takes its rows in order, so the handle of a znode is its position.
  */
-function readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], layout: StoreLayout | undefined): Znodes {
+function* readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], layout: StoreLayout | undefined): Steps<ZnodeStore> {
   const store = new ZnodeStore(OPEN_ACL_UNSAFE, layout);
   const { rows } = store;
   const count = reader.int();
@@ -237,9 +243,10 @@ function readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], layo
     readNumbers(reader, rows, node);
     previous = node;
     previousDepth = depth;
+    if (endsStep(position + 1)) yield;
   }
   for (const path of BUILT_IN_PATHS) check(store.find(path) !== undefined, 'a tree has its built-in znodes');
-  return { store, count };
+  return store;
 }
 
 function readNumbers(reader: JuteReader, rows: ZnodePages, node: NodeHandle): void {
@@ -253,25 +260,32 @@ function readNumbers(reader: JuteReader, rows: ZnodePages, node: NodeHandle): vo
   rows.setInt(node, Int.aversion, reader.int());
 }
 
-function readEphemerals(reader: JuteReader, { store, count }: Znodes): void {
+function* readEphemerals(reader: JuteReader, store: ZnodeStore): Steps<void> {
   const owners = reader.int();
   check(owners >= 0, 'a count is not negative');
+  let count = 0;
   for (let index = 0; index < owners; index++) {
     const owner = reader.long();
     check(owner !== 0n && store.ephemerals.nodesOf(owner) === undefined, 'an owner occurs once');
     const positions = reader.vector((list) => list.int(), 4);
     check(positions.length > 0, 'an owner in the list has an ephemeral');
     for (const position of positions) {
-      check(position >= 0 && position < count, 'an ephemeral is one of the znodes');
-      const node = position as NodeHandle;
-      check(!isBuiltIn(store.rows.path(node)), 'a built-in znode is not ephemeral');
-      check(sessionOf(owner) === 0n || store.rows.int(node, Int.childCount) === 0, 'an ephemeral has no children');
-      check(store.rows.int(node, Int.owner) === NO_OWNER, 'an ephemeral has one owner');
-      store.own(node, owner);
+      ownChecked(store, position as NodeHandle, owner);
+      if (endsStep(++count)) yield;
     }
   }
 }
 
-function check(condition: boolean, rule: string): asserts condition {
+/** Gives a znode the owner that a snapshot names. */
+export function ownChecked(store: ZnodeStore, node: NodeHandle, owner: bigint): void {
+  const { rows } = store;
+  check(rows.isLive(node), 'an ephemeral is one of the znodes');
+  check(!isBuiltIn(rows.path(node)), 'a built-in znode is not ephemeral');
+  check(sessionOf(owner) === 0n || rows.int(node, Int.childCount) === 0, 'an ephemeral has no children');
+  check(owner !== 0n && rows.int(node, Int.owner) === NO_OWNER, 'an ephemeral has one owner');
+  store.own(node, owner);
+}
+
+export function check(condition: boolean, rule: string): asserts condition {
   if (!condition) throw new ProtocolError('BAD_VALUE', `the snapshot of a tree breaks a rule: ${rule}`);
 }

@@ -82,6 +82,15 @@ export const Int = {
 } as const;
 export type IntField = (typeof Int)[keyof typeof Int];
 
+/** The fields of a znode that has not changed since its creation, as a snapshot has them. */
+export interface StoredRow {
+  czxid: number;
+  ctime: number;
+  nextSibling: number;
+  content: number;
+  digest: number;
+}
+
 const LONGS = 4;
 const INTS = 12;
 const DIRECTORY_LONGS = 1;
@@ -91,7 +100,7 @@ const DIRECTORY_INTS = 5;
 export class ZnodePages {
   private rows = new RowPages({ longs: LONGS, ints: INTS });
   private directories = new RowPages({ longs: DIRECTORY_LONGS, ints: DIRECTORY_INTS });
-  private blobs: BlobArena;
+  blobs: BlobArena;
 
   /** @param chunkBytes the size of a chunk of the arena; the usual size when absent. */
   constructor(chunkBytes?: number) {
@@ -103,23 +112,55 @@ export class ZnodePages {
     return this.rows.count;
   }
 
+  /** The number of rows, in use or free. Every handle is below it. */
+  get used(): number {
+    return this.rows.used;
+  }
+
   /**
    * Adds a znode without relatives, whose other numbers are zero. Its name is `text` from `start`
    * on.
    */
   take(text: string, start: number, data: Uint8Array | null): NodeHandle {
+    const handle = this.takeBlank();
+    this.rows.setInt(handle, Int.blob, this.blobs.add(handle, text, start, data));
+    return handle;
+  }
+
+  /** Takes a row without relatives and without a blob. It becomes a znode when it gets a blob. */
+  takeBlank(): NodeHandle {
     const { rows } = this;
     const handle = rows.take() as NodeHandle;
-    rows.setInt(handle, Int.bucketNext, NO_NODE);
-    rows.setInt(handle, Int.parent, NO_NODE);
-    rows.setInt(handle, Int.directory, NO_ROW);
-    rows.setInt(handle, Int.previousSibling, NO_NODE);
-    rows.setInt(handle, Int.nextSibling, NO_NODE);
+    const { ints } = rows.pageToChange(handle);
+    const at = rows.inPage(handle) * INTS;
+    ints[at + Int.bucketNext] = NO_NODE;
+    ints[at + Int.parent] = NO_NODE;
+    ints[at + Int.directory] = NO_ROW;
+    ints[at + Int.previousSibling] = NO_NODE;
+    ints[at + Int.nextSibling] = NO_NODE;
     // Adding a blob may move other blobs, and then asks each znode whether a blob is its own. This
     // znode has none yet.
-    rows.setInt(handle, Int.blob, NO_BLOB);
-    rows.setInt(handle, Int.blob, this.blobs.add(handle, text, start, data));
+    ints[at + Int.blob] = NO_BLOB;
     return handle;
+  }
+
+  /** Sets the fields that every stored row has. */
+  fill(handle: NodeHandle, row: StoredRow): void {
+    const { longs, ints } = this.rows.pageToChange(handle);
+    const long = this.rows.inPage(handle) * LONGS;
+    const int = this.rows.inPage(handle) * INTS;
+    longs[long + Long.czxid] = row.czxid;
+    longs[long + Long.mzxid] = row.czxid;
+    longs[long + Long.ctime] = row.ctime;
+    longs[long + Long.mtime] = row.ctime;
+    ints[int + Int.nextSibling] = row.nextSibling;
+    ints[int + Int.content] = row.content;
+    ints[int + Int.digest] = row.digest;
+  }
+
+  /** Frees a row that has never become a znode. */
+  releaseBlank(handle: NodeHandle): void {
+    this.rows.release(handle);
   }
 
   /** Removes a znode. */
@@ -236,7 +277,7 @@ export class ZnodePages {
     const frozen = new ZnodePages();
     frozen.rows = this.rows.freeze();
     frozen.directories = this.directories.freeze();
-    frozen.blobs = this.blobs.freeze();
+    frozen.blobs = this.blobs.freeze(frozen);
     return frozen;
   }
 
@@ -244,6 +285,10 @@ export class ZnodePages {
 
   blobOf(owner: number): number {
     return this.rows.int(owner, Int.blob);
+  }
+
+  lacksBlob(owner: number): boolean {
+    return this.rows.has(owner) && this.blobOf(owner) === NO_BLOB;
   }
 
   moveBlob(owner: number, to: number): void {

@@ -44,7 +44,7 @@ export class ZnodeStore {
    * the approximate data size.
    */
   pathAndDataLength = 0;
-  private readonly index: ChildIndex;
+  readonly index: ChildIndex;
   /**
    * The lists of children that were read and have not changed since. After a change, many clients
    * read the same list.
@@ -58,10 +58,11 @@ export class ZnodeStore {
   private knownParent = '/';
   private knownParentNode = ROOT;
 
-  /** Makes a store that has only the root. */
-  constructor(rootAcl: readonly Acl[], layout: StoreLayout = {}) {
+  /** Makes a store that has only the root. Without an ACL it has no rows yet, for a loader. */
+  constructor(rootAcl: readonly Acl[] | undefined, layout: StoreLayout = {}) {
     this.rows = new ZnodePages(layout.chunkBytes);
     this.index = new ChildIndex(this.rows, layout.hash ?? nameHash(layout.hashSeed ?? 0));
+    if (rootAcl === undefined) return;
     const root = this.rows.take('', 0, null);
     assert(root === ROOT, 'the root has the first row');
     this.rows.setInt(root, Int.acl, this.acls.acquire(rootAcl));

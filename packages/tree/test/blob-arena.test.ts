@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BlobArena, NO_BLOB } from '../src/blob-arena.js';
+import { BlobArena, type BlobOwners, NO_BLOB } from '../src/blob-arena.js';
 
 /** Sizes up to 128 KiB, spread evenly over the orders of magnitude. */
 const size = fc.integer({ min: 0, max: 17 }).chain((bits) => fc.nat((1 << bits) - 1));
@@ -10,21 +10,25 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('remove' as const), owner: fc.nat(15), bytes: fc.constant(0) }) },
 );
 
+function ownersOf(places: Map<number, number>): BlobOwners {
+  return {
+    blobOf: (owner) => places.get(owner) ?? NO_BLOB,
+    lacksBlob: (owner) => !places.has(owner),
+    moveBlob: (owner, to) => places.set(owner, to),
+  };
+}
+
 test.each([
   [undefined, undefined],
   [4096, undefined],
   [128, undefined],
   [4096, 2],
   [128, 1],
-])('blobs of every size read back unchanged (chunkBytes %s, chunksMax %s)', (chunkBytes, chunksMax) => {
+])('blobs of every size read back unchanged, also when packed and adopted (chunkBytes %s, chunksMax %s)', (chunkBytes, chunksMax) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const places = new Map<number, number>();
-      const arena = new BlobArena(
-        { blobOf: (owner) => places.get(owner) ?? NO_BLOB, moveBlob: (owner, to) => places.set(owner, to) },
-        chunkBytes,
-        chunksMax,
-      );
+      const arena = new BlobArena(ownersOf(places), chunkBytes, chunksMax);
       const written = new Map<number, Uint8Array>();
       steps.forEach(({ kind, owner, bytes }, index) => {
         const old = places.get(owner);
@@ -39,7 +43,14 @@ test.each([
         else arena.replaceData(owner, data);
         written.set(owner, data);
       });
+      const packed = [...arena.pack()];
+      expect(packed.map(({ length }) => length)).toEqual(arena.packedLengths());
+      const adopted = new Map<number, number>();
+      const copy = new BlobArena(ownersOf(adopted), 4096, chunksMax);
+      for (const bytes of packed) expect(copy.adopt(bytes)).toBe(true);
+      expect(adopted.size).toBe(written.size);
       for (const [owner, data] of written) {
+        expect(Buffer.compare(copy.data(adopted.get(owner) as number) as Uint8Array, data)).toBe(0);
         const blob = places.get(owner) as number;
         expect(arena.name(blob)).toBe(String(owner));
         expect(Buffer.compare(arena.data(blob) as Uint8Array, data)).toBe(0);
@@ -52,6 +63,7 @@ test('there may be more large values than chunks', () => {
   const places: number[] = [];
   const owners = {
     blobOf: (owner: number) => places[owner] ?? NO_BLOB,
+    lacksBlob: () => false,
     moveBlob: (owner: number, to: number) => void (places[owner] = to),
   };
   const arena = new BlobArena(owners, 16);

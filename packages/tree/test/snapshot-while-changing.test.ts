@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
+import { finish, PieceReader } from '../src/internal.js';
 import { TIGHT } from './layout.js';
 import { TreeModel } from './tree-model.js';
 import { type At, apply, attempt, SESSIONS, type Step, steps } from './txn-generator.js';
@@ -56,6 +57,25 @@ test('a snapshot shows the tree as of its start, although txns are applied betwe
     { numRuns: runs(100) },
   );
 }, 30_000);
+
+test('pages show the tree as of their start, although txns are applied between their pieces', () => {
+  fc.assert(
+    fc.property(steps, steps, fc.integer({ min: 1, max: 9 }), (before, during, txnsPerPiece) => {
+      const machine = new Machine();
+      for (const step of before) machine.take(step);
+      const expected = machine.tree.serialize();
+      const pages = machine.tree.pages();
+      const got: Uint8Array[] = [];
+      for (const [index, step] of during.entries()) {
+        machine.take(step);
+        const piece = index % txnsPerPiece === txnsPerPiece - 1 ? pages.next() : undefined;
+        if (piece?.done === false) got.push(piece.value);
+      }
+      expect(finish(DataTree.readPages(new PieceReader([...got, ...pages]))).serialize()).toEqual(expected);
+    }),
+    { numRuns: runs(100) },
+  );
+});
 
 function takePiece({ pieces, got, max }: { pieces: Generator<Uint8Array>; got: number[]; max: number }): boolean {
   const { done, value } = pieces.next();

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type TxnResult } from '../src/index.js';
+import { finish, PieceReader } from '../src/internal.js';
 import type { StoreLayout } from '../src/znode-store.js';
 import { digestFromScratch } from './digest-twin.js';
 import { TIGHT } from './layout.js';
@@ -37,7 +38,10 @@ interface Run {
 
 function take(run: Run, step: Step, index: number): void {
   if (step.kind === 'reload') {
-    run.tree = DataTree.deserialize(run.tree.serialize(), run.layout);
+    // A tree of pages is read under another key, as at every start.
+    const layout = { ...run.layout, hashSeed: index };
+    if (index % 3 === 0) run.tree = DataTree.deserialize(run.tree.serialize(), layout);
+    else run.tree = finish(DataTree.readPages(new PieceReader([...run.tree.pages()]), layout, index % 3 === 1));
     return;
   }
   const sessionIndex = step.kind === 'one' ? step.attempt.session : index % SESSIONS.length;

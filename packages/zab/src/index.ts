@@ -1,5 +1,5 @@
 export * from './deprecated.js';
-export type { Application, Reconfiguration, ServerState, Status } from './driver/application.js';
+export type { Application, QuickRestart, Reconfiguration, ServerState, Status } from './driver/application.js';
 export type { Rejection } from './driver/channels.js';
 export { MemoryNetwork } from './driver/memory-network.js';
 export { MemoryStorage } from './driver/memory-storage.js';

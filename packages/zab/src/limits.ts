@@ -11,6 +11,10 @@ export interface Limits {
    * (ZOOKEEPER-1277).
    */
   readonly epochTxnsMax: number;
+  /** The least number of changes for which an idle or stopping server saves a snapshot. */
+  readonly earlySnapshotChangesMin?: number;
+  /** The number of steps of `QuickRestart.restoreInSteps` in one turn. */
+  readonly restoreStepsPerTurn?: number;
 }
 
 export const DEFAULT_LIMITS: Limits = { committedLogTxns: 500, epochTxnsMax: 0xff00_0000 };

@@ -16,7 +16,17 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { SessionTable } from '@quorate/session';
-import { agree, type ChangeListener, DataTree, type DataTreeOptions, formatDigest, type TxnResult } from '@quorate/tree/internal';
+import {
+  agree,
+  type ChangeListener,
+  DataTree,
+  type DataTreeOptions,
+  finish,
+  formatDigest,
+  PieceReader,
+  type Steps,
+  type TxnResult,
+} from '@quorate/tree/internal';
 import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';
 import { readPayload } from '../payload.js';
 import { headOf, joined, piecesOf } from './pieces.js';
@@ -28,6 +38,10 @@ const FORMAT_VERSION_FUZZY = 3;
 
 /** The text of a recorded configuration, followed by one of the formats above. */
 const FORMAT_VERSION_CONFIG = 4;
+
+/** The versions 2 and 3 with the tree as pages. Only a server's own store has them. */
+const FORMAT_VERSION_PAGES = 5;
+const FORMAT_VERSION_PAGES_FUZZY = 6;
 
 /** The most bytes that the version and the configuration take, at three bytes per character. */
 const CONFIG_HEAD_BYTES_MAX = 8 + 3 * CONFIG_LENGTH_MAX;
@@ -143,15 +157,30 @@ export class Database {
    * produced lazily, and txns may be applied in between.
    */
   snapshot(): Iterable<Uint8Array> {
+    return concat(this.#head(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION), this.tree.snapshot());
+  }
+
+  /**
+   * Returns the same state as `snapshot`, in the form that loads fastest. Earlier releases cannot
+   * read it, so it must not be sent to a peer.
+   *
+   * @internal
+   */
+  localSnapshot(): Iterable<Uint8Array> {
+    if (this.tree.isSparse) return this.snapshot();
+    return concat(this.#head(this.#fuzzy ? FORMAT_VERSION_PAGES_FUZZY : FORMAT_VERSION_PAGES), this.tree.pages());
+  }
+
+  /** Returns all that comes before the tree. The tree's length is not known in advance. */
+  #head(version: number): Uint8Array[] {
     const writer = new JuteWriter();
     if (this.config !== undefined) {
       writer.int(FORMAT_VERSION_CONFIG);
       writer.string(formatConfig(this.config));
     }
-    writer.int(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION);
+    writer.int(version);
     writer.buffer(this.sessions.serialize());
-    // The tree comes last and has no length prefix, because its length is not known in advance.
-    return concat(piecesOf(writer.finish()), this.tree.snapshot());
+    return piecesOf(writer.finish());
   }
 
   /**
@@ -161,15 +190,34 @@ export class Database {
    * @throws ProtocolError if the bytes are in neither format.
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
-    const reader = JuteReader.sharing(bytes);
+    return finish(Database.load({ pieces: [bytes], zxid }, options));
+  }
+
+  /**
+   * Does the work of `deserialize` in short steps. An Apache snapshot takes one long step. The
+   * pieces must never change, because the tree may keep parts of them.
+   *
+   * @param trustsDigests true to take the digests of a local snapshot's znodes as they were stored.
+   * @internal
+   */
+  static *load({ pieces, zxid }: Snapshot, options?: DataTreeOptions, trustsDigests = false): Steps<Database> {
+    const head = headOf(pieces, CONFIG_HEAD_BYTES_MAX);
+    const reader = JuteReader.sharing(head);
     const { version, config } = readHead(reader);
-    if (version === APACHE_MAGIC) return Database.readApache(JuteReader.sharing(bytes), zxid, options);
-    if (version !== FORMAT_VERSION && version !== FORMAT_VERSION_FUZZY)
+    const input = new PieceReader(pieces);
+    if (version === APACHE_MAGIC) return Database.readApache(JuteReader.sharing(yield* input.rest()), zxid, options);
+    const hasPages = version === FORMAT_VERSION_PAGES || version === FORMAT_VERSION_PAGES_FUZZY;
+    if (!hasPages && version !== FORMAT_VERSION && version !== FORMAT_VERSION_FUZZY)
       throw new ProtocolError('BAD_VALUE', `the snapshot has the unknown version ${version}`);
-    const sessions = reader.buffer();
-    if (sessions === null) throw new ProtocolError('BAD_VALUE', 'the snapshot has no session table');
-    const tree = DataTree.deserialize(bytes.subarray(bytes.length - reader.remaining), options);
-    const database = new Database(tree, SessionTable.deserialize(sessions), { fuzzy: version === FORMAT_VERSION_FUZZY });
+    input.bytes(head.length - reader.remaining);
+    const sessionBytes = input.int();
+    if (sessionBytes === -1) throw new ProtocolError('BAD_VALUE', 'the snapshot has no session table');
+    const sessions = input.bytes(sessionBytes);
+    const tree = yield* hasPages
+      ? DataTree.readPages(input, options, trustsDigests)
+      : DataTree.deserializeInSteps(yield* input.rest(), options);
+    const fuzzy = version === FORMAT_VERSION_FUZZY || version === FORMAT_VERSION_PAGES_FUZZY;
+    const database = new Database(tree, SessionTable.deserialize(sessions), { fuzzy });
     database.config = config;
     return database;
   }

@@ -3,6 +3,7 @@
  * they applied txns or restored a snapshot.
  */
 import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol/internal';
+import { Database } from '@quorate/server';
 import type { Sid, Snapshot } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 import { sameBytes } from './witness.js';
@@ -10,6 +11,11 @@ import { sameBytes } from './witness.js';
 interface Seen {
   readonly sid: Sid;
   readonly bytes: Uint8Array;
+}
+
+/** Reads a server's stored snapshot, checks its digest, and returns it as a learner gets it. */
+export function portableServerState({ zxid, pieces }: Snapshot): Snapshot {
+  return { zxid, pieces: [...Database.deserialize(concatBytes(pieces), zxid).snapshot()] };
 }
 
 export class ReplicaDigestChecker {

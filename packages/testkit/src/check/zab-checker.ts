@@ -23,6 +23,8 @@ export interface ZabCheckerOptions {
   readonly verdict: Verdict;
   /** Returns the time on a server's own clock, which is the one that its deadlines use. */
   readonly clockOf: (sid: Sid) => number;
+  /** Returns a stored snapshot in the form that all servers share. Default: as it is. */
+  readonly portable?: ((snapshot: Snapshot) => Snapshot) | undefined;
   /** The limit of txns per epoch. */
   readonly epochTxnsMax?: number | undefined;
   /** Called for each txn when the first server delivers it. */
@@ -40,6 +42,7 @@ export class ZabChecker {
   readonly #persistence: PersistenceChecker;
   readonly #primary: PrimaryChecker;
   readonly #digest: ReplicaDigestChecker;
+  readonly #portable: (snapshot: Snapshot) => Snapshot;
   /** The pieces read so far of each snapshot that is being sent, by leader and channel. */
   readonly #pieces = new Map<string, Uint8Array[]>();
   /** The payloads of the current `propose` input. Their append is the proposal. */
@@ -58,6 +61,7 @@ export class ZabChecker {
     this.#persistence = new PersistenceChecker(this.witness);
     this.#primary = new PrimaryChecker(this.witness, options.epochTxnsMax);
     this.#digest = new ReplicaDigestChecker(options.verdict);
+    this.#portable = options.portable ?? ((snapshot) => snapshot);
   }
 
   onInput(sid: Sid, input: Input): void {
@@ -233,7 +237,7 @@ export class ZabChecker {
 
   onSnapshotSaved(sid: Sid, snapshot: Snapshot): void {
     this.#persistence.onSnapshotSaved(sid, snapshot);
-    this.#digest.onState(sid, snapshot);
+    this.#digest.onState(sid, this.#portable(snapshot));
   }
 
   onStoreLost(sid: Sid, image: StoredImage): void {
@@ -246,7 +250,7 @@ export class ZabChecker {
 
   onRecovered(sid: Sid, image: StoredImage): void {
     this.#history.onRecovered(sid, image);
-    if (image.snapshot !== undefined) this.#digest.onState(sid, image.snapshot);
+    if (image.snapshot !== undefined) this.#digest.onState(sid, this.#portable(image.snapshot));
   }
 
   /** Notes the configuration with which a server is started. */

@@ -4,6 +4,7 @@ import type { Clock, Random, VirtualClock } from '@quorate/ports';
 import type { ClientMessage, ServerMessage, Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
 import type { ByteTransport, Effect, Sid, Status, Transport } from '@quorate/zab';
+import { portableServerState } from '../check/replica-digest-checker.js';
 import type { Verdict } from '../check/verdict.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { EnsembleRecorder } from '../simulation/ensemble-recorder.js';
@@ -57,6 +58,7 @@ export function simulateServers({
     config: configOf(knobs),
     verdict,
     clockOf: (sid) => ensemble.clockOf(sid),
+    portable: portableServerState,
     epochTxnsMax: knobs.limits.epochTxnsMax,
   });
   const ensemble: SimEnsemble<SimulatedServer> = new SimEnsemble({

@@ -109,6 +109,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
   const limits = streams.stream('knobs: limits');
   const wire = streams.stream('knobs: wire');
   const keep = streams.stream('knobs: keep');
+  const restart = streams.stream('knobs: restart');
   // Some seeds keep so few txns that a learner needs a snapshot after even a short absence.
   const keepsLittleHistory = chance(keep, 200);
   const tickTimeMs = pick(time, [50, 100, 100, 100, 100, 100, 100, 100]);
@@ -130,6 +131,8 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
       ...(chance(limits, 600) && { committedLogTxns: between(limits, 0, 20) }),
       ...(keepsLittleHistory && { committedLogTxns: between(keep, 0, 2) }),
       ...(chance(limits, 500) && { epochTxnsMax: between(limits, 20, 400) }),
+      ...(chance(restart, 500) && { earlySnapshotChangesMin: between(restart, 1, 20) }),
+      ...(chance(restart, 500) && { restoreStepsPerTurn: 1 }),
     },
     latencyMinMs: 0.125,
     latencyMaxMs,

@@ -3,6 +3,7 @@ import { VirtualClock } from '@quorate/ports';
 import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
+import { portableServerState } from '../check/replica-digest-checker.js';
 import { Verdict, type Violation } from '../check/verdict.js';
 import { type Entry, isReplaceable } from '../check/witness.js';
 import { ZabChecker } from '../check/zab-checker.js';
@@ -118,6 +119,7 @@ class Simulation {
       reconfigurable: knobs.reconfigures === true ? { sids: sidsOf(knobs), configIn } : undefined,
       verdict: this.#verdict,
       clockOf,
+      portable: options.level === 'zab' ? undefined : portableServerState,
       epochTxnsMax: knobs.limits.epochTxnsMax,
       onCommitted: (entry) => this.#onCommitted?.(entry),
     });

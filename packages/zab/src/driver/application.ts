@@ -75,6 +75,22 @@ export interface Reconfiguration extends ConfigReader {
   proposeNoOp(): void;
 }
 
+/** An application's part in starting quickly, and in keeping the event loop free meanwhile. */
+export interface QuickRestart {
+  /**
+   * Returns the state like `Application.snapshot`, for this server's own storage. No peer gets
+   * these bytes, so they may have another format. They are not copied.
+   */
+  localSnapshot(): Iterable<Uint8Array>;
+  /**
+   * Takes the place of `Application.restore`, for snapshots of both kinds. The driver takes a few
+   * steps in each turn, and calls no other method until the last step has replaced the state.
+   */
+  restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid): Iterator<void>;
+  /** The number of changes delivered so far beyond one for each txn. A start must repeat them. */
+  readonly extraChanges: number;
+}
+
 /** The state of a server as ZooKeeper names it. */
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'OBSERVING' | 'LEADING';
 

@@ -4,7 +4,7 @@ import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input } from '../io.js';
 import type { Limits } from '../limits.js';
 import type { Config, Sid } from '../membership/config.js';
-import type { Application, Reconfiguration } from './application.js';
+import type { Application, QuickRestart, Reconfiguration } from './application.js';
 import type { Rejection } from './channels.js';
 import type { Storage } from './storage.js';
 import type { Transport } from './transport.js';
@@ -15,6 +15,8 @@ export interface ReplicaOptions {
   readonly config: Config;
   /** The application's part in changing the members. Without it, they never change. */
   readonly reconfiguration?: Reconfiguration | undefined;
+  /** The application's part in starting quickly. Without it, a snapshot is restored at once. */
+  readonly quickRestart?: QuickRestart | undefined;
   readonly transport: Transport;
   readonly storage: Storage;
   readonly clock: Clock;

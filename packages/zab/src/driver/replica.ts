@@ -28,9 +28,9 @@ import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
-import { SnapshotSchedule } from './snapshot-schedule.js';
+import { Snapshotter } from './snapshotter.js';
 import { startTransport } from './start-transport.js';
-import type { Storage, StoredImage } from './storage.js';
+import type { Snapshot, Storage, StoredImage } from './storage.js';
 import { Timers } from './timers.js';
 
 const NOTHING = new Uint8Array(0);
@@ -51,7 +51,7 @@ export class Replica {
   readonly #syncs = new OpenSyncs();
   readonly #onInput: ReplicaOptions['onInput'];
   readonly #onEffect: ReplicaOptions['onEffect'];
-  readonly #snapshots: SnapshotSchedule;
+  readonly #snapshots: Snapshotter;
   #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   /** The leader role, for as long as the application has been told that it leads and serves. */
@@ -67,9 +67,6 @@ export class Replica {
   #txnsLeft = 0;
   /** The last txn that the application was given. */
   #applied = 0 as Zxid;
-  #savingSnapshot = false;
-  /** True from the order to install a leader's snapshot until the application has its state. */
-  #awaitsRestore = false;
   readonly #timers: Timers;
   readonly #channels: Channels;
 
@@ -88,7 +85,12 @@ export class Replica {
     this.#guarded = new GuardedApplication(options.application, options.copyBytes ?? true);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
-    this.#snapshots = new SnapshotSchedule(options.snapshotEvery);
+    this.#snapshots = new Snapshotter(options, {
+      application: this.#guarded,
+      applied: () => this.#applied,
+      onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
+      onFailure: (error) => this.#fail(error),
+    });
     this.#timers = new Timers(options.clock, (input) => this.#enqueue(input));
     this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
   }
@@ -204,6 +206,7 @@ export class Replica {
     this.#leading = undefined;
     this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
     this.#inbox.clear();
+    this.#snapshots.stop();
     this.#timers.stop();
     try {
       if (this.#started) this.#options.transport.stop();
@@ -311,26 +314,54 @@ export class Replica {
     return true;
   }
 
+  /**
+   * Saves a snapshot early if this server has been idle for a second, so that its next start
+   * replays little. Call it regularly, and not from a method of the application.
+   */
+  snapshotIfIdle(): void {
+    this.#snapshots.saveIfIdle();
+  }
+
+  /**
+   * Saves a snapshot before a stop, if that makes the next start notably quicker. Do not call it
+   * from a method of the application.
+   *
+   * @param done called when the snapshot is durable or the server has stopped, or after 2 s.
+   * @returns false if no snapshot is worth the wait. `done` is not called then.
+   */
+  snapshotBeforeStop(done: () => void): boolean {
+    return this.#snapshots.saveBeforeStop(done);
+  }
+
   #joinEnsemble(image: StoredImage): void {
-    const { sid, config, limits, transport, founding } = this.#options;
+    const { sid, config, limits, founding } = this.#options;
     try {
       const timing = this.#timing;
       const configReader = this.#options.reconfiguration;
       this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
-      if (image.snapshot !== undefined) {
-        this.#guarded.restore(image.snapshot.pieces, image.snapshot.zxid);
-        this.#applied = image.snapshot.zxid;
-        this.#snapshots.onRestored(image.snapshot.pieces);
-      }
-      startTransport(transport, {
-        onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
-        onChannel: (from, channel) => this.#channels.accept(from, channel),
-      });
+      if (image.snapshot === undefined) this.#meetPeers();
+      else this.#restore(image.snapshot, this.#meetPeers);
     } catch (error) {
       this.#fail(error as Error);
-      return;
     }
+  }
+
+  readonly #meetPeers = (): void => {
+    if (this.#stopped) return;
+    startTransport(this.#options.transport, {
+      onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
+      onChannel: (from, channel) => this.#channels.accept(from, channel),
+    });
     this.#enqueue({ type: 'start' });
+  };
+
+  /** Restores the application. If that takes several turns, all effects and inputs wait. */
+  #restore(snapshot: Snapshot, done?: () => void): void {
+    this.#snapshots.restore(snapshot, () => {
+      this.#applied = snapshot.zxid;
+      done?.();
+    });
+    if (this.#snapshots.isRestoring) this.#schedule();
   }
 
   /** The role of a server that serves, or of a leader that has only paused. */
@@ -377,13 +408,14 @@ export class Replica {
     this.#inTurn = true;
     this.#txnsLeft = TURN_TXNS_MAX;
     try {
+      this.#snapshots.continueRestore();
       while (this.#performEffects() && this.#stepNextInput());
     } catch (error) {
       this.#fail(error as Error);
     } finally {
       this.#inTurn = false;
     }
-    if (this.#txnsLeft <= 0) this.#schedule();
+    if (this.#isTurnOver) this.#schedule();
   };
 
   /** Feeds the next input to the core. Returns false if there is none. */
@@ -402,7 +434,7 @@ export class Replica {
     const { effects } = this.#peer as Peer;
     // Performing an effect only queues inputs, so the array does not grow during this loop.
     while (this.#effectsPerformed < effects.length) {
-      if (this.#stopped || this.#txnsLeft <= 0) return false;
+      if (this.#stopped || this.#isTurnOver) return false;
       const effect = effects[this.#effectsPerformed++] as Effect;
       this.#onEffect?.(effect);
       // The `onEffect` callback may have stopped the server.
@@ -410,7 +442,12 @@ export class Replica {
     }
     empty(effects);
     this.#effectsPerformed = 0;
-    return !this.#stopped && this.#txnsLeft > 0;
+    return !this.#stopped && !this.#isTurnOver;
+  }
+
+  /** True if further effects and inputs must wait for another turn. */
+  get #isTurnOver(): boolean {
+    return this.#txnsLeft <= 0 || this.#snapshots.isRestoring;
   }
 
   #perform(effect: Effect): void {
@@ -429,7 +466,7 @@ export class Replica {
         this.#applied = lastZxidOf(effect.run);
         this.#guarded.deliver(effect.run);
         this.#txnsLeft -= effect.run.payloads.length;
-        this.#countDelivered(effect.run);
+        this.#snapshots.onDelivered(effect.run);
         return;
       case 'notify':
         this.#options.transport.notify(effect.to, effect.notification);
@@ -459,7 +496,7 @@ export class Replica {
         this.#storage.saveCurrentEpoch(effect.epoch, this.#onCompleted);
         return;
       case 'installSnapshot':
-        this.#awaitsRestore = true;
+        this.#snapshots.expectRestore();
         this.#storage.installSnapshot(effect.snapshot, effect.runs, this.#onCompleted);
         return;
       case 'mend':
@@ -475,10 +512,7 @@ export class Replica {
         this.#timers.cancel(effect.name);
         return;
       case 'restore':
-        this.#awaitsRestore = false;
-        this.#applied = effect.snapshot.zxid;
-        this.#snapshots.onRestored(effect.snapshot.pieces);
-        this.#guarded.restore(effect.snapshot.pieces, effect.snapshot.zxid);
+        this.#restore(effect.snapshot);
         return;
       case 'status':
         this.#setStatus(effect.status);
@@ -550,28 +584,6 @@ export class Replica {
     this.#inbox.complete();
     this.#schedule();
   };
-
-  #countDelivered(run: Run): void {
-    this.#snapshots.onDelivered(run.payloads);
-    if (!this.#savingSnapshot && (this.#snapshots.isDue || this.#isSnapshotWanted)) this.#saveSnapshot();
-  }
-
-  /** True if the store asks for a snapshot, and the state is not about to be replaced. */
-  get #isSnapshotWanted(): boolean {
-    return !this.#awaitsRestore && this.#options.storage.wantsSnapshot?.(this.#applied) === true;
-  }
-
-  #saveSnapshot(): void {
-    this.#savingSnapshot = true;
-    const zxid = this.#applied;
-    this.#options.storage.saveSnapshot(zxid, this.#snapshots.begin(this.#guarded.snapshot()), (error) => {
-      this.#savingSnapshot = false;
-      if (error !== undefined) return this.#fail(error);
-      this.#enqueue({ type: 'snapshotSaved', zxid });
-      // On a full disk no further txn is delivered until a snapshot has freed the log.
-      if (this.#applied > zxid && this.#isSnapshotWanted) this.#saveSnapshot();
-    });
-  }
 
   /** Stops the server and reports the error. */
   #fail(error: Error): void {

@@ -1,50 +1,109 @@
 /**
  * Decides when a server saves a snapshot (`SyncRequestProcessor.shouldSnapshot`).
  *
- * The txns since the last snapshot stay in memory, so their number and their size are limited. Both
- * limits grow with the state. Otherwise the cost of snapshots per txn would grow without bound.
+ * The txns since the last snapshot stay in memory, and a start must replay them. So their changes
+ * and their size are limited. Both limits grow with the state. Otherwise the cost of snapshots per
+ * txn would grow without bound.
+ *
+ * A snapshot delays no write if the server is idle or about to stop. It then comes early.
  */
 
-const TXNS_DEFAULT = 100_000;
+const CHANGES_DEFAULT = 100_000;
 
-/** The divisor that turns the size of a large snapshot into the default interval in txns. */
-const SNAPSHOT_BYTES_PER_TXN = 1024;
+/** The divisor that turns the size of a large snapshot into the default interval in changes. */
+const SNAPSHOT_BYTES_PER_CHANGE = 1024;
 
 /** The total size of txns that triggers a snapshot, unless the last snapshot was larger. */
 const LOG_BYTES = 256 * 1024 * 1024;
 
+/** The part of a full interval that is worth an early snapshot. */
+const EARLY_SHARE = 1 / 10;
+
+/** The most txns with which a period of `IDLE_MS` counts as idle. Sessions still come and go. */
+const IDLE_TXNS_MAX = 10;
+const IDLE_MS = 1_000;
+
+/** The longest wait for a snapshot before a stop, and the largest state that may take no longer. */
+export const STOP_WAIT_MS = 2_000;
+const STOP_SNAPSHOT_BYTES_MAX = 512 * 1024 * 1024;
+
+export interface SnapshotScheduleOptions {
+  /** A fixed limit on the number of txns, which replaces the default limit on changes. */
+  readonly snapshotEvery?: number | undefined;
+  readonly earlyChangesMin?: number | undefined;
+  /** Returns `QuickRestart.extraChanges`. */
+  readonly extraChanges: () => number;
+}
+
 export class SnapshotSchedule {
-  readonly #snapshotEvery: number | undefined;
+  readonly #options: SnapshotScheduleOptions;
   /** The size of the last snapshot. */
   #snapshotBytes = 0;
   /** The number of txns delivered since that snapshot began. */
   #txns = 0;
   #txnBytes = 0;
+  /** The application's count of extra changes when that snapshot began. */
+  #extraChangesBefore = 0;
+  /** The beginning of the period in which idleness is judged, and the txns since. */
+  #periodBeganMs: number | undefined;
+  #periodTxns = 0;
 
-  /** @param snapshotEvery a fixed limit on the number of txns, which replaces the default. */
-  constructor(snapshotEvery?: number) {
-    this.#snapshotEvery = snapshotEvery;
+  constructor(options: SnapshotScheduleOptions) {
+    this.#options = options;
   }
 
   get isDue(): boolean {
-    const txnsMax = this.#snapshotEvery ?? Math.max(TXNS_DEFAULT, this.#snapshotBytes / SNAPSHOT_BYTES_PER_TXN);
-    return this.#txns >= txnsMax || this.#txnBytes >= Math.max(LOG_BYTES, this.#snapshotBytes);
+    const { snapshotEvery } = this.#options;
+    const isLong = snapshotEvery === undefined ? this.#changes >= this.#changesMax : this.#txns >= snapshotEvery;
+    return isLong || this.#txnBytes >= this.#txnBytesMax;
+  }
+
+  get isDueBeforeStop(): boolean {
+    return this.#isDueEarly && this.#snapshotBytes <= STOP_SNAPSHOT_BYTES_MAX;
+  }
+
+  /** Ends the present period if it is long enough. Returns true if it calls for a snapshot. */
+  onTick(nowMs: number): boolean {
+    this.#periodBeganMs ??= nowMs;
+    if (nowMs - this.#periodBeganMs < IDLE_MS) return false;
+    const wasIdle = this.#periodTxns <= IDLE_TXNS_MAX;
+    this.#periodBeganMs = nowMs;
+    this.#periodTxns = 0;
+    return wasIdle && this.#isDueEarly;
   }
 
   onDelivered(payloads: readonly Uint8Array[]): void {
     this.#txns += payloads.length;
+    this.#periodTxns += payloads.length;
     for (const payload of payloads) this.#txnBytes += payload.length;
   }
 
   onRestored(pieces: readonly Uint8Array[]): void {
     this.#reset();
-    for (const piece of pieces) this.#snapshotBytes += piece.length;
+    this.#snapshotBytes = pieces.reduce((bytes, { length }) => bytes + length, 0);
   }
 
   /** Begins a snapshot. Returns the same pieces, and measures them as the storage reads them. */
   begin(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
     this.#reset();
     return this.#measure(pieces);
+  }
+
+  get #isDueEarly(): boolean {
+    const { earlyChangesMin = EARLY_SHARE * this.#changesMax } = this.#options;
+    return this.#changes >= earlyChangesMin || this.#txnBytes >= EARLY_SHARE * this.#txnBytesMax;
+  }
+
+  get #changes(): number {
+    return this.#txns + this.#options.extraChanges() - this.#extraChangesBefore;
+  }
+
+  get #changesMax(): number {
+    return Math.max(CHANGES_DEFAULT, this.#snapshotBytes / SNAPSHOT_BYTES_PER_CHANGE);
+  }
+
+  get #txnBytesMax(): number {
+    return Math.max(LOG_BYTES, this.#snapshotBytes);
   }
 
   *#measure(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
@@ -57,8 +116,8 @@ export class SnapshotSchedule {
   }
 
   #reset(): void {
-    this.#snapshotBytes = 0;
     this.#txns = 0;
     this.#txnBytes = 0;
+    this.#extraChangesBefore = this.#options.extraChanges();
   }
 }

@@ -1,0 +1,144 @@
+/** Saves a server's snapshots when they are due, and restores its application from snapshots. */
+import type { Timer } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import type { Run } from '../log.js';
+import type { GuardedApplication } from './guarded-application.js';
+import type { ReplicaOptions } from './replica-options.js';
+import { SnapshotSchedule, STOP_WAIT_MS } from './snapshot-schedule.js';
+import type { Snapshot } from './storage.js';
+
+const RESTORE_STEPS_PER_TURN = 16;
+
+/** The driver, as far as snapshots need it. */
+export interface SnapshotterHost {
+  readonly application: GuardedApplication;
+  /** Returns the last txn that the application has. */
+  applied(): Zxid;
+  onSaved(zxid: Zxid): void;
+  onFailure(error: Error): void;
+}
+
+export class Snapshotter {
+  readonly #options: ReplicaOptions;
+  readonly #host: SnapshotterHost;
+  readonly #schedule: SnapshotSchedule;
+  #isSaving = false;
+  #isStopped = false;
+  /** True from the order to install a leader's snapshot until the application has its state. */
+  #awaitsRestore = false;
+  /** The restore that is under way. */
+  #restoring: { readonly steps: Iterator<void>; readonly done: () => void } | undefined;
+  /** The callers that wait for a snapshot before they stop the server. */
+  #stoppers: { readonly timer: Timer; readonly done: () => void }[] = [];
+
+  constructor(options: ReplicaOptions, host: SnapshotterHost) {
+    const { snapshotEvery, limits, quickRestart } = options;
+    this.#options = options;
+    this.#host = host;
+    const extraChanges = (): number => quickRestart?.extraChanges ?? 0;
+    this.#schedule = new SnapshotSchedule({ snapshotEvery, earlyChangesMin: limits?.earlySnapshotChangesMin, extraChanges });
+  }
+
+  // Saving
+
+  onDelivered(run: Run): void {
+    this.#schedule.onDelivered(run.payloads);
+    if (!this.#isSaving && (this.#schedule.isDue || this.#isWanted)) this.#save();
+  }
+
+  saveIfIdle(): void {
+    if (this.#schedule.onTick(this.#options.clock.now()) && this.#maySave) this.#saveEarly();
+  }
+
+  /** Returns false if no snapshot is worth the wait. Otherwise calls `done` in a later turn. */
+  saveBeforeStop(done: () => void): boolean {
+    if (this.#maySave && this.#schedule.isDueBeforeStop) this.#saveEarly();
+    if (!this.#isSaving || this.#isStopped) return false;
+    this.#stoppers.push({ done, timer: this.#options.clock.setTimer(STOP_WAIT_MS, () => this.#releaseStoppers()) });
+    return true;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#restoring = undefined;
+    this.#releaseStoppers();
+  }
+
+  get #maySave(): boolean {
+    return !this.#isSaving && !this.#awaitsRestore && !this.#isStopped;
+  }
+
+  /** True if the store asks for a snapshot, and the state is not about to be replaced. */
+  get #isWanted(): boolean {
+    return !this.#awaitsRestore && this.#options.storage.wantsSnapshot?.(this.#host.applied()) === true;
+  }
+
+  /** Saves a snapshot outside the driver's turn, which would catch an exception. */
+  #saveEarly(): void {
+    try {
+      this.#save();
+    } catch (error) {
+      this.#host.onFailure(error as Error);
+    }
+  }
+
+  #save(): void {
+    this.#isSaving = true;
+    const { storage, quickRestart } = this.#options;
+    const zxid = this.#host.applied();
+    const pieces = quickRestart?.localSnapshot() ?? this.#host.application.snapshot();
+    storage.saveSnapshot(zxid, this.#schedule.begin(pieces), (error) => {
+      this.#isSaving = false;
+      if (error !== undefined) return this.#host.onFailure(error);
+      this.#host.onSaved(zxid);
+      // On a full disk no further txn is delivered until a snapshot has freed the log.
+      if (this.#host.applied() > zxid && this.#isWanted) this.#save();
+      this.#releaseStoppers();
+    });
+  }
+
+  #releaseStoppers(): void {
+    for (const { timer, done } of this.#stoppers.splice(0)) {
+      timer.cancel();
+      this.#options.clock.defer(done);
+    }
+  }
+
+  // Restoring
+
+  /** Notes that a leader's snapshot is being installed, which will replace the state. */
+  expectRestore(): void {
+    this.#awaitsRestore = true;
+  }
+
+  /** Begins to restore the application. Calls `done` now, or from a later `continueRestore`. */
+  restore({ pieces, zxid }: Snapshot, done: () => void): void {
+    this.#schedule.onRestored(pieces);
+    const steps = this.#options.quickRestart?.restoreInSteps(pieces, zxid);
+    this.#awaitsRestore = steps !== undefined;
+    if (steps === undefined) {
+      this.#host.application.restore(pieces, zxid);
+      done();
+      return;
+    }
+    this.#restoring = { steps, done };
+    this.continueRestore();
+  }
+
+  get isRestoring(): boolean {
+    return this.#restoring !== undefined;
+  }
+
+  /** Takes the steps of one turn, if a restore is under way. */
+  continueRestore(): void {
+    const restoring = this.#restoring;
+    if (restoring === undefined) return;
+    for (let left = this.#options.limits?.restoreStepsPerTurn ?? RESTORE_STEPS_PER_TURN; left > 0; left--) {
+      if (restoring.steps.next().done !== true) continue;
+      this.#restoring = undefined;
+      this.#awaitsRestore = false;
+      restoring.done();
+      return;
+    }
+  }
+}

@@ -65,7 +65,8 @@ const GROUPS = {
     moves: { shows: 'a tree moves from Apache to Quorate and back unchanged', needs: APACHE },
     sasl: {
       shows: 'logins by Kerberos and DIGEST-MD5 work as they do with Apache',
-      needs: 'zookeeper default-jdk-headless krb5-kdc krb5-admin-server krb5-user python3-kazoo python3-pytest python3-pure-sasl python3-kerberos',
+      needs:
+        'zookeeper default-jdk-headless krb5-kdc krb5-admin-server krb5-user python3-kazoo python3-pytest python3-pure-sasl python3-kerberos',
     },
     reconfig: {
       shows: 'replacing every server under load loses no write and no session',

@@ -4,6 +4,7 @@
  *
  *     --only client   our client and our shell log in at Apache's server
  *     --only jaas     we read a jaas.conf as the JDK does
+ *     --only servers  our servers run on a Hadoop cluster's files, and name why a login fails
  *     --only zkcli    zkCli.sh logs in at our server; kazoo gives up at one without SASL
  *     --only kazoo    kazoo's own SASL tests pass at our server
  *     --only files    the same files admit the same clients at Apache's server and at ours
@@ -19,6 +20,7 @@ import { Kdc } from '../harness/kdc.ts';
 import { jaasAsTheJdk } from './jaas-as-the-jdk.ts';
 import { kazooSuite } from './kazoo-suite.ts';
 import { ourClient } from './our-client.ts';
+import { ourServers } from './our-servers.ts';
 import type { Part } from './part.ts';
 import { sameFiles } from './same-files.ts';
 import { theirClients } from './their-clients.ts';
@@ -27,6 +29,7 @@ import { underApachesLeader } from './under-apaches-leader.ts';
 const PARTS: Readonly<Record<string, Part>> = {
   client: ourClient,
   jaas: jaasAsTheJdk,
+  servers: ourServers,
   zkcli: theirClients,
   kazoo: kazooSuite,
   files: sameFiles,

@@ -8,7 +8,7 @@ import { run } from '../../scripts/run.ts';
 const PROGRAM = `(async ({ connect, startServer }) => {
   const server = await startServer({ memory: true, client: { host: '127.0.0.1', port: 0 } });
   const sasl = { mechanism: 'GSSAPI', keytab: 'missing.keytab' };
-  await connect('127.0.0.1:' + server.port, { sasl, connectTimeoutMs: 60000 }).catch((error) => console.log(error.code, error.message));
+  await connect(server.clientAddress, { sasl, connectTimeoutMs: 60000 }).catch((error) => console.log(error.code, error.message));
   await server.close();
 })`;
 

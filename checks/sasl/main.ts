@@ -9,6 +9,8 @@
  *     --only kazoo    kazoo's own SASL tests pass at our server
  *     --only files    the same files admit the same clients at Apache's server and at ours
  *     --only mixed    with --full: a login at our follower counts at Apache's leader
+ *     --only peers    quorum.auth.* between Apache's servers and ours
+ *     --only causes   our servers say why a peer's login by Kerberos fails
  *     --full          more cases
  *
  * Exits with 1 if a scene fails, and with 2 if it cannot start.
@@ -17,11 +19,13 @@ import { parseArgs } from 'node:util';
 import { inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
 import { Kdc } from '../harness/kdc.ts';
+import { betweenServers } from './between-servers.ts';
 import { jaasAsTheJdk } from './jaas-as-the-jdk.ts';
 import { kazooSuite } from './kazoo-suite.ts';
 import { ourClient } from './our-client.ts';
 import { ourServers } from './our-servers.ts';
 import type { Part } from './part.ts';
+import { peerFailures } from './peer-failures.ts';
 import { sameFiles } from './same-files.ts';
 import { theirClients } from './their-clients.ts';
 import { underApachesLeader } from './under-apaches-leader.ts';
@@ -34,6 +38,8 @@ const PARTS: Readonly<Record<string, Part>> = {
   kazoo: kazooSuite,
   files: sameFiles,
   mixed: underApachesLeader,
+  peers: betweenServers,
+  causes: peerFailures,
 };
 
 async function main(): Promise<boolean> {

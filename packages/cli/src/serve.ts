@@ -276,6 +276,7 @@ function describeServer(server: RunningServer, { memory, dataDir, admin, metrics
     ...(webSocketAddress === undefined ? [] : [`clients by WebSocket ws://${webSocketAddress}`]),
     ...(adminAddress === undefined ? [] : [`admin ${admin?.tls ? 'https' : 'http'}://${adminAddress}/commands`]),
     ...(metricsAddress === undefined ? [] : [`metrics ${metrics?.tls ? 'https' : 'http'}://${metricsAddress}/metrics`]),
+    ...(metrics?.plainPort === undefined ? [] : [`metrics by plain HTTP on port ${metrics.plainPort}`]),
   ];
 }
 

@@ -139,7 +139,7 @@ describe.each([1, 2])('server %i speaks', (from) => {
     ['no login', { stage: ACCEPTS }, {}, 'learnerRequireSasl=true', 'it does not log in'],
     ['a peer without SASL', {}, { stage: OFF }, 'quorum.auth.enableSasl=true', 'the peer insists on SASL'],
     ['a name of another', {}, { accept: acceptAs('zk', 'root') }, 'under another name', 'under another name'],
-    ['the principal of a user', {}, kerberos('ann@R'), 'service/host@REALM', 'service/host@REALM'],
+    ['the principal of a user (CVE-2023-44981)', {}, kerberos('ann@R'), 'service/host@REALM', 'service/host@REALM'],
     ['the principal of another host', {}, kerberos('zk/zk9@R'), 'in no server.N line', 'in no server.N line'],
     ['endless rounds', { login: more }, { accept: more }, 'after 6 rounds', 'closed the connection during the login'],
     ['a mechanism that hangs', {}, { accept: () => 'SILENT' }, 'Its log has the cause', 'may wait for a KDC'],

@@ -6,7 +6,7 @@ import { CONFIG_PATH, encodeTxn, encodeUtf8, makeZxid, OpCode } from '@quorate/p
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
-import { examineDataDirectory, exportApache, formatStore, type ServerConfig } from '../src/index.js';
+import { acceptDigestMd5, examineDataDirectory, exportApache, formatStore, type ServerConfig } from '../src/index.js';
 import { ServerJoin } from '../src/server-join.js';
 import { addressOf, ChangingEnsemble, clientOf } from './support/changing-ensemble.ts';
 import { until } from './support/peer-world.ts';
@@ -60,6 +60,24 @@ async function pair(own: ServerConfig = {}) {
   await (await clientOf(joiner)).create('/both');
   return { ...world, joiner };
 }
+
+test('a server logs in to join members that demand it', async () => {
+  const ensemble = new ChangingEnsemble({
+    sasl: { mechanism: acceptDigestMd5({ admin: 'secret' }), superUsers: ['admin'] },
+    enforceAuth: ['sasl'],
+  });
+  const [one, two] = [await addressOf(1), await addressOf(2)];
+  const founder = await ensemble.start(two);
+  await founder.ready();
+  const hosts = founder.clientAddress as string;
+  const joinBy = (password: string) =>
+    ensemble.start(one, [], { join: { hosts, sasl: { mechanism: 'DIGEST-MD5', username: 'admin', password } } });
+  await expect(ensemble.start(one, [], { join: hosts })).rejects.toThrow('the members demand a login');
+  await expect(joinBy('wrong')).rejects.toThrow('the name or the password is wrong');
+  const joiner = await joinBy('secret');
+  await joiner.ready();
+  expect(joiner.config.voters).toEqual([1, 2]);
+});
 
 test('a member moves its three ports, and finds them again after a restart', async () => {
   const { ensemble, founder, joiner, one, two } = await pair();

@@ -26,7 +26,8 @@ export const sources = Object.fromEntries([
  * @param {string} outDir
  */
 export function writeDeclarations(outDir) {
-  const config = 'tsconfig.declarations.json';
+  // Two builds may run at the same time.
+  const config = `tsconfig.declarations-${process.pid}.json`;
   const options = {
     extends: './.config/tsconfig.node.json',
     compilerOptions: {

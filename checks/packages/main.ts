@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
+import { inParallel } from '../harness/parallel.ts';
 import { tryBundlers } from './bundlers.ts';
 import { tryWithKoffi, tryWithoutKoffi } from './kerberos.ts';
 import { tryMachineGuide } from './machine-guide.ts';
@@ -51,10 +52,7 @@ await run(root, process.execPath, 'scripts/tarball.mjs', tarball);
 if (values.manual) {
   await tryManual((await install(join(work, 'manual'), { quorate: `file:${tarball}`, ...IMPORTED })).folder);
 } else {
-  if (!values.managers) {
-    await trySinglePackage();
-    await trySeparatePackages();
-  }
+  if (!values.managers) await Promise.all([trySinglePackage(), trySeparatePackages()]);
   if (values.managers || values.all) await tryManagers(join(work, 'managers'), tarball, { alwaysBuild: values.all });
 }
 
@@ -103,12 +101,15 @@ async function trySinglePackage(): Promise<void> {
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
   console.log(`Installed from the tarball in ${seconds} s, its command runs, and the README's examples print what they say.`);
-  await Promise.all([trySuites(folder), tryManual(folder)]);
-  await tryMachineGuide(folder);
-  await tryServices(folder);
-  await tryWithoutKoffi(folder);
-  await tryWithKoffi((await install(join(work, 'kerberos'), { quorate: `file:${tarball}`, koffi: '3' })).folder);
-  await tryBundlers(folder, join(work, 'bundles'));
+  await inParallel(2, [
+    () => tryManual(folder),
+    () => trySuites(folder),
+    () => tryBundlers(folder, join(work, 'bundles')),
+    () => tryServices(folder),
+    () => tryMachineGuide(folder),
+    () => tryWithoutKoffi(folder),
+    async () => tryWithKoffi((await install(join(work, 'kerberos'), { quorate: `file:${tarball}`, koffi: '3' })).folder),
+  ]);
   if (!values.all) return;
   const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
   for (const name of ['node22', 'node24']) {

@@ -6,6 +6,7 @@ import type { Message } from '@quorate/zab';
 import fc from 'fast-check';
 import { ByteQueue } from '../../packages/zab/src/wire/byte-queue.ts';
 import type { ByteChannel } from '../../packages/zab/src/wire/byte-transport.ts';
+import { MessageEncoder } from '../../packages/zab/src/wire/framed-channel.ts';
 import { encodeMessage } from '../../packages/zab/src/wire/message-codec.ts';
 import type { WireViolation } from '../../packages/zab/src/wire/violation.ts';
 import type { PacketLink } from '../../packages/zab/src/wire/zookeeper/packet-link.ts';
@@ -78,6 +79,7 @@ function listen(end: End, bytes: Uint8Array): void {
     answerTimeoutMs: 1_000,
     payloads: zookeeperPayloads,
     writer: new JuteWriter(),
+    encoder: new MessageEncoder(),
     links: new Set(),
     acceptLearner: (_from, channel) => ({
       onMessage: ({ type }) => {

@@ -12,7 +12,7 @@ import { HostView, SILENT_LOOKS_MAX } from '../../src/places/thread/host-view.js
 
 // From its sources, each thread would load for more than a second.
 vi.mock('../../src/places/thread-code.js', async () => {
-  const { threadProgram } = await import('../../../../scripts/embed-thread.mjs');
+  const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });
 vi.setConfig({ testTimeout: 180_000 });

@@ -33,23 +33,29 @@ beforeEach(async () => {
 
 afterEach(() => ensemble.close());
 
+/** Returns a list that gets the calls of the client from now on, grouped by round trip. */
+function recordFlights(): string[][] {
+  const flights: string[][] = [];
+  let unanswered = 0;
+  for (const name of ['create', 'multi', 'getChildren'] as const) {
+    const call = client[name].bind(client) as (...args: unknown[]) => Promise<never>;
+    vi.spyOn(client, name).mockImplementation((...args: unknown[]) => {
+      if (unanswered === 0) flights.push([]);
+      unanswered++;
+      flights.at(-1)?.push(name);
+      // Any answer ends a flight.
+      const flight = flights.length;
+      return call(...args).finally(() => {
+        if (flight === flights.length) unanswered = 0;
+      });
+    });
+  }
+  return flights;
+}
+
 describe('a lock', () => {
   it('is acquired in one flight, and in two if its directory is missing', async () => {
-    const flights: string[][] = [];
-    let unanswered = 0;
-    for (const name of ['create', 'multi', 'getChildren'] as const) {
-      const call = client[name].bind(client) as (...args: unknown[]) => Promise<never>;
-      vi.spyOn(client, name).mockImplementation((...args: unknown[]) => {
-        if (unanswered === 0) flights.push([]);
-        unanswered++;
-        flights.at(-1)?.push(name);
-        // Any answer ends a flight.
-        const flight = flights.length;
-        return call(...args).finally(() => {
-          if (flight === flights.length) unanswered = 0;
-        });
-      });
-    }
+    const flights = recordFlights();
     const lock = new Lock(client, '/a');
     for (let cycle = 0; cycle < 2; cycle++) await settled(lock.run(() => {}));
     expect(flights).toEqual([
@@ -57,6 +63,23 @@ describe('a lock', () => {
       ['multi', 'create', 'getChildren'],
       ['create', 'getChildren'],
     ]);
+  });
+
+  it('is acquired in one flight while the client keeps using new names', async () => {
+    const flights = recordFlights();
+    const flightsOf = async (path: string): Promise<string[][]> => {
+      await settled(new Lock(client, path).run(() => {}));
+      return flights.splice(0);
+    };
+    const other = await settled(ensemble.connect());
+    const held = await settled(new Lock(other, '/taken').acquire());
+    for (let name = 0; name < 8; name++) expect(await flightsOf(`/${name}`)).toHaveLength(2);
+    expect(await flightsOf('/new')).toEqual([['multi', 'create', 'getChildren']]);
+    expect(await flightsOf('/new')).toEqual([['create', 'getChildren']]);
+    expect(await settled(new Lock(client, '/taken').tryAcquire())).toBeUndefined();
+    expect(flights.splice(0)).toEqual([['multi', 'create', 'getChildren']]);
+    await settled(held.release());
+    expect(await flightsOf('/taken')).toEqual([['create', 'getChildren']]);
   });
 
   it('has one holder at a time, in the order in which they came, with growing tokens', async () => {

@@ -21,6 +21,9 @@ const REMEMBERED_MAX = 100_000;
 /** The number of old directories that are examined for each new one, because some are in use. */
 const EXAMINED = 2;
 
+/** The number of new directories in a row that show a client which uses each name once. */
+const STREAK_MIN = 8;
+
 const directoriesByClient = new WeakMap<Client, Directories>();
 
 /**
@@ -34,17 +37,34 @@ export function makeDirectory(client: Client, path: string, acl: readonly Acl[] 
   return directories.make(path, acl);
 }
 
+/** Returns true if the client keeps using new directories, and has not created this one. */
+export function isProbablyMissing(client: Client, path: string): boolean {
+  return directoriesByClient.get(client)?.isProbablyMissing(path) === true;
+}
+
 class Directories {
   readonly #client: Client;
   /** The czxid of each remembered directory by its path, the oldest first. */
   readonly #made = new Map<string, Zxid>();
+  /** The number of directories that were created since the last attempt that has failed. */
+  #streak = 0;
 
   constructor(client: Client) {
     this.#client = client;
   }
 
+  isProbablyMissing(path: string): boolean {
+    return this.#streak >= STREAK_MIN && !this.#made.has(path);
+  }
+
   async make(path: string, acl: readonly Acl[] | undefined): Promise<void> {
-    await persevere(this.#client, () => this.#create(path, acl));
+    try {
+      await persevere(this.#client, () => this.#create(path, acl));
+    } catch (error) {
+      this.#streak = 0;
+      throw error;
+    }
+    this.#streak++;
     // If this fails, the directories are left to the ensemble.
     this.#remember(path).catch(() => {});
   }

@@ -18,6 +18,7 @@
 import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
+import { isProbablyMissing } from './directories.js';
 import { makeZnode, withParents, type ZnodeOptions } from './parents.js';
 import { persevere } from './persevere.js';
 import { type Holder, RecipeError } from './recipe-error.js';
@@ -113,14 +114,17 @@ export class Line<Kind extends string> {
     throw new RecipeError('OUT_OF_RANGE', message);
   }
 
-  /** Runs a create. If the directory is missing, sends it and the next attempt in one flight. */
+  /** Runs a create. If the directory is missing, or probably is, creates it in the same flight. */
   async #withDirectory<T>(create: () => Promise<T>, options: CallOptions & ZnodeOptions): Promise<T> {
-    try {
-      return await create();
-    } catch (error) {
-      if (this.directory === '/' || !isZooKeeperError(error, 'NO_NODE')) throw error;
+    if (this.directory === '/') return create();
+    if (!isProbablyMissing(this.#client, this.directory)) {
+      try {
+        return await create();
+      } catch (error) {
+        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
+      }
     }
-    // If this fails, `withParents` tries again, and throws the error.
+    // If this fails although the directory is missing, `withParents` tries again, and throws.
     makeZnode(this.#client, this.directory, CreateMode.CONTAINER, options).catch(() => {});
     return withParents(this.#client, this.directory, create, options);
   }

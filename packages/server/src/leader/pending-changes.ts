@@ -111,8 +111,9 @@ export class PendingChanges {
 
   /** Starts a change to a znode. Reuses its record unless a multi may have to restore it. */
   draft(node: ChangeRecord, zxid: Zxid): ChangeDraft {
-    const isKept = this.#undo !== undefined && node.zxid !== NO_ZXID;
-    const draft: ChangeDraft = isKept ? { ...node } : node;
+    // A rollback restores the record from before the multi, so one copy for each znode is enough.
+    const isKept = this.#undo !== undefined && node.zxid !== NO_ZXID && node.zxid !== zxid;
+    const draft: ChangeDraft = isKept ? copyOf(node) : node;
     draft.zxid = zxid;
     return draft;
   }
@@ -280,6 +281,30 @@ function updateDigest(change: ChangeDraft, digest: TreeDigest): void {
   digest.subtract(change.digest);
   change.digest = change.exists ? znodeDigest(change.content, change) : 0;
   digest.add(change.digest);
+}
+
+/** Copies a record. A spread would give the copy another shape, which slows every reader down. */
+function copyOf(record: ChangeRecord): ChangeDraft {
+  return {
+    zxid: record.zxid,
+    path: record.path,
+    exists: record.exists,
+    acl: record.acl,
+    data: record.data,
+    dataLength: record.dataLength,
+    childCount: record.childCount,
+    content: record.content,
+    digest: record.digest,
+    czxid: record.czxid,
+    mzxid: record.mzxid,
+    pzxid: record.pzxid,
+    ctime: record.ctime,
+    mtime: record.mtime,
+    version: record.version,
+    cversion: record.cversion,
+    aversion: record.aversion,
+    ephemeralOwner: record.ephemeralOwner,
+  };
 }
 
 function newRecord(): ChangeDraft {

@@ -16,10 +16,15 @@ export function znodeName(name: string): string {
   return `#${createHash('sha256').update(name, 'utf16le').digest('hex')}`;
 }
 
+/** Returns true if a result of `znodeName` is a hash. */
+export function isHash(znode: string): boolean {
+  return znode.startsWith('#');
+}
+
 /** Returns the name that a znode spells out, or undefined if it spells none. */
 export function speltName(znode: string): string | undefined {
   try {
-    return znode.startsWith('#') ? undefined : decodeURIComponent(znode);
+    return isHash(znode) ? undefined : decodeURIComponent(znode);
   } catch {
     return undefined;
   }

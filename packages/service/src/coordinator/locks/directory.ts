@@ -3,7 +3,7 @@ import { type Client, type Operation, unless } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type Zxid } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 import type { Context } from '../context.js';
-import { quoted, speltName, znodeName } from '../names.js';
+import { isHash, quoted, znodeName } from '../names.js';
 import { type Entry, entryPrefix, firstEntry, type LockMode, lineOf, parseEntry } from './entries.js';
 
 /** The number of characters of a name that its directory stores, if it does not spell it out. */
@@ -31,7 +31,7 @@ export class Directory {
     this.#context = context;
     this.#name = name;
     this.#leaving = leaving;
-    this.#data = speltName(znode) === undefined ? JSON.stringify(name.slice(0, STORED_LENGTH_MAX)) : '';
+    this.#data = isHash(znode) ? JSON.stringify(name.slice(0, STORED_LENGTH_MAX)) : '';
   }
 
   /** True if the directory has no data, so that many claims fit into one multi. */

@@ -73,7 +73,8 @@ export class Line {
   readonly #holders = new Map<Request, Holder>();
   readonly #directory: Directory;
   readonly #owner: LineOwner;
-  readonly #watches: Watches;
+  /** Undefined until something is watched, which most lines never need. */
+  #watches: Watches | undefined;
   /** The client of the last round. */
   #client: Client | undefined;
   /** The time at which the round of the last listing began. */
@@ -86,10 +87,6 @@ export class Line {
   constructor(directory: Directory, owner: LineOwner) {
     this.#directory = directory;
     this.#owner = owner;
-    this.#watches = new Watches(
-      () => this.poke(),
-      (error) => this.failWaiting(error),
-    );
   }
 
   /** True if the last listing showed an entry of another instance. */
@@ -140,11 +137,12 @@ export class Line {
     this.#needsRound = false;
     const mayClaim = this.#client === undefined && this.waiting.size === 1 && this.#directory.isSmall && !this.isContended;
     const beganAtMs = client.clock.now();
-    if (client !== this.#client) this.#watches.clear();
+    if (client !== this.#client) this.#watches?.clear();
     this.#client = client;
     try {
       const line = await (mayClaim ? this.#claim(client) : this.#enterAndList(client));
       if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.poke());
+      else if (mayClaim) this.#grantClaimed();
       else this.#advance(client, line, beganAtMs);
       if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
         this.#directory.remove(client);
@@ -166,6 +164,13 @@ export class Line {
     request.entry = await this.#owner.batch.claim(client, this.#directory, request.mode, request.inContext);
     if (!this.waiting.has(request)) this.#leave(request);
     return request.entry === undefined ? [] : [request.entry];
+  }
+
+  /** Grants the request of a claim. Later requests have asked for a round of their own. */
+  #grantClaimed(): void {
+    const [request] = this.waiting;
+    if (request?.entry === undefined) this.poke();
+    else this.#grant(request);
   }
 
   async #enterAndList(client: Client): Promise<Entry[]> {
@@ -218,7 +223,7 @@ export class Line {
       }
     }
     if (obstacle !== undefined && !this.#isHeldHere(obstacle)) watched.add(joinPath(this.#directory.path, obstacle.znode));
-    this.#watches.keep(client, watched);
+    this.#openWatches().keep(client, watched);
     if (this.#front().some(({ entry }) => entry === undefined)) this.poke();
   }
 
@@ -262,7 +267,7 @@ export class Line {
     const settle = (): void => {
       holder.settling = undefined;
       if (request.hasWaited === true) this.#directory.stamp(entry);
-      this.#watches.add(entry.client, entry.path);
+      this.#openWatches().add(entry.client, entry.path);
     };
     this.waiting.delete(request);
     const holder: Holder = { entry, task: request.grant(entry), settling: entry.client.clock.setTimer(SETTLE_MS, settle) };
@@ -274,7 +279,15 @@ export class Line {
     if (entry === undefined) return;
     request.entry = undefined;
     request.inContext(() => this.#directory.leave(entry));
-    this.#watches.delete(entry.path);
+    this.#watches?.delete(entry.path);
+  }
+
+  #openWatches(): Watches {
+    this.#watches ??= new Watches(
+      () => this.poke(),
+      (error) => this.failWaiting(error),
+    );
+    return this.#watches;
   }
 
   /** Returns the waiting requests that have an entry, or should have one. */
@@ -311,7 +324,7 @@ export class Line {
   }
 
   #end(): void {
-    this.#watches.clear();
+    this.#watches?.clear();
     this.#owner.onEmpty();
   }
 }

@@ -59,9 +59,12 @@ export function lockManager(context: Context, table: LockTable): LockManager {
   const deadlines = new Deadlines(sessions, table.path);
 
   async function request(name: string, ...rest: [Callback] | [LockRequestOptions | undefined, Callback]): Promise<unknown> {
-    const [options = {}, callback] = rest.length === 2 ? rest : [{}, rest[0]];
-    checkRequest(name, options, callback);
-    const { mode = 'exclusive', ifAvailable = false, signal, timeoutMs } = options as LockRequestOptions;
+    const options = rest.length === 2 ? rest[0] : undefined;
+    const callback = rest.length === 2 ? rest[1] : rest[0];
+    checkName('a lock', name);
+    checkFunction('the last argument of locks.request', callback);
+    if (options !== undefined) checkRequestOptions(options);
+    const { mode = 'exclusive', ifAvailable = false, signal, timeoutMs } = options ?? {};
     const acquire = (signal: AbortSignal | undefined): Promise<Grant | undefined> => table.acquire(name, { mode, ifAvailable, signal });
     const wait = (): Promise<Grant | undefined> =>
       timeoutMs === undefined ? acquire(signal) : deadlines.within(name, timeoutMs, signal, acquire);
@@ -107,9 +110,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
   return { request: request as LockManager['request'], query };
 }
 
-function checkRequest(name: string, options: LockRequestOptions & { readonly steal?: unknown }, callback: unknown): void {
-  checkName('a lock', name);
-  checkFunction('the last argument of locks.request', callback);
+function checkRequestOptions(options: LockRequestOptions & { readonly steal?: unknown }): void {
   if (options?.steal)
     throw new TypeError('steal cannot be safe, because the holder may still be writing: wait for the lock, with timeoutMs or a signal');
   checkOptions('locks.request', options, [

@@ -65,6 +65,7 @@ export class InProcessConnection implements Connection {
   /** Connects to the server to which `accept` belongs. */
   open(accept: (link: ClientLink) => ClientPort): void {
     this.#port = accept({
+      isLocal: true,
       send: (message) => this.#sendToClient(message),
       close: () => this.#closeByServer(),
       pause: () => {

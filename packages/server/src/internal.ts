@@ -1,5 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { sessionPassword } from '@quorate/session/internal';
 export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';
@@ -10,8 +11,11 @@ export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
 export { serverMessageBytes } from './connections/message-bytes.js';
 export * from './index.js';
+export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';
 export { quantileMs } from './monitoring/latency-counts.js';
+export type { DiskSpace, ServerReport, SessionsReport, Surroundings } from './monitoring/reporter.js';
 export { checkChosenOption, chosenOptions } from './options/option-rules.js';
 export { AUTH_SCHEMES } from './options/sasl-options.js';
 export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
+export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';

@@ -14,6 +14,7 @@ import {
   isProtocolError,
   membersOf,
   OpCode,
+  type TxnHeader,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { DataTree, type DataTreeOptions, finish, type Steps } from '@quorate/tree/internal';
@@ -21,7 +22,7 @@ import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quora
 import type { Broadcast } from './broadcast.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ClientLink } from './connections/port-host.js';
-import { Leadership } from './leader/leadership.js';
+import { Leadership, NO_CXID } from './leader/leadership.js';
 import type { QuotaPolicy } from './leader/quota.js';
 import type { ReconfigPolicy } from './leader/reconfig.js';
 import type { SessionEnd } from './monitoring/audit.js';
@@ -47,6 +48,9 @@ export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader
   readonly onConfig?: ((config: Config) => void) | undefined;
   readonly onStatus: (status: Status) => void;
   readonly onSessionEnd?: ((end: SessionEnd) => void) | undefined;
+  /** Called on a serving server when it applies the expiry of a session. */
+  readonly onExpired?: ((session: bigint, ephemerals: number) => void) | undefined;
+  readonly scheduleHandOver?: (() => boolean) | undefined;
   readonly onPassedOver?: ((zxid: Zxid, error: Error) => void) | undefined;
 }
 
@@ -229,8 +233,12 @@ export class Member implements Application, QuickRestart {
     this.#database.checkDigest(digest, fromApache);
     this.#leadership?.onApplied(header, txn);
     this.#front.onApplied(header, txn, result);
-    if (txn.type === OpCode.closeSession && this.#leadership !== undefined)
-      this.#options.onSessionEnd?.({ session: header.clientId, zxid, ephemerals: txn.paths ?? [] });
+    if (txn.type === OpCode.closeSession) this.#onSessionEnd(header, txn.paths ?? []);
+  }
+
+  #onSessionEnd({ clientId: session, cxid, zxid }: TxnHeader, ephemerals: readonly string[]): void {
+    if (cxid === NO_CXID && this.#status.serving) this.#options.onExpired?.(session, ephemerals.length);
+    if (this.#leadership !== undefined) this.#options.onSessionEnd?.({ session, zxid, ephemerals });
   }
 
   /** Pauses the leadership if this server still leads, and drops it otherwise. */
@@ -276,6 +284,7 @@ export class Member implements Application, QuickRestart {
       quotas,
       saslAcls: sasl !== undefined && sasl.inAcls !== false,
       reconfig: this.#options.reconfig,
+      scheduleHandOver: this.#options.scheduleHandOver,
       tell: (to, message) => this.#leader.tell(to, message),
     });
   }

@@ -27,6 +27,7 @@ import type { ClientLink } from './connections/port-host.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
+import { Reporter } from './monitoring/reporter.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
 import type { ChosenOptions } from './options/chosen-options.js';
@@ -93,6 +94,8 @@ export class Server {
   readonly sid: Sid;
   readonly #options: ServerOptions;
   readonly #tickTimeMs: number;
+  /** @internal */
+  readonly reporter: Reporter;
   readonly #replica: Replica;
   readonly #member: Member;
   #timer: Timer | undefined;
@@ -163,11 +166,22 @@ export class Server {
       onConfig: options.onConfig,
       onStatus: (status) => {
         if (status.serving) this.#heard.clear();
+        this.reporter.observe();
         options.onStatus?.(status);
       },
       onReadOnly: () => options.onReadOnly?.(),
       onWrite: options.onWrite,
       onSessionEnd: options.onSessionEnd,
+      onExpired: (session, ephemerals) => this.reporter.journal.onExpired(clock.wallNow(), session, ephemerals),
+      scheduleHandOver: () => {
+        if (this.#replica.canHandOver) clock.defer(() => this.handOver());
+        return this.#replica.canHandOver;
+      },
+      reports: {
+        status: () => this.reporter.status(),
+        history: () => this.reporter.history(),
+        sessions: (reader) => this.reporter.sessions(reader),
+      },
       onPassedOver: options.onPassedOver,
       onFailure,
     });
@@ -196,6 +210,7 @@ export class Server {
       onRejection: options.onRejection,
       onFailure,
     });
+    this.reporter = new Reporter(sid, this.#member, this.#replica, clock);
   }
 
   /** This server's role. Once stopped: LOOKING, without a vote. */
@@ -436,6 +451,7 @@ export class Server {
       this.#setTimer();
       try {
         this.#member.tick();
+        this.reporter.tick();
         this.#replica.snapshotIfIdle();
       } catch (error) {
         this.#fail(error as Error);

@@ -324,6 +324,14 @@ export class DataTree {
     for (const node of this.store.ephemerals.containersAndTtls()) yield this.store.rows.path(node);
   }
 
+  /** @internal Returns the paths of a session's oldest ephemerals, and the number of all. */
+  firstEphemeralsOf(session: bigint, max: number): { paths: string[]; count: number } {
+    const nodes = this.store.ephemerals.nodesOf(session);
+    const paths: string[] = [];
+    for (const node of nodes ?? []) if (paths.push(this.store.rows.path(node)) === max) break;
+    return { paths, count: nodes?.size ?? 0 };
+  }
+
   /** Returns the paths of a session's ephemerals, in the order of their creation. */
   ephemeralsOf(session: bigint): string[] {
     const paths: string[] = [];

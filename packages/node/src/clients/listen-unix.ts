@@ -15,7 +15,7 @@ export async function listenUnix(acceptor: Acceptor, path: string): Promise<Asyn
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket.once('close', () => sockets.delete(socket)));
-    link(socket, originOf(socket));
+    link(socket, { ...originOf(socket), isLocal: true });
   });
   // A failed accept must not end the process, and workers of node:cluster must not share the path.
   await once(server.on('error', () => {}).listen({ path, exclusive: true }), 'listening');

@@ -67,6 +67,7 @@ export interface LinkShare {
 export interface LinkOrigin {
   readonly address: string;
   readonly remotePort: number;
+  readonly isLocal?: boolean;
   /** The ids that the connection itself proves, such as that of a certificate. */
   readonly ids: readonly Id[];
   /** The underlying socket. */
@@ -78,6 +79,7 @@ const WORD_BYTES = 4;
 export class StreamLink implements ClientLink {
   readonly address: string;
   readonly remotePort: number;
+  readonly isLocal: boolean;
   readonly ids: readonly Id[];
   readonly #socket: Duplex;
   readonly #reading: ReadingWatch;
@@ -115,6 +117,7 @@ export class StreamLink implements ClientLink {
     this.#writer = new FrameWriter(socket, { onWritten: () => this.#onWritten(), onUnread: () => this.#reportMemory(), schedule });
     this.address = address;
     this.remotePort = remotePort;
+    this.isLocal = origin.isLocal === true;
     this.ids = ids;
     this.#handshakeTimer = setTimeout(() => {
       share.counts.handshakesExpired++;

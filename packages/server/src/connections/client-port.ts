@@ -107,6 +107,10 @@ export class ClientPort implements Connection {
     return this.#link.address;
   }
 
+  get isLocal(): boolean {
+    return this.#link.isLocal === true;
+  }
+
   /** The ids that the connection has authenticated so far. */
   get authIds(): AuthIds {
     return this.#authIds;

@@ -24,6 +24,11 @@ export interface ClientLink {
   readonly remotePort?: number;
   /** The ids that the link itself authenticated, such as `x509` for a certificate subject. */
   readonly ids?: readonly Id[];
+  /**
+   * True if the client runs in the server's process, or may enter its private directory. Such a
+   * client may list the sessions and ask for a hand-over. ACLs apply to it as to any other.
+   */
+  readonly isLocal?: boolean;
   /** Stops reading from the client, because too many messages are buffered. */
   pause?(): void;
   /** Resumes reading from the client. */

@@ -33,6 +33,7 @@ import type { Broadcast } from '../broadcast.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { Fifo } from '../requests/fifo.js';
 import type { ForwardedRequest, LocalOrigin } from '../requests/forwarded-request.js';
+import { isHandOver, LEADER_PATH, mayHandOver } from '../requests/virtual-znodes.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../session-messages.js';
 import type { Database } from '../state/database.js';
 import { ContainerSweep, isOver } from './container-sweep.js';
@@ -67,6 +68,8 @@ export interface LeadershipOptions {
   readonly containerNeverUsedMaxMs: number;
   /** The rules for changing the members. Without them, the members are fixed. */
   readonly reconfig?: ReconfigPolicy | undefined;
+  /** Makes a hand-over begin after this turn. Returns false if no server can take over. */
+  readonly scheduleHandOver?: (() => boolean) | undefined;
   /** Sends a session message to a server, which may be this one. */
   readonly tell: (to: Sid, message: SessionMessage) => void;
 }
@@ -85,7 +88,7 @@ interface Owner {
 }
 
 /** The cxid of a txn that no client asked for. */
-const NO_CXID = 0;
+export const NO_CXID = 0;
 /** The session id of a txn that belongs to no session. */
 const NO_SESSION = 0n;
 
@@ -369,6 +372,13 @@ export class Leadership {
     else this.#proposeConfig(session, cxid, next);
   }
 
+  /** Answers by a txn that changes nothing. The hand-over commits it first. */
+  #processHandOver({ session, cxid, authIds }: ForwardedRequest): void {
+    const { database, scheduleHandOver } = this.#options;
+    if (!mayHandOver(database.tree, authIds)) this.#propose(session, cxid, errorTxn(ErrorCode.NO_AUTH));
+    else this.#propose(session, cxid, errorTxn(scheduleHandOver?.() === true ? ErrorCode.OK : ErrorCode.NEW_CONFIG_NO_QUORUM));
+  }
+
   #proposeConfig(session: bigint, cxid: number, config: Config): void {
     const stamp = { zxid: this.#options.broadcast.nextZxid, time: this.#options.clock.wallNow() };
     this.#propose(session, cxid, prepareConfig(this.#changes, config, stamp), stamp.time);
@@ -378,6 +388,7 @@ export class Leadership {
     const { session, cxid, authIds, local } = forwarded;
     const { broadcast, clock, quotas, saslAcls, reconfig } = this.#options;
     if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
+    if (isHandOver(request) && this.#options.database.tree.find(LEADER_PATH) === undefined) return this.#processHandOver(forwarded);
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
     const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, saslAcls };

@@ -10,6 +10,7 @@
 import type { Clock } from '@quorate/ports';
 import {
   assert,
+  ErrorCode,
   epochOf,
   makeZxid,
   OpCode,
@@ -49,6 +50,7 @@ import { withMembers } from './members-znode.js';
 import type { PendingRequest } from './pending-request.js';
 import { answerLocally } from './reads.js';
 import type { Syncs } from './syncs.js';
+import { forwardedIds, type Reports, readVirtual } from './virtual-znodes.js';
 
 /** The server state that the front reads. */
 export interface FrontHost {
@@ -62,6 +64,8 @@ export interface ClientFrontOptions extends AdmissionOptions {
   readonly syncs: Syncs;
   readonly watches: WatchEvents;
   readonly counts: ServerCounts;
+  /** The data of the virtual znodes. Without it there are none. */
+  readonly reports?: Reports | undefined;
   readonly clock: Clock;
   readonly ids: SessionIds;
   readonly tickTimeMs: number;
@@ -331,6 +335,11 @@ export class ClientFront {
     connected.stamp = stamp;
   }
 
+  /** Returns the address of a session's client; undefined if it is not connected here. */
+  addressOf(session: bigint): string | undefined {
+    return this.#clients.session(session)?.port.address || undefined;
+  }
+
   #onWrite(session: bigint, { authIds, request }: PendingRequest, answer: WriteOutcome['answer']): void {
     if (request !== undefined) this.#options.onWrite?.({ session, authIds, request, answer });
   }
@@ -346,8 +355,10 @@ export class ClientFront {
     for (const session of this.#clients.sessions) if (session.standing === 'UPGRADING') session.standing = 'LOCAL';
   }
 
-  #forward(session: ConnectedSession, { xid, authIds, request }: PendingRequest): void {
+  #forward(session: ConnectedSession, pending: PendingRequest): void {
+    const { xid, request } = pending;
     assert(request !== undefined && isWrite(request), 'only writes go to the leader');
+    const authIds = forwardedIds(pending, request);
     this.#options.leader.forward({ session: session.id, cxid: xid, authIds, request, local: this.#originOf(session, request) });
   }
 
@@ -441,9 +452,11 @@ export class ClientFront {
       },
       sync: (pending) => this.#options.syncs.add(pending),
       answer: (pending, request) => {
-        const { host, watches, members } = this.#options;
+        const { host, watches, members, reports } = this.#options;
         const { tree, config } = host.database;
-        return withMembers(answerLocally(tree, watches, pending, request), request, config === undefined ? members : undefined);
+        const answer = answerLocally(tree, watches, pending, request);
+        if (answer.err === ErrorCode.NO_NODE) return (reports && readVirtual(tree, reports, pending, request)) ?? answer;
+        return withMembers(answer, request, config === undefined ? members : undefined);
       },
       admission: this.#admission,
       longLists: new LongLists(this.#options.clock, this.#options.onFailure),

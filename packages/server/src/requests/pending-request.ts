@@ -4,6 +4,9 @@ import type { AuthIds } from '../access/auth-ids.js';
 /** A client connection, as seen by the code that answers requests and fires watches. */
 export interface Connection {
   readonly isClosed: boolean;
+  readonly address?: string | undefined;
+  /** True if the link says that its client is local. */
+  readonly isLocal?: boolean;
   /** The session id; 0n until the handshake completes. */
   readonly sessionId: bigint;
   /** The ids that the connection has authenticated so far. */

@@ -128,6 +128,16 @@ export class Replica {
     return this.#leading?.synchronized;
   }
 
+  /** @internal The connected learners; undefined unless this server is the serving leader. */
+  get learners(): Leading['progress'] | undefined {
+    return this.#leading?.progress;
+  }
+
+  /** @internal True if `handOver()` would begin. */
+  get canHandOver(): boolean {
+    return this.#leading?.canHandOver(undefined) === true;
+  }
+
   /** The newest configuration that this server knows to be committed. */
   get config(): Config {
     return this.#peer?.config ?? this.#options.config;

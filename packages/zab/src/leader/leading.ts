@@ -25,7 +25,7 @@ import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';
 import { HistorySender } from './history-sender.js';
-import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner, mayPromise } from './learners.js';
+import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner, type LearnerProgress, mayPromise } from './learners.js';
 import { ReadBarrier } from './read-barrier.js';
 import { Succession } from './succession.js';
 import { type LeaderStage, newTermState, Term, type TermState } from './term.js';
@@ -325,6 +325,10 @@ export class Leading implements Role {
   /** The servers that could vote in a new configuration, including this server. */
   get ready(): readonly Sid[] {
     return this.#term.learners.ready;
+  }
+
+  get progress(): LearnerProgress[] {
+    return this.#term.learners.progress;
   }
 
   /** The number of learners that have the history of this epoch. */

@@ -65,6 +65,13 @@ export interface Learner {
   silentHalfTicks: number;
 }
 
+export interface LearnerProgress {
+  readonly sid: Sid;
+  readonly isSynchronized: boolean;
+  /** The last txn that it has acknowledged. For one that acknowledges none, the last one sent. */
+  readonly lastZxid: Zxid;
+}
+
 /** Returns true if the learner has been sent the whole history and now receives new txns. */
 export function isForwarded({ stage }: Learner): boolean {
   return stage === 'SYNCHRONIZING' || stage === 'SYNCHRONIZED';
@@ -158,6 +165,16 @@ export class Learners {
   /** The servers that could vote in a new configuration, even after a restart. */
   get ready(): readonly Sid[] {
     return [this.#self, ...this.#all.filter(({ serves, counts, marked }) => serves && counts && marked).map(({ sid }) => sid)];
+  }
+
+  get progress(): LearnerProgress[] {
+    return this.#all
+      .filter(({ stage }) => stage !== 'OPENED')
+      .map((learner) => ({
+        sid: learner.sid,
+        isSynchronized: isSynchronized(learner),
+        lastZxid: isSynchronized(learner) && !learner.observes ? learner.acked : learner.sent,
+      }));
   }
 
   some(isMeant: (learner: Learner) => boolean): boolean {

@@ -12,6 +12,7 @@ import {
   NO_ZXID,
   OpCode,
   type Stat,
+  type Zxid,
 } from '@quorate/protocol/internal';
 import {
   type AddWatchOptions,
@@ -366,10 +367,18 @@ export class Client extends SessionHolder {
   async *childrenPages(path: string, options?: CallOptions): AsyncGenerator<string[]> {
     let page = { children: [''], czxid: NO_ZXID, hasMore: true } as Omit<GetChildrenPageResponse, 'type'>;
     while (page.hasMore) {
-      const request = getChildrenPageRequest(path, page.children.at(-1) as string, page.czxid);
-      page = await this.dispatch.call(request, select.childrenPage, options);
+      page = await this.childrenPage(path, { after: page.children.at(-1) as string, czxid: page.czxid }, options);
       if (page.children.length > 0) yield [...page.children];
     }
+  }
+
+  /** @internal Returns the children that follow the one with a name and a czxid. */
+  childrenPage(
+    path: string,
+    { after, czxid, childrenMax }: { readonly after: string; readonly czxid: Zxid; readonly childrenMax?: number },
+    options?: CallOptions,
+  ): Promise<Omit<GetChildrenPageResponse, 'type'>> {
+    return this.dispatch.call(getChildrenPageRequest(path, after, czxid, childrenMax), select.childrenPage, options);
   }
 
   /**

@@ -11,4 +11,5 @@ export * from './index.js';
 export { Call } from './machine/call.js';
 export { ClientMachine } from './machine/client-machine.js';
 export { isFinal } from './machine/client-state.js';
+export type { Blueprint } from './session-holder.js';
 export { EventStream } from './watches/event-stream.js';

@@ -4,7 +4,7 @@
  * `Client` extends this class. It adds the requests to the servers.
  */
 import { bindContext, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { checkFunction, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { type AuthRequest, checkFunction, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
 import { callListener } from './call-listener.js';
 import { type CallOptions, signalGiven, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
@@ -12,6 +12,7 @@ import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
 import { checkChroot } from './connection/connect-string.js';
+import type { Connector } from './connection/connection.js';
 import { endedError, explainAbort } from './connection/failure-reasons.js';
 import { LeaseSignal } from './lease/lease-signal.js';
 import { chrootConnector, configPath } from './machine/chroot.js';
@@ -21,6 +22,16 @@ import { type ClientState, isConnected, isFinal } from './machine/client-state.j
 import { Dispatch } from './machine/dispatch.js';
 import { EventStream } from './watches/event-stream.js';
 import { PersistentWatches } from './watches/persistent-watches.js';
+
+/** The things from which another client with the same servers and the same rights is made. */
+export interface Blueprint {
+  readonly connector: Connector;
+  readonly credentials: readonly Pick<AuthRequest, 'scheme' | 'auth'>[];
+  /** The whole chroot, which includes that of the connector. */
+  readonly chroot: string;
+  readonly clock: Clock;
+  readonly random: Random;
+}
 
 /** The part of a client that holds its session, over one connection at a time. */
 export abstract class SessionHolder {
@@ -48,6 +59,7 @@ export abstract class SessionHolder {
   protected readonly dispatch: Dispatch;
   /** @internal */
   protected readonly watches: PersistentWatches;
+  readonly #connector: Connector;
   #closed: Promise<void> | undefined;
 
   /**
@@ -61,6 +73,7 @@ export abstract class SessionHolder {
     const { connector, sessionTimeoutMs = SESSION_TIMEOUT_MS, session, requestBytesMax = FRAME_BYTES_MAX } = options;
     const { connectTimeoutMs, firstServer, followEnsemble, rebalance, canBeReadOnly, callsMax, callBytesMax } = options;
     const chroot = chrootOf(options);
+    this.#connector = connector;
     this.logger = options.logger;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;
@@ -92,6 +105,12 @@ export abstract class SessionHolder {
 
   get state(): ClientState {
     return this.#machine.state;
+  }
+
+  /** @internal */
+  get blueprint(): Blueprint {
+    const { chroot, clock, random } = this;
+    return { connector: this.#connector, credentials: this.#machine.credentials, chroot, clock, random };
   }
 
   /** The id of the session; `0n` before the first connection. */

@@ -1,7 +1,9 @@
 /**
  * An unknown option is refused by name, because ignoring a typo would change a program's intent.
  */
+
 import { SeededRandom, VirtualClock } from '@quorate/ports';
+import { NO_ZXID } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
 import { Client, SubtreeCache, websocketConnector } from '../src/index.js';
 import { FakeEnsemble } from './fake-ensemble.js';
@@ -35,6 +37,7 @@ const calls: Record<string, () => unknown> = {
   multiRead: () => client.multiRead([], misspelt),
   getEphemerals: () => client.getEphemerals('/', misspelt),
   getAllChildrenNumber: () => client.getAllChildrenNumber('/', misspelt),
+  childrenPage: () => client.childrenPage('/', { after: '', czxid: NO_ZXID }, misspelt),
   childrenPages: () => client.childrenPages('/', misspelt).next(),
   config: () => client.config(misspelt),
   reconfig: () => client.reconfig({ leaving: [1] }, misspelt),

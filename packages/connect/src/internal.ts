@@ -1,6 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { fileText } from './file-text.js';
+export { addressAt, askWord } from './four-letter-word.js';
 export { FrameWriter } from './frame-writer.js';
 export * from './index.js';
 export { clientMechanism } from './sasl/client-login.js';

@@ -151,9 +151,16 @@ function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sa
 
 interface TcpConnector extends Connector {
   readonly places: Places;
+  /** Returns the server with an index; undefined if DNS records name it. */
+  addressAt(index: number): ServerAddress | undefined;
+  /** Opens a socket to a server, with TLS if the clients use it. */
+  dial(address: ServerAddress, carrier: Carrier): void;
 }
 
-function isTcpConnector(connector: Connector): connector is TcpConnector {
+/** The user of a socket that is being opened. */
+export type Carrier = Pick<TcpConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
+
+export function isTcpConnector(connector: Connector): connector is TcpConnector {
   return 'places' in connector;
 }
 
@@ -168,6 +175,8 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
   const members = new MemberAddresses(service === undefined ? hosts : [], isTls);
   // A configuration seldom lists secure ports. For a service, its DNS records have them.
   const knowsPorts = !isTls || service === undefined;
+  const addressAt = (index: number): ServerAddress | undefined =>
+    members.at(index) ?? (service === undefined ? hosts[index % hosts.length] : undefined);
   return {
     places,
     chroot,
@@ -177,12 +186,13 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
       return connections.servers;
     },
     ...(knowsPorts && { indexOfMember: members.indexOf.bind(members) }),
+    addressAt,
+    dial: (address, carrier) => connections.open(address, carrier),
     connect(index, handler) {
       const connection = new TcpConnection(handler, responseBytesMax);
-      const member = members.at(index);
-      if (member !== undefined) connections.open(member, connection);
-      else if (service === undefined) connections.open(hosts[index % hosts.length] as ServerAddress, connection);
-      else connections.openService(service, connection);
+      const address = addressAt(index);
+      if (address === undefined) connections.openService(service as string, connection);
+      else connections.open(address, connection);
       return connection;
     },
   };
@@ -219,7 +229,7 @@ class TcpConnections {
       .catch((error: Error) => connection.fail(error));
   }
 
-  open({ host, port }: ServerAddress, connection: TcpConnection): void {
+  open({ host, port }: ServerAddress, connection: Carrier): void {
     if (connection.isClosed) return;
     connection.host = host;
     const { contextOf } = this.#places;

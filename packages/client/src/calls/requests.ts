@@ -89,9 +89,9 @@ export function getEphemeralsRequest(prefixPath: string): GetEphemeralsRequest {
   return { type: OpCode.getEphemerals, prefixPath };
 }
 
-export function getChildrenPageRequest(path: string, after: string, czxid: Zxid): GetChildrenPageRequest {
+export function getChildrenPageRequest(path: string, after: string, czxid: Zxid, childrenMax = PAGE_CHILDREN_MAX): GetChildrenPageRequest {
   checkPath(path);
-  return { type: OpCode.getChildrenPage, path, after, czxid, childrenMax: PAGE_CHILDREN_MAX };
+  return { type: OpCode.getChildrenPage, path, after, czxid, childrenMax };
 }
 
 export function getAllChildrenNumberRequest(path: string): GetAllChildrenNumberRequest {

@@ -25,6 +25,10 @@ export class AuthList {
    */
   #unanswered: AuthEntry[] = [];
 
+  get requests(): AuthRequest[] {
+    return this.#entries.map(({ request }) => request);
+  }
+
   add(call: AuthCall): AuthEntry {
     let entry = this.#entries.find((known) => same(known.request, call.request));
     if (entry === undefined) {

@@ -257,6 +257,10 @@ export class ClientMachine {
     return this.pending === 0 || this.#waiting.bytes + sentBytes + bytes <= this.#callBytesMax;
   }
 
+  get credentials(): AuthList['requests'] {
+    return this.#auths.requests;
+  }
+
   /**
    * Authenticates this connection and every later one. The call is answered when a server has
    * accepted the credentials. If a server refuses them, the client ends in AUTH_FAILED.

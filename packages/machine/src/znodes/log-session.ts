@@ -11,6 +11,7 @@ import { encodeHead, type Head, snapshotName } from '../core/znode-layout.js';
 import { isSegmentFull, isSnapshotDue } from '../core/znode-rules.js';
 import { compact } from './compaction.js';
 import type { LogReader } from './log-reader.js';
+import { ProgressReport } from './progress-report.js';
 import { type Access, childrenOf, inGeneration, isOutdated, mayPass, ONCE } from './requests.js';
 
 /** The pause after a request has failed, in milliseconds. */
@@ -27,6 +28,8 @@ export interface Lasting {
   replicas: readonly string[];
   /** The number of snapshots that this replica has begun. */
   attempts: number;
+  /** The version of this replica's definition. */
+  readonly codeVersion: number;
 }
 
 export class LogSession {
@@ -34,6 +37,7 @@ export class LogSession {
   readonly #lasting: Lasting;
   readonly #reader: LogReader;
   readonly #handler: LogHandler;
+  readonly #progress: ProgressReport;
   #watch: PersistentWatch | undefined;
   #hasJoined = false;
   /** The segment for which the machine was last told `onConnected`; undefined while it is not. */
@@ -53,6 +57,7 @@ export class LogSession {
     this.#lasting = lasting;
     this.#reader = lasting.reader;
     this.#handler = lasting.handler;
+    this.#progress = new ProgressReport(access, lasting);
   }
 
   get obstacle(): string | undefined {
@@ -80,6 +85,7 @@ export class LogSession {
       else await new Promise<void>((resolve) => (this.#wake = resolve));
     }
     unsubscribe();
+    this.#progress.stop();
     this.#startOver();
     await this.#leave();
   }
@@ -132,6 +138,7 @@ export class LogSession {
       this.#announce();
     }
     this.#trouble = undefined;
+    this.#progress.schedule();
     this.#compactIfDue();
   }
 
@@ -180,6 +187,7 @@ export class LogSession {
       // If the machine was deleted, the reader says so.
       await unless('NO_NODE', unless('NODE_EXISTS', create));
       names.push(replica);
+      this.#progress.forget();
     }
     this.#lasting.replicas = names.sort();
     this.#handler.onReplicas();
@@ -219,6 +227,7 @@ export class LogSession {
       this.#mustLook = this.#mustList = true;
     } else if (type === 'EVENTS_MISSED') this.#mustLook = this.#mustList = true;
     else if (path === layout.head) this.#mustLook = true;
+    else if (type === 'NODE_DATA_CHANGED') return;
     else if (path !== '/' && parentOf(path) === layout.replicas) this.#mustList = true;
     else if (type !== 'NODE_CREATED' || !this.#reader.onCreated(this.#access, path)) return;
     this.#wake();

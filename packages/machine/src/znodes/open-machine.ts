@@ -60,7 +60,7 @@ export async function openMachine<State, C>(
   if (typeof client?.multi !== 'function')
     throw new TypeError('the first argument of openMachine must be a connected Client, or a function that returns one');
   const { clock, random } = client;
-  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, replica: nameOf(label, client) });
+  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, codeVersion: machine.version, replica: nameOf(label, client) });
   const replica = new MachineReplica(machine, log, { ...limits, stateBytesMax, compareEveryMs, clock, random });
   try {
     await replica.ready({ signal });

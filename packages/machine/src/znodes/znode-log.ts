@@ -32,6 +32,8 @@ interface ZnodeLogOptions {
   readonly acl: readonly Acl[] | undefined;
   readonly replica: string;
   readonly segmentBytes: number;
+  /** The version of this replica's definition. */
+  readonly codeVersion: number;
 }
 
 export class ZnodeLog implements ClosableLog {
@@ -65,7 +67,7 @@ export class ZnodeLog implements ClosableLog {
   }
 
   start(handler: LogHandler): void {
-    this.#lasting = { handler, reader: new LogReader(handler), replicas: [], attempts: 0 };
+    this.#lasting = { handler, reader: new LogReader(handler), replicas: [], attempts: 0, codeVersion: this.#options.codeVersion };
     this.#running = this.#run(this.#lasting).catch((error) => handler.onFailure(error));
   }
 

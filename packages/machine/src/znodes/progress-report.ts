@@ -1,0 +1,60 @@
+/**
+ * Writes to a replica's znode how far it has applied the log, for people to look at. No replica
+ * reads it, and an idle one writes nothing.
+ */
+import type { Timer } from '@quorate/ports';
+import { joinPath } from '@quorate/protocol';
+import type { LogHandler } from '../core/ordered-log.js';
+import type { LogReader } from './log-reader.js';
+import { type Access, ONCE } from './requests.js';
+
+/** The time between two reports of a busy replica. */
+const REPORT_MS = 1_000;
+
+interface Sources {
+  readonly handler: LogHandler;
+  readonly reader: LogReader;
+  readonly codeVersion: number;
+}
+
+export class ProgressReport {
+  readonly #access: Access;
+  readonly #sources: Sources;
+  #timer: Timer | undefined;
+  #reported: string | undefined;
+
+  constructor(access: Access, sources: Sources) {
+    this.#access = access;
+    this.#sources = sources;
+  }
+
+  /** Makes a report follow soon. */
+  schedule(): void {
+    if (this.#timer !== undefined) return;
+    this.#timer = this.#access.client.clock.setTimer(REPORT_MS, () => {
+      this.#timer = undefined;
+      const { position } = this.#sources.reader;
+      this.#sources.handler.afterBacklog(() => this.#write(position));
+    });
+    this.#timer.unref?.();
+  }
+
+  /** Notes that the znode is new, and so has no report. */
+  forget(): void {
+    this.#reported = undefined;
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  #write(position: LogReader['position']): void {
+    const { client, layout, replica, signal } = this.#access;
+    const { handler, codeVersion: code } = this.#sources;
+    const report = JSON.stringify({ ...position, version: handler.version, code });
+    if (report === this.#reported || signal.aborted || client.state !== 'CONNECTED') return;
+    this.#reported = report;
+    // Whatever makes this fail is reported by the requests that matter.
+    client.setData(joinPath(layout.replicas, replica), report, ONCE).catch(() => this.forget());
+  }
+}

@@ -28,6 +28,10 @@ export interface JobRecord {
   readonly skipped: number;
   /** The last run. */
   readonly run?: RunRecord | undefined;
+  /** The schedule of the last writer and its next time. They are only shown, and decide nothing. */
+  readonly schedule?: string | undefined;
+  readonly timeZone?: string | undefined;
+  readonly nextMs?: number | undefined;
 }
 
 const FORMAT = 1;
@@ -49,8 +53,14 @@ export function decodeRecord(path: string, text: string, isRunning: boolean): Jo
   }
   if (record?.format !== FORMAT || !hasNumbers(record))
     throw new RecipeError('INVALID_DATA', `${path} is not the record of a job in format ${FORMAT}: upgrade Quorate, or delete the znode`);
-  const { throughMs, skipped, run } = record;
-  return { throughMs, skipped, run: run?.outcome === 'running' && !isRunning ? { ...run, outcome: 'interrupted' } : run };
+  const { throughMs, skipped, run, schedule, timeZone } = record;
+  return {
+    throughMs,
+    skipped,
+    schedule,
+    timeZone,
+    run: run?.outcome === 'running' && !isRunning ? { ...run, outcome: 'interrupted' } : run,
+  };
 }
 
 function hasNumbers({ throughMs, skipped, run }: JobRecord): boolean {

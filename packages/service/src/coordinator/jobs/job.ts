@@ -51,20 +51,25 @@ export interface Job {
   stop(): Promise<void>;
 }
 
+/** The rules of a job, with its schedule in the words of the application. */
+type NamedRules = JobRules & { readonly expression: string; readonly timeZone: string };
+
 export class ScheduledJob implements Job {
   /** Resolves when the loop has ended. */
   readonly stopped: Promise<void>;
   readonly #context: Context;
   readonly #name: string;
-  readonly #rules: JobRules;
+  readonly #rules: NamedRules;
   readonly #work: (run: JobRun) => unknown;
   readonly #store: JobStore;
   readonly #stopping = new AbortController();
   /** True until this instance has seen the record. A record that was deleted begins anew. */
   #isNew = true;
+  /** True once the record has named this instance's schedule. Instances must not fight over it. */
+  #hasShownSchedule = false;
   #hasWarnedOfClock = false;
 
-  constructor(context: Context, name: string, rules: JobRules, work: (run: JobRun) => unknown) {
+  constructor(context: Context, name: string, rules: NamedRules, work: (run: JobRun) => unknown) {
     this.#context = context;
     this.#name = name;
     this.#rules = rules;
@@ -108,15 +113,21 @@ export class ScheduledJob implements Job {
   async #step(client: Client, sinceMs: number, signal: AbortSignal): Promise<void> {
     const stored = await this.#store.read(client, signal);
     const nowMs = client.clock.wallNow();
-    if (stored === undefined) return this.#store.create(client, { throughMs: this.#isNew ? sinceMs : nowMs, skipped: 0 }, signal);
+    if (stored === undefined)
+      return this.#store.create(client, this.#withSchedule({ throughMs: this.#isNew ? sinceMs : nowMs, skipped: 0 }), signal);
     this.#isNew = false;
     if (stored.isRunning) return this.#store.untilIdle(client, signal);
     const { record, version } = stored;
     this.#checkClock(record, nowMs);
     const step = nextStep(record, this.#rules, nowMs);
+    this.#hasShownSchedule ||= record.schedule === this.#rules.expression && record.timeZone === this.#rules.timeZone;
+    if (step.type === 'wait' && !this.#hasShownSchedule) {
+      this.#hasShownSchedule = await this.#store.write(client, this.#withSchedule(record), version);
+      return;
+    }
     if (step.type === 'wait') return pause(client.clock, Math.min(step.untilMs - nowMs, SLEEP_MS_MAX), { signal });
     signal.throwIfAborted();
-    const next = { ...record, throughMs: step.throughMs, skipped: record.skipped + step.skipped };
+    const next = this.#withSchedule({ ...record, throughMs: step.throughMs, skipped: record.skipped + step.skipped });
     if (step.type === 'skip') {
       if (await this.#store.write(client, next, version)) this.#report(step);
       return;
@@ -131,6 +142,11 @@ export class ScheduledJob implements Job {
     const ended = await this.#run(run, claim, task);
     task.end();
     await this.#context.sessions.run((current) => this.#store.finish(current, claim, { ...next, run: ended }));
+  }
+
+  #withSchedule(record: JobRecord): JobRecord {
+    const { schedule, expression, timeZone } = this.#rules;
+    return { ...record, schedule: expression, timeZone, nextMs: schedule(record.throughMs) };
   }
 
   /** Runs the task, and returns the record of its end. */

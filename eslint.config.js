@@ -131,7 +131,7 @@ export default defineConfig(
   },
   // The rules that need type information are in .config/oxlint.json.
   {
-    files: ['**/*.ts'],
+    files: ['**/*.{ts,tsx}'],
     extends: [tseslint.configs.base],
     rules: {
       eqeqeq: 'error',
@@ -161,7 +161,7 @@ export default defineConfig(
     rules: { 'no-restricted-properties': ['error', ...randomness, ...inexactMath] },
   },
   {
-    files: ['**/*.{ts,js,mjs}'],
+    files: ['**/*.{ts,tsx,js,mjs}'],
     // The programs of a release stay as they were.
     ignores: ['checks/repository/releases/*/**'],
     plugins: { quorate: { rules: { 'plain-comments': plainComments } } },

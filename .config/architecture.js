@@ -40,9 +40,24 @@ export const packages = {
     platform: 'src/platform',
   },
   connect: { kind: 'node', imports: ['protocol', 'ports', 'client'], libraries: ['koffi'] },
+  dashboard: { kind: 'node', imports: ['protocol', 'ports', 'server', 'client', 'recipes', 'machine', 'connect'] },
   node: {
     kind: 'node',
-    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'session', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect'],
+    imports: [
+      'protocol',
+      'ports',
+      'zab',
+      'log',
+      'tree',
+      'session',
+      'server',
+      'client',
+      'recipes',
+      'machine',
+      'quorate',
+      'connect',
+      'dashboard',
+    ],
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
     core: 'src/instance',
   },
@@ -53,7 +68,11 @@ export const packages = {
     deterministic: 'src/coordinator',
   },
   // The command is bundled with the code of `node`, so it needs the same libraries.
-  cli: { kind: 'node', imports: ['protocol', 'client', 'node'], libraries: ['jks-js', 'koffi', 'node-forge', 'prom-client', 'ws'] },
+  cli: {
+    kind: 'node',
+    imports: ['protocol', 'ports', 'client', 'dashboard', 'node'],
+    libraries: ['jks-js', 'koffi', 'node-forge', 'prom-client', 'ws'],
+  },
 };
 
 /**

@@ -89,6 +89,7 @@ const GROUPS = {
     },
     examples: { shows: 'every example runs to its end', file: 'scripts/run-examples.mjs', command: [NODE, 'scripts/run-examples.mjs'] },
     pictures: { shows: 'a picture and the playground work in a browser', needs: 'chromium' },
+    dashboard: { shows: 'the dashboard works in a browser, in each way to reach it', needs: `chromium ${APACHE}` },
     playground: { shows: 'serves the playground, for a check by eye', file: 'checks/pictures/playground.ts' },
     unused: {
       shows: 'no file, export or dependency is unused',

@@ -9,6 +9,7 @@
  */
 import { parseArgs } from 'node:util';
 import { benchCodec } from './codec.js';
+import { benchDashboard } from './dashboard.js';
 import { benchBoot, benchEnsemble } from './ensemble.js';
 import { benchLog } from './log.js';
 import { benchMachines } from './machines.js';
@@ -48,6 +49,7 @@ const parts: Record<string, () => Promise<void>> = {
       { timeMs, items: 200, ...(values.quick ? { members: [10, 20], barriers: 5 } : { members: [50, 100, 200], barriers: 200 }) },
       report,
     ),
+  dashboard: () => benchDashboard({ timeMs: 4 * timeMs, rounds: values.quick ? 1 : 5 }, report),
   codec: () => benchCodec(timeMs / 3, report),
   watches: () =>
     benchWatches({ rounds: 3, ...(values.quick ? { count: 100_000, sessions: 1_000 } : { count: 1_000_000, sessions: 10_000 }) }, report),

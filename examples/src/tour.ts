@@ -4,8 +4,12 @@
  *
  * Every line that the tour prints is the result of a real call.
  */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { CreateMode, Ensemble, formatSessionId, formatZxid, type WatchEvent } from 'quorate';
+import { dashboard } from 'quorate/dashboard';
 import { type Listener, listen } from 'quorate/node';
 
 const HOST = '127.0.0.1';
@@ -103,6 +107,12 @@ say(
 );
 for (const client of [one, two, back]) await client.close();
 
+const web = createServer(dashboard(await ensemble.connect()));
+await once(web.listen(0, HOST), 'listening');
+const page = `http://${HOST}:${(web.address() as AddressInfo).port}/`;
+const { mayFail } = (await (await fetch(`${page}api/health`)).json()) as { mayFail: number };
+say(`the dashboard at ${page} says that ${mayFail} more server may fail`);
+
 if (exit) {
   await end();
 } else {
@@ -110,11 +120,13 @@ if (exit) {
   say(`ZooKeeper clients of any language can connect to ${HOST}:${listener.port} now, for example`);
   say(`  zkCli.sh -server ${HOST}:${listener.port}`);
   say(`  /usr/lib/zookeeper/bin/cli_mt -h ${HOST}:${listener.port}`);
+  say(`The dashboard shows the ensemble and its znodes: ${page}`);
   say('Press Ctrl-C to stop. All data is in memory and will be lost.');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void end());
 }
 
 async function end(): Promise<void> {
+  web.close().closeAllConnections();
   await listener.close();
   await ensemble.close();
 }

@@ -4,12 +4,15 @@ import { COMPLETION_HELP, completionScript } from './completion.js';
 import { DOCTOR_HELP, doctor, doctorOptions } from './doctor.js';
 import { EXPORT_HELP, exportDirectory, exportOptions } from './export.js';
 import { FORMAT_HELP, format, formatOptions } from './format.js';
+import { loginOptions } from './given-client.js';
 import { IMPORT_HELP, importDirectory, importOptions } from './import.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { MAY_STOP_HELP, mayStop, mayStopOptions } from './may-stop.js';
 import { SERVE_HELP, serve, serveOptions } from './serve.js';
 import { accessOptions, BACKUP_HELP, backup, RECOVER_HELP, RESTORE_HELP, recover, restore, restoreOptions } from './service.js';
 import { SHELL_HELP, shell, shellOptions, shellWords } from './shell.js';
+import { EXPORT_TREE_HELP, exportTree, IMPORT_TREE_HELP, importTree, importTreeOptions } from './subtrees.js';
+import { UI_HELP, ui, uiOptions } from './ui.js';
 
 const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
 
@@ -17,6 +20,8 @@ const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
   quorate format --data DIR --name NAME
                                        give a new ensemble a name, or a backup to begin with
   quorate shell [options] [command]    run commands against a server
+  quorate ui [HOSTS]                   serve a dashboard for any ZooKeeper on this machine
+  quorate export-tree, import-tree     copy a subtree to JSON, and back
   quorate import APACHE-DIR …          take over a data directory of Apache ZooKeeper
   quorate export … APACHE-DIR          write one
   quorate doctor DIR                   say what is wrong with a data directory
@@ -41,6 +46,9 @@ const commands: ReadonlyMap<string, Command> = new Map(
     serve: { help: SERVE_HELP, run: serve, options: serveOptions },
     format: { help: FORMAT_HELP, run: format, options: formatOptions },
     shell: { help: SHELL_HELP, run: shell, options: shellOptions, words: shellWords },
+    ui: { help: UI_HELP, run: ui, options: uiOptions },
+    'export-tree': { help: EXPORT_TREE_HELP, run: exportTree, options: loginOptions },
+    'import-tree': { help: IMPORT_TREE_HELP, run: importTree, options: importTreeOptions },
     import: { help: IMPORT_HELP, run: importDirectory, options: importOptions },
     export: { help: EXPORT_HELP, run: exportDirectory, options: exportOptions },
     doctor: { help: DOCTOR_HELP, run: doctor, options: doctorOptions },

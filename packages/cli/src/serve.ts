@@ -48,6 +48,7 @@ no preparation: it starts once all voters are reachable and all their directorie
   --words A,B          four-letter words to answer besides srvr; * for all
   --admin-port N       open the admin port, on 127.0.0.1; HOST:N for another address
   --admin-unrestricted  let anyone on the admin port read all data, take backups and reset counters
+  --admin-allow-changes let administrators make changes in the dashboard of the admin port
   --metrics-port N     open a port for Prometheus, on 127.0.0.1; HOST:N for another address
   --websocket-port N   open a client port for WebSocket, on the address of the client port
   --websocket-origins A,B  pages that may connect to it, like https://app.example (default none); * for all
@@ -77,6 +78,7 @@ export const serveOptions = {
   words: { type: 'string' },
   'admin-port': { type: 'string' },
   'admin-unrestricted': { type: 'boolean' },
+  'admin-allow-changes': { type: 'boolean' },
   'metrics-port': { type: 'string' },
   'websocket-port': { type: 'string' },
   'websocket-origins': { type: 'string' },
@@ -224,9 +226,10 @@ function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSig
 }
 
 function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'admin'> {
-  const { 'admin-port': port, 'admin-unrestricted': unrestricted } = values;
+  const { 'admin-port': port, 'admin-unrestricted': unrestricted, 'admin-allow-changes': allowChanges } = values;
   if (port === undefined && admin === undefined) {
     if (unrestricted === true) throw new UsageError('--admin-unrestricted needs --admin-port');
+    if (allowChanges === true) throw new UsageError('--admin-allow-changes needs --admin-port');
     return {};
   }
   return {
@@ -234,6 +237,7 @@ function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'a
       ...(admin as AdminConfig),
       ...(port !== undefined && placeOf('--admin-port', port)),
       ...(unrestricted === true && { unrestricted }),
+      ...(allowChanges === true && { allowChanges }),
     },
   };
 }

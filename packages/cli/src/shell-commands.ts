@@ -1,8 +1,9 @@
 /** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
-import { FULL_VERSION, permissionLetters } from '@quorate/node/internal';
+import { FULL_VERSION } from '@quorate/node/internal';
 import { type Acl, CreateMode, isZooKeeperError, type Stat, WatcherType } from '@quorate/protocol';
+import { permissionLetters } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
 import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';

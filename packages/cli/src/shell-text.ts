@@ -1,7 +1,7 @@
 /** Formats the shell's output as zkCli.sh does. */
 import type { WatchEvent } from '@quorate/client';
-import { permissionLetters, permissionsOf } from '@quorate/node/internal';
 import { type Acl, type ErrorName, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
+import { permissionLetters, permissionsOf } from '@quorate/protocol/internal';
 
 export function statText(stat: Stat): string {
   return [

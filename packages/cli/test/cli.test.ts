@@ -120,7 +120,7 @@ describe('quorate completion', () => {
 
   test('proposes commands, options and the commands of the shell', async () => {
     expect(await proposed('s')).toEqual(['serve', 'shell']);
-    expect(await proposed('serve', '--admin')).toEqual(['--admin-port', '--admin-unrestricted']);
+    expect(await proposed('serve', '--admin')).toEqual(['--admin-port', '--admin-unrestricted', '--admin-allow-changes']);
     expect(await proposed('shell', 'delete')).toEqual(['delete', 'deleteall']);
   });
 

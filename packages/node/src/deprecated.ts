@@ -1,5 +1,6 @@
 /** Released names that are not part of the documented API. They keep working. */
 
+export { /** @deprecated */ permissionLetters, /** @deprecated */ permissionsOf } from '@quorate/protocol/internal';
 export {
   /** @deprecated */ formatQuotaNumbers,
   /** @deprecated */ limitsPathOf,
@@ -10,6 +11,5 @@ export {
 export { /** @deprecated */ hasUnimportedData } from './apache/unimported-data.js';
 export { /** @deprecated */ CLIENT_PORT } from './clients/listen.js';
 export type { /** @deprecated */ AuditEntry } from './monitoring/audit-log.js';
-export { /** @deprecated */ permissionLetters, /** @deprecated */ permissionsOf } from './monitoring/permission-letters.js';
 export { /** @deprecated */ FULL_VERSION } from './monitoring/server-version.js';
 export { /** @deprecated */ ensureFormatted } from './server-parts.js';

@@ -8,6 +8,6 @@ export { readJavaSettings } from './config/zoo-cfg.js';
 export { isOverridden } from './config/zoo-cfg-notes.js';
 export * from './index.js';
 export { onSignals as retireOnSignals } from './join/signals.js';
-export { permissionLetters, permissionsOf } from './monitoring/permission-letters.js';
 export { FULL_VERSION } from './monitoring/server-version.js';
 export { ensureFormatted } from './server-parts.js';
+export { listenAt } from './sockets/listen-port.js';

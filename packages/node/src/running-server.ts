@@ -30,7 +30,7 @@ import { ensembleConfigOf, foundingOf, membersZnodeOf } from './server-parts.js'
 import { ServerPorts } from './server-ports.js';
 import { removeFormerVoters } from './store/former-voters.js';
 import { ServerStore } from './store/server-store.js';
-import { removeInitializeFile, sizesOf } from './store/store-files.js';
+import { diskOf, removeInitializeFile, sizesOf } from './store/store-files.js';
 
 /** The status of a server. */
 export interface RunningStatus {
@@ -106,6 +106,7 @@ export class RunningServer {
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server(this.#serverOptions(transport, watch));
+    this.#server.reporter.surroundings = () => ({ disks: { [sid]: diskOf(config.dataDir) } });
     watch?.(this.#server);
     this.#timings?.countsOf(this.#server);
     const ports = this.#ports;
@@ -239,6 +240,7 @@ export class RunningServer {
   async #close(): Promise<void> {
     this.#waitingTimer?.cancel();
     this.#joining?.abort();
+    await this.#ports.closeDashboard();
     if (this.#failure === undefined) await this.#handOver();
     if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.

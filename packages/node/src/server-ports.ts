@@ -1,4 +1,5 @@
 /** The ports of a running server, apart from those for its peers. */
+import type { DashboardHandler } from '@quorate/dashboard';
 import { realClock } from '@quorate/ports';
 import { GOODBYE_MS } from './clients/limits.js';
 import type { Listener } from './clients/listen.js';
@@ -17,6 +18,7 @@ export class ServerPorts {
   admin: OpenHttpPort | undefined;
   metrics: OpenHttpPort | undefined;
   plainMetrics: OpenHttpPort | undefined;
+  #dashboard: DashboardHandler | undefined;
 
   async open(view: ServerView, timings: ServerTimings | undefined): Promise<void> {
     const { client = {}, secureClient, webSocket, admin, metrics, log } = view.config;
@@ -26,7 +28,9 @@ export class ServerPorts {
     if (webSocket !== undefined) this.webSocket = await listenWebSocket(view.server, { log, ...webSocket });
     if (admin !== undefined) {
       const { adminAnswerer } = await import('./monitoring/admin-port.js');
-      this.admin = await openHttpPort(admin, adminAnswerer(view), log);
+      const { adminDashboard } = await import('./monitoring/admin-dashboard.js');
+      this.#dashboard = adminDashboard(view);
+      this.admin = await openHttpPort(admin, adminAnswerer(view), log, { path: '/dashboard', handler: this.#dashboard });
     }
     if (metrics !== undefined) {
       const { Metrics } = await import('./monitoring/metrics.js');
@@ -48,6 +52,11 @@ export class ServerPorts {
   advertised({ sid = 1, servers }: ServerConfig, kind: 'client' | 'secureClient'): MovingListener | undefined {
     const port = servers?.find((server) => server.sid === sid)?.[kind]?.port;
     return [this.client, this.secureClient].find((listener) => listener !== undefined && listener.all[0]?.port === port);
+  }
+
+  /** Ends the sessions of the dashboard, which would otherwise have to expire. */
+  async closeDashboard(): Promise<void> {
+    await this.#dashboard?.close();
   }
 
   /** Stops listening, calls `stop`, and gives the connections `GOODBYE_MS` to close. */

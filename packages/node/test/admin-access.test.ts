@@ -1,13 +1,12 @@
 /** HTTPS, authentication and `shed_connections` on the admin port, and HTTPS for metrics. */
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
-import { type IncomingMessage, request as plainRequest } from 'node:http';
-import { type RequestOptions, request as secureRequest } from 'node:https';
+import type { RequestOptions } from 'node:https';
 import { connect as connectTcp } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { CreateMode, Permission } from 'quorate';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { fetched as request } from '../../../checks/harness/http.ts';
 import { connect, type RunningServer, readZooCfg, type ServerConfig, startServer } from '../src/index.js';
 import { CertificateAuthority } from './support/client-certificates.ts';
 
@@ -42,10 +41,8 @@ async function connected(server: RunningServer) {
 }
 
 async function fetched(url: string, { body, ...options }: RequestOptions & { readonly body?: string } = {}) {
-  const send = url.startsWith('https') ? secureRequest : plainRequest;
-  const request = send(url, { ca, agent: false, method: body === undefined ? 'GET' : 'POST', ...options }).end(body && Buffer.from(body));
-  const [response] = (await once(request, 'response')) as [IncomingMessage];
-  return { status: response.statusCode, text: await text(response) };
+  const { status, text } = await request(url, { ca, ...(body !== undefined && { method: 'POST', body: Buffer.from(body) }), ...options });
+  return { status, text };
 }
 
 /** Returns the statuses of a command that changes state, and of two that reveal data. */

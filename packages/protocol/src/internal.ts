@@ -16,6 +16,7 @@ export * from './index.js';
 export { Xid } from './messages.js';
 export { opCodeName } from './opcode.js';
 export { validatePath } from './path.js';
+export { permissionLetters, permissionsOf } from './permission-letters.js';
 export { decodeRequestBody, writeRequest } from './request-codec.js';
 export { AddWatchMode } from './requests.js';
 export { hasSameItems } from './same-items.js';

@@ -73,6 +73,11 @@ export interface AdminConfig extends HttpPort {
    * these, an IP address, `localhost`, `host`, the machine's name or this server's in `servers`.
    */
   readonly hosts?: readonly string[] | undefined;
+  /**
+   * True to let the dashboard make changes; false by default. Its caller must be the superuser or
+   * an owner of `/`, unless the port is unrestricted.
+   */
+  readonly allowChanges?: boolean | undefined;
 }
 
 /** The running ensemble that a server joins. */
@@ -237,6 +242,7 @@ function checkHttpPorts({ admin, metrics }: ServerConfig): void {
   }
   if (metrics?.plainPort !== undefined) checkWhole('metrics.plainPort', metrics.plainPort, 1, 65_535);
   if (admin?.snapshot !== undefined) checkBoolean('admin.snapshot', admin.snapshot);
+  if (admin?.allowChanges !== undefined) checkBoolean('admin.allowChanges', admin.allowChanges);
   const { hosts = [] } = admin ?? {};
   checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'admin.hosts', 'host names without ports', hosts);
 }

@@ -16,6 +16,7 @@ export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys): Pick<ServerConf
   const host = keys.take('admin.serverAddress')?.value;
   const unrestricted = keys.flag('quorate.adminUnrestricted') === true;
   const hosts = keys.take('quorate.adminHosts')?.value.split(',');
+  const allowChanges = keys.flag('quorate.adminAllowChanges') === true;
   const snapshotLine = keys.take('admin.snapshot.enabled');
   const httpsLines = {
     forced: keys.take('admin.forceHttps'),
@@ -33,6 +34,7 @@ export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys): Pick<ServerConf
       port,
       ...(hosts !== undefined && { hosts: hosts.map((name) => name.trim()) }),
       ...(snapshot !== undefined && { snapshot }),
+      ...(allowChanges && { allowChanges }),
       ...(tls !== undefined && { tls }),
     },
   };

@@ -147,6 +147,7 @@ const own: readonly KeyGroup[] = [
     why: '`true` [opens](monitoring.md#admin-port) the whole admin port, on 127.0.0.1 unless `admin.serverAddress` names another address',
   },
   { keys: 'quorate.adminHosts', why: 'further host names of the admin port, separated by commas' },
+  { keys: 'quorate.adminAllowChanges', why: '`true` lets administrators make changes in the [dashboard](dashboard.md) of the admin port' },
   { keys: 'quorate.insecurePeers', why: '`true` declares that the network between the servers is trusted' },
 ];
 

@@ -1,4 +1,5 @@
 /** The first message in each direction of a connection between instances. */
+import type { DiskSpace } from '@quorate/server/internal';
 import { IDENTITY, type Identity, isId } from './identity.js';
 import { type Check, isBoolean, isCount, listOf, oneOf, optional, parsed, recordOf, type Shape } from './shape.js';
 
@@ -34,6 +35,7 @@ export interface ProcessState {
   readonly committed: number;
   /** Absent if no server runs. */
   readonly server?: ServerState | undefined;
+  readonly disk?: DiskSpace | undefined;
 }
 
 interface ServerState {
@@ -60,6 +62,7 @@ const GREETING: Shape<Greeting> = {
       startedMs: Number.isSafeInteger,
       sequence: isCount,
       committed: isCount,
+      disk: optional(recordOf<DiskSpace>({ free: Number.isFinite, total: Number.isFinite })),
       server: optional(recordOf<ServerState>({ epoch: optional(isCount), leads: isBoolean, votes: isBoolean, lastZxid: isCount })),
     }),
   ),

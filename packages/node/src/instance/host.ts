@@ -2,8 +2,10 @@
  * All that an instance needs from outside. `joinEnsemble` supplies the operating system, and
  * checks/deployments a simulated one. No method may call a callback before it has returned.
  */
+
 import type { Clock, Random } from '@quorate/ports';
 import type { Completion, Config, Server, Sid, Transport } from '@quorate/server';
+import type { DiskSpace } from '@quorate/server/internal';
 import type { ByteChannel } from '@quorate/zab';
 import type { Identity } from './identity.js';
 
@@ -16,6 +18,8 @@ export interface Host {
   connect(address: string, handler: SocketHandler): ByteChannel;
   /** Resolves a name to the addresses of instances, or to the reason for a failure. */
   resolve(name: string, done: (result: readonly string[] | Error) => void): void;
+  /** Returns the space of the store's file system, if it is known. It is only shown to people. */
+  disk?(): DiskSpace | undefined;
   /** Starts a server on the store. */
   startServer(options: LocalServerOptions, done: (result: LocalServer | Error) => void): void;
 }

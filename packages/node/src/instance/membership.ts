@@ -105,7 +105,13 @@ export class Membership {
       phase: this.phase,
       contacts: this.directory.contacts,
       settled: member?.verdict,
-      process: { startedMs: this.#startedMs, sequence: ++this.#greetingCount, committed, server: member?.state },
+      process: {
+        startedMs: this.#startedMs,
+        sequence: ++this.#greetingCount,
+        committed,
+        server: member?.state,
+        disk: this.#options.host.disk?.(),
+      },
     };
   }
 

@@ -3,7 +3,7 @@
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol/internal';
-import type { Sid } from '@quorate/server';
+import type { Sid, Surroundings } from '@quorate/server/internal';
 import { inProcessConnector } from 'quorate';
 import { Instance } from '../instance/instance.js';
 import { idOf } from '../instance/roster.js';
@@ -41,7 +41,12 @@ export class EnsembleMember {
       onEnd = resolve;
     }).then((error) => this.#release(error));
     this.#settings = settings;
-    this.#host = new NodeHost(settings, { files, log, accept: (channel) => this.#instance.accept(channel) });
+    this.#host = new NodeHost(settings, {
+      files,
+      log,
+      accept: (channel) => this.#instance.accept(channel),
+      surroundings: () => this.#surroundings(),
+    });
     this.#instance = new Instance(files.identity, {
       host: this.#host,
       settings,
@@ -155,6 +160,16 @@ export class EnsembleMember {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** Returns the addresses of the members, and their disks as their last greetings had them. */
+  #surroundings(): Surroundings {
+    const { config, directory, id: ownId } = this.#instance;
+    const diskOf = (id: string) => (id === ownId ? this.#host.disk() : directory.greetingOf(id)?.process?.disk);
+    return {
+      addresses: Object.fromEntries(this.members.map(({ sid, address }) => [sid, address])),
+      disks: Object.fromEntries(this.members.map(({ sid }) => [sid, diskOf(idOf(config, sid))])),
+    };
   }
 
   async #closeClients(signal: AbortSignal): Promise<void> {

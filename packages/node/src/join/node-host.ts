@@ -2,11 +2,12 @@
 import { lookup } from 'node:dns/promises';
 import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
-import type { Completion, Server } from '@quorate/server';
+import type { Completion, DiskSpace, Server, Surroundings } from '@quorate/server/internal';
 import type { ByteChannel } from '@quorate/zab';
 import type { Files, Host, LocalServer, LocalServerOptions, SocketHandler } from '../instance/host.js';
 import type { RunningServer } from '../running-server.js';
 import { startWatchedServer } from '../start-server.js';
+import { diskOf } from '../store/store-files.js';
 import { isAddress, parseAddress } from './instance-address.js';
 import type { InstanceFiles } from './instance-files.js';
 import { InstancePort, reasonOf } from './instance-port.js';
@@ -19,6 +20,8 @@ interface HostParts {
   readonly log: Host['log'];
   /** Returns the handler of an authenticated connection. */
   accept(channel: ByteChannel): SocketHandler;
+  /** Returns what the instance knows of the members, for the reports of its server. */
+  surroundings(): Surroundings;
 }
 
 export class NodeHost implements Host {
@@ -31,8 +34,10 @@ export class NodeHost implements Host {
   readonly #settings: JoinSettings;
   readonly #directory: InstanceFiles;
   readonly #port: InstancePort;
+  readonly #surroundings: HostParts['surroundings'];
 
-  constructor(settings: JoinSettings, { files: directory, log, accept }: HostParts) {
+  constructor(settings: JoinSettings, { files: directory, log, accept, surroundings }: HostParts) {
+    this.#surroundings = surroundings;
     this.log = log;
     this.#settings = settings;
     this.#directory = directory;
@@ -66,6 +71,10 @@ export class NodeHost implements Host {
     this.#addressesOf(name).then(done, (error) => done(new Error(reasonOf(error))));
   }
 
+  disk(): DiskSpace | undefined {
+    return diskOf(this.#settings.dataDir);
+  }
+
   startServer(options: LocalServerOptions, done: (result: LocalServer | Error) => void): void {
     this.#startServer(options).then(done, done);
   }
@@ -95,6 +104,7 @@ export class NodeHost implements Host {
       },
       (watched) => {
         server = watched;
+        server.reporter.surroundings = this.#surroundings;
         onStatus(watched);
       },
     );

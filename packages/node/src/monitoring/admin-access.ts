@@ -2,13 +2,15 @@
  * Decides whether a request may run an admin command. A caller proves an id by the header
  * `Authorization`, as in ZooKeeper 3.9: `digest user:password`, `x509` or `ip`.
  */
+import { hostname } from 'node:os';
+import { isCrossSite, namesKnownHost } from '@quorate/dashboard/internal';
 import type { Id } from '@quorate/protocol';
 import { adminRank, authenticate } from '@quorate/server/internal';
 import type { NodeHandle } from '@quorate/tree';
 import { certificateIds } from '../clients/client-tls.js';
+import type { ServerConfig } from '../config/server-config.js';
 import type { HttpRequest } from '../sockets/http-port.js';
 import { plainAddress } from '../sockets/plain-address.js';
-import { isCrossSite, namesThisServer } from './foreign-pages.js';
 import type { ServerView } from './server-view.js';
 
 /** `OPEN` is always allowed. `READ` reveals data or clients. `CHANGE` changes state. */
@@ -21,7 +23,7 @@ export interface Denial {
 }
 
 const FOREIGN_PAGE = 'this port does not answer pages of other sites: open its address directly';
-const FOREIGN_HOST =
+export const FOREIGN_HOST =
   'the Host header does not name this server: use its IP address, or add the name to admin.hosts (quorate.adminHosts in zoo.cfg)';
 
 /** Returns why the request is refused; undefined if it is allowed. */
@@ -39,11 +41,22 @@ export function denialOf(view: ServerView, request: HttpRequest, { name, access 
     return forbidden(
       `${name} is closed here: authenticate by the header "Authorization: digest USER:PASSWORD". Or open it to all by admin.unrestricted, --admin-unrestricted, or quorate.adminUnrestricted=true in zoo.cfg`,
     );
-  return isCrossSite(headers) ? forbidden(FOREIGN_PAGE) : denialOfCaller(view, request, access);
+  if (isCrossSite(headers)) return forbidden(FOREIGN_PAGE);
+  const caller = adminOf(view, request, headers.authorization);
+  if ('status' in caller) return caller;
+  // Anybody can become the owner of an open root, and would then read past every other ACL.
+  if (caller.rank === 'ROOT_OWNER' && access === 'READ' && config.admin?.snapshot !== true)
+    return forbidden('only the superuser may read data here: admin.snapshot.enabled=true (admin.snapshot) allows it to the owners of /');
+  return undefined;
 }
 
-function denialOfCaller({ config, server }: ServerView, request: HttpRequest, access: Access): Denial | undefined {
-  const [, scheme = '', credentials = ''] = /^(\S*) ?(.*)$/s.exec(request.headers.authorization ?? '') ?? [];
+/** Returns the ids that a caller proves, if they are an administrator's. */
+export function adminOf(
+  { config, server }: ServerView,
+  request: Pick<HttpRequest, 'headers' | 'socket'>,
+  authorization: string,
+): { readonly ids: readonly Id[]; readonly rank: 'SUPERUSER' | 'ROOT_OWNER' } | Denial {
+  const [, scheme = '', credentials = ''] = /^(\S*) ?(.*)$/s.exec(authorization) ?? [];
   // Node reads each byte of a header as one character.
   const auth = Buffer.from(credentials, 'latin1');
   const ids = authenticate(connectionIds(request, scheme), { scheme, auth, superDigest: config.superDigest });
@@ -53,17 +66,19 @@ function denialOfCaller({ config, server }: ServerView, request: HttpRequest, ac
   const { tree } = server;
   const rank = adminRank(tree.acl(tree.find('/') as NodeHandle), ids, config.superX509);
   if (rank === 'NONE') return forbidden('the caller is not the superuser, and the ACL of / does not name it with all permissions (cdrwa)');
-  // Anybody can become the owner of an open root, and would then read past every other ACL.
-  if (rank === 'ROOT_OWNER' && access === 'READ' && config.admin?.snapshot !== true)
-    return forbidden('only the superuser may read data here: admin.snapshot.enabled=true (admin.snapshot) allows it to the owners of /');
-  return undefined;
+  return { ids, rank };
+}
+
+/** Returns true if the request names this server by an address, or by a name that is known here. */
+export function namesThisServer(headers: HttpRequest['headers'], { admin, servers, sid = 1 }: ServerConfig): boolean {
+  return namesKnownHost(headers, [hostname(), admin?.host, servers?.find((server) => server.sid === sid)?.host, ...(admin?.hosts ?? [])]);
 }
 
 const BAD_HEADER = 'Authorization must be "digest USER:PASSWORD", "x509" or "ip"';
 const NO_CERTIFICATE = 'x509 needs HTTPS with a client certificate, which the port asks for with admin.needClientAuth=true';
 
 /** Returns the ids in one scheme that the connection itself proves. */
-function connectionIds({ socket }: HttpRequest, scheme: string): readonly Id[] {
+function connectionIds({ socket }: Pick<HttpRequest, 'socket'>, scheme: string): readonly Id[] {
   if (scheme === 'x509') return certificateIds(socket);
   return scheme === 'ip' ? [{ scheme, id: plainAddress(socket.remoteAddress) }] : [];
 }

@@ -97,7 +97,7 @@ function answerAdmin(view: ServerView, request: HttpRequest, log: Logger): HttpA
   if (path === '/may-stop') return answerMayStop(view);
   if (path === '/commands' || path === '/commands/') return index();
   const asked = /^\/commands\/([a-z_]+)$/.exec(path)?.[1];
-  if (asked === undefined) return plain(404, 'the commands are at /commands\n');
+  if (asked === undefined) return plain(404, 'the commands are at /commands, and the dashboard is at /dashboard/\n');
   const name = shortNames.get(asked) ?? asked;
   const command = commands.get(name);
   if (command === undefined) return refused(404, name, `Unknown command: ${name}`);

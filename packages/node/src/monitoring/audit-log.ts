@@ -13,10 +13,10 @@ import {
   formatSessionId,
   type MultiOp,
   OpCode,
+  permissionLetters,
   unreachable,
 } from '@quorate/protocol/internal';
 import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome, withoutAliases } from '@quorate/server/internal';
-import { permissionLetters } from './permission-letters.js';
 
 export interface AuditEntry {
   readonly operation: string;

@@ -31,6 +31,12 @@ export interface HttpRequest {
 
 export type Answerer = (request: HttpRequest) => HttpAnswer | Promise<HttpAnswer>;
 
+/** A handler that reads and answers the requests at and below a path itself. */
+export interface Mount {
+  readonly path: string;
+  handler(request: IncomingMessage, response: ServerResponse): void;
+}
+
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
 const BODY_BYTES_MAX = 4_096;
@@ -48,10 +54,18 @@ export interface OpenHttpPort {
 }
 
 /** @throws ListenError if the port cannot be bound, TypeError if `tls` cannot be used. */
-export async function openHttpPort({ host = '127.0.0.1', port, tls }: HttpPort, answer: Answerer, log?: Logger): Promise<OpenHttpPort> {
+export async function openHttpPort(
+  { host = '127.0.0.1', port, tls }: HttpPort,
+  answer: Answerer,
+  log?: Logger,
+  mount?: Mount,
+): Promise<OpenHttpPort> {
   const { createServer } = await import('node:http');
   const times = { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
   const http = createServer(times, (request, response) => {
+    const isMounted = mount !== undefined && `${pathOf(request.url ?? '')}/`.startsWith(`${mount.path}/`);
+    response.setTimeout(STALL_MS_MAX, () => response.destroy());
+    if (isMounted) return mount.handler(request, response);
     // Nothing awaits this promise, so a failure must not become an unhandled rejection.
     respond(request, response, answer).catch(() => response.destroy());
   });
@@ -66,7 +80,6 @@ export async function openHttpPort({ host = '127.0.0.1', port, tls }: HttpPort, 
 async function respond(request: IncomingMessage, response: ServerResponse, answer: Answerer): Promise<void> {
   const { status, type, body, headers } = await answerTo(request, answer);
   const described = { 'content-type': type, 'cache-control': 'no-store', ...headers };
-  response.setTimeout(STALL_MS_MAX, () => response.destroy());
   if (typeof body !== 'string') {
     response.writeHead(status, described);
     // An aborted response lacks its final chunk, so the client can tell that it is incomplete.

@@ -1,5 +1,5 @@
 /** The one object through which a service coordinates with its other instances. */
-import type { StandardSchema } from '@quorate/client';
+import type { Client, StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import { checkBoolean, checkFunction, checkOption, joinPath } from '@quorate/protocol/internal';
 import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
@@ -79,6 +79,12 @@ export class Coordinator implements AsyncDisposable {
     return reason === undefined ? { isReady: true } : { isReady: false, reason };
   }
 
+  /** @internal The things that `quorate/dashboard` reads. */
+  get inspection(): Pick<Context, 'root' | 'logger'> & { readonly ended: AbortSignal; blueprint(): Client['blueprint'] } {
+    const { sessions, root, logger } = this.#context;
+    return { blueprint: () => sessions.client.blueprint, root, logger, ended: sessions.ended };
+  }
+
   /**
    * Runs a task at most once for each time of a cron expression, in one of the instances that
    * schedule it. Two runs never overlap. Errors of the task go to the logger.
@@ -96,7 +102,7 @@ export class Coordinator implements AsyncDisposable {
     const schedule = cronSchedule(expression, timeZone, this.#context.sessions.clock.wallNow());
     this.#checkOpen();
     if (this.#jobs.has(name)) throw new TypeError(`the job ${quoted(name)} is scheduled already: choose another name, or await its stop()`);
-    const job = new ScheduledJob(this.#context, name, { schedule, catchUp, rerun }, task);
+    const job = new ScheduledJob(this.#context, name, { schedule, expression, timeZone, catchUp, rerun }, task);
     this.#jobs.set(name, job);
     void job.stopped.then(() => this.#jobs.delete(name));
     return job;

@@ -1,4 +1,4 @@
-import { Permission } from '@quorate/protocol';
+import { Permission } from './acl.js';
 
 /** The permission letters, in the order of zkCli.sh. */
 const LETTERS = [

@@ -1,0 +1,75 @@
+/** Makes each change in the page, and looks at the tree through another client. */
+import assert from 'node:assert/strict';
+import { connect } from '@quorate/connect';
+import { CreateMode, formatSessionId } from 'quorate';
+import { until } from '../harness/until.ts';
+import type { Shop } from './shop.ts';
+import type { Visit } from './visit.ts';
+
+export async function checkTreeChanges(visit: Visit, { client }: Shop, shoot: (name: string) => Promise<void>): Promise<void> {
+  const { page, dialog } = visit;
+  const read = async (path: string): Promise<string> => client.sync().then(async () => String((await client.getData(path)).data));
+  await client.create('/draft/a/b', 'leaf', { parents: true });
+  await client.setData('/draft', 'one\r\ntwo\r\n');
+
+  await visit.goTo('/draft');
+  await visit.press('Edit…');
+  await dialog.getByLabel('New data').fill('one\nthree\n');
+  await visit.sees(visit.region('Difference'), /− two\s+\+ three/);
+  await client.setData('/draft', 'one\r\ntheirs\r\n');
+  await visit.press('Save');
+  await visit.sees(dialog.getByRole('alert'), '/draft has another version by now');
+  assert.equal(await read('/draft'), 'one\r\ntheirs\r\n', 'an edit overwrites no newer version');
+  await visit.press('Compare with version 2');
+  await visit.sees(visit.region('Difference'), /− theirs\s+\+ three/);
+  await shoot('edit');
+  await visit.press('Save');
+  await dialog.waitFor({ state: 'detached' });
+  assert.equal(await read('/draft'), 'one\r\nthree\r\n');
+
+  const [download] = await Promise.all([page.waitForEvent('download'), visit.press('Export')]);
+  await visit.sees(visit.region('Znode'), 'Exported 3 znodes.');
+  await visit.press('Delete…');
+  await visit.sees(dialog, 'This deletes 3 znodes');
+  await client.create('/draft/late');
+  await visit.press('Delete 3 znodes');
+  await visit.sees(dialog.getByRole('alert'), 'nothing was deleted');
+  await visit.press('Delete 4 znodes');
+  await visit.sees(visit.region('Children'), 'zookeeper');
+  await client.sync();
+  assert.equal(await client.exists('/draft'), undefined);
+
+  await visit.press('Import…');
+  await dialog.getByLabel('File of an export').setInputFiles(await download.path());
+  await dialog.getByLabel('Path of its top').fill('/copy');
+  await visit.press('Compare');
+  await visit.sees(dialog, 'This creates 3 znodes, overwrites 0');
+  await visit.press('Import', dialog);
+  await visit.sees(visit.region('Data'), 'three');
+  assert.deepEqual([await read('/copy'), await read('/copy/a/b')], ['one\r\nthree\r\n', 'leaf']);
+  await client.deleteSubtree('/copy');
+}
+
+export async function checkEndSession(visit: Visit, { hosts, client }: Shop): Promise<void> {
+  await using victim = await connect(hosts, { sessionTimeoutMs: 30_000 });
+  await victim.create('/stuck-worker', '', { mode: CreateMode.EPHEMERAL });
+  await visit.goTo('/stuck-worker');
+  await visit.page.getByRole('link', { name: formatSessionId(victim.sessionId) }).click();
+  await visit.press('End…', await visit.row('/stuck-worker'));
+  await visit.press('End session');
+  await visit.dialog.waitFor({ state: 'detached' });
+  await until('the client learns that its session has ended', () => victim.state === 'EXPIRED');
+  await client.sync();
+  assert.equal(await client.exists('/stuck-worker'), undefined);
+}
+
+/** @param refusal the reason why it cannot work here. */
+export async function checkHandOver(visit: Visit, refusal?: string): Promise<void> {
+  await visit.view('Health');
+  const leader = /server (\d) leads/.exec(await (await visit.verdict(/server \d leads/)).innerText())?.[1];
+  await visit.press('Hand over…');
+  await visit.press('Hand over');
+  if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1more.*server [^${leader}] leads`)));
+  await visit.sees(visit.dialog.getByRole('alert'), refusal);
+  await visit.press('Close');
+}

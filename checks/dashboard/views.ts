@@ -1,0 +1,109 @@
+/** Looks at each view. */
+import assert from 'node:assert/strict';
+import { Lock } from 'quorate';
+import { MARKUP, type Shop } from './shop.ts';
+import type { Visit } from './visit.ts';
+
+/** @param shoot takes a screenshot under a name. */
+export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot: (name: string) => Promise<void>): Promise<void> {
+  const { page } = visit;
+  await visit.verdict(/^1more server may fail3 of 3 voters up · server \d leads/);
+  await visit.sees(page.getByRole('list', { name: 'Events' }), /Server \d leads/);
+
+  // The first click.
+  await visit.view('Locks');
+  assert.equal(
+    await (await visit.row('invoices', 'shop-1', 'shop-3'))
+      .getByRole('cell')
+      .nth(1)
+      .innerText()
+      .then((text) => text.trim()),
+    culprit,
+  );
+  await visit.row('prices', /shared.*shared.*shared/);
+  await visit.row('/legacy/import', 'batch-7');
+  await shoot('locks');
+  await new Lock(client, `/legacy/${MARKUP}`, { data: MARKUP }).run(async () => {
+    await visit.row(`/legacy/${MARKUP}${MARKUP}`);
+    assert.equal(await page.locator('img').count(), 0, 'markup stays text');
+  });
+  await (await visit.row('invoices')).getByRole('link', { name: culprit }).click();
+  await visit.row(culprit, 'holds the lock invoices', 'is a replica of stock');
+  await page.getByLabel('Filter').fill('');
+  await visit.row('shop-3', 'waits for the lock invoices');
+  await shoot('sessions');
+
+  await visit.view('Elections');
+  await visit.row('mailer', 'shop-1', 'shop-2', 'shop-3');
+  await visit.row('/legacy/scheduler', 'cron-1');
+  await visit.view('Jobs');
+  await visit.row('nightly report', '0 3 1 1 *', 'Europe/Berlin', 'never', /in \d/);
+  await visit.row('exchange rates', /on shop-\d/, 'failed', 'the bank answers <b>503</b>');
+  await shoot('jobs');
+  await visit.view('Queues');
+  await visit.row('/mail/outbox', '3 items');
+  await visit.view('Machines');
+  await visit.row('stock', 'version 1', /up to date.*up to date.*up to date/);
+  await shoot('machines');
+
+  await visit.goTo('/config/flags');
+  await visit.sees(visit.region('Data'), '"id": 12345678901234567890');
+  await visit.sees(visit.region('Znode'), 'anyone may do everything', String(new Date().getFullYear()));
+  await shoot('tree');
+  await visit.press('Text');
+  await visit.sees(visit.region('Data'), '{"discount":false,');
+  await page.getByRole('link', { name: 'config', exact: true }).click();
+  await visit.region('Children').getByRole('link', { name: MARKUP }).click();
+  await visit.sees(visit.region('Data'), MARKUP);
+  assert.equal(await page.locator('img').count(), 0, 'markup stays text');
+  await visit.goTo('/config/logo');
+  await visit.sees(visit.region('Data'), '89 50 4e 47 00 ff');
+
+  await visit.goTo('/orders');
+  await visit.sees(visit.region('Children'), '60 children', 'order-1049');
+  await visit.press('Next');
+  await visit.sees(visit.region('Children'), 'order-1059');
+  await Promise.all([client.create('/orders/order-2000'), client.setData('/orders', 'open')]);
+  await visit.sees(visit.region('Children'), '61 children', 'order-2000');
+  await visit.sees(visit.region('Data'), 'open');
+  await shoot('children');
+  await Promise.all([client.delete('/orders/order-2000'), client.setData('/orders', '')]);
+}
+
+/** Reaches a znode without a pointer, on a narrow screen and in the dark. */
+export async function checkKeyboardAndPhone(visit: Visit, shoot: (name: string) => Promise<void>): Promise<void> {
+  const { page } = visit;
+  const tabTo = async (text: string): Promise<void> => {
+    const isFocused = async (): Promise<boolean> => (await page.locator(':focus').allInnerTexts())[0] === text;
+    for (let presses = 0; !(await isFocused()); presses++) {
+      assert.ok(presses < 40, `the keyboard reaches ${text}`);
+      await page.keyboard.press('Tab');
+    }
+    await page.keyboard.press('Enter');
+  };
+  const size = page.viewportSize() ?? { width: 0, height: 0 };
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  for (const [view, shown] of [
+    ['Health', 'may fail'],
+    ['Locks', 'invoices'],
+    ['Jobs', 'failed'],
+    ['Sessions', 'holds'],
+    ['Tree', 'config'],
+  ] as const) {
+    await tabTo(view);
+    await visit.sees(page.getByRole('main'), shown);
+    assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 360, `${view} fits a phone`);
+    await shoot(`phone-${view.toLowerCase()}`);
+  }
+  await tabTo('config');
+  await visit.sees(visit.region('Children'), 'flags');
+  await tabTo('flags');
+  await visit.sees(visit.region('Data'), 'discount');
+  await tabTo('Edit…');
+  await visit.dialog.waitFor();
+  await page.keyboard.press('Escape');
+  await visit.sees(page.locator(':focus'), 'Edit…');
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.setViewportSize(size);
+}

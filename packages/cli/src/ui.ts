@@ -1,0 +1,51 @@
+/** `quorate ui`: serves the dashboard of any ZooKeeper on loopback. */
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { parseArgs } from 'node:util';
+import { listenAt } from '@quorate/node/internal';
+import { realClock, realRandom } from '@quorate/ports';
+import { givenServers, LOGIN_HELP, loginOptions } from './given-client.js';
+import { ExitCode, type Io, UsageError } from './io.js';
+
+export const UI_HELP = `quorate ui [HOSTS] [options]: serves a dashboard for any ZooKeeper on 127.0.0.1
+
+HOSTS is a connect string (default 127.0.0.1:2181). Name every server, so that each is counted.
+
+  --port PORT           the port of the page (default: a free one)
+  --allow-changes       allow edits, deletions, imports, ending sessions and hand-overs
+${LOGIN_HELP}
+It prints the address of the page. With a login or --allow-changes, the address contains a secret,
+which keeps out the other users of this machine. It runs until Ctrl-C.
+`;
+
+export const uiOptions = { ...loginOptions, port: { type: 'string' }, 'allow-changes': { type: 'boolean' } } as const;
+
+export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
+  const { values, positionals } = parseArgs({ args: [...args], options: uiOptions, allowPositionals: true });
+  if (positionals.length > 1) throw new UsageError(`ui takes one connect string, like ${positionals.join(',')}`);
+  const { port = '0', 'allow-changes': mayChange = false } = values;
+  if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) throw new UsageError(`--port must be 0 to 65535, not ${port}`);
+  const { connector, auth, hasLogin } = givenServers(positionals[0] ?? '127.0.0.1:2181', values);
+  const [{ createServer }, { handlerOf, openDashboard }] = await Promise.all([import('node:http'), import('./dashboard-parts.js')]);
+
+  const credentials = auth === undefined ? [] : [{ scheme: 'digest', auth: Buffer.from(auth) }];
+  const blueprint = { connector, credentials, chroot: connector.chroot ?? '/', clock: realClock, random: realRandom };
+  const host = openDashboard({ blueprint: () => blueprint }, { allowChanges: mayChange ? () => true : undefined });
+  await using handler = handlerOf(host);
+  const base = Buffer.from(mayChange || hasLogin ? `/${randomBytes(16).toString('hex')}/` : '/');
+  const server = createServer((request, response) => {
+    const given = Buffer.from(`${request.url}/`).subarray(0, base.length);
+    if (given.length === base.length && timingSafeEqual(given, base)) handler(request, response);
+    else response.writeHead(403, { 'content-type': 'text/plain' }).end('open the whole address that quorate ui has printed\n');
+  });
+  await listenAt(server, '127.0.0.1', Number(port));
+  io.stdout.write(`http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\n`);
+
+  // The first question also begins the plots of Apache's servers, which keep no history.
+  const { mayFail, warnings } = await host.monitor.health();
+  if (mayFail === null) io.stderr.write(`${warnings.map(({ text }) => `${text}\n`).join('')}The page keeps trying.\n`);
+  if (!io.stop.aborted) await once(io.stop, 'abort');
+  server.close().closeAllConnections();
+  return ExitCode.OK;
+}

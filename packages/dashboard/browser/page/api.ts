@@ -1,0 +1,90 @@
+/** The page's calls to the JSON API. */
+import { useEffect, useState } from 'preact/hooks';
+
+export type Query = Readonly<Record<string, string | undefined>>;
+
+/** The time after which a read counts as failed. The host gives up on the servers before that. */
+const READ_MS_MAX = 15_000;
+
+export class CallError extends Error {
+  /** The HTTP status; 0 if the host has not answered. */
+  readonly status: number;
+  /** The last answer that the host has had for this call. */
+  readonly lastKnown: unknown;
+
+  constructor(status: number, message: string, lastKnown?: unknown) {
+    super(message);
+    this.lastKnown = lastKnown;
+    this.status = status;
+  }
+}
+
+export function urlOf(route: string, query: Query = {}): URL {
+  const url = new URL(`api/${route}`, location.origin + location.pathname);
+  for (const [name, value] of Object.entries(query)) if (value !== undefined) url.searchParams.set(name, value);
+  return url;
+}
+
+export function get<T>(route: string, query?: Query, signal: AbortSignal | null = AbortSignal.timeout(READ_MS_MAX)): Promise<T> {
+  return call(urlOf(route, query), { signal });
+}
+
+export function post<T>(route: string, body: object): Promise<T> {
+  return call(urlOf(route), { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) });
+}
+
+async function call<T>(url: URL, init: RequestInit): Promise<T> {
+  const response = await fetch(url, init).catch(() => {
+    throw new CallError(0, `the program that serves this page does not answer${init.body ? '. The change may have been made' : ''}`);
+  });
+  // A proxy or a framework may answer instead of the dashboard.
+  const body = await response.json().catch(() => undefined);
+  if (response.ok && body !== undefined) return body;
+  throw new CallError(
+    response.status,
+    body?.error?.message ?? `the host has answered ${response.status} ${response.statusText}, without data`,
+    body?.lastKnown,
+  );
+}
+
+export interface Polled<T> {
+  /** The last answer. It stays after a failure. */
+  readonly data?: T | undefined;
+  readonly error?: CallError | undefined;
+  /** Asks again at once. */
+  again(): void;
+}
+
+/**
+ * Calls `read` again and again while the page is visible. It stops if a login is needed, because
+ * each attempt would ask for it.
+ *
+ * @param key names what is read. The answer for another key is dropped.
+ */
+export function usePoll<T>(key: string, pauseMs: number, read: (last: T | undefined) => Promise<T>): Polled<T> {
+  const [state, setState] = useState<{ readonly key: string; readonly data?: T | undefined; readonly error?: CallError }>({ key });
+  const [attempt, setAttempt] = useState(0);
+  const known = state.key === key ? state : { data: undefined };
+  useEffect(() => {
+    let isOver = false;
+    let { data } = known;
+    void (async () => {
+      while (!isOver) {
+        try {
+          data = await read(data);
+          if (!isOver) setState({ key, data });
+        } catch (error) {
+          data ??= (error as CallError).lastKnown as T | undefined;
+          if (!isOver) setState({ key, data, error: error as CallError });
+          if ((error as CallError).status === 401) return;
+        }
+        await new Promise((resolve) => setTimeout(resolve, pauseMs));
+        if (document.hidden) await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true }));
+      }
+    })();
+    return () => {
+      isOver = true;
+    };
+  }, [key, attempt]);
+  return { ...known, again: () => setAttempt(attempt + 1) };
+}

@@ -1,0 +1,63 @@
+/** The page: its header, and the view that the address names. */
+import { type JSX, render } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Health } from '../../src/answers.js';
+import { get, usePoll } from './api.js';
+import { CoordinationView } from './coordination-views.js';
+import { HealthView, toneOf } from './health-view.js';
+import { Badge, linkTo, Shared, Trouble } from './parts.js';
+import { TreeView } from './tree-view.js';
+import { localTime } from './words.js';
+
+const VIEWS = ['health', 'locks', 'elections', 'jobs', 'queues', 'machines', 'sessions', 'tree'] as const;
+
+function Page(): JSX.Element {
+  const [hash, setHash] = useState(location.hash);
+  useEffect(() => addEventListener('hashchange', () => setHash(location.hash)), []);
+  const [, name, rest] = /^#(\w*)\??(.*)$/s.exec(hash) ?? [];
+  const view = VIEWS.find((known) => known === name) ?? 'health';
+  const query = new URLSearchParams(rest);
+  const polled = usePoll('health', view === 'health' ? 400 : 1_000, () => get<Health>('health'));
+  const access = usePoll(view, 10_000, () => get<{ mayChange: boolean }>('access'));
+  const [mayChange, setMayChange] = useState(false);
+  useEffect(() => setMayChange(access.data?.mayChange ?? mayChange), [access.data]);
+  const { data: health, error } = polled;
+  const verdict = error ? 'no answer' : health && (health.mayFail === null ? 'down' : `${health.mayFail} may fail`);
+  useEffect(() => {
+    document.title = [verdict, 'Quorate'].filter(Boolean).join(' · ');
+  }, [verdict]);
+  return (
+    <Shared.Provider value={{ mayChange, nowMs: health?.atMs ?? Date.now() }}>
+      <header>
+        <h1>Quorate</h1>
+        <nav aria-label="Views">
+          {VIEWS.map((each) => (
+            <a key={each} href={linkTo(each)} aria-current={each === view ? 'page' : undefined}>
+              {each.charAt(0).toUpperCase() + each.slice(1)}
+            </a>
+          ))}
+        </nav>
+        <span role="status">{health && <Badge tone={error ? 'red' : toneOf(health.mayFail)}>{verdict}</Badge>}</span>
+        {!mayChange && <Badge tone="muted">read-only</Badge>}
+      </header>
+      <main class={error && 'stale'}>
+        {error && health ? (
+          <p class="notice red" role="alert">
+            This page has had no answer since {localTime(health.atMs)}, and shows what it knew then: {error.message}.
+          </p>
+        ) : (
+          view === 'health' && <Trouble of={polled} />
+        )}
+        {view === 'health' ? (
+          health && <HealthView health={health} />
+        ) : view === 'tree' ? (
+          <TreeView path={query.get('path') ?? '/'} />
+        ) : (
+          <CoordinationView topic={view} find={query.get('find') ?? ''} />
+        )}
+      </main>
+    </Shared.Provider>
+  );
+}
+
+render(<Page />, document.body);

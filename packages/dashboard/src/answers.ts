@@ -1,0 +1,211 @@
+/**
+ * The answers of the JSON API (docs/reference/dashboard-api.md). Scripts read them, so fields may
+ * only be added. A field that ends in `AtMs` is a time since the Unix epoch.
+ */
+import type { DiskSpace, JournalEvent, Sample } from '@quorate/server/internal';
+
+export interface Health {
+  readonly atMs: number;
+  /** The number of further voters that may fail, whichever they are; null if no leader is seen. */
+  readonly mayFail: number | null;
+  readonly leader: number | null;
+  readonly znodes: number | null;
+  readonly servers: readonly ServerHealth[];
+  readonly warnings: readonly Warning[];
+  readonly events: readonly JournalEvent[];
+  /** If no leader is seen: the last answer that had one. */
+  readonly lastKnown?: Health | undefined;
+}
+
+export type ServerState = 'leading' | 'following' | 'lagging' | 'looking' | 'down' | 'unknown';
+
+export interface ServerHealth {
+  readonly sid: number;
+  readonly address?: string | undefined;
+  readonly votes: boolean;
+  readonly state: ServerState;
+  /** The number of txns that it has not acknowledged. Only the leader knows it. */
+  readonly behind?: number | undefined;
+  /** The time that it took to catch up with the leader. */
+  readonly syncMs?: number | undefined;
+  readonly connections?: number | undefined;
+  readonly disk?: DiskSpace | undefined;
+}
+
+export interface Warning {
+  readonly text: string;
+  readonly advice: string;
+}
+
+export interface History {
+  readonly servers: readonly {
+    readonly sid: number;
+    /** The thing that `latencyMs` measures. */
+    readonly latency: 'p99 of writes' | 'sync';
+    readonly samples: readonly Sample[];
+  }[];
+}
+
+export interface Coordination {
+  readonly atMs: number;
+  readonly locks: readonly Line[];
+  readonly elections: readonly Line[];
+  readonly jobs: readonly Job[];
+  readonly queues: readonly Queue[];
+  readonly machines: readonly Machine[];
+  readonly sessions: readonly Session[];
+  /** The reasons why the lists may lack something. */
+  readonly gaps: readonly Gap[];
+}
+
+export type Topic = 'locks' | 'elections' | 'jobs' | 'queues' | 'machines' | 'sessions';
+
+export interface Gap {
+  /** The list that it concerns; absent if it concerns all. */
+  readonly topic?: Topic | undefined;
+  readonly text: string;
+}
+
+/** A lock or an election. */
+export interface Line {
+  readonly name: string;
+  readonly path: string;
+  /** The first holders, or the leader. */
+  readonly holders: readonly Contender[];
+  readonly holderCount: number;
+  /** The first of those that wait, in their order. */
+  readonly waiters: readonly Contender[];
+  readonly waiterCount: number;
+}
+
+export interface Contender {
+  readonly path: string;
+  readonly session: string;
+  /** `host:pid` for a coordinator; otherwise the text in the znode, which may be empty. */
+  readonly instance: string;
+  readonly isShared: boolean;
+  readonly sinceAtMs: number;
+}
+
+export interface Job {
+  readonly name: string;
+  readonly path: string;
+  readonly schedule?: string | undefined;
+  readonly timeZone?: string | undefined;
+  readonly nextAtMs?: number | undefined;
+  /** True if its time has passed, and no instance has taken it. */
+  readonly isOverdue: boolean;
+  readonly skipped: number;
+  readonly lastRun?: JobRun | undefined;
+}
+
+export interface JobRun {
+  readonly outcome: string;
+  readonly instance: string;
+  readonly startedAtMs: number;
+  readonly endedAtMs?: number | undefined;
+  readonly attempt: number;
+  readonly error?: string | undefined;
+}
+
+export interface Queue {
+  readonly path: string;
+  readonly length: number;
+  /** The number of items that consumers have claimed and not acknowledged. */
+  readonly claimed?: number | undefined;
+}
+
+export interface Machine {
+  readonly name: string;
+  readonly path: string;
+  /** The version that is in force; null until a replica has reported it. */
+  readonly version: number | null;
+  /** The open segment of the log, and the number of its entries. */
+  readonly segment: number;
+  readonly entries: number;
+  readonly replicas: readonly Replica[];
+}
+
+export interface Replica {
+  readonly name: string;
+  readonly path: string;
+  readonly session: string;
+  readonly reportedAtMs: number;
+  /** The version of its code. This and the next two are absent until its first report. */
+  readonly version?: number | undefined;
+  readonly segment?: number | undefined;
+  readonly entries?: number | undefined;
+}
+
+export interface Session {
+  readonly id: string;
+  readonly instance?: string | undefined;
+  readonly address?: string | undefined;
+  readonly timeoutMs?: number | undefined;
+  /** The first of its ephemerals, each with its meaning if that is known. */
+  readonly owns: readonly { readonly path: string; readonly role?: string | undefined }[];
+  readonly ownedCount: number;
+}
+
+export interface Znode {
+  readonly path: string;
+  readonly stat: ZnodeStat;
+  readonly acl: readonly AclEntry[];
+  /** The data in Base64, unless the caller already has that of this `mzxid`. */
+  readonly base64?: string | undefined;
+}
+
+/** A Stat whose zxids and session are hexadecimal. */
+export interface ZnodeStat {
+  readonly czxid: string;
+  readonly mzxid: string;
+  readonly pzxid: string;
+  readonly ctime: number;
+  readonly mtime: number;
+  readonly version: number;
+  readonly cversion: number;
+  readonly aversion: number;
+  readonly ephemeralOwner: string | null;
+  readonly dataLength: number;
+  readonly numChildren: number;
+}
+
+export interface AclEntry {
+  readonly scheme: string;
+  readonly id: string;
+  /** Letters of `cdrwa`. */
+  readonly permissions: string;
+}
+
+export interface Children {
+  readonly count: number;
+  /** The names, with null for the Stat of a child that may not be read. */
+  readonly children: readonly { readonly name: string; readonly stat: ZnodeStat | null }[];
+  /** The cursor of the next page; null on the last. */
+  readonly next: string | null;
+}
+
+export interface Subtree {
+  readonly format: 1;
+  /** The znodes, parents first. `/` is the top of the subtree. */
+  readonly znodes: readonly ExportedZnode[];
+  /** The number of ephemerals, which are left out. */
+  readonly ephemerals?: number | undefined;
+  /** The znodes that are left out, with everything below them, because of their ACL. */
+  readonly unreadable?: readonly string[] | undefined;
+}
+
+export interface ExportedZnode {
+  readonly path: string;
+  readonly text?: string | undefined;
+  readonly base64?: string | undefined;
+  /** Absent if the znode is open to all. */
+  readonly acl?: readonly AclEntry[] | undefined;
+}
+
+/** The numbers of znodes by what an import does to them. */
+export interface Imported {
+  readonly created: number;
+  readonly changed: number;
+  readonly unchanged: number;
+}

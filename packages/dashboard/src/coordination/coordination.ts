@@ -1,0 +1,124 @@
+/** Reads the locks, elections, jobs, queues and machines at the places where they were found. */
+import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
+import type { SessionsReport } from '@quorate/server/internal';
+import type { Coordination, Gap, Job, Line, Machine, Queue, Topic } from '../answers.js';
+import { inBatches } from '../in-batches.js';
+import type { Reader } from '../reader.js';
+import { readJob } from './jobs.js';
+import { readLine } from './lines.js';
+import { readMachine } from './machines.js';
+import { decodeName, type Kind, parseMember, textIn } from './names.js';
+import { sessionsOf } from './sessions.js';
+import { BRANCHES_MAX, type Survey, VISITS_MAX } from './survey.js';
+
+/** The number of things of each kind that are read. */
+const THINGS_MAX = 200;
+
+/** The folders of a coordinator. Each kind of thing is named after its folder. */
+const FOLDERS = ['locks', 'leaders', 'jobs', 'machines'] as const;
+type Folder = (typeof FOLDERS)[number] | 'queues';
+
+export interface Leads {
+  readonly survey: Survey;
+  /** The root of the host's coordinator. */
+  readonly root: string | undefined;
+  /** The server's list of sessions; undefined if it gives none. */
+  readonly listed: SessionsReport | undefined;
+}
+
+export async function readCoordination(reader: Reader, leads: Leads): Promise<Coordination> {
+  const gaps: Gap[] = [];
+  const things = await findThings(reader, leads, gaps);
+  const readAll = async <T>(folder: Folder, read: (reader: Reader, path: string, name: string) => Promise<T | undefined>): Promise<T[]> => {
+    const found = [...things[folder]];
+    if (found.length > THINGS_MAX) gaps.push({ topic: topicOf(folder), text: `Only the first ${THINGS_MAX} are read.` });
+    const results = await inBatches(found.slice(0, THINGS_MAX), ([path, name]) => read(reader, path, name), 8);
+    return results.filter((result) => result !== undefined);
+  };
+  const lines = await readAll('locks', readNamedLine);
+  const locks = lines.flatMap(({ line, isElection }) => (isElection ? [] : [line])).sort((a, b) => heldSince(a) - heldSince(b));
+  const elections = [...(await readAll('leaders', readNamedLine)), ...lines.filter(({ isElection }) => isElection)].map(({ line }) => line);
+  const jobs: Job[] = await readAll('jobs', readJob);
+  const machines: Machine[] = await readAll('machines', readMachine);
+  const found = { locks, elections: elections.sort(byPath), jobs: jobs.sort(byPath), machines: machines.sort(byPath) };
+  const queues = (await readAll('queues', readQueue)).sort(byPath);
+  const { listed, survey } = leads;
+  const owners = listed === undefined ? new Map([...survey.owners, ...(await runMarkers(reader, jobs))]) : new Map();
+  const sessions = sessionsOf({ ...found, queues }, listed?.sessions ?? [], owners);
+  return { atMs: reader.client.clock.wallNow(), ...found, queues, sessions, gaps: [...gaps, ...gapsOf(leads, reader)] };
+}
+
+/** Returns the names of the things by their paths. */
+async function findThings(reader: Reader, { survey, root, listed }: Leads, gaps: Gap[]): Promise<Record<Folder, Map<string, string>>> {
+  const things = { locks: new Map(), leaders: new Map(), jobs: new Map(), machines: new Map(), queues: new Map() };
+  const pathsOf = (wanted: Kind): string[] => [...survey.places].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
+  for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...pathsOf('coordinator')])) {
+    for (const folder of FOLDERS) {
+      const path = joinPath(coordinator, folder);
+      const { names = [], count = 0 } = (await reader.list(path)) ?? {};
+      if (names.length === 0 && count > 0)
+        gaps.push({ topic: topicOf(folder), text: `${path} has ${count} children, and this server cannot list a part of them.` });
+      for (const name of names) things[folder].set(joinPath(path, name), decodeName(name));
+    }
+  }
+  // The ephemerals of the sessions lead to lines that the survey has not reached.
+  const members = listed?.sessions.flatMap(({ ephemerals }) => ephemerals).filter((path) => parseMember(baseNameOf(path))) ?? [];
+  for (const path of [...pathsOf('line'), ...members.map(parentOf)])
+    if (!things.locks.has(path) && !things.leaders.has(path)) things.locks.set(path, path);
+  for (const path of pathsOf('machine')) things.machines.set(path, path);
+  for (const path of pathsOf('queue')) things.queues.set(path, path);
+  return things;
+}
+
+/** Reads a line. If its directory is named by a hash, the data has the name. */
+async function readNamedLine(reader: Reader, path: string, name: string): ReturnType<typeof readLine> {
+  const stored = baseNameOf(path).startsWith('#') ? await reader.text(path) : undefined;
+  try {
+    name = textIn(JSON.parse(stored?.text ?? '')) ?? name;
+  } catch {
+    // The hash has to do.
+  }
+  return readLine(reader, path, name);
+}
+
+async function readQueue(reader: Reader, items: string): Promise<Queue | undefined> {
+  const stat = await reader.stat(items);
+  if (stat === undefined || baseNameOf(items) !== 'items') return stat && { path: items, length: stat.numChildren };
+  const path = parentOf(items);
+  return { path, length: stat.numChildren, claimed: (await reader.stat(joinPath(path, 'claims')))?.numChildren };
+}
+
+/** Returns the paths of the markers of running jobs, with their sessions. */
+async function runMarkers(reader: Reader, jobs: readonly Job[]): Promise<(readonly [string, string])[]> {
+  const running = jobs.filter(({ lastRun }) => lastRun?.outcome === 'running');
+  const markers = await inBatches(running, async ({ path }) =>
+    ((await reader.list(path))?.names ?? []).map((name) => [joinPath(path, name), name.replace(/^run-/, '')] as const),
+  );
+  return markers.flat();
+}
+
+function gapsOf({ survey, listed }: Leads, reader: Reader): Gap[] {
+  const gaps: Gap[] = [];
+  if (!survey.isComplete)
+    gaps.push({
+      text: `The tree is large. The search for recipes covers ${VISITS_MAX} znodes near its root, and ${BRANCHES_MAX} in a directory.`,
+    });
+  if (survey.wasRefused || reader.wasRefused) gaps.push({ text: 'ACLs hide some znodes from this client.' });
+  if (listed === undefined)
+    gaps.push({ topic: 'sessions', text: 'The server does not list its sessions to this client. Only the owners of znodes are shown.' });
+  else if (listed.count > listed.sessions.length)
+    gaps.push({ topic: 'sessions', text: `The server has listed ${listed.sessions.length} of ${listed.count} sessions.` });
+  return gaps;
+}
+
+function topicOf(folder: Folder): Topic {
+  return folder === 'leaders' ? 'elections' : folder;
+}
+
+function heldSince({ holders }: Line): number {
+  return holders[0]?.sinceAtMs ?? Number.MAX_SAFE_INTEGER;
+}
+
+function byPath(a: { readonly path: string }, b: { readonly path: string }): number {
+  return a.path < b.path ? -1 : 1;
+}

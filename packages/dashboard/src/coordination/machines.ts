@@ -1,0 +1,36 @@
+/** Reads the end of a machine's log, and how far each replica has applied it. */
+import { entriesOf, ZnodeLayout } from '@quorate/machine/internal';
+import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
+import type { Machine, Replica } from '../answers.js';
+import { inBatches } from '../in-batches.js';
+import type { Reader } from '../reader.js';
+import { fieldsOf, numberIn, textIn } from './names.js';
+
+const REPLICAS_MAX = 100;
+
+export async function readMachine(reader: Reader, path: string, name: string): Promise<Machine | undefined> {
+  const layout = new ZnodeLayout(path);
+  const names = (await reader.list(layout.replicas))?.names.toSorted().slice(0, REPLICAS_MAX) ?? [];
+  // The replicas are read before the log, so that none seems to be ahead of it.
+  const found = (await inBatches(names, (replica) => readReplica(reader, layout, replica))).flat();
+  const head = await reader.text(layout.head);
+  if (head === undefined) return undefined;
+  const { id, snapshot } = fieldsOf(head.text);
+  const segment = head.stat.version;
+  const segmentPath = layout.segment(textIn(id) ?? '', segment);
+  if (typeof id !== 'string' || pathFault(segmentPath) !== undefined) return undefined;
+  const stat = await reader.stat(segmentPath);
+  const version = Math.max(numberIn(Object(snapshot).version) ?? 0, ...found.map(({ inForce }) => inForce));
+  const replicas = found.map(({ replica }) => replica);
+  return { name, path, version: version === 0 ? null : version, segment, entries: stat === undefined ? 0 : entriesOf(stat), replicas };
+}
+
+async function readReplica(reader: Reader, layout: ZnodeLayout, name: string): Promise<{ replica: Replica; inForce: number }[]> {
+  const path = joinPath(layout.replicas, name);
+  const found = await reader.text(path);
+  if (found === undefined) return [];
+  const { code, version, segment, entry } = fieldsOf(found.text);
+  const progress = { version: numberIn(code), segment: numberIn(segment), entries: numberIn(entry) };
+  const replica = { name, path, session: formatSessionId(found.stat.ephemeralOwner), reportedAtMs: found.stat.mtime, ...progress };
+  return [{ replica, inForce: numberIn(version) ?? 0 }];
+}

@@ -1,0 +1,49 @@
+/** Finds what each session owns, from the server's list and from the znodes that were read. */
+import { parentOf } from '@quorate/protocol';
+import type { SessionsReport } from '@quorate/server/internal';
+import type { Contender, Coordination, Session } from '../answers.js';
+
+/** The number of ephemerals that are named for a session. */
+const OWNED_MAX = 20;
+
+interface Draft {
+  instance?: string | undefined;
+  /** The meanings of its ephemerals, by path. */
+  readonly roles: Map<string, string | undefined>;
+}
+
+/** @param owners the sessions of further ephemerals, by path. */
+export function sessionsOf(
+  { locks, elections, jobs, machines }: Omit<Coordination, 'atMs' | 'sessions' | 'gaps'>,
+  listed: SessionsReport['sessions'],
+  owners: ReadonlyMap<string, string>,
+): Session[] {
+  const drafts = new Map<string, Draft>(listed.map(({ id }) => [id, { roles: new Map() }]));
+  const note = (session: string, path: string, role?: string, instance?: string): void => {
+    const draft: Draft = drafts.get(session) ?? { roles: new Map() };
+    drafts.set(session, draft);
+    draft.instance ||= instance;
+    if (!draft.roles.has(path)) draft.roles.set(path, role);
+  };
+  const noteAll = (contenders: readonly Contender[], role: string): void => {
+    for (const { session, path, instance } of contenders) note(session, path, role, instance);
+  };
+  for (const { name, holders } of locks) noteAll(holders, `holds the lock ${name}`);
+  for (const { name, holders } of elections) noteAll(holders, `leads ${name}`);
+  for (const { name, waiters } of locks) noteAll(waiters, `waits for the lock ${name}`);
+  for (const { name, waiters } of elections) noteAll(waiters, `stands for ${name}`);
+  for (const { name, replicas } of machines) for (const { session, path } of replicas) note(session, path, `is a replica of ${name}`);
+  const jobsByPath = new Map(jobs.map((job) => [job.path, job]));
+  const others = [...listed.flatMap(({ id, ephemerals }) => ephemerals.map((path) => [path, id] as const)), ...owners];
+  for (const [path, session] of others) {
+    const job = jobsByPath.get(parentOf(path));
+    note(session, path, job && `runs the job ${job.name}`, job?.lastRun?.instance);
+  }
+  const reports = new Map(listed.map((report) => [report.id, report]));
+  const sessions = [...drafts].map(([id, { instance, roles }]): Session => {
+    const { address, timeoutMs, ephemeralCount = 0 } = reports.get(id) ?? {};
+    const owns = [...roles].slice(0, OWNED_MAX).map(([path, role]) => ({ path, role }));
+    return { id, instance: instance || undefined, address, timeoutMs, owns, ownedCount: Math.max(ephemeralCount, roles.size) };
+  });
+  return sessions.sort((a, b) => Number(b.ownedCount > 0) - Number(a.ownedCount > 0) || (a.id < b.id ? -1 : 1));
+}

@@ -1,0 +1,59 @@
+/** Searches a tree for the directories of coordinators, recipes and machines, level by level. */
+import { baseNameOf, formatSessionId, joinPath } from '@quorate/protocol';
+import { inBatches } from '../in-batches.js';
+import type { Reader } from '../reader.js';
+import { type Kind, kindOf } from './names.js';
+
+/** The number of znodes that a survey visits, and of those in one directory. */
+export const VISITS_MAX = 2_000;
+export const BRANCHES_MAX = 200;
+
+export interface Survey {
+  readonly places: ReadonlyMap<string, Kind>;
+  /** The sessions of the ephemerals that were passed, by path. */
+  readonly owners: ReadonlyMap<string, string>;
+  readonly isComplete: boolean;
+  readonly wasRefused: boolean;
+}
+
+export async function survey(reader: Reader): Promise<Survey> {
+  const places = new Map<string, Kind>();
+  const owners = new Map<string, string>();
+  let isComplete = true;
+
+  /** Returns the children that are to be visited. */
+  const visit = async (path: string): Promise<string[]> => {
+    const stat = await reader.stat(path);
+    if (stat === undefined) return [];
+    if (stat.ephemeralOwner !== 0n) owners.set(path, formatSessionId(stat.ephemeralOwner));
+    const { names = [], count = 0 } = (await reader.list(path, stat)) ?? {};
+    // The items of a queue that is empty or very long cannot be seen.
+    const kind = names.length === 0 && stat.cversion !== 0 && baseNameOf(path) === 'items' ? 'queue' : kindOf(names);
+    // The claims of a queue are named after its items.
+    if (kind !== undefined && !(kind === 'queue' && baseNameOf(path) === 'claims')) places.set(path, kind);
+    const rest = names.filter((name) => !isExplained(kind, name) && joinPath(path, name) !== '/zookeeper');
+    if (kind === undefined && count > Math.min(names.length, BRANCHES_MAX)) isComplete = false;
+    return rest.slice(0, BRANCHES_MAX).map((name) => joinPath(path, name));
+  };
+
+  let visitsLeft = VISITS_MAX;
+  for (let level = ['/']; level.length > 0; ) {
+    visitsLeft -= level.length;
+    const next = fairly(await inBatches(level, visit));
+    if (next.length > visitsLeft) isComplete = false;
+    level = next.slice(0, visitsLeft);
+  }
+  return { places, owners, isComplete, wasRefused: reader.wasRefused };
+}
+
+/** Returns true if the reader of a kind of directory looks at this child itself. */
+function isExplained(kind: Kind | undefined, name: string): boolean {
+  if (kind === 'coordinator') return ['locks', 'leaders', 'jobs', 'values', 'machines'].includes(name);
+  return kind !== undefined && (kind !== 'line' || kindOf([name]) === 'line');
+}
+
+/** Takes from all lists in turn, so that a limit cuts the long ones first. */
+function fairly(lists: readonly (readonly string[])[]): string[] {
+  const ranked = lists.flatMap((list) => list.map((path, rank) => ({ path, rank })));
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ path }) => path);
+}

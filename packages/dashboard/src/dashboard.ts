@@ -1,0 +1,110 @@
+/** The dashboard of a coordinator or a client (docs/operating/dashboard.md). */
+import { hostname } from 'node:os';
+import { type Blueprint, type Client, type ClientLogger, isFinal } from '@quorate/client/internal';
+import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
+import { onAbort } from '@quorate/recipes/internal';
+import { ApiError } from './api-error.js';
+import { HealthMonitor } from './health/health-monitor.js';
+import { SessionProbes } from './health/session-probes.js';
+import { isLoopback, namesKnownHost } from './http/foreign-pages.js';
+import { type AnyRequest, type DashboardHandler, type Host, handlerOf } from './http/handler.js';
+import { Inspector } from './inspector.js';
+
+/** A `Coordinator` of `quorate/service`, or a `Client`. */
+export type DashboardSource = Client | { readonly inspection: Inspection };
+
+/** The things that the dashboard needs of what it shows. */
+export interface Inspection {
+  /** Returns the servers and the rights that its sessions get. */
+  blueprint(): Blueprint;
+  /** The root of a coordinator. */
+  readonly root?: string | undefined;
+  readonly logger?: ClientLogger | undefined;
+  /** A signal that closes the dashboard. */
+  readonly ended?: AbortSignal | undefined;
+}
+
+export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
+  /** Returns true if the caller of a request may make changes. Without it, nobody may. */
+  readonly allowChanges?: ((request: Request) => boolean | Promise<boolean>) | undefined;
+  /**
+   * The host names under which the dashboard is served, beside IP addresses, `localhost` and the
+   * machine's name. Without this option, only requests over loopback must use one of those.
+   */
+  readonly hosts?: readonly string[] | undefined;
+}
+
+const READ_ONLY = 'this dashboard is read-only: its host must give the option allowChanges, or --allow-changes';
+
+/**
+ * Returns a request handler that serves the dashboard below any path. It shows what the ACLs allow
+ * the coordinator or the client to see, to everybody who reaches it: mount it behind your login.
+ *
+ * @throws TypeError if an argument is wrong.
+ *
+ * @example
+ * app.use('/quorate', requireLogin, dashboard(coordinator));
+ */
+export function dashboard<Request extends AnyRequest = AnyRequest>(
+  source: DashboardSource,
+  options: DashboardOptions<Request> = {},
+): DashboardHandler<Request> {
+  checkOptions('dashboard', options, ['allowChanges', 'hosts']);
+  const { allowChanges, hosts = [] } = options;
+  if (allowChanges !== undefined)
+    checkFunction('allowChanges', allowChanges, 'a function that decides for each request, like (request) => request.user.isAdmin');
+  checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'hosts', 'host names without ports', hosts);
+  return handlerOf(openDashboard(inspectionOf(source), options as DashboardOptions));
+}
+
+/** Returns the host behind the handler. It opens no session before the first request. */
+export function openDashboard(
+  inspection: Inspection,
+  { allowChanges, hosts }: DashboardOptions,
+): Host & { readonly monitor: HealthMonitor } {
+  const { blueprint } = inspection;
+  const monitor = new HealthMonitor(new SessionProbes(blueprint), blueprint().clock);
+  const inspector = new Inspector(blueprint, inspection.root);
+  const names = [hostname(), ...(hosts ?? [])];
+  let closed: Promise<unknown> | undefined;
+  const close = async (): Promise<void> => {
+    closed ??= Promise.all([monitor.close(), inspector.close()]);
+    await closed;
+  };
+  onAbort(inspection.ended, () => void close());
+  return {
+    monitor,
+    checkRequest(request) {
+      if ((hosts !== undefined || isLoopback(request)) && !namesKnownHost(request.headers, names))
+        throw new ApiError(
+          'FORBIDDEN',
+          'the Host header does not name this server: use its IP address, or add the name to the option hosts',
+        );
+      if (closed !== undefined) throw new ApiError('UNAVAILABLE', 'the dashboard was closed, or its coordinator or client was');
+    },
+    async checkChange(request) {
+      if (allowChanges === undefined) throw new ApiError('FORBIDDEN', READ_ONLY);
+      if ((await allowChanges(request)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to make changes');
+    },
+    monitorFor: () => monitor,
+    inspectorFor: () => inspector,
+    onError(err) {
+      if (inspection.logger === undefined) process.emitWarning(err instanceof Error ? err : String(err));
+      else inspection.logger.error({ err }, 'a request to the dashboard has failed');
+    },
+    close,
+  };
+}
+
+function inspectionOf(source: DashboardSource): Inspection {
+  const { inspection, blueprint } = Object(source) as { inspection?: Inspection; blueprint?: unknown };
+  if (inspection !== undefined) return inspection;
+  checkOption(blueprint !== undefined, 'the argument of dashboard', 'the result of await openCoordinator(…), or a Client', source);
+  const client = source as Client;
+  const ending = new AbortController();
+  // The dashboard has its own sessions, so it outlives the expiry of the client's.
+  const check = (): void => void (isFinal(client.state) && client.state !== 'EXPIRED' && ending.abort());
+  client.onState(check);
+  check();
+  return { blueprint: () => client.blueprint, logger: client.logger, ended: ending.signal };
+}

@@ -1,0 +1,61 @@
+/** The port through which the monitor learns about one server. */
+import type { Sample, Server, ServerReport } from '@quorate/server/internal';
+import type { History } from '../answers.js';
+
+/** The things that are known of a server at present. */
+export interface Reading {
+  /** Undefined until the server has said it, or the configuration has. */
+  readonly sid: number | undefined;
+  readonly address?: string | undefined;
+  /**
+   * - `serving`: it has answered, and has a leader.
+   * - `looking`: it runs, but has no leader.
+   * - `silent`: it has stopped answering, although its connection had not ended.
+   * - `unreachable`: it cannot be connected.
+   */
+  readonly state: 'serving' | 'looking' | 'silent' | 'unreachable';
+  readonly problem?: string | undefined;
+  readonly syncMs?: number | undefined;
+  /** Apache ZooKeeper leaves `synchronized` empty, and knows a `leader` only if it leads. */
+  readonly report?: ServerReport | undefined;
+  /** True if the report is put together from ZooKeeper's `srvr`. */
+  readonly isForeign?: boolean | undefined;
+}
+
+export interface Probe {
+  readonly reading: Reading;
+  /** Asks the server, unless a question is still open. Never rejects. */
+  refresh(): Promise<void>;
+  history(): Promise<Omit<History['servers'][number], 'sid'> | undefined>;
+}
+
+export interface Probes {
+  /** Returns the probes for the servers that are known now. */
+  all(): readonly Probe[];
+  /** The ids of the sessions that they use. */
+  readonly sessions: readonly string[];
+  /** Ends those sessions. The probes can be used again. */
+  close(): Promise<void>;
+}
+
+/**
+ * Returns the probe of a server in this process. It needs no session, and so no quorum.
+ *
+ * @param isPublic true to leave out addresses and the ids of sessions.
+ */
+export function localProbes({ sid, reporter }: Pick<Server, 'sid' | 'reporter'>, isPublic: boolean): Probes {
+  const probe: Probe = {
+    get reading(): Reading {
+      const whole = reporter.status();
+      const report = isPublic ? { ...whole, addresses: {}, events: whole.events.filter(({ type }) => type !== 'expired') } : whole;
+      return { sid, state: report.leader === undefined ? 'looking' : 'serving', report };
+    },
+    async refresh() {},
+    history: async () => ownHistory(reporter.history()),
+  };
+  return { all: () => [probe], sessions: [], async close() {} };
+}
+
+export function ownHistory(samples: readonly Sample[]): Omit<History['servers'][number], 'sid'> {
+  return { latency: 'p99 of writes', samples };
+}

@@ -1,0 +1,160 @@
+/**
+ * Watches one server through a session that stays with it. A `sync` proves that the server has a
+ * leader and a quorum. A Quorate server then reports the rest, and any other is asked for `srvr`.
+ */
+import { type Blueprint, type Client, type Connector, unless } from '@quorate/client/internal';
+import { addressAt, askWord } from '@quorate/connect/internal';
+import { type EnsembleConfig, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
+import { HISTORY_PATH, Journal, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
+import { OwnSession, within } from '../own-session.js';
+import { ownHistory, type Probe, type Reading } from './probe.js';
+import { parseSrvr, type Srvr } from './srvr.js';
+
+/** The time without an answer after which a server counts as silent. */
+export const SILENT_MS = 1_000;
+
+/** The least time between two `srvr`. Apache ZooKeeper logs each. */
+const SRVR_EVERY_MS = 2_000;
+
+const ONCE = { retry: false } as const;
+
+export class SessionProbe implements Probe {
+  readonly session: OwnSession;
+  /** The sid of the server, once it is known. */
+  sid: number | undefined;
+  /** The members, as this server has last named them. */
+  config: EnsembleConfig | undefined;
+  readonly #blueprint: Blueprint;
+  readonly #index: number;
+  /** The samples of a server that keeps none itself. */
+  readonly #journal = new Journal();
+  #client: Client | undefined;
+  /** The last answer on the current connection. */
+  #answer: Pick<Reading, 'report' | 'syncMs' | 'isForeign'> | undefined;
+  #isAsking = false;
+  /** The time of the oldest question that has no answer yet. */
+  #unansweredSinceMs: number | undefined;
+  #problem: string | undefined;
+  #srvr: { readonly atMs: number; readonly answer: Srvr | 'looking' | undefined } | undefined;
+
+  constructor(blueprint: () => Blueprint, index: number) {
+    this.#blueprint = blueprint();
+    this.#index = index;
+    const { connector } = this.#blueprint;
+    const pinned: Connector = { servers: 1, sasl: connector.sasl, connect: (_, handler) => connector.connect(index, handler) };
+    this.session = new OwnSession(blueprint, { connector: pinned, chroot: '/' });
+  }
+
+  get reading(): Reading {
+    const { connector, clock } = this.#blueprint;
+    const place = addressAt(connector, this.#index);
+    const known = { sid: this.sid, address: place && hostPort(place.host, place.port) };
+    if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
+    if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
+    const problem = this.#problem ?? this.#client?.disconnectReason?.message;
+    return { ...known, problem, state: this.#srvr?.answer === 'looking' ? 'looking' : 'unreachable' };
+  }
+
+  async refresh(): Promise<void> {
+    const client = this.#currentClient();
+    if (client.state === 'CONNECTING' && client.disconnectReason !== undefined) void this.#askSrvr().then((it) => this.#onSrvr(it));
+    if (this.#isAsking) return;
+    this.#isAsking = true;
+    try {
+      await client.connected();
+      this.#answer = await this.#ask(client);
+      this.#problem = this.#unansweredSinceMs = undefined;
+    } catch (error) {
+      this.#answer = undefined;
+      this.#problem = isZooKeeperError(error, 'CONNECTION_LOSS') ? undefined : (error as Error).message;
+      // A frozen server loses its connection after a while, and stays silent.
+      if (this.#problem !== undefined || this.reading.state !== 'silent') this.#unansweredSinceMs = undefined;
+    } finally {
+      this.#isAsking = false;
+    }
+  }
+
+  async history(): ReturnType<Probe['history']> {
+    const client = this.#client;
+    if (this.#journal.samples.length > 0 || this.#answer?.isForeign) return { latency: 'sync', samples: this.#journal.samples };
+    if (client === undefined || this.reading.state !== 'serving') return undefined;
+    const read = within(client, SILENT_MS, (signal) => client.getData(HISTORY_PATH, { ...ONCE, signal }));
+    return read.then(({ data }) => ownHistory(JSON.parse(String(data)))).catch(() => undefined);
+  }
+
+  #currentClient(): Client {
+    const client = this.session.open();
+    if (client === this.#client) return client;
+    this.#client = client;
+    client.onState(() => {
+      if (client === this.#client) this.#answer = this.#srvr = this.config = undefined;
+    });
+    return client;
+  }
+
+  async #ask(client: Client): Promise<Pick<Reading, 'report' | 'syncMs' | 'isForeign'>> {
+    const beganMs = client.clock.now();
+    this.#unansweredSinceMs ??= beganMs;
+    // A server whose status is closed to this client is treated like one that has none.
+    const [, status] = await Promise.all([client.sync('/', ONCE), unless('NO_AUTH', unless('NO_NODE', client.getData(STATUS_PATH, ONCE)))]);
+    const syncMs = Math.round(10 * (client.clock.now() - beganMs)) / 10;
+    if (status === undefined) return { syncMs, isForeign: true, report: await this.#foreignReport(client, syncMs) };
+    const report = JSON.parse(String(status.data)) as ServerReport;
+    const members = JSON.stringify([report.voters, report.observers]);
+    if (members !== JSON.stringify([this.config?.voters, this.config?.observers]))
+      this.config = { ...(await readConfig(client)), voters: report.voters, observers: report.observers };
+    this.sid = report.sid;
+    return { syncMs, report };
+  }
+
+  async #foreignReport(client: Client, syncMs: number): Promise<ServerReport> {
+    const config = await readConfig(client);
+    // A session's id begins with the sid of the server that has opened it.
+    const sid = Number(BigInt.asUintN(8, client.sessionId >> 56n));
+    const wallMs = client.clock.wallNow();
+    this.sid = sid;
+    this.config = config;
+    this.#unansweredSinceMs = undefined;
+    if (typeof this.#srvr?.answer !== 'object' || this.#journal.isSampleDue(wallMs)) {
+      const answer = await this.#askSrvr();
+      if (typeof answer === 'object') this.#journal.count(wallMs, { ...answer, requests: answer.received, latencyMs: syncMs });
+    }
+    const srvr = typeof this.#srvr?.answer === 'object' ? this.#srvr.answer : undefined;
+    const voters = config.voters.length === 0 ? [sid] : config.voters;
+    return {
+      sid,
+      leader: srvr?.leads || config.voters.length === 0 ? sid : undefined,
+      epoch: Math.floor((srvr?.lastZxid ?? 0) / 2 ** 32),
+      voters,
+      observers: config.observers ?? [],
+      groups: config.groups?.map(({ weights }) => [...weights]),
+      addresses: Object.fromEntries([...(config.addresses ?? [])].map(([member, { host }]) => [member, host])),
+      synchronized: [],
+      lastZxid: srvr?.lastZxid ?? NO_ZXID,
+      startedMs: wallMs,
+      znodes: srvr?.znodes ?? NaN,
+      connections: srvr?.connections ?? NaN,
+      events: [],
+    };
+  }
+
+  /** Asks for `srvr`. Returns undefined if the last question is too recent, or has no answer. */
+  async #askSrvr(): Promise<Srvr | 'looking' | undefined> {
+    const { connector, clock } = this.#blueprint;
+    if (clock.now() - (this.#srvr?.atMs ?? -Infinity) < SRVR_EVERY_MS) return undefined;
+    const asked = { atMs: clock.now(), answer: this.#srvr?.answer };
+    this.#srvr = asked;
+    asked.answer = parseSrvr(await askWord(connector, this.#index, 'srvr'));
+    return asked.answer;
+  }
+
+  /** Notes that a server which was silent is alive. */
+  #onSrvr(answer: Srvr | 'looking' | undefined): void {
+    if (answer !== undefined) this.#unansweredSinceMs = undefined;
+  }
+}
+
+async function readConfig(client: Client): Promise<EnsembleConfig> {
+  const read = unless('NO_AUTH', unless('NO_NODE', unless('MARSHALLING_ERROR', client.config(ONCE))));
+  return (await read) ?? { version: 0, voters: [] };
+}

@@ -1,0 +1,129 @@
+/**
+ * Answers the requests for the page, its files and its API. It goes by the end of a path, and the
+ * page uses only relative addresses, so the handler need not know where it is mounted.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ApiError } from '../api-error.js';
+import type { HealthMonitor } from '../health/health-monitor.js';
+import type { Inspector } from '../inspector.js';
+import { isCrossSite } from './foreign-pages.js';
+import { readBody } from './request-body.js';
+import { type Call, changes, reads } from './routes.js';
+
+/** A request of `node:http` or Express, or one of Fastify. */
+export type AnyRequest = IncomingMessage | { readonly raw: IncomingMessage };
+
+/** A request handler for `node:http`, Express and Fastify. It answers every request itself. */
+export interface DashboardHandler<Request extends AnyRequest = AnyRequest> extends AsyncDisposable {
+  (request: Request, response: ServerResponse | { readonly raw: ServerResponse; hijack(): unknown }): void;
+  /** Ends the dashboard's sessions. It also ends with its coordinator or its client. */
+  close(): Promise<void>;
+}
+
+/** The program that serves the dashboard. A check refuses by throwing an `ApiError`. */
+export interface Host {
+  /** Checks every request. */
+  checkRequest(request: IncomingMessage): void;
+  /** Checks a change. It gets the request as the framework has given it. */
+  checkChange(request: AnyRequest): void | Promise<void>;
+  /** Returns the monitor that says what the caller may know. */
+  monitorFor(request: IncomingMessage): HealthMonitor;
+  /** Returns the inspector with the caller's rights. */
+  inspectorFor(request: IncomingMessage): Inspector;
+  onError(error: unknown): void;
+  close(): Promise<void>;
+}
+
+interface Answer {
+  readonly status: number;
+  readonly type: string;
+  readonly body: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+const SOURCES = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'";
+
+const HEADERS = {
+  'content-security-policy': `${SOURCES}; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'`,
+  'cross-origin-resource-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'no-referrer',
+  'cache-control': 'no-store',
+};
+
+export function handlerOf(host: Host): DashboardHandler {
+  const handle = (...[given, reply]: Parameters<DashboardHandler>): void => {
+    if ('hijack' in reply) reply.hijack();
+    const response = 'hijack' in reply ? reply.raw : reply;
+    respond(host, given, response).catch(() => response.destroy());
+  };
+  return Object.assign(handle, { close: () => host.close(), [Symbol.asyncDispose]: () => host.close() });
+}
+
+async function respond(host: Host, given: AnyRequest, response: ServerResponse): Promise<void> {
+  const gone = new AbortController();
+  response.once('close', () => response.writableEnded || gone.abort(new ApiError('UNAVAILABLE', 'the caller has gone')));
+  const { status, type, body, headers } = await answer(host, given, gone.signal).catch((error) => failure(host, error, gone.signal));
+  if (response.headersSent) return;
+  const described = { 'content-type': `${type}; charset=utf-8`, 'content-length': Buffer.byteLength(body) };
+  response.writeHead(status, { ...HEADERS, ...described, ...headers }).end(body);
+}
+
+export function rawOf(request: AnyRequest): IncomingMessage {
+  return 'raw' in request ? request.raw : request;
+}
+
+async function answer(host: Host, given: AnyRequest, signal: AbortSignal): Promise<Answer> {
+  const request = rawOf(given);
+  host.checkRequest(request);
+  // Express takes the mount path out of `url`.
+  const [, path = '', query = ''] = /^([^?]*)(.*)$/s.exec(Reflect.get(request, 'originalUrl') ?? request.url) ?? [];
+  const name = /\/api\/([\w-]+)$/.exec(path)?.[1];
+  const change = changes.get(name ?? '');
+  const route = change ?? reads.get(name ?? '');
+  if (route === undefined && name !== undefined && !request.headers.accept?.includes('text/html'))
+    throw new ApiError('NOT_FOUND', `there is no route ${name}: these are ${[...reads.keys(), ...changes.keys()].join(', ')}`);
+  const methods = change === undefined ? ['GET', 'HEAD'] : ['POST'];
+  if (!methods.includes(request.method ?? '')) throw new ApiError('BAD_METHOD', `this needs ${methods[0]}`, { allow: methods.join(', ') });
+  // The files hold no data, so a link on another site may lead to the page.
+  if (route === undefined) return file(path, query);
+  if (isCrossSite(request.headers)) throw new ApiError('FORBIDDEN', 'the dashboard does not answer pages of other sites');
+  if (change !== undefined) await host.checkChange(given);
+  const call: Call = {
+    fields: change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await readBody(request, Reflect.get(given, 'body')),
+    monitor: host.monitorFor(request),
+    signal,
+    inspector: () => host.inspectorFor(request),
+    mayChange: () => mayChange(host, given),
+  };
+  return json(200, await route(call));
+}
+
+async function mayChange(host: Host, request: AnyRequest): Promise<boolean> {
+  try {
+    await host.checkChange(request);
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError) return false;
+    throw error;
+  }
+}
+
+async function file(path: string, query: string): Promise<Answer> {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const found = (await import('./page-files.js')).FILES.get(name);
+  if (found !== undefined) return { status: 200, ...found };
+  return { status: 307, type: 'text/plain', body: '', headers: { location: encodeURI(`./${name}/${query}`).replaceAll('%25', '%') } };
+}
+
+function failure(host: Host, error: unknown, signal: AbortSignal): Answer {
+  const known = ApiError.from(error);
+  if (known === undefined && !signal.aborted) host.onError(error);
+  const { status, code, message, headers, lastKnown } =
+    known ?? new ApiError('INTERNAL', "the dashboard has failed: the host's log has the error");
+  return { ...json(status, { error: { code, message }, lastKnown }), headers };
+}
+
+function json(status: number, body: object): Answer {
+  return { status, type: 'application/json', body: `${JSON.stringify(body)}\n` };
+}

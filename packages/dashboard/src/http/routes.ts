@@ -1,0 +1,121 @@
+/** The routes of the JSON API (docs/reference/dashboard-api.md). */
+import { pathFault } from '@quorate/protocol';
+import type { Coordination } from '../answers.js';
+import { ApiError } from '../api-error.js';
+import type { HealthMonitor } from '../health/health-monitor.js';
+import type { Inspector } from '../inspector.js';
+import { exportSubtree } from '../tree/export-subtree.js';
+import { importSubtree } from '../tree/import-subtree.js';
+import { bytesIn, countSubtree, deleteSubtree, readZnode, statOf } from '../tree/znodes.js';
+
+/** The limits of an export and an import. They are held in the memory of the host. */
+const ZNODES_MAX = 100_000;
+const EXPORT_BYTES_MAX = 16 * 2 ** 20;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** One request to the API. */
+export interface Call {
+  /** The query of a GET, or the body of a POST. */
+  readonly fields: Fields;
+  readonly monitor: HealthMonitor;
+  /** A signal that aborts if the caller goes away. */
+  readonly signal: AbortSignal;
+  /** @throws ApiError if the caller may not see the tree. */
+  inspector(): Inspector;
+  mayChange(): Promise<boolean>;
+}
+
+type Route = (call: Call) => Promise<object>;
+
+/** The routes for GET. */
+export const reads = new Map<string, Route>([
+  ['access', async (call) => ({ mayChange: await call.mayChange() })],
+  ['health', ({ monitor }) => monitor.health()],
+  ['history', ({ monitor }) => monitor.history()],
+  ['coordination', coordination],
+  ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
+  [
+    'children',
+    (call) => call.inspector().read((reader) => call.inspector().children.page(reader, pathIn(call), optionalText(call, 'cursor'))),
+  ],
+  [
+    'count',
+    (call) => call.inspector().read(async ({ client, options }) => ({ znodes: await countSubtree(client, pathIn(call), options) })),
+  ],
+  ['export', exportRoute],
+]);
+
+/** The routes for POST. */
+export const changes = new Map<string, Route>([
+  ['set', set],
+  ['delete', (call) => call.inspector().change((client) => deleteSubtree(client, pathIn(call), wholeIn(call, 'znodes')))],
+  ['import', importRoute],
+  [
+    'end-session',
+    (call) =>
+      call
+        .inspector()
+        .endSession(sessionIn(call))
+        .then(() => ({})),
+  ],
+  [
+    'hand-over',
+    (call) =>
+      call
+        .inspector()
+        .handOver()
+        .then(() => ({})),
+  ],
+]);
+
+async function coordination({ inspector, monitor }: Call): Promise<Coordination> {
+  const found = await inspector().coordination();
+  const own = [...inspector().sessions, ...monitor.sessions];
+  return { ...found, sessions: found.sessions.filter(({ id }) => !own.includes(id)) };
+}
+
+function exportRoute(call: Call): Promise<object> {
+  const options = { znodesMax: ZNODES_MAX, bytesMax: EXPORT_BYTES_MAX, keepsDigests: false, signal: call.signal };
+  return call.inspector().use((client) => exportSubtree(client, pathIn(call), options));
+}
+
+function set(call: Call): Promise<object> {
+  const { fields } = call;
+  if (fields.text === undefined && fields.base64 === undefined) throw new ApiError('BAD_REQUEST', 'the body must have "text" or "base64"');
+  const [path, data, version] = [pathIn(call), bytesIn(fields, 'the body'), wholeIn(call, 'version')];
+  if (version === -1) throw new ApiError('BAD_REQUEST', 'version must be that of the znode: -1 would switch the check off');
+  return call.inspector().change(async (client) => ({ stat: statOf(await client.setData(path, data, { version })) }));
+}
+
+function importRoute(call: Call): Promise<object> {
+  const options = { znodesMax: ZNODES_MAX, overwrite: flagIn(call, 'overwrite'), dryRun: flagIn(call, 'dryRun') };
+  return call.inspector().change((client) => importSubtree(client, pathIn(call), call.fields.subtree, options));
+}
+
+function pathIn({ fields: { path } }: Call): string {
+  const fault = typeof path === 'string' ? pathFault(path) : 'it is missing';
+  if (fault !== undefined) throw new ApiError('BAD_REQUEST', `path must be that of a znode, like /config: ${fault}`);
+  return path as string;
+}
+
+function sessionIn({ fields: { id } }: Call): bigint {
+  if (typeof id !== 'string' || !/^0x(?!0+$)[\da-f]{1,16}$/i.test(id))
+    throw new ApiError('BAD_REQUEST', 'id must be that of a session, like "0x100000c8f2a0001"');
+  return BigInt.asIntN(64, BigInt(id));
+}
+
+function wholeIn({ fields }: Call, name: string): number {
+  if (!Number.isSafeInteger(fields[name])) throw new ApiError('BAD_REQUEST', `${name} must be a whole number`);
+  return fields[name] as number;
+}
+
+function flagIn({ fields }: Call, name: string): boolean {
+  const { [name]: flag = false } = fields;
+  if (typeof flag !== 'boolean') throw new ApiError('BAD_REQUEST', `${name} must be true or false`);
+  return flag;
+}
+
+function optionalText({ fields }: Call, name: string): string | undefined {
+  return fields[name] === undefined ? undefined : String(fields[name]);
+}

@@ -1,0 +1,163 @@
+/** Everything that the dashboard does with one client's rights. */
+import { type Blueprint, type Client, unless } from '@quorate/client/internal';
+import type { Clock, Timer } from '@quorate/ports';
+import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
+import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
+import type { Coordination } from './answers.js';
+import { ApiError } from './api-error.js';
+import { readCoordination } from './coordination/coordination.js';
+import { type Survey, survey } from './coordination/survey.js';
+import { IDLE_MS } from './health/health-monitor.js';
+import { OwnSession, within } from './own-session.js';
+import { type Costed, Paced } from './paced.js';
+import { Reader } from './reader.js';
+import { ChildLists } from './tree/children.js';
+
+/** The rates that the search of the tree and the reading of its findings may cause. */
+const SURVEY_REQUESTS_PER_SECOND = 30;
+const COORDINATION_REQUESTS_PER_SECOND = 70;
+
+const READ_MS_MAX = 10_000;
+
+/** The number of times that a session is taken over. Its client may take it back meanwhile. */
+const END_ATTEMPTS_MAX = 5;
+
+export class Inspector {
+  readonly children = new ChildLists();
+  readonly #blueprint: () => Blueprint;
+  readonly #clock: Clock;
+  readonly #session: OwnSession;
+  /** A session without the chroot, for the virtual znodes. */
+  readonly #outer: OwnSession;
+  readonly #survey: Paced<Survey>;
+  readonly #coordination: Paced<Coordination>;
+  #lastKnown: Coordination | undefined;
+  #tasks = 0;
+  #idle: Timer | undefined;
+
+  /** @param root the root of the host's coordinator, if it has one. */
+  constructor(blueprint: () => Blueprint, root?: string) {
+    const { clock, chroot } = blueprint();
+    this.#blueprint = blueprint;
+    this.#clock = clock;
+    this.#session = new OwnSession(blueprint);
+    this.#outer = chroot === '/' ? this.#session : new OwnSession(blueprint, { chroot: '/' });
+    this.#survey = new Paced(clock, SURVEY_REQUESTS_PER_SECOND, () => this.#costed(survey));
+    this.#coordination = new Paced(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
+      const found = await this.#survey.get();
+      return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
+    });
+  }
+
+  /** The ids of its own sessions. */
+  get sessions(): string[] {
+    return [this.#session.id ?? [], this.#outer.id ?? []].flat();
+  }
+
+  async coordination(): Promise<Coordination> {
+    try {
+      this.#lastKnown = await this.#coordination.get();
+      return this.#lastKnown;
+    } catch (error) {
+      const known = ApiError.from(error);
+      if (known !== undefined) known.lastKnown = this.#lastKnown;
+      throw known ?? error;
+    }
+  }
+
+  /** Runs reads, which must end within a few seconds. */
+  read<T>(work: (reader: Reader) => Promise<T>): Promise<T> {
+    return this.use((client) => within(client, READ_MS_MAX, (signal) => work(new Reader(client, signal, () => this.#hasPages(signal)))));
+  }
+
+  /** Runs work with a connected client. The sessions end a while after the last work. */
+  async use<T>(work: (client: Client) => Promise<T>): Promise<T> {
+    this.#tasks++;
+    this.#idle?.cancel();
+    try {
+      return await work(await this.#session.connected());
+    } finally {
+      if (--this.#tasks === 0) this.#idle = this.#clock.setTimer(IDLE_MS, () => void this.close());
+      this.#idle?.unref?.();
+    }
+  }
+
+  /** Runs a change. The next answers show it. */
+  change<T>(work: (client: Client) => Promise<T>): Promise<T> {
+    return this.use(work).finally(() => this.#forget());
+  }
+
+  /**
+   * Ends a session by resuming and closing it. No server has a request for this, but every server
+   * derives a session's password from its id (docs/operating/threat-model.md).
+   */
+  endSession(id: bigint): Promise<void> {
+    return this.change(async (own) => {
+      for (let attempt = 1; attempt <= END_ATTEMPTS_MAX; attempt++) {
+        const session = new OwnSession(this.#blueprint, { session: { id, password: sessionPassword(id) } });
+        const client = session.open();
+        await within(client, READ_MS_MAX, (signal) => unless('SESSION_EXPIRED', client.connected({ signal }))).catch(async (error) => {
+          await session.close();
+          throw error;
+        });
+        if (client.state === 'EXPIRED' && attempt === 1) throw new ApiError('NOT_FOUND', `there is no session ${formatSessionId(id)}`);
+        if (client.state === 'EXPIRED') return unless('SESSION_EXPIRED', own.sync());
+        await session.close();
+      }
+      throw new ApiError('CONFLICT', `the client of ${formatSessionId(id)} keeps taking its session back: try again, or stop the client`);
+    });
+  }
+
+  handOver(): Promise<void> {
+    return this.change(async () => {
+      const client = await this.#outer.connected();
+      await within(client, READ_MS_MAX, (signal) => client.delete(LEADER_PATH, { signal })).catch((error) => {
+        if (isZooKeeperError(error, 'NO_NODE')) throw new ApiError('UNSUPPORTED', NO_HAND_OVER);
+        if (isZooKeeperError(error, 'NO_AUTH')) throw new ApiError('FORBIDDEN', NO_ADMIN);
+        throw isZooKeeperError(error, 'NEW_CONFIG_NO_QUORUM') ? new ApiError('CONFLICT', NO_SUCCESSOR) : error;
+      });
+    });
+  }
+
+  /** Ends the sessions. The next use opens others. */
+  async close(): Promise<void> {
+    this.#idle?.cancel();
+    this.#forget();
+    await Promise.all([this.#session.close(), this.#outer.close()]);
+  }
+
+  #forget(): void {
+    for (const cache of [this.#survey, this.#coordination, this.children]) cache.forget();
+  }
+
+  #costed<T>(work: (reader: Reader) => Promise<T>): Promise<Costed<T>> {
+    return this.read(async (reader) => ({ value: await work(reader), requests: reader.requests }));
+  }
+
+  /** Apache ZooKeeper would answer a request for a page by closing the connection. */
+  async #hasPages(signal: AbortSignal): Promise<boolean> {
+    const status = (await this.#outer.connected()).getData(STATUS_PATH, { signal });
+    return (
+      (await unless(
+        'NO_NODE',
+        unless('NO_AUTH', status).then(() => true),
+      )) ?? false
+    );
+  }
+
+  /** Returns the server's list, with the paths as the client sees them. */
+  async #listSessions(reader: Reader): Promise<SessionsReport | undefined> {
+    const outer = await this.#outer.connected();
+    const found = await unless('NO_AUTH', unless('NO_NODE', outer.getData(SESSIONS_PATH, reader.options)));
+    if (found === undefined) return undefined;
+    const { count, sessions } = JSON.parse(String(found.data)) as SessionsReport;
+    const prefix = reader.client.chroot.replace(/^\/$/, '');
+    const inside = (path: string): string[] => (path.startsWith(`${prefix}/`) ? [path.slice(prefix.length)] : []);
+    reader.requests += sessions.length / 10;
+    return { count, sessions: sessions.map((session) => ({ ...session, ephemerals: session.ephemerals.flatMap(inside) })) };
+  }
+}
+
+const NO_HAND_OVER = 'this leader takes no request to hand over: it is Apache ZooKeeper or an earlier Quorate. Restart it instead';
+const NO_ADMIN = 'a hand-over needs a client that is the superuser, or that the ACL of / names with all permissions';
+const NO_SUCCESSOR = 'no other server can take over now: a successor must vote and follow the leader';

@@ -1,0 +1,13 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { ApiError } from './api-error.js';
+export { openDashboard } from './dashboard.js';
+export { HealthMonitor } from './health/health-monitor.js';
+export { localProbes } from './health/probe.js';
+export { isCrossSite, isLoopback, namesKnownHost } from './http/foreign-pages.js';
+export { type Host, handlerOf, rawOf } from './http/handler.js';
+export * from './index.js';
+export { Inspector } from './inspector.js';
+export { exportSubtree } from './tree/export-subtree.js';
+export { importSubtree } from './tree/import-subtree.js';
+export { parseExport } from './tree/parse-export.js';

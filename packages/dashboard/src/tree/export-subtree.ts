@@ -1,0 +1,82 @@
+/** Reads a subtree as JSON (docs/reference/dashboard-api.md). Others may change it meanwhile. */
+import { isUtf8 } from 'node:buffer';
+import { type Client, unless } from '@quorate/client/internal';
+import { type Acl, isZooKeeperError, joinPath, Permission } from '@quorate/protocol';
+import { maskDigests } from '@quorate/server/internal';
+import type { ExportedZnode, Subtree } from '../answers.js';
+import { ApiError } from '../api-error.js';
+import { inBatches } from '../in-batches.js';
+import { allChildren } from './children.js';
+import { aclEntries, countSubtree, isReserved } from './znodes.js';
+
+export interface ExportOptions {
+  readonly znodesMax: number;
+  /** The limit on the paths and the data of all znodes. */
+  readonly bytesMax: number;
+  /** True to keep the hashes of digest ids, as far as the server shows them. */
+  readonly keepsDigests: boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** @throws ApiError TOO_LARGE; ZooKeeperError NO_NODE or NO_AUTH for the top znode. */
+export async function exportSubtree(
+  client: Client,
+  top: string,
+  { znodesMax, bytesMax, keepsDigests, signal }: ExportOptions,
+): Promise<Subtree> {
+  const options = { signal };
+  const tooLarge = (limit: string): ApiError =>
+    new ApiError('TOO_LARGE', `${top} has more than ${limit}: export its parts, or take a backup of the ensemble`);
+  if ((await countSubtree(client, top, options)) > znodesMax) throw tooLarge(`${znodesMax} znodes`);
+  const znodes: ExportedZnode[] = [];
+  const unreadable: string[] = [];
+  let [ephemerals, bytes] = [0, 0];
+
+  /** Returns the znode, unless it is left out, and the paths of its children. */
+  const read = async (path: string): Promise<{ znode?: ExportedZnode; children: string[] }> => {
+    const absolute = below(top, path);
+    const found = await unless('NO_NODE', Promise.all([client.getData(absolute, options), client.getACL(absolute, options)]));
+    if (found === undefined) return { children: [] };
+    const [{ data, stat }, { acl }] = found;
+    if (stat.ephemeralOwner !== 0n) {
+      ephemerals++;
+      return { children: [] };
+    }
+    bytes += path.length + data.length;
+    if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
+    const names = stat.numChildren === 0 ? [] : await allChildren(client, absolute, options);
+    const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: aclEntries(keepsDigests ? acl : maskDigests(acl)) }) };
+    return { znode, children: names.map((name) => joinPath(path, name)) };
+  };
+  const readIfAllowed = (path: string): ReturnType<typeof read> =>
+    read(path).catch((error) => {
+      if (!isZooKeeperError(error, 'NO_AUTH')) throw error;
+      unreadable.push(path);
+      return { children: [] };
+    });
+
+  for (let level = ['/']; level.length > 0; ) {
+    if (znodes.length + level.length > znodesMax) throw tooLarge(`${znodesMax} znodes`);
+    const results = await inBatches(level, readIfAllowed);
+    for (const { znode } of results) if (znode !== undefined) znodes.push(znode);
+    level = results.flatMap(({ children }) => children).filter((path) => top !== '/' || !isReserved(client, path));
+  }
+  return { format: 1, znodes, ...(ephemerals > 0 && { ephemerals }), ...(unreadable.length > 0 && { unreadable: unreadable.sort() }) };
+}
+
+/** Returns the path of a znode of a subtree in the whole tree. */
+export function below(top: string, path: string): string {
+  return path === '/' ? top : joinPath(top, path.slice(1));
+}
+
+function dataFields(data: Uint8Array): Pick<ExportedZnode, 'text' | 'base64'> {
+  if (data.length === 0) return {};
+  const buffer = Buffer.from(data.buffer, data.byteOffset, data.length);
+  // A control character takes six bytes in JSON.
+  const isText = isUtf8(buffer) && !buffer.some((byte) => byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d);
+  return isText ? { text: buffer.toString() } : { base64: buffer.toString('base64') };
+}
+
+function isOpen([first, ...others]: readonly Acl[]): boolean {
+  return others.length === 0 && first?.id.scheme === 'world' && first.perms === Permission.ALL;
+}

@@ -1,0 +1,104 @@
+/**
+ * Writes an exported subtree. It checks the whole file and compares it with the tree before it
+ * writes anything. It deletes nothing, so it can be repeated after a failure.
+ */
+import { type Client, unless } from '@quorate/client/internal';
+import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
+import type { Imported } from '../answers.js';
+import { ApiError } from '../api-error.js';
+import { inBatches } from '../in-batches.js';
+import { below } from './export-subtree.js';
+import { bytesIn, isReserved, partly } from './znodes.js';
+
+export interface ImportOptions {
+  readonly znodesMax: number;
+  /** True to replace data that differs. Otherwise such a znode refuses the import. */
+  readonly overwrite: boolean;
+  /** True to count only. */
+  readonly dryRun: boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface Wanted {
+  readonly path: string;
+  readonly data: Uint8Array;
+  readonly acl: readonly Acl[] | undefined;
+}
+
+/** @throws ApiError BAD_REQUEST, TOO_LARGE or CONFLICT before any write; any error of a write. */
+export async function importSubtree(
+  client: Client,
+  top: string,
+  subtree: unknown,
+  { znodesMax, overwrite, dryRun, signal }: ImportOptions,
+): Promise<Imported> {
+  const wanted = parseSubtree(top, subtree, znodesMax);
+  const reserved = wanted.find(({ path }) => isReserved(client, path));
+  if (reserved !== undefined) throw new ApiError('BAD_REQUEST', `${reserved.path} belongs to the servers: import to another path`);
+  const steps = await inBatches(wanted, async (znode) => {
+    const found = await unless('NO_NODE', client.getData(znode.path, { signal }));
+    const action = found === undefined ? 'create' : Buffer.compare(found.data, znode.data) === 0 ? 'keep' : 'change';
+    return { ...znode, action, version: found?.stat.version };
+  });
+  const [creates, changes] = [steps.filter(({ action }) => action === 'create'), steps.filter(({ action }) => action === 'change')];
+  const masked = creates.find(({ acl }) => acl?.some(({ id }) => id.scheme === 'digest' && id.id.endsWith(':x')));
+  if (masked !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `the ACL of ${masked.path} lacks the hash of a digest id: write it into the file, or remove "acl" there`,
+    );
+  const counts = { created: creates.length, changed: changes.length, unchanged: steps.length - creates.length - changes.length };
+  if (dryRun) return counts;
+  if (changes.length > 0 && !overwrite)
+    throw new ApiError(
+      'CONFLICT',
+      `${changes.length} znodes have other data, first ${changes[0]?.path}: nothing was imported. Allow overwrite`,
+    );
+  try {
+    if (top !== '/' && creates[0]?.path === top) await client.ensurePath(parentOf(top), { signal });
+    // The requests of a session are applied in order, so a child may follow its parent at once.
+    await inBatches(creates, ({ path, data, acl }) => client.create(path, data, { acl, signal }));
+    await inBatches(changes, ({ path, data, version }) => client.setData(path, data, { version, signal }));
+  } catch (error) {
+    throw partly(error, 'A part may be imported already: remove the cause, and import again');
+  }
+  return counts;
+}
+
+function parseSubtree(top: string, subtree: unknown, znodesMax: number): Wanted[] {
+  const { format, znodes } = Object(subtree) as Record<string, unknown>;
+  if (format !== 1 || !Array.isArray(znodes))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}',
+    );
+  if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
+  const seen = new Set<string>();
+  return znodes.map((entry, index): Wanted => {
+    const where = `znodes[${index}]`;
+    const { path, acl, text, base64, ...others } = Object(entry) as Record<string, unknown>;
+    const refuse = (reason: string): ApiError => new ApiError('BAD_REQUEST', `${where} ${reason}`);
+    if (typeof path !== 'string' || pathFault(path) !== undefined) throw refuse('must have a "path" like "/a/b"');
+    const [other] = Object.keys(others);
+    if (other !== undefined) throw refuse(`has the field ${JSON.stringify(other)}: the fields are path, text, base64 and acl`);
+    if (seen.has(path)) throw refuse(`repeats the path ${path}`);
+    if (path !== '/' && !seen.has(parentOf(path))) throw refuse(`is ${path}, so ${parentOf(path)} must come before it`);
+    seen.add(path);
+    const data = bytesIn({ text, base64 }, where);
+    if (data.length + Buffer.byteLength(top + path) > FRAME_BYTES_MAX)
+      throw new ApiError('TOO_LARGE', `${where} has ${data.length} bytes, and a znode must have less than 1 MiB`);
+    return { path: below(top, path), data, acl: acl === undefined ? undefined : parseAcl(acl, where) };
+  });
+}
+
+function parseAcl(acl: unknown, where: string): Acl[] {
+  const refusal = (): ApiError =>
+    new ApiError('BAD_REQUEST', `the "acl" of ${where} must be like [{"scheme": "world", "id": "anyone", "permissions": "r"}]`);
+  if (!Array.isArray(acl) || acl.length === 0) throw refusal();
+  return acl.map((entry) => {
+    const { scheme, id, permissions } = Object(entry) as Record<string, unknown>;
+    if (typeof scheme !== 'string' || typeof id !== 'string' || typeof permissions !== 'string' || !/^[cdrwa]*$/.test(permissions))
+      throw refusal();
+    return { perms: permissionsOf(permissions), id: { scheme, id } };
+  });
+}

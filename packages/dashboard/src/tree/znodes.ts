@@ -1,0 +1,65 @@
+/** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
+import type { Client } from '@quorate/client/internal';
+import { type Acl, formatSessionId, formatZxid, permissionLetters, type Stat } from '@quorate/protocol/internal';
+import { maskDigests } from '@quorate/server/internal';
+import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
+import { ApiError } from '../api-error.js';
+import type { Reader } from '../reader.js';
+
+/** @param knownMzxid the `mzxid` of the data that the caller has. */
+export async function readZnode({ client, options }: Reader, path: string, knownMzxid: string | undefined): Promise<Znode> {
+  const { acl, stat } = await client.getACL(path, options);
+  const shown = { path, acl: aclEntries(maskDigests(acl)) };
+  if (formatZxid(stat.mzxid) === knownMzxid) return { ...shown, stat: statOf(stat) };
+  const found = await client.getData(path, options);
+  return { ...shown, stat: statOf(found.stat), base64: Buffer.from(found.data).toString('base64') };
+}
+
+/** Returns the number of znodes at and below a path. */
+export async function countSubtree(client: Client, path: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<number> {
+  return 1 + (await client.getAllChildrenNumber(path, options));
+}
+
+/** Deletes a subtree, unless it has grown beyond the size that the caller has agreed to. */
+export async function deleteSubtree(client: Client, path: string, znodesMax: number): Promise<{ deleted: number }> {
+  if (path === '/' || isReserved(client, path))
+    throw new ApiError('BAD_REQUEST', `${path} cannot be deleted: choose a path below the root`);
+  const count = await countSubtree(client, path);
+  if (count > znodesMax) throw new ApiError('CONFLICT', `${path} has ${count} znodes by now, not ${znodesMax}: nothing was deleted`);
+  await client.deleteSubtree(path).catch((error) => {
+    throw partly(error, 'Some znodes may be deleted already');
+  });
+  return { deleted: count };
+}
+
+/** Returns true for the znodes that belong to the servers. */
+export function isReserved({ chroot }: Client, path: string): boolean {
+  return /^\/zookeeper(?:\/|$)/.test(chroot === '/' ? path : chroot);
+}
+
+/** Adds to the error of a request that the work before it is done. */
+export function partly(error: unknown, done: string): unknown {
+  const known = ApiError.from(error);
+  return known === undefined ? error : new ApiError(known.code, `${known.message}. ${done}`);
+}
+
+export function statOf({ czxid, mzxid, pzxid, ephemeralOwner, ...numbers }: Stat): ZnodeStat {
+  const { ctime, mtime, version, cversion, aversion, dataLength, numChildren } = numbers;
+  const zxids = { czxid: formatZxid(czxid), mzxid: formatZxid(mzxid), pzxid: formatZxid(pzxid) };
+  const owner = ephemeralOwner === 0n ? null : formatSessionId(ephemeralOwner);
+  return { ...zxids, ctime, mtime, version, cversion, aversion, ephemeralOwner: owner, dataLength, numChildren };
+}
+
+export function aclEntries(acl: readonly Acl[]): AclEntry[] {
+  return acl.map(({ perms, id: { scheme, id } }) => ({ scheme, id, permissions: permissionLetters(perms) }));
+}
+
+/** Returns the bytes of an object with `text` or `base64`; none if it has neither. */
+export function bytesIn({ text, base64 }: Readonly<Record<string, unknown>>, where: string): Uint8Array {
+  if (base64 === undefined && (text === undefined || (typeof text === 'string' && !/\p{Surrogate}/u.test(text))))
+    return Buffer.from(text ?? '');
+  const bytes = typeof base64 === 'string' && text === undefined ? Buffer.from(base64, 'base64') : undefined;
+  // Node skips what is not Base64.
+  if (bytes !== undefined && bytes.toString('base64') === base64) return bytes;
+  throw new ApiError('BAD_REQUEST', `${where} must have either "text", a string of Unicode, or "base64", a string in padded Base64`);
+}

@@ -1,0 +1,131 @@
+import { hasQuorum } from '@quorate/zab';
+import fc from 'fast-check';
+import { CreateMode, formatSessionId, type Zxid } from 'quorate';
+import { expect, test } from 'vitest';
+import type { Health } from '../src/answers.js';
+import { assess } from '../src/health/assess.js';
+import { mayFail } from '../src/health/may-fail.js';
+import type { Reading } from '../src/health/probe.js';
+import { parseSrvr } from '../src/health/srvr.js';
+import { inVirtualTime } from './support/virtual.ts';
+
+const statesOf = ({ servers }: Pick<Health, 'servers'>): string => servers.map(({ state }) => state).join(' ');
+
+test('mayFail is one less than the fewest failures that break the quorum', () => {
+  const voter = fc.record({ group: fc.nat(2), weight: fc.nat(3), isUp: fc.boolean() });
+  const property = fc.property(fc.array(voter, { minLength: 1, maxLength: 8 }), fc.boolean(), (drawn, hasGroups) => {
+    const voters = drawn.map((_, sid) => sid);
+    const up = voters.filter((sid) => drawn[sid]?.isUp);
+    const inGroup = (wanted: number) => drawn.flatMap(({ group, weight }, sid) => (group === wanted ? [[sid, weight] as const] : []));
+    const groups = hasGroups ? [0, 1, 2].map(inGroup) : undefined;
+    const config = { version: 0, voters, ...(groups && { groups: groups.map((weights) => ({ weights: new Map(weights) })) }) };
+    const failures = Array.from({ length: 2 ** up.length }, (_, mask) => up.filter((_sid, bit) => mask & (1 << bit)));
+    const fatal = failures.filter((failed) => !hasQuorum(config, (sid) => up.includes(sid) && !failed.includes(sid)));
+    expect(mayFail({ voters, groups }, up)).toBe(Math.min(...fatal.map(({ length }) => length)) - 1);
+  });
+  fc.assert(property, { seed: 1, numRuns: 500 });
+});
+
+test('the number follows each crash and return within two seconds, and the last state outlives the quorum', () =>
+  inVirtualTime({ servers: 5 }, async ({ ensemble, monitor, pass }) => {
+    const look = async (): Promise<Health> => {
+      for (let polls = 0; polls < 3; polls++) await monitor.health().then(() => pass(400));
+      return monitor.health();
+    };
+    expect(await monitor.health()).toMatchObject({ mayFail: 2, leader: ensemble.leader, warnings: [] });
+    const first = ensemble.crash();
+    expect(await look()).toMatchObject({ mayFail: 1, warnings: [{ text: `Server ${first} is down.` }] });
+    ensemble.crash();
+    const fragile = await look();
+    expect(fragile.mayFail).toBe(0);
+    expect(fragile.events.filter(({ type }) => type === 'leader')).toHaveLength(3);
+    ensemble.crash();
+    expect(await look()).toMatchObject({ mayFail: null, leader: null, lastKnown: fragile, events: fragile.events });
+    for (const { sid, state } of ensemble.servers) if (state === 'DOWN') ensemble.restart(sid);
+    await ensemble.ready();
+    await look();
+    expect(await look()).toMatchObject({ mayFail: 2, warnings: [] });
+  }));
+
+test('a leader that is cut off is not believed', () =>
+  inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, pass }) => {
+    const old = ensemble.leader as number;
+    await monitor.health();
+    ensemble.partition(
+      [old],
+      [1, 2, 3].filter((sid) => sid !== old),
+    );
+    for (let polls = 0; polls < 10; polls++) await pass(400).then(() => monitor.health());
+    expect(await monitor.health()).toMatchObject({ mayFail: 0, leader: ensemble.leader });
+    expect(ensemble.leader).not.toBe(old);
+  }));
+
+test('expired sessions and new members are events, and closed sessions are not', () =>
+  inVirtualTime({ servers: 3, reconfigEnabled: true }, async ({ ensemble, monitor, pass }) => {
+    const [expiring, closing] = [await ensemble.connect(), await ensemble.connect()];
+    await expiring.create('/mine', '', { mode: CreateMode.EPHEMERAL });
+    await closing.close();
+    ensemble.expireSession(expiring);
+    await ensemble.reconfigure({ voters: [1, 2, 3], observers: [4] });
+    await pass(2_000);
+    const health = await monitor.health();
+    expect(health.events.filter(({ type }) => type !== 'leader')).toMatchObject([
+      { type: 'members', observers: [4] },
+      { type: 'expired', session: formatSessionId(expiring.sessionId), ephemerals: 1 },
+    ]);
+    expect(health).toMatchObject({ mayFail: 1, servers: [{}, {}, {}, { votes: false, state: 'following', behind: 0 }] });
+  }));
+
+test('the history begins before the first look, and goes on while somebody looks', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, monitor, pass }) => {
+    for (let second = 0; second < 60; second++) {
+      await Promise.all([client.setData('/', ''), client.setData('/', '')]);
+      for (let half = 0; half < 2; half++) await Promise.all([pass(500), second >= 30 && monitor.health()]);
+    }
+    const [server] = (await monitor.history()).servers;
+    expect(server?.samples.slice(0, 5).map(({ writesPerSecond }) => Math.round(writesPerSecond))).toEqual([2, 2, 2, 2, 2]);
+  }));
+
+test('the sessions of a dashboard end when nobody looks', () =>
+  inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, inspector, pass }) => {
+    const count = (): number => [...(ensemble.reportingServer?.sessions ?? [])].length;
+    await Promise.all([monitor.health(), inspector.coordination()]);
+    expect(count()).toBe(5);
+    await pass(31_000);
+    expect(count()).toBe(1);
+    expect(await monitor.health()).toMatchObject({ mayFail: 1, warnings: [] });
+  }));
+
+function serving(sid: number, report: Partial<NonNullable<Reading['report']>> = {}): Reading {
+  const ensemble = { leader: 1, epoch: 1, voters: [1, 2, 3], observers: [], synchronized: [1, 2, 3], lastZxid: 1 as Zxid };
+  return { sid, state: 'serving', report: { sid, ...ensemble, startedMs: 0, znodes: 3, connections: 1, events: [], ...report } };
+}
+
+const foreign = (sid: number): Reading => serving(sid, { synchronized: [], leader: sid === 1 ? 1 : undefined });
+const learner = (sid: number, behind: number) => ({ sid, isSynchronized: true, behind });
+const disk = (free: number, total: number) => ({ disks: { 2: { free: free * 2 ** 30, total: total * 2 ** 30 } } });
+
+test.each<[string, Reading[], number, string, string?]>([
+  ['one follower vouches for all', [serving(2)], 1, 'leading following following'],
+  ['a frozen follower', [serving(1), { sid: 3, state: 'silent' }], 0, 'leading following lagging', 'Server 3 lags behind.'],
+  ['a follower that only we cannot reach', [serving(1), { sid: 3, state: 'unreachable' }], 1, 'leading following following'],
+  ['a slow follower', [serving(1, { learners: [learner(2, 900), learner(3, 90_000)] })], 0, 'leading following lagging', 'lags'],
+  ['a follower without a vote yet', [serving(1, { synchronized: [1, 2] }), serving(3)], 0, 'leading following lagging', 'lags'],
+  ['Apache, all named', [1, 2, 3].map(foreign), 1, 'leading following following'],
+  ['Apache, one not named', [1, 2].map(foreign), 0, 'leading following unknown', 'is not seen from here'],
+  ['Apache, one never up', [...[1, 2].map(foreign), { sid: undefined, state: 'unreachable' }], 0, 'leading following down', 'is down'],
+  ['a full disk', [serving(1, disk(0.5, 10))], 1, 'leading following following', 'Server 2 has only 512 MiB'],
+  ['a large disk with room', [serving(1, disk(50, 1_000))], 1, 'leading following following'],
+  ['a small disk with room', [serving(1, disk(0.5, 1))], 1, 'leading following following'],
+])('%s', (_, readings, spare, states, warning) => {
+  const health = assess(readings, undefined);
+  expect([health.mayFail, statesOf(health)]).toEqual([spare, states]);
+  expect(health.warnings.map(({ text }) => text).join()).toEqual(warning === undefined ? '' : expect.stringContaining(warning));
+});
+
+test('srvr is read as ZooKeeper writes it, and other text is no answer', () => {
+  const text = 'Latency min/avg/max: 0/0.5/3\nReceived: 12\nSent: 11\nConnections: 2\nZxid: 0x200000003\nMode: leader\nNode count: 5\n';
+  expect(parseSrvr(text)).toEqual({ leads: true, lastZxid: 2 * 2 ** 32 + 3, received: 12, connections: 2, znodes: 5 });
+  expect(parseSrvr('This ZooKeeper instance is not currently serving requests\n')).toBe('looking');
+  for (const other of ['', 'HTTP/1.1 400 Bad Request', text.replace('12', 'many')]) expect(parseSrvr(other)).toBeUndefined();
+});

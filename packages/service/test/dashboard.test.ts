@@ -1,0 +1,86 @@
+/** The dashboard reads the znodes of a coordinator, so these tests hold the two together. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { openDashboard } from '@quorate/dashboard/internal';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { type Coordinator, openCoordinator } from '../src/index.js';
+import { START_MS, World } from './support/world.ts';
+
+const HOUR_MS = 3_600_000;
+const never = ({ signal }: { signal: AbortSignal }): Promise<void> =>
+  new Promise((resolve) => signal.addEventListener('abort', () => resolve()));
+const instance = `${hostname().replace(/[^\w.-]/g, '_')}:${process.pid}`;
+
+function partsOf(coordinator: Coordinator) {
+  const host = openDashboard(coordinator.inspection, {});
+  return { monitor: host.monitor, inspector: host.inspectorFor(undefined as never) };
+}
+
+test('locks and leaders have their names, their instances and their ages', async () => {
+  const world = await World.start();
+  const [one, two] = [await world.join({ root: '/a/shop' }), await world.join({ root: '/a/shop' })];
+  const names = ['customer/7 ä', 'x'.repeat(600), '..'];
+  for (const name of names) {
+    for (const { coordinator } of [one, two]) {
+      coordinator.locks.request(name, never).catch(() => {});
+      await world.pass(1_000);
+    }
+  }
+  for (const { coordinator } of [two, one]) coordinator.lead('mailer', never);
+  await world.pass(1_000);
+  const { locks, elections, sessions } = await world.settled(partsOf(one.coordinator).inspector.coordination());
+  expect(locks.map(({ name }) => name)).toEqual(names);
+  expect(locks[0]).toMatchObject({ holders: [{ instance, isShared: false }], waiters: [{ instance }], holderCount: 1, waiterCount: 1 });
+  expect(Math.round((world.nowMs - (locks[0]?.holders[0]?.sinceAtMs ?? 0)) / 1_000)).toBe(7);
+  expect(elections).toMatchObject([{ name: 'mailer', holderCount: 1, waiterCount: 1 }]);
+  expect(sessions.find(({ id }) => id === locks[0]?.holders[0]?.session)?.owns[0]?.role).toBe('holds the lock customer/7 ä');
+});
+
+test('a job has its schedule, its last and next run, and is overdue if nobody schedules it', async () => {
+  const world = await World.start();
+  const [{ coordinator }, doomed] = [await world.join(), await world.join()];
+  const { inspector } = partsOf(coordinator);
+  const look = async (ms: number) => world.pass(ms).then(async () => (await world.settled(inspector.coordination())).jobs[0]);
+  const first = coordinator.job('report', '0 5 * * *', () => {}, { timeZone: 'Asia/Tokyo' });
+  expect(await look(1_000)).toMatchObject({
+    name: 'report',
+    timeZone: 'Asia/Tokyo',
+    nextAtMs: START_MS + 20 * HOUR_MS,
+    lastRun: undefined,
+  });
+  await world.settled(first.stop());
+  const second = doomed.coordinator.job('report', '10 * * * * *', never);
+  expect(await look(1_000)).toMatchObject({ schedule: '10 * * * * *', timeZone: 'UTC', nextAtMs: START_MS + 10_000 });
+  expect(await look(10_000)).toMatchObject({ nextAtMs: START_MS + 70_000, lastRun: { outcome: 'running', attempt: 1 } });
+  void second.stop();
+  doomed.expire();
+  expect(await look(1_000)).toMatchObject({ isOverdue: false, lastRun: { outcome: 'interrupted' } });
+  expect(await look(120_000)).toMatchObject({ isOverdue: true });
+});
+
+test('instances with different schedules do not fight over the record', async () => {
+  const world = await World.start();
+  for (const hour of [5, 6]) (await world.join()).coordinator.job('report', `0 ${hour} * * *`, () => {});
+  await world.pass(100_000);
+  expect((await world.settled(world.operator.exists('/quorate/jobs/report')))?.version).toBeLessThan(3);
+});
+
+test('an instance of a service sees the addresses and disks of all, and hands over through its thread', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-dashboard-'));
+  const members = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const logger = { info() {}, warn() {}, error() {} };
+  const open = (listen: string, index: number) =>
+    openCoordinator({ join: { name: 'shop', dataDir: join(folder, String(index)), listen, members, handleSigterm: false } }, { logger });
+  const coordinators = await Promise.all(members.map(open));
+  onTestFinished(() => Promise.all(coordinators.map((each) => each.close())).then(() => rmSync(folder, { recursive: true })));
+  const { monitor, inspector } = partsOf(coordinators[0] as Coordinator);
+  await expect.poll(() => monitor.health(), { timeout: 60_000 }).toMatchObject({ mayFail: 1 });
+  const { leader, servers } = await monitor.health();
+  expect(servers.map(({ address }) => address).sort()).toEqual(members.toSorted());
+  expect(servers.map(({ disk }) => (disk?.total ?? 0) > 0)).toEqual([true, true, true]);
+  expect((await inspector.coordination()).gaps).toEqual([]);
+  await inspector.handOver();
+  await expect.poll(async () => (await monitor.health()).leader ?? leader, { timeout: 60_000 }).not.toBe(leader);
+});

@@ -6,8 +6,8 @@ import type { Message } from '@quorate/zab';
 import fc from 'fast-check';
 import { ByteQueue } from '../../packages/zab/src/wire/byte-queue.ts';
 import type { ByteChannel } from '../../packages/zab/src/wire/byte-transport.ts';
-import { MessageEncoder } from '../../packages/zab/src/wire/framed-channel.ts';
 import { encodeMessage } from '../../packages/zab/src/wire/message-codec.ts';
+import { MessageEncoder } from '../../packages/zab/src/wire/message-encoder.ts';
 import type { WireViolation } from '../../packages/zab/src/wire/violation.ts';
 import type { PacketLink } from '../../packages/zab/src/wire/zookeeper/packet-link.ts';
 import {

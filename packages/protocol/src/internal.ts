@@ -22,6 +22,7 @@ export { AddWatchMode } from './requests.js';
 export { hasSameItems } from './same-items.js';
 export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
 export { writeServerMessage } from './server-messages.js';
+export { finish, type Steps } from './steps.js';
 export { type DecodedTxn, decodeApacheTxn, decodeTxn, encodeTxn } from './txn-codec.js';
 export { decodeUtf8, encodeUtf8, UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';
 export * from './validator.js';

@@ -9,15 +9,17 @@ import {
   assert,
   type DecodedTxn,
   decodeTxn,
+  finish,
   InvariantError,
   isApacheTxn,
   isProtocolError,
   membersOf,
   OpCode,
+  type Steps,
   type TxnHeader,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { DataTree, type DataTreeOptions, finish, type Steps } from '@quorate/tree/internal';
+import { DataTree, type DataTreeOptions } from '@quorate/tree/internal';
 import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';
 import type { ClientPort } from './connections/client-port.js';

@@ -6,9 +6,9 @@
  * and growing never takes a long pause. A path is looked up component by component.
  * docs/decisions/tree-layout.md gives the reasons.
  */
-import { assert } from '@quorate/protocol';
+import { assert, type Steps } from '@quorate/protocol/internal';
 import type { NameHash } from './name-hash.js';
-import { STEP_ZNODES, type Steps } from './steps.js';
+import { STEP_ZNODES } from './steps.js';
 import { Int, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
 
 const PAGE_BITS = 10;

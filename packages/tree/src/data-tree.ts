@@ -2,10 +2,12 @@
 import {
   type Acl,
   assert,
+  finish,
   type JuteReader,
   NO_ZXID,
   ProtocolError,
   type Stat,
+  type Steps,
   type Txn,
   type TxnDigest,
   type TxnHeader,
@@ -19,7 +21,6 @@ import { encodePages } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
 import { QUOTA_PATH, type Usage } from './quota.js';
 import { recountStats, usageBelow } from './quota-stats.js';
-import { finish, type Steps } from './steps.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
 import { type DecodedTree, decodeTree, encodePieces, encodeTree } from './tree-snapshot.js';
 import { TxnApplier } from './txn-applier.js';

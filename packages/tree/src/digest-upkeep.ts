@@ -1,4 +1,5 @@
-import { endsStep, type Steps } from './steps.js';
+import { type Steps } from '@quorate/protocol/internal';
+import { endsStep } from './steps.js';
 import { childRemainder, contentRemainder, dataRemainder, ROOT_REMAINDER, statSlot, TreeDigest, znodeDigest } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';

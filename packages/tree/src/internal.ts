@@ -16,5 +16,4 @@ export {
   statsPathOf,
   usageOf,
 } from './quota.js';
-export { finish, type Steps } from './steps.js';
 export { agree, contentRemainder, formatDigest, isDigested, TreeDigest, znodeDigest } from './tree-digest.js';

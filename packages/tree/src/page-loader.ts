@@ -2,11 +2,11 @@
  * Reads a tree that page-snapshot.ts has written. It trusts no number: any bytes give a well-formed
  * tree or a `ProtocolError`, in linear time.
  */
-import { type Acl, JuteReader, readAclList } from '@quorate/protocol/internal';
+import { type Acl, JuteReader, readAclList, type Steps } from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS } from './built-in-znodes.js';
 import { DIFFERENCE_BITS, FLAG_BITS, Has } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
-import { endsStep, type Steps } from './steps.js';
+import { endsStep } from './steps.js';
 import { TreeDigest } from './tree-digest.js';
 import { check, type DecodedTree, ownChecked, PATH_LENGTH_MAX, readDigest } from './tree-snapshot.js';
 import { Int, Long, NO_NODE, type NodeHandle, ROOT, type StoredRow, type ZnodePages } from './znode-pages.js';

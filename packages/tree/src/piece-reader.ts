@@ -1,6 +1,5 @@
 /** Reads bytes that come in pieces, without joining the pieces first. */
-import { JuteReader, ProtocolError } from '@quorate/protocol';
-import type { Steps } from './steps.js';
+import { JuteReader, ProtocolError, type Steps } from '@quorate/protocol/internal';
 
 /** The number of bytes that `rest` copies in one step. */
 const STEP_BYTES = 256 * 1024;

@@ -29,6 +29,7 @@ import {
   OPEN_ACL_UNSAFE,
   ProtocolError,
   readAclList,
+  type Steps,
   sessionOf,
   type TxnDigest,
   writeAclList,
@@ -36,7 +37,7 @@ import {
 } from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS, isBuiltIn } from './built-in-znodes.js';
 import { NO_OWNER } from './ephemeral-index.js';
-import { endsStep, type Steps } from './steps.js';
+import { endsStep } from './steps.js';
 import { Int, Long, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
 import { type StoreImage, type StoreLayout, ZnodeStore } from './znode-store.js';
 

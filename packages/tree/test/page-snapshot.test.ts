@@ -1,7 +1,16 @@
-import { concatBytes, isProtocolError, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol/internal';
+import {
+  concatBytes,
+  finish,
+  isProtocolError,
+  OPEN_ACL_UNSAFE,
+  OpCode,
+  READ_ACL_UNSAFE,
+  type Txn,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DataTree, type DataTreeOptions, finish, PieceReader } from '../src/internal.js';
+import { DataTree, type DataTreeOptions, PieceReader } from '../src/internal.js';
 import { type NameHash, nameHash } from '../src/name-hash.js';
 
 function apply(tree: DataTree, txn: Txn, { time = 1, gap = 1 } = {}): void {

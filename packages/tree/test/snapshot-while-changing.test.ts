@@ -1,9 +1,9 @@
-import { OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol';
+import { finish, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
-import { finish, PieceReader } from '../src/internal.js';
+import { PieceReader } from '../src/internal.js';
 import { TIGHT } from './layout.js';
 import { TreeModel } from './tree-model.js';
 import { type At, apply, attempt, SESSIONS, type Step, steps } from './txn-generator.js';

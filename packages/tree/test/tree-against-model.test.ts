@@ -1,9 +1,9 @@
-import { ErrorCode, OpCode, type OpResult, type Txn, type TxnDigest, type Zxid } from '@quorate/protocol';
+import { ErrorCode, finish, OpCode, type OpResult, type Txn, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type TxnResult } from '../src/index.js';
-import { finish, PieceReader } from '../src/internal.js';
+import { PieceReader } from '../src/internal.js';
 import type { StoreLayout } from '../src/znode-store.js';
 import { digestFromScratch } from './digest-twin.js';
 import { TIGHT } from './layout.js';

@@ -3,6 +3,7 @@
  * of work on it, this replica's calls, and the comparison with the others.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
+import { finish, type Steps } from '@quorate/protocol/internal';
 import { Barriers } from './barriers.js';
 import { type Call, rejectCall, resolveCall } from './call.js';
 import { Comparison } from './comparison.js';
@@ -17,7 +18,6 @@ import { Patience } from './patience.js';
 import { Type } from './records.js';
 import { ReplicatedState } from './replicated-state.js';
 import { HEADER_BYTES_MAX, Sender } from './sender.js';
-import { finish, type Steps } from './state-codec.js';
 import { pack, type Token } from './tokens.js';
 import { sizeOfIds } from './used-ids.js';
 import { WorkQueue } from './work-queue.js';

@@ -3,7 +3,7 @@
  * of the log alone, so it is the same at every replica.
  */
 import { SeededRandom } from '@quorate/ports';
-import { concatBytes, crc32Of } from '@quorate/protocol/internal';
+import { concatBytes, crc32Of, finish, type Steps } from '@quorate/protocol/internal';
 import { assemble } from './assembler.js';
 import { type CommandContext, type Machine, versionsOf } from './definition.js';
 import { expire, keepAnswer, type Ledger, newLedger, type Session } from './ledger.js';
@@ -22,7 +22,7 @@ import {
   type VoteRecord,
 } from './records.js';
 import { SectionReader, writeSections } from './snapshot-format.js';
-import { copyState, decodeState, encodeState, finish, measureState, type Steps } from './state-codec.js';
+import { copyState, decodeState, encodeState, measureState } from './state-codec.js';
 import { pack } from './tokens.js';
 import { sizeOfIds, useId } from './used-ids.js';
 

@@ -2,14 +2,11 @@
  * Encodes, decodes and measures a state, with the machine's codec or the default one. The work is
  * done by generators, so that the caller can spread it over many turns of the event loop.
  */
-import { CRC32_START, crc32Of } from '@quorate/protocol/internal';
+import { CRC32_START, crc32Of, finish, type Steps } from '@quorate/protocol/internal';
 import { Assembler } from './assembler.js';
 import type { Machine, StateCodec } from './definition.js';
 import { Flattener } from './flattener.js';
 import { digestOf, pack, type Token, unpackAll } from './tokens.js';
-
-/** Work that yields after each step, which takes about a millisecond. */
-export type Steps<Result = void> = Generator<void, Result, void>;
 
 type Coded = Pick<Machine, 'codec'>;
 
@@ -74,14 +71,6 @@ export function* measureState(machine: Coded, state: unknown): Steps<{ readonly 
 /** Returns a state as it would come back from a snapshot. */
 export function copyState(machine: Coded, state: unknown): Steps<unknown> {
   return decodeState(machine, encodeState(machine, state));
-}
-
-/** Takes all steps at once. */
-export function finish<Result>(steps: Steps<Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
 }
 
 function* partsOf(flattener: Flattener): Generator<Token[]> {

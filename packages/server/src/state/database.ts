@@ -3,6 +3,7 @@ import {
   CONFIG_LENGTH_MAX,
   CONFIG_PATH,
   decodeUtf8,
+  finish,
   formatConfig,
   formatZxid,
   InvariantError,
@@ -10,6 +11,7 @@ import {
   JuteWriter,
   OpCode,
   ProtocolError,
+  type Steps,
   type Txn,
   type TxnDigest,
   type TxnHeader,
@@ -21,10 +23,8 @@ import {
   type ChangeListener,
   DataTree,
   type DataTreeOptions,
-  finish,
   formatDigest,
   PieceReader,
-  type Steps,
   type TxnResult,
 } from '@quorate/tree/internal';
 import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';

@@ -1,34 +1,10 @@
 /** A learner channel over a framed link. It encodes and decodes the messages. */
-import { isProtocolError, JuteWriter, type Zxid } from '@quorate/protocol';
+import { isProtocolError } from '@quorate/protocol';
 import type { Channel, ChannelHandler } from '../driver/transport.js';
-import type { Run } from '../log.js';
 import type { Message } from '../messages.js';
 import type { FramedLink, LinkHandler } from './framed-link.js';
-import { decodeMessage, encodeMessage } from './message-codec.js';
-
-/**
- * The payload size above which a run is split into several messages: 1 MiB, the limit of a
- * ZooKeeper client's request. A larger single payload is sent alone.
- */
-export const RUN_BYTES_MAX = 1024 * 1024;
-
-/** Encodes a message once, although a leader sends it to one learner after the other. */
-export class MessageEncoder {
-  readonly #writer = new JuteWriter();
-  #message: Message | undefined;
-  #bodies: readonly Uint8Array[] = [];
-
-  /** Returns the encoded message, or several if it has a large run. They must not be changed. */
-  bodiesOf(message: Message): readonly Uint8Array[] {
-    if (message === this.#message) return this.#bodies;
-    this.#bodies =
-      message.type === 'PROPOSAL' || message.type === 'INFORM'
-        ? cutRun(message.run, RUN_BYTES_MAX).map((run) => encodeMessage({ type: message.type, run }, this.#writer))
-        : [encodeMessage(message, this.#writer)];
-    this.#message = message;
-    return this.#bodies;
-  }
-}
+import { decodeMessage } from './message-codec.js';
+import type { MessageEncoder } from './message-encoder.js';
 
 export class FramedChannel implements Channel, LinkHandler {
   readonly #link: FramedLink;
@@ -80,27 +56,4 @@ export class FramedChannel implements Channel, LinkHandler {
       return undefined;
     }
   }
-}
-
-/** Splits a run into parts of at most `bytesMax` payload bytes. A larger payload stands alone. */
-export function cutRun(run: Run, bytesMax: number): readonly Run[] {
-  const parts: Run[] = [];
-  let start = 0;
-  let bytes = 0;
-  for (let i = 0; i < run.payloads.length; i++) {
-    const { length } = run.payloads[i] as Uint8Array;
-    if (i > start && bytes + length > bytesMax) {
-      parts.push(part(run, start, i));
-      start = i;
-      bytes = 0;
-    }
-    bytes += length;
-  }
-  parts.push(part(run, start, run.payloads.length));
-  return parts;
-}
-
-function part(run: Run, start: number, end: number): Run {
-  if (end - start === run.payloads.length) return run;
-  return { zxid: (run.zxid + start) as Zxid, payloads: run.payloads.slice(start, end) };
 }

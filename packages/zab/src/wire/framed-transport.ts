@@ -5,9 +5,10 @@ import type { Config, Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { ByteTransport } from './byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
-import { FramedChannel, MessageEncoder } from './framed-channel.js';
+import { FramedChannel } from './framed-channel.js';
 import { FramedLink, type LinkContext } from './framed-link.js';
 import { checkEnsembleId, decodeNotification } from './message-codec.js';
+import { MessageEncoder } from './message-encoder.js';
 import type { WireViolation } from './violation.js';
 import { ElectionSender } from './zookeeper/election-sender.js';
 

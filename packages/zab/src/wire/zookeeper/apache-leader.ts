@@ -10,7 +10,7 @@ import { counterOf, epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, ty
 import { lastZxidOf } from '../../log.js';
 import type { Message } from '../../messages.js';
 import type { ByteQueue } from '../byte-queue.js';
-import { RUN_BYTES_MAX } from '../framed-channel.js';
+import { RUN_BYTES_MAX } from '../message-encoder.js';
 import type { PacketLink } from './packet-link.js';
 import { NO_IDS, PacketType, type QuorumPacket } from './zookeeper-packet.js';
 import type { ZookeeperPayloads } from './zookeeper-payloads.js';

@@ -7,8 +7,8 @@ import type { Sid } from '../../membership/config.js';
 import type { Message } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
-import type { MessageEncoder } from '../framed-channel.js';
 import { decodeMessage } from '../message-codec.js';
+import type { MessageEncoder } from '../message-encoder.js';
 import type { WireFault, WireViolation } from '../violation.js';
 import { NO_IDS, PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
 

@@ -6,7 +6,7 @@ import type { Notification } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannelHandler } from '../byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from '../frame.js';
-import { MessageEncoder } from '../framed-channel.js';
+import { MessageEncoder } from '../message-encoder.js';
 import type { WireViolation } from '../violation.js';
 import { ElectionPeer } from './election-peer.js';
 import type { PacketContext, PacketLink } from './packet-link.js';

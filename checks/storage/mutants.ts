@@ -59,7 +59,7 @@ export const MUTANTS: readonly Mutant[] = [
   mutant(
     'chunk-unchecked',
     'the chunks of a snapshot are not checked',
-    edit('snapshot-file', ' || checksum !== chunkChecksum({ chain, at, chunk })', ''),
+    edit('snapshot-file', 'return chain === checksum;', 'return true;'),
   ),
   mutant(
     'manifest-copies-together',

@@ -18,7 +18,7 @@ import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
 import { SnapshotPace } from './snapshot-pace.js';
-import { isNoSpace, type Steps, wait } from './steps.js';
+import { begin, isNoSpace, type Steps, wait } from './steps.js';
 
 const MAGIC = 0x5153_4e50;
 const VERSION = 1;
@@ -131,33 +131,52 @@ function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, reading: Reading):
   }
 }
 
+/** Checks the chunks of one read while the disk works on the next. */
 function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace }: Reading): Steps<boolean> {
-  let buffer: Uint8Array = new Uint8Array(0);
-  let bufferAt = 0;
-  const held = (offset: number, length: number): Uint8Array | undefined =>
-    offset + length > bufferAt + buffer.length ? undefined : buffer.subarray(offset - bufferAt, offset - bufferAt + length);
-  function* bytes(offset: number, length: number): Steps<Uint8Array> {
+  const readAt = (offset: number): Steps<Uint8Array> => {
     const wanted = pace === undefined ? LOAD_BYTES : Math.max(READ_BYTES, pace.takeChunks() * CHUNK_BYTES_MAX);
-    buffer = yield* wait<Uint8Array>((done) => file.read(offset, wanted, done));
-    bufferAt = offset;
-    return buffer.subarray(0, length);
-  }
-  if (!hasSameItems(yield* bytes(0, HEADER_BYTES), header(id, zxid))) return false;
+    return begin<Uint8Array>((done) => file.read(offset, wanted, done));
+  };
+  const first = yield* readAt(0);
+  if (!hasSameItems(first.subarray(0, HEADER_BYTES), header(id, zxid))) return false;
   let chain = id;
-  for (let at = HEADER_BYTES; ; ) {
-    const head = held(at, CHUNK_HEADER_BYTES) ?? (yield* bytes(at, CHUNK_HEADER_BYTES));
-    if (head.length < CHUNK_HEADER_BYTES) return false;
-    const view = new DataView(head.buffer, head.byteOffset);
-    const length = view.getUint32(0);
-    const checksum = view.getUint32(4);
-    if (length > CHUNK_BYTES_MAX) return false;
-    const chunk = held(at + CHUNK_HEADER_BYTES, length) ?? (yield* bytes(at + CHUNK_HEADER_BYTES, length));
-    if (chunk.length < length || checksum !== chunkChecksum({ chain, at, chunk })) return false;
-    if (length === 0) return true;
-    onChunk?.(chunk);
-    chain = checksum;
-    at += CHUNK_HEADER_BYTES + length;
+  for (let chunks = chunksIn(first.subarray(HEADER_BYTES), HEADER_BYTES); chunks.length > 0; ) {
+    const last = chunks.at(-1) as StoredChunk;
+    const end = last.at + CHUNK_HEADER_BYTES + last.chunk.length;
+    const next = last.chunk.length === 0 ? undefined : readAt(end);
+    const isIntact = chunks.every(({ at, chunk, checksum }) => {
+      chain = chunkChecksum({ chain, at, chunk });
+      return chain === checksum;
+    });
+    for (const { chunk } of chunks) if (isIntact && chunk.length > 0) onChunk?.(chunk);
+    if (next === undefined) return isIntact;
+    // Even after damage, the file must stay open until the read is over.
+    chunks = chunksIn(yield* next, end);
+    if (!isIntact) break;
   }
+  return false;
+}
+
+interface StoredChunk {
+  /** The offset of its head in the file. */
+  readonly at: number;
+  readonly chunk: Uint8Array;
+  readonly checksum: number;
+}
+
+/** Returns the whole chunks in bytes that were read at `offset`, at most up to the seal. */
+function chunksIn(bytes: Uint8Array, offset: number): StoredChunk[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const chunks: StoredChunk[] = [];
+  for (let head = 0; head + CHUNK_HEADER_BYTES <= bytes.length; ) {
+    const length = view.getUint32(head);
+    const end = head + CHUNK_HEADER_BYTES + length;
+    if (length > CHUNK_BYTES_MAX || end > bytes.length) break;
+    chunks.push({ at: offset + head, chunk: bytes.subarray(end - length, end), checksum: view.getUint32(head + 4) });
+    if (length === 0) break;
+    head = end;
+  }
+  return chunks;
 }
 
 function header(id: number, zxid: Zxid): Uint8Array {

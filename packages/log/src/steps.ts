@@ -22,6 +22,20 @@ export function* wait<T>(call: (done: (result: T | DiskError) => void) => void):
   return result as T;
 }
 
+/** Makes one call of the disk now, and returns the steps that wait for its answer. */
+export function begin<T>(call: (done: (result: T | DiskError) => void) => void): Steps<T> {
+  let answer: { readonly result: T | DiskError } | undefined;
+  let resume: ((result: T | DiskError) => void) | undefined;
+  call((result) => {
+    answer = { result };
+    resume?.(result);
+  });
+  return wait<T>((done) => {
+    if (answer === undefined) resume = done;
+    else done(answer.result);
+  });
+}
+
 export function isNoSpace(error: unknown): boolean {
   return error instanceof DiskError && error.code === 'NO_SPACE';
 }

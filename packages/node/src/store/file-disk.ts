@@ -205,6 +205,8 @@ class File implements DiskFile {
   readonly #owner: FileOwner;
   readonly #calls: (() => void)[] = [];
   #unflushedBytes = 0;
+  /** The size that the file is known to have. A read within it begins at once. */
+  #leastBytes = 0;
   #closing = false;
   #ended = false;
 
@@ -219,8 +221,10 @@ class File implements DiskFile {
 
   read(offset: number, length: number, done: Answered<Uint8Array>): void {
     this.#call<Uint8Array>(done, (callback) => {
+      if (offset + length <= this.#leastBytes) return this.#readInto(new Uint8Array(length), 0, offset, callback);
       fs.fstat(this.#descriptor, (error, stats) => {
         if (error) return callback(error, undefined);
+        this.#leastBytes = stats.size;
         // Allocate no more than the file holds.
         const bytes = new Uint8Array(Math.max(0, Math.min(length, stats.size - offset)));
         this.#readInto(bytes, 0, offset, callback);

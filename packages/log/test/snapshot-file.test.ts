@@ -1,0 +1,37 @@
+import { type DiskFile, MemoryDisk, VirtualClock } from '@quorate/ports';
+import { concatBytes, crc32, makeZxid } from '@quorate/protocol';
+import { expect, test } from 'vitest';
+import { fileName } from '../src/file-names.js';
+import { readSnapshot, writeSnapshot } from '../src/snapshot-file.js';
+import { run, type Steps, wait } from '../src/steps.js';
+
+const ENTRY = { id: 1, zxid: makeZxid(1, 1) };
+const PIECES = Array.from({ length: 50 }, (_, index) => new Uint8Array(50_000).fill(index));
+
+/** Writes a snapshot that takes three reads, changes a byte if asked, and reads the snapshot. */
+function readBack(damageAt?: number): Uint8Array[] | undefined {
+  const clock = new VirtualClock();
+  const disk = new MemoryDisk({ clock, sectorBytes: 64 * 1024 });
+  function* steps(): Steps<Uint8Array[] | undefined> {
+    yield* wait<void>((done) => disk.lock(done));
+    yield* writeSnapshot(disk, ENTRY, PIECES);
+    const file = yield* wait<DiskFile>((done) => disk.open(fileName('snapshot', ENTRY.id), done));
+    if (damageAt !== undefined) yield* wait<void>((done) => file.write(damageAt, Uint8Array.of(0xff), done));
+    return yield* readSnapshot(disk, ENTRY);
+  }
+  let result = new Error('no answer') as Uint8Array[] | undefined | Error;
+  run(steps(), (answer) => {
+    result = answer;
+  });
+  clock.advance(1);
+  if (result instanceof Error) throw result;
+  return result;
+}
+
+test('a snapshot that takes several reads comes back whole', () => {
+  expect(crc32(concatBytes(readBack() ?? []))).toBe(crc32(concatBytes(PIECES)));
+});
+
+test.each([1_000, 1_500_000, 2_400_000])('a changed byte at offset %i makes it unreadable', (offset) => {
+  expect(readBack(offset)).toBeUndefined();
+});

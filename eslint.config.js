@@ -146,6 +146,8 @@ export default defineConfig(
     },
   },
   ...Object.entries(packages).flatMap(([folder, rules]) => [importsOf(folder, rules), ...importsOfCore(folder, rules)]),
+  // A platform folder wraps the platform's queue of promises too.
+  { files: platformFolders, rules: { 'no-restricted-syntax': ['error', ...house, ...staticImports] } },
   // The determinism rule.
   {
     files: [...sources('core', 'web'), ...deterministicFolders],

@@ -109,7 +109,7 @@ describe('ESLint', () => {
 
   test('lets a web package be asynchronous, and the platform folders use the platform', async () => {
     expect(await broken(WEB, 'export async function f(p: Promise<void>): Promise<void> { await p; }')).toEqual([]);
-    expect(await broken(PLATFORM, 'export const t = Date.now();')).toEqual([]);
+    expect(await broken(PLATFORM, 'export const t = [Date.now(), Promise.resolve()];')).toEqual([]);
     expect(await broken(NODE, "import { readFileSync } from 'node:fs'; export const t = [Date.now(), readFileSync];")).toEqual([]);
   });
 

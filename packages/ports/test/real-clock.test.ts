@@ -14,6 +14,20 @@ test('deferred tasks run after the current stack, in order, before the next time
   expect(ran).toEqual(['first', 'second', 'third', 'timer']);
 });
 
+test('the error of a deferred task is an uncaught exception, and the next task still runs', async () => {
+  const failure = new Error('a task has failed');
+  const caught = new Promise((resolve) => process.setUncaughtExceptionCaptureCallback(resolve));
+  try {
+    realClock.defer(() => {
+      throw failure;
+    });
+    await new Promise<void>((resolve) => realClock.defer(resolve));
+    expect(await Promise.race([caught, new Promise((resolve) => setImmediate(resolve))])).toBe(failure);
+  } finally {
+    process.setUncaughtExceptionCaptureCallback(null);
+  }
+});
+
 test('an endless chain of deferred tasks does not starve the event loop', async () => {
   let go = true;
   let links = 0;

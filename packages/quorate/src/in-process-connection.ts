@@ -202,7 +202,13 @@ function withOwnData(message: ServerMessage): ServerMessage {
   switch (response?.type) {
     case OpCode.getData:
       // The most frequent reply is copied field by field, which is quicker than a spread.
-      return { kind, xid, zxid, err, response: { type: response.type, data: response.data?.slice() ?? null, stat: response.stat } };
+      return {
+        kind,
+        xid,
+        zxid,
+        err,
+        response: { type: response.type, data: response.data && new Uint8Array(response.data), stat: response.stat },
+      };
     case OpCode.getChildren:
     case OpCode.getChildren2:
       return { ...message, response: copied(response) };

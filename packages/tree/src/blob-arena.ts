@@ -140,7 +140,8 @@ export class BlobArena {
   /** Returns the data without copying them. These bytes never change. */
   data(blob: number): Uint8Array | null {
     this.locate(blob);
-    return this.dataBytes < 0 ? null : this.bytes.subarray(this.dataAt, this.dataAt + this.dataBytes);
+    // The constructor is faster than `subarray`.
+    return this.dataBytes < 0 ? null : new Uint8Array(this.bytes.buffer, this.bytes.byteOffset + this.dataAt, this.dataBytes);
   }
 
   /** Returns the length of the data, in bytes; 0 for null. */

@@ -1,4 +1,4 @@
-import { type Steps } from '@quorate/protocol/internal';
+import type { Steps } from '@quorate/protocol/internal';
 import { endsStep } from './steps.js';
 import { childRemainder, contentRemainder, dataRemainder, ROOT_REMAINDER, statSlot, TreeDigest, znodeDigest } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT } from './znode-pages.js';

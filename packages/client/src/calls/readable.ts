@@ -53,7 +53,7 @@ export function readableSession(session: SessionIdentity): SessionIdentity {
 }
 
 function method(value: (this: never, ...args: never[]) => unknown): PropertyDescriptor {
-  return { value, writable: true, configurable: true, enumerable: false };
+  return { value, writable: true, configurable: true };
 }
 
 const dataToString = method(function (this: Uint8Array, encoding: unknown = 'utf8'): string {

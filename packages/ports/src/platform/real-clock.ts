@@ -19,6 +19,9 @@ const TURN_MS_MAX = 4;
 /** The number of tasks that run between two reads of the clock. */
 const TASKS_PER_LOOK = 4;
 
+/** Queues microtasks. Node's `queueMicrotask` costs several times as much. */
+const RESOLVED = Promise.resolve();
+
 function createRealClock(): Clock {
   let queue: (() => void)[] = [];
   let scheduled = false;
@@ -61,18 +64,22 @@ function createRealClock(): Clock {
       // One batch can have as many tasks as there are connections.
       do (tasks[next++] as () => void)();
       while (next < tasks.length && !isLate());
-    } finally {
-      if (next < tasks.length) queue = tasks.slice(next).concat(queue);
-      if (queue.length > 0) schedule();
-      else scheduled = false;
+    } catch (error) {
+      // The error is an uncaught exception, as that of a timer is, and not a rejection.
+      time.queueMicrotask(() => {
+        throw error;
+      });
     }
+    if (next < tasks.length) queue = tasks.slice(next).concat(queue);
+    if (queue.length > 0) schedule();
+    else scheduled = false;
   };
 
   const schedule = (): void => {
     scheduled = true;
     openTurn();
     if (isLate()) macrotask(drain);
-    else time.queueMicrotask(drain);
+    else void RESOLVED.then(drain);
   };
 
   return {

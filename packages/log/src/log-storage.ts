@@ -44,6 +44,11 @@ export interface LogStorageOptions {
    */
   readonly segmentBytes?: number;
   /**
+   * The growth of the log below which the store asks for no snapshot, unless the volume runs short;
+   * 4 MiB by default. A segment has a quarter of the log between two snapshots.
+   */
+  readonly intervalBytesMin?: number | undefined;
+  /**
    * The time for which an append on a full disk waits for a snapshot to begin, in milliseconds; 0
    * by default. A snapshot can free the log only after its txns are committed.
    */
@@ -89,11 +94,11 @@ export class LogStorage implements Storage {
   /** Resumes the lane, if it waits for a snapshot to begin or to end. */
   #resume: (() => void) | undefined;
 
-  constructor({ disk, clock, segmentBytes, roomWaitMs = 0, onNotice = () => {} }: LogStorageOptions) {
+  constructor({ disk, clock, segmentBytes, intervalBytesMin, roomWaitMs = 0, onNotice = () => {} }: LogStorageOptions) {
     this.#disk = disk;
     this.#clock = clock;
     this.#roomWaitMs = roomWaitMs;
-    this.#space = new Space(disk, segmentBytes);
+    this.#space = new Space(disk, segmentBytes, intervalBytesMin);
     this.#onNotice = onNotice;
     this.#manifest = new ManifestStore(disk);
     this.#tasks = new Tasks({

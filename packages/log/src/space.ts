@@ -26,6 +26,7 @@ export class Space {
   readonly #disk: Disk;
   /** The room for the records of a segment, if the owner of the store has chosen it. */
   readonly #segmentBytes: number | undefined;
+  readonly #intervalBytesMin: number;
   /** The lengths of the files of the log, by name. */
   readonly #lengths = new Map<string, number>();
   /** The files that no manifest names any more. */
@@ -43,8 +44,9 @@ export class Space {
   /** False while no snapshot fits or comes. The log may then use all the room. */
   #expectsSnapshot = true;
 
-  constructor(disk: Disk, segmentBytes: number | undefined) {
+  constructor(disk: Disk, segmentBytes: number | undefined, intervalBytesMin = INTERVAL_BYTES_MIN) {
     this.#disk = disk;
+    this.#intervalBytesMin = intervalBytesMin;
     this.#segmentBytes = segmentBytes;
   }
 
@@ -147,7 +149,7 @@ export class Space {
 
   /** The length of the log between two snapshots, if the volume does not run short. */
   get #intervalBytes(): number {
-    return Math.min(this.#volumeShareBytes, Math.max(INTERVAL_BYTES_MIN, LOG_BYTES_PER_SNAPSHOT_BYTE * this.#snapshotBytes));
+    return Math.min(this.#volumeShareBytes, Math.max(this.#intervalBytesMin, LOG_BYTES_PER_SNAPSHOT_BYTE * this.#snapshotBytes));
   }
 
   get #volumeShareBytes(): number {

@@ -38,6 +38,23 @@ describe('commands', () => {
     await expect(a.submit('toString' as 'clear')).rejects.toMatchObject({ code: 'BAD_CALL', mayHaveBeenApplied: false });
   });
 
+  test('get bytes in a buffer of their own, and may call each other', async () => {
+    const { a, run } = three(
+      defineMachine({
+        name: 'sizes',
+        initial: () => ({}),
+        commands: {
+          size: (_state, bytes: Uint8Array) => bytes.buffer.byteLength,
+          twice(state, bytes: Uint8Array): number {
+            return 2 * this.size(state, bytes);
+          },
+        },
+      }),
+    );
+    const bytes = new Uint8Array(100).subarray(30);
+    expect(await run(Promise.all([a.submit('size', bytes), a.submit('twice', bytes), a.submit('size', bytes)]))).toEqual([70, 140, 70]);
+  });
+
   test('refuse an unknown option', async () => {
     const { a } = three(bank);
     await expect(a.submit('deposit', ONE, { ID: 'x' } as object)).rejects.toThrow(TypeError);

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -45,6 +45,20 @@ async function site(shared: Partial<StartMachineOptions> = {}) {
   const dispose = () => close().then(() => rmSync(folder, { recursive: true }));
   return { start, found, close, address, peersOf, dataDir, lines, ports, [Symbol.asyncDispose]: dispose };
 }
+
+test('a replica takes its first snapshot after 16 MiB of commands', async () => {
+  await using place = await site();
+  const sink = defineMachine({ name: 'sink', initial: () => ({}), commands: { take: (_state, bytes: Uint8Array) => bytes.length } });
+  await using replica = await startMachine(sink, { sid: 1, dataDir: place.dataDir(1), peers: place.peersOf(1) });
+  const snapshots = () => readdirSync(place.dataDir(1)).filter((name) => name.startsWith('snapshot'));
+  const submit = async (mebibytes: number) => {
+    for (let count = 0; count < 4 * mebibytes; count++) await replica.submit('take', new Uint8Array(256 * 1024));
+  };
+  await submit(12);
+  expect(snapshots()).toEqual([]);
+  await submit(5);
+  await vi.waitFor(() => expect(snapshots()).toHaveLength(1), WAIT);
+});
 
 describe.concurrent('three replicas', () => {
   const protections = {

@@ -59,7 +59,8 @@ export class Assembler {
 /** Returns the value of the tokens from `start` on. */
 export function assemble(tokens: readonly Token[], start = 0): unknown {
   const first = tokens[start];
-  if (typeof first !== 'object') return first;
+  if (typeof first !== 'object' || first === null) return first;
+  if (!isMarker(first)) return new Uint8Array(first);
   const assembler = new Assembler();
   assembler.add(tokens, start);
   return assembler.finish();

@@ -25,7 +25,7 @@ import { WorkQueue } from './work-queue.js';
 /** The interval at which waiting calls are looked after. */
 const TICK_MS = 250;
 /** The size of the entries that is worth a snapshot, unless the last snapshot was large. */
-const LOG_BYTES = 16 * 1024 * 1024;
+export const LOG_BYTES = 16 * 1024 * 1024;
 /** The memory that an entry takes besides its bytes. */
 const ENTRY_OVERHEAD_BYTES = 256;
 const ID_LENGTH_MAX = 256;

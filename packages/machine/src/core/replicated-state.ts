@@ -53,6 +53,12 @@ export interface StateEvents {
 
 type Command = (state: unknown, args: unknown, context: CommandContext) => unknown;
 
+interface Found {
+  readonly machine: Machine;
+  readonly name: string;
+  readonly run: Command;
+}
+
 export class ReplicatedState {
   readonly #newest: Machine;
   readonly #events: StateEvents;
@@ -63,6 +69,8 @@ export class ReplicatedState {
   ledger: Ledger | undefined;
   /** A number that grows whenever the state may have changed. */
   revision = 0;
+  /** The command that was looked up last. */
+  #found: Found | undefined;
 
   /** @throws MachineError BAD_VALUE, or the error of `initial` or of the codec. */
   constructor(machine: Machine, events: StateEvents) {
@@ -165,19 +173,19 @@ export class ReplicatedState {
 
   #onCommand(record: CommandRecord): Outcome {
     const ledger = this.ledger as Ledger;
-    const name = record[1];
     const id = record[2];
-    const commands = this.machine.commands as Record<string, Command>;
-    if (!Object.hasOwn(commands, name)) {
-      const message = `${this.machine.name} runs version ${this.machine.version}, which has no command ${name}`;
+    const command = this.#commandOf(record[1]);
+    if (command === undefined) {
+      const message = `${this.machine.name} runs version ${this.machine.version}, which has no command ${record[1]}`;
       return refusal('VERSION_PENDING', `${message}: the next version begins when all replicas have it`);
     }
+    const { name, run } = command;
     const earlier = id === null ? undefined : earlierOutcome(ledger, id, name);
     if (earlier !== undefined) return earlier;
     const args = assemble(record, ARGUMENT_AT);
     let outcome: Outcome;
     try {
-      outcome = outcomeOfResult(name, (commands[name] as Command)(this.state, args, contextOf(ledger, ++ledger.index)));
+      outcome = outcomeOfResult(name, run.call(this.machine.commands, this.state, args, contextOf(ledger, ++ledger.index)));
     } catch (thrown) {
       outcome = outcomeOfThrow(name, thrown);
     }
@@ -186,6 +194,15 @@ export class ReplicatedState {
     this.#events.onCommand(name, ledger.results);
     if (id !== null) keepAnswer(ledger, id, name, outcome);
     return outcome;
+  }
+
+  /** Finds a command. To compare a name from the log is far quicker than to look it up. */
+  #commandOf(name: string): Found | undefined {
+    const { machine } = this;
+    if (this.#found?.name === name && this.#found.machine === machine) return this.#found;
+    const commands = machine.commands as Record<string, Command>;
+    this.#found = Object.hasOwn(commands, name) ? { machine, name, run: commands[name] as Command } : undefined;
+    return this.#found;
   }
 
   *#onCheck([, round, includesState]: CheckRecord): Steps {

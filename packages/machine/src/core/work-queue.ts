@@ -4,7 +4,7 @@
  * entries wait here. So the state stands still without being copied.
  */
 import type { Clock } from '@quorate/ports';
-import { type Steps } from '@quorate/protocol/internal';
+import type { Steps } from '@quorate/protocol/internal';
 
 /** The number of steps in a turn. */
 const TURN_STEPS = 4;

@@ -1,5 +1,5 @@
 /** Runs a replica of a machine in this process, over TCP and files. */
-import { type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
+import { LOG_BYTES, type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { framed, paced } from '@quorate/zab/internal';
 import { silent } from '../monitoring/server-log.js';
@@ -30,7 +30,7 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
   const limited = withoutRepeats(log);
   const peers = new MachinePeers(options, addresses, limited);
   const machineLog = new MachineLog(name, options.log);
-  const { storage, released } = openDirectoryStore(options, log);
+  const { storage, released } = openDirectoryStore(options, log, { intervalBytesMin: LOG_BYTES });
   const host: MemberHost = {
     addressOf(voter) {
       const endpoint = parseEndpoint(peers.addresses.addressOf(voter) ?? '');

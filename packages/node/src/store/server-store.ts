@@ -123,11 +123,17 @@ export class ServerStore {
   }
 }
 
+interface DirectoryStoreOptions {
+  readonly meter?: StoreMeter | undefined;
+  readonly onSkipped?: (zxid: Zxid) => void;
+  readonly intervalBytesMin?: number;
+}
+
 /** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
 export function openDirectoryStore(
   { sid, dataDir, blockingFlush }: { readonly sid: number; readonly dataDir: string; readonly blockingFlush?: boolean | undefined },
   log: Logger,
-  { meter, onSkipped }: { readonly meter?: StoreMeter | undefined; readonly onSkipped?: (zxid: Zxid) => void } = {},
+  { meter, onSkipped, intervalBytesMin }: DirectoryStoreOptions = {},
 ): Pick<ServerStore, 'storage' | 'released'> {
   const disk = FileDisk.open(dataDir, { blockingFlush });
   const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
@@ -135,7 +141,13 @@ export function openDirectoryStore(
     if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);
     limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
   };
-  const storage = new LogStorage({ disk: meter?.disk(disk) ?? disk, clock: realClock, roomWaitMs: ROOM_WAIT_MS, onNotice });
+  const storage = new LogStorage({
+    disk: meter?.disk(disk) ?? disk,
+    clock: realClock,
+    roomWaitMs: ROOM_WAIT_MS,
+    intervalBytesMin,
+    onNotice,
+  });
   return { storage, released: disk.released };
 }
 

@@ -2,7 +2,7 @@
 import { JuteWriter, type Zxid } from '@quorate/protocol';
 import type { Run } from '../log.js';
 import type { Message } from '../messages.js';
-import { encodeMessage } from './message-codec.js';
+import { writeMessage } from './message-codec.js';
 
 /**
  * The payload size above which a run is split into several messages: 1 MiB, the limit of a
@@ -21,10 +21,15 @@ export class MessageEncoder {
     if (message === this.#message) return this.#bodies;
     this.#bodies =
       message.type === 'PROPOSAL' || message.type === 'INFORM'
-        ? cutRun(message.run, RUN_BYTES_MAX).map((run) => encodeMessage({ type: message.type, run }, this.#writer))
-        : [encodeMessage(message, this.#writer)];
+        ? cutRun(message.run, RUN_BYTES_MAX).map((run) => this.#encode({ type: message.type, run }))
+        : [this.#encode(message)];
     this.#message = message;
     return this.#bodies;
+  }
+
+  #encode(message: Message): Uint8Array {
+    writeMessage(this.#writer, message);
+    return this.#writer.cut();
   }
 }
 

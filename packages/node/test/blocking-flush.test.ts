@@ -2,8 +2,10 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { PeerSocket } from '../src/peers/peer-socket.js';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
 
@@ -79,6 +81,19 @@ describe('FileDisk', () => {
     disk.flushDirectory(() => {});
     await flush();
     expect(fs.fdatasyncSync).not.toHaveBeenCalled();
+  });
+
+  test('sends what waits for a peer before it blocks, even if that came later', async () => {
+    const { write } = await newFile({ blockingFlush: true });
+    const socket = new PassThrough();
+    const sent = vi.spyOn(socket, 'write');
+    const peer = new PeerSocket(() => {});
+    onTestFinished(() => peer.destroy());
+    peer.carry(socket);
+    const written = write(100);
+    peer.send(new Uint8Array(1));
+    await written;
+    expect(sent).toHaveBeenCalledBefore(vi.mocked(fs.writeSync));
   });
 
   test('continues a short blocking write', async () => {

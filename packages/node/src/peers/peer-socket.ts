@@ -10,6 +10,7 @@ import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../clients/limits.js';
+import { schedulePeerFlush } from '../sockets/peer-flushes.js';
 
 /** The size from which bytes are worth a system call of their own. */
 const GATHERED_BYTES_MAX = 32 * 1024;
@@ -102,8 +103,7 @@ export class PeerSocket implements ByteChannel {
   }
 
   #write(socket: Duplex, bytes: Uint8Array): void {
-    // All ready sockets are read before an immediate runs, so all that they cause shares a write.
-    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: setImmediate });
+    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: schedulePeerFlush });
     if (bytes.length < GATHERED_BYTES_MAX) {
       const { frames } = this.#writer;
       frames.raw(bytes);

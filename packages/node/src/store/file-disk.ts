@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished, realClock } from '@quorate/ports';
+import { runPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
 import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.js';
 
@@ -296,10 +297,14 @@ class File implements DiskFile {
   /** Schedules a call in the event loop. Returns false if the thread pool has to do the work. */
   #tryBlocking(call: () => void, callback: Callback<undefined>): boolean {
     const budget = this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
-    // `setImmediate` lets the sockets go first. So a leader flushes while its proposal travels, and
-    // the requests of all other ready sockets share the next flush.
-    if (budget !== undefined) setImmediate(() => callback(budget.spend(call), undefined));
-    return budget !== undefined;
+    if (budget === undefined) return false;
+    // The sockets go first. So no proposal, ACK or COMMIT waits for the disk, and the requests of
+    // all other ready sockets share the next flush.
+    setImmediate(() => {
+      runPeerFlushes();
+      callback(budget.spend(call), undefined);
+    });
+    return true;
   }
 
   close(): void {

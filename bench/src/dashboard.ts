@@ -50,15 +50,16 @@ export async function benchDashboard(
   report.amounts('again', await beside(client, open));
   report.amounts('no page, for as long', await beside(client, () => sleep(20)));
 
-  report.title("The dashboard: the share of the server's core that an open page takes");
+  report.title("The dashboard: the share of a core that an otherwise idle server takes");
   const share = async (): Promise<number> => {
     const before = processorMs(cluster.pids);
     await sleep(timeMs);
     return (100 * (processorMs(cluster.pids) - before)) / timeMs;
   };
-  for (const calls of Object.values(VIEWS)) await withPage(call, calls, () => sleep(1_000));
-  const idle = await share();
-  for (const [name, calls] of Object.entries(VIEWS)) report.amounts(name, { '%': (await withPage(call, calls, share)) - idle });
+  // The server first saves a snapshot, collects its garbage, and compiles the dashboard.
+  for (const calls of Object.values(VIEWS)) await withPage(call, calls, () => sleep(timeMs / 2));
+  report.amounts('no page', { '%': await share() });
+  for (const [name, calls] of Object.entries(VIEWS)) report.amounts(name, { '%': await withPage(call, calls, share) });
 
   report.title('The dashboard: setData, 8 × 100, with a page ÷ without');
   const order = { protocol: 'zookeeper', work: 'write', on: 'all', sessions: 8, outstanding: 100, warmupMs: 200 } as const;

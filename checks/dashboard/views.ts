@@ -1,6 +1,6 @@
 /** Looks at each view. */
 import assert from 'node:assert/strict';
-import { Lock } from 'quorate';
+import { CreateMode } from 'quorate';
 import { MARKUP, type Shop } from './shop.ts';
 import type { Visit } from './visit.ts';
 
@@ -23,10 +23,10 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.row('prices', /shared.*shared.*shared/);
   await visit.row('/legacy/import', 'batch-7');
   await shoot('locks');
-  await new Lock(client, `/legacy/${MARKUP}`, { data: MARKUP }).run(async () => {
-    await visit.row(`/legacy/${MARKUP}${MARKUP}`);
-    assert.equal(await page.locator('img').count(), 0, 'markup stays text');
-  });
+  const waiter = await client.create('/legacy/import/lock-', MARKUP, { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
+  await visit.row('/legacy/import', MARKUP);
+  assert.equal(await page.locator('img').count(), 0, 'markup stays text');
+  await client.delete(waiter.path);
   await (await visit.row('invoices')).getByRole('link', { name: culprit }).click();
   await visit.row(culprit, 'holds the lock invoices', 'is a replica of stock');
   await page.getByLabel('Filter').fill('');

@@ -14,8 +14,8 @@ import { Reader } from './reader.js';
 import { ChildLists } from './tree/children.js';
 
 /** The rates that the search of the tree and the reading of its findings may cause. */
-const SURVEY_REQUESTS_PER_SECOND = 30;
-const COORDINATION_REQUESTS_PER_SECOND = 70;
+const SURVEY_REQUESTS_PER_SECOND = 15;
+const COORDINATION_REQUESTS_PER_SECOND = 35;
 
 const READ_MS_MAX = 10_000;
 

@@ -91,9 +91,9 @@ test('whatever the size of the tree and the number of pages, the servers get few
       await new Lock(await (index % 20 === 0 ? ensemble.connect() : client), `/large/n19999/locks/${index}`).acquire();
     await pass(1_000);
     const [before, watches] = [received(), ensemble.reportingServer?.watchCount];
-    const seconds = 120;
+    const seconds = 300;
     for (let second = 0; second < seconds; second++) await Promise.all([pass(1_000), inspector.coordination(), inspector.coordination()]);
-    expect((received() - before) / seconds).toBeLessThan(110);
+    expect((received() - before) / seconds).toBeLessThan(60);
     expect(ensemble.reportingServer?.watchCount).toBe(watches);
     // The sessions lead to locks that the search does not reach.
     const { locks, gaps } = await inspector.coordination();

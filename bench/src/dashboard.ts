@@ -50,7 +50,7 @@ export async function benchDashboard(
   report.amounts('again', await beside(client, open));
   report.amounts('no page, for as long', await beside(client, () => sleep(20)));
 
-  report.title("The dashboard: the share of a core that an otherwise idle server takes");
+  report.title('The dashboard: the share of a core that an otherwise idle server takes');
   const share = async (): Promise<number> => {
     const before = processorMs(cluster.pids);
     await sleep(timeMs);

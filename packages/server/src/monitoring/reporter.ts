@@ -89,9 +89,12 @@ export class Reporter {
 
   /** Records the changes of the ensemble, and returns its state. */
   observe(): Observation {
-    const { leader, epoch, serving } = this.#member.status;
-    const { config, members: synchronized } = this.#replica;
+    const { leader, epoch, serving, votes } = this.#member.status;
+    const { config, members } = this.#replica;
     const { voters, observers = [] } = config;
+    // A follower's list may be from before it has joined.
+    const hasJoined = (sid: Sid): boolean => sid === this.#sid && serving && votes;
+    const synchronized = members.length === 0 ? [] : voters.filter((sid) => members.includes(sid) || hasJoined(sid));
     const observation = { leader: serving ? leader : undefined, epoch, voters, observers, synchronized };
     // A server that hands over serves nobody for a moment, but the ensemble has lost nothing.
     if (serving || leader === undefined) this.journal.observe(this.#clock.wallNow(), observation);

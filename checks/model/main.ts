@@ -2,7 +2,7 @@
  * `npm run check model` explores every interleaving of small ensembles of the shipped core
  * (docs/internals/model-checking.md). By default it runs all scopes, in two processes.
  *
- *     --short     all scopes but the four largest
+ *     --short     all scopes but the five largest
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
  *     --change 1,2:1,3 --txns 3              voters 1 and 2 become 1 and 3, by the third txn
@@ -25,7 +25,6 @@ const BASE: Scope = { ...NONE, servers: 3, txns: 1, crashes: 1, elections: 2, fr
 
 /** The scopes of `--short`. */
 const SHORT_SCOPES: readonly Scope[] = [
-  { ...BASE, txns: 2, crashes: 0 },
   { ...BASE, crashes: 1, elections: 1, wipes: 1, beats: 1 },
   { ...BASE, txns: 2, crashes: 0, elections: 1, epochTxnsMax: 1 },
   { ...BASE, crashes: 0, elections: 1, handOvers: 1 },
@@ -41,6 +40,7 @@ const SHORT_SCOPES: readonly Scope[] = [
 /** The default scopes. */
 const SCOPES: readonly Scope[] = [
   BASE,
+  { ...BASE, txns: 2, crashes: 0 },
   { ...BASE, crashes: 0, from: 'start' },
   { ...BASE, servers: 2, txns: 1, timeouts: 1, elections: 3, from: 'start' },
   { ...BASE, servers: 2, txns: 2, crashes: 2, elections: 4, orders: 'all' },

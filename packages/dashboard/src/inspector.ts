@@ -12,6 +12,7 @@ import { OwnSession, within } from './own-session.js';
 import { type Costed, Paced } from './paced.js';
 import { Reader } from './reader.js';
 import { ChildLists } from './tree/children.js';
+import { readVirtual } from './virtual-znodes.js';
 
 /** The rates that the search of the tree and the reading of its findings may cause. */
 const SURVEY_REQUESTS_PER_SECOND = 15;
@@ -111,7 +112,12 @@ export class Inspector {
   handOver(): Promise<void> {
     return this.change(async () => {
       const client = await this.#outer.connected();
-      await within(client, READ_MS_MAX, (signal) => client.delete(LEADER_PATH, { signal })).catch((error) => {
+      const ask = async (signal: AbortSignal): Promise<void> => {
+        if (await client.exists(LEADER_PATH, { signal }))
+          throw new ApiError('CONFLICT', `a real znode ${LEADER_PATH} is in the way: delete it`);
+        await client.delete(LEADER_PATH, { signal });
+      };
+      await within(client, READ_MS_MAX, ask).catch((error) => {
         if (isZooKeeperError(error, 'NO_NODE')) throw new ApiError('UNSUPPORTED', NO_HAND_OVER);
         if (isZooKeeperError(error, 'NO_AUTH')) throw new ApiError('FORBIDDEN', NO_ADMIN);
         throw isZooKeeperError(error, 'NEW_CONFIG_NO_QUORUM') ? new ApiError('CONFLICT', NO_SUCCESSOR) : error;
@@ -136,21 +142,14 @@ export class Inspector {
 
   /** Apache ZooKeeper would answer a request for a page by closing the connection. */
   async #hasPages(signal: AbortSignal): Promise<boolean> {
-    const status = (await this.#outer.connected()).getData(STATUS_PATH, { signal });
-    return (
-      (await unless(
-        'NO_NODE',
-        unless('NO_AUTH', status).then(() => true),
-      )) ?? false
-    );
+    return (await readVirtual(await this.#outer.connected(), STATUS_PATH, { signal })) !== undefined;
   }
 
   /** Returns the server's list, with the paths as the client sees them. */
   async #listSessions(reader: Reader): Promise<SessionsReport | undefined> {
-    const outer = await this.#outer.connected();
-    const found = await unless('NO_AUTH', unless('NO_NODE', outer.getData(SESSIONS_PATH, reader.options)));
+    const found = await readVirtual<SessionsReport>(await this.#outer.connected(), SESSIONS_PATH, reader.options);
     if (found === undefined) return undefined;
-    const { count, sessions } = JSON.parse(String(found.data)) as SessionsReport;
+    const { count, sessions } = found;
     const prefix = reader.client.chroot.replace(/^\/$/, '');
     const inside = (path: string): string[] => (path.startsWith(`${prefix}/`) ? [path.slice(prefix.length)] : []);
     reader.requests += sessions.length / 10;

@@ -86,6 +86,21 @@ test('the history begins before the first look, and goes on while somebody looks
     expect(server?.samples.slice(0, 5).map(({ writesPerSecond }) => Math.round(writesPerSecond))).toEqual([2, 2, 2, 2, 2]);
   }));
 
+test('a removed server is no warning', () =>
+  inVirtualTime({ servers: 4, reconfigEnabled: true }, async ({ ensemble, monitor }) => {
+    await ensemble.remove(1);
+    expect(await monitor.health()).toMatchObject({ mayFail: 1, warnings: [], servers: [{ sid: 2 }, { sid: 3 }, { sid: 4 }] });
+  }));
+
+test('real znodes in the place of the virtual ones are neither believed nor deleted', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, monitor, inspector }) => {
+    for (const name of ['status', 'history', 'sessions', 'leader'])
+      await client.create(`/zookeeper/quorate/${name}`, '{}', { parents: true });
+    expect(await monitor.health()).toMatchObject({ mayFail: 0, leader: 1 });
+    expect([await monitor.history(), await inspector.coordination()]).toMatchObject([{ servers: [{ samples: [] }] }, { sessions: [] }]);
+    await expect(inspector.handOver()).rejects.toThrow('is in the way');
+  }));
+
 test('the sessions of a dashboard end when nobody looks', () =>
   inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, inspector, pass }) => {
     const count = (): number => [...(ensemble.reportingServer?.sessions ?? [])].length;

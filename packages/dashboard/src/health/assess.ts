@@ -67,7 +67,7 @@ function stateOf(sid: number, reading: Reading | undefined, serving: ServerRepor
 
 function ensembleWarnings(serving: ServerReport | undefined, spare: number | null, readings: readonly Reading[]): Warning[] {
   const unreached = readings
-    .filter(({ sid, state }) => state !== 'serving' && (sid === undefined || serving === undefined))
+    .filter(({ sid, address, state }) => state !== 'serving' && (serving === undefined || (sid === undefined && address !== undefined)))
     .flatMap(({ address = 'The server', state, problem }) =>
       state === 'looking' ? [] : [{ text: `${address} does not answer${problem ? `: ${problem}` : ''}.`, advice: CHECK_ADDRESS }],
     );

@@ -5,8 +5,9 @@
 import { type Blueprint, type Client, type Connector, unless } from '@quorate/client/internal';
 import { addressAt, askWord } from '@quorate/connect/internal';
 import { type EnsembleConfig, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
-import { HISTORY_PATH, Journal, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
+import { HISTORY_PATH, Journal, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
 import { OwnSession, within } from '../own-session.js';
+import { readVirtual } from '../virtual-znodes.js';
 import { ownHistory, type Probe, type Reading } from './probe.js';
 import { parseSrvr, type Srvr } from './srvr.js';
 
@@ -78,8 +79,8 @@ export class SessionProbe implements Probe {
     const client = this.#client;
     if (this.#journal.samples.length > 0 || this.#answer?.isForeign) return { latency: 'sync', samples: this.#journal.samples };
     if (client === undefined || this.reading.state !== 'serving') return undefined;
-    const read = within(client, SILENT_MS, (signal) => client.getData(HISTORY_PATH, { ...ONCE, signal }));
-    return read.then(({ data }) => ownHistory(JSON.parse(String(data)))).catch(() => undefined);
+    const read = within(client, SILENT_MS, (signal) => readVirtual<Sample[]>(client, HISTORY_PATH, { ...ONCE, signal }));
+    return read.then((samples) => samples && ownHistory(samples)).catch(() => undefined);
   }
 
   #currentClient(): Client {
@@ -96,10 +97,9 @@ export class SessionProbe implements Probe {
     const beganMs = client.clock.now();
     this.#unansweredSinceMs ??= beganMs;
     // A server whose status is closed to this client is treated like one that has none.
-    const [, status] = await Promise.all([client.sync('/', ONCE), unless('NO_AUTH', unless('NO_NODE', client.getData(STATUS_PATH, ONCE)))]);
+    const [, report] = await Promise.all([client.sync('/', ONCE), readVirtual<ServerReport>(client, STATUS_PATH, ONCE)]);
     const syncMs = Math.round(10 * (client.clock.now() - beganMs)) / 10;
-    if (status === undefined) return { syncMs, isForeign: true, report: await this.#foreignReport(client, syncMs) };
-    const report = JSON.parse(String(status.data)) as ServerReport;
+    if (report === undefined) return { syncMs, isForeign: true, report: await this.#foreignReport(client, syncMs) };
     const members = JSON.stringify([report.voters, report.observers]);
     if (members !== JSON.stringify([this.config?.voters, this.config?.observers]))
       this.config = { ...(await readConfig(client)), voters: report.voters, observers: report.observers };

@@ -2,7 +2,7 @@
  * The virtual znodes below `/zookeeper/quorate` (docs/decisions/virtual-znodes.md). They are in no
  * tree and no list of children, and a real znode at the same path hides them.
  */
-import { ErrorCode, encodeUtf8, type Id, OpCode, Permission, type Request } from '@quorate/protocol/internal';
+import { ErrorCode, encodeUtf8, type Id, NO_ZXID, OpCode, Permission, type Request } from '@quorate/protocol/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';
 import { permits } from '../access/acl.js';
 import { adminRank } from '../access/admin-rank.js';
@@ -38,7 +38,10 @@ export function readVirtual(tree: DataTree, reports: Reports, pending: PendingRe
   if (!mayRead) return { err: ErrorCode.NO_AUTH, response: undefined };
   const report = path === STATUS_PATH ? reports.status() : path === HISTORY_PATH ? reports.history() : reports.sessions(authIds);
   const data = encodeUtf8(JSON.stringify(report));
-  return { err: ErrorCode.OK, response: { type, data, stat: { ...tree.stat(parent), numChildren: 0, dataLength: data.length } } };
+  return {
+    err: ErrorCode.OK,
+    response: { type, data, stat: { ...tree.stat(parent), czxid: NO_ZXID, numChildren: 0, dataLength: data.length } },
+  };
 }
 
 export function isHandOver(request: Request): boolean {

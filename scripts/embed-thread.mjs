@@ -4,6 +4,12 @@ import { banner } from './banner.mjs';
 import { sources } from './declarations.mjs';
 
 /**
+ * The program, which all bundles of this process share.
+ * @type {ReturnType<typeof threadProgram> | undefined}
+ */
+let program;
+
+/**
  * Replaces packages/service/src/places/thread-code.ts by the whole program of the server's thread,
  * as a string. A separate file would be left behind by a user's bundler.
  * @type {import('esbuild').Plugin}
@@ -11,10 +17,10 @@ import { sources } from './declarations.mjs';
 export const embedThread = {
   name: 'embed-thread',
   setup(outer) {
-    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => ({
-      contents: `export const code = ${JSON.stringify(await threadProgram())};`,
-      loader: 'js',
-    }));
+    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => {
+      program ??= threadProgram();
+      return { contents: `export const code = ${JSON.stringify(await program)};`, loader: 'js' };
+    });
   },
 };
 

@@ -55,7 +55,8 @@ export async function bundle(entry: URL, { folder, mutant, plugins = [] }: Bundl
     platform: 'node',
     target: 'node20',
     conditions: ['@quorate/source'],
-    sourcemap: 'inline',
+    // A mutant is meant to fail, so nobody reads its stack traces.
+    sourcemap: mutant === undefined && 'inline',
     logLevel: 'silent',
     // CommonJS libraries call `require`, which an ES module does not have.
     banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },

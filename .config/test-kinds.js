@@ -9,7 +9,7 @@ export const PROSE = [
 /** Tests that reload or mock a module, or measure the heap. Each file has its own process. */
 export const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,slow-addresses}.test.ts',
+  'packages/node/test/{blocking-flush,slow-addresses,start-memory}.test.ts',
   'packages/service/test/places/file.test.ts',
   'packages/tree/test/memory.test.ts',
 ];

@@ -60,6 +60,7 @@ describe('FileDisk', () => {
     vi.clearAllMocks();
     return {
       disk,
+      file,
       write: (length: number) => new Promise((resolve) => file.write(10, new Uint8Array(length), resolve)),
       flush: () => new Promise((resolve) => file.flush(resolve)),
     };
@@ -94,6 +95,18 @@ describe('FileDisk', () => {
     peer.send(new Uint8Array(1));
     await written;
     expect(sent).toHaveBeenCalledBefore(vi.mocked(fs.writeSync));
+  });
+
+  test('writes, flushes and tells a peer so in one turn of the event loop', async () => {
+    const { file } = await newFile({ blockingFlush: true });
+    const socket = new PassThrough();
+    const peer = new PeerSocket(() => {});
+    onTestFinished(() => peer.destroy());
+    peer.carry(socket);
+    const sent = vi.spyOn(socket, 'write');
+    file.write(0, new Uint8Array(100), () => file.flush(() => realClock.defer(() => peer.send(new Uint8Array(1)))));
+    await new Promise(setImmediate);
+    expect(sent).toHaveBeenCalledAfter(vi.mocked(fs.fdatasyncSync));
   });
 
   test('continues a short blocking write', async () => {

@@ -6,11 +6,21 @@ const waiting: (() => void)[] = [];
 
 /** Runs a flush after all ready sockets are read, so that all that they cause shares a write. */
 export function schedulePeerFlush(flush: () => void): void {
-  waiting.push(flush);
+  if (waiting.push(flush) === 1) setImmediate(runPeerFlushes);
+}
+
+/**
+ * Runs a call that blocks, after all ready sockets are read. No message to a peer waits for it, and
+ * the messages that it causes leave in the same turn.
+ */
+export function betweenPeerFlushes(call: () => void): void {
+  setImmediate(() => {
+    runPeerFlushes();
+    call();
+  });
   setImmediate(runPeerFlushes);
 }
 
-/** Runs the waiting flushes now. */
-export function runPeerFlushes(): void {
-  for (const flush of waiting.splice(0)) flush();
+function runPeerFlushes(): void {
+  if (waiting.length > 0) for (const flush of waiting.splice(0)) flush();
 }

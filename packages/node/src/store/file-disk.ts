@@ -3,12 +3,15 @@ import * as fs from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished, realClock } from '@quorate/ports';
-import { runPeerFlushes } from '../sockets/peer-flushes.js';
+import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
 import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.js';
 
-/** The size of one write of zeros, in bytes. */
-const ZEROS_BYTES = 1024 * 1024;
+/**
+ * The size of one write of zeros, in bytes. Linux may cache such a write as one folio, all of whose
+ * blocks it then visits for each small write and flush.
+ */
+const ZEROS_BYTES = 256 * 1024;
 /** The source of all such writes. Fresh arrays of this size would hasten full collections. */
 const ZEROS = new Uint8Array(ZEROS_BYTES);
 
@@ -120,18 +123,25 @@ export class FileDisk implements Disk {
           fs.closeSync(descriptor);
           return callback(null, undefined);
         }
-        const file = new File(descriptor, {
-          call: (answered, begin) => this.#call(name, answered, begin),
-          // Another call, such as the flush of a snapshot, could keep the device busy for a long
-          // time.
-          budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
-          isClosed: () => this.#closed,
-          onClosed: () => this.#open.delete(file),
-        });
-        this.#open.add(file);
-        callback(null, file);
+        callback(null, this.#adopt(name, descriptor));
       });
     });
+  }
+
+  /**
+   * Makes the object for an open file. Within `#openFile`, its closures would keep the opener's
+   * callback alive, and with it everything that a start has read.
+   */
+  #adopt(name: string, descriptor: number): File {
+    const file = new File(descriptor, {
+      call: (done, begin) => this.#call(name, done, begin),
+      // Another call, such as the flush of a snapshot, could keep the device busy for a long time.
+      budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
+      isClosed: () => this.#closed,
+      onClosed: () => this.#open.delete(file),
+    });
+    this.#open.add(file);
+    return file;
   }
 
   remove(name: string, done: Finished): void {
@@ -208,6 +218,8 @@ class File implements DiskFile {
   #unflushedBytes = 0;
   /** The size that the file is known to have. A read within it begins at once. */
   #leastBytes = 0;
+  /** True during the callback of a blocking write. A flush then need not wait for the sockets. */
+  #hasJustWritten = false;
   #closing = false;
   #ended = false;
 
@@ -250,7 +262,14 @@ class File implements DiskFile {
     const write = (): void => {
       for (let at = 0; at < bytes.length; ) at += fs.writeSync(this.#descriptor, bytes, at, bytes.length - at, offset + at);
     };
-    if (!this.#tryBlocking(write, callback)) this.#writeFrom(bytes, 0, offset, callback);
+    const budget = this.#budget;
+    if (budget === undefined) return this.#writeFrom(bytes, 0, offset, callback);
+    betweenPeerFlushes(() => {
+      const error = budget.spend(write);
+      this.#hasJustWritten = true;
+      callback(error, undefined);
+      this.#hasJustWritten = false;
+    });
   }
 
   /** Writes the remaining bytes, continuing after short writes. */
@@ -289,22 +308,17 @@ class File implements DiskFile {
   }
 
   #flush(callback: Callback<undefined>): void {
-    if (!this.#tryBlocking(() => fs.fdatasyncSync(this.#descriptor), callback))
-      fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
+    const budget = this.#budget;
     this.#unflushedBytes = 0;
+    if (budget === undefined) return fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
+    const flush = (): void => fs.fdatasyncSync(this.#descriptor);
+    const schedule = this.#hasJustWritten ? process.nextTick : betweenPeerFlushes;
+    schedule(() => callback(budget.spend(flush), undefined));
   }
 
-  /** Schedules a call in the event loop. Returns false if the thread pool has to do the work. */
-  #tryBlocking(call: () => void, callback: Callback<undefined>): boolean {
-    const budget = this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
-    if (budget === undefined) return false;
-    // The sockets go first. So no proposal, ACK or COMMIT waits for the disk, and the requests of
-    // all other ready sockets share the next flush.
-    setImmediate(() => {
-      runPeerFlushes();
-      callback(budget.spend(call), undefined);
-    });
-    return true;
+  /** The budget of the current call; undefined if the thread pool has to do the work. */
+  get #budget(): BlockingBudget | undefined {
+    return this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
   }
 
   close(): void {

@@ -24,7 +24,8 @@ export interface Batch {
  * @param runs at least one run.
  */
 export function batchOf(runs: readonly Run[]): Batch {
-  const records = runs.flatMap(cutIntoRecords);
+  const records: Run[] = [];
+  for (const run of runs) cutIntoRecords(run, records);
   return { records, bytes: records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0) };
 }
 
@@ -134,8 +135,8 @@ export function* partsOf({ records }: Batch): Iterable<Batch> {
   if (bytes > 0) yield { records: part, bytes };
 }
 
-function cutIntoRecords({ zxid, payloads }: Run): Run[] {
-  const records: Run[] = [];
+/** Adds the records of a run to `records`. */
+function cutIntoRecords({ zxid, payloads }: Run, records: Run[]): void {
   let from = 0;
   let bytes = 0;
   for (let i = 0; i < payloads.length; i++) {
@@ -148,5 +149,4 @@ function cutIntoRecords({ zxid, payloads }: Run): Run[] {
     bytes += length + 4;
   }
   records.push({ zxid: (zxid + from) as Zxid, payloads: from === 0 ? payloads : payloads.slice(from) });
-  return records;
 }

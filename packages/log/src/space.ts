@@ -7,7 +7,7 @@
  * The data limit the log too, because a file system does not report a quota.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import { fileName } from './file-names.js';
+import { fileName, parseFileName } from './file-names.js';
 import {
   FIRST_SEGMENT_BYTES,
   INTERVAL_BYTES_MIN,
@@ -27,8 +27,8 @@ export class Space {
   /** The room for the records of a segment, if the owner of the store has chosen it. */
   readonly #segmentBytes: number | undefined;
   readonly #intervalBytesMin: number;
-  /** The lengths of the files of the log, by name. */
-  readonly #lengths = new Map<string, number>();
+  /** The lengths of the segments, by their numbers. */
+  readonly #lengths = new Map<number, number>();
   /** The files that no manifest names any more. */
   readonly #garbage = new Set<string>();
   /** The limit on the next segment. It starts low, so that the first append need not wait long. */
@@ -53,12 +53,12 @@ export class Space {
   /** Measures the segments that a start has found, and the volume. */
   *survey(segments: readonly number[], snapshotBytes: number): Steps<void> {
     this.#snapshotBytes = snapshotBytes;
-    for (const name of segments.map((id) => fileName('segment', id))) this.#lengths.set(name, yield* lengthOf(this.#disk, name));
+    for (const id of segments) this.#lengths.set(id, yield* lengthOf(this.#disk, fileName('segment', id)));
     yield* this.#look();
   }
 
   lengthOf(segment: number): number {
-    return this.#lengths.get(fileName('segment', segment)) ?? 0;
+    return this.#lengths.get(segment) ?? 0;
   }
 
   /** The length of the segments that make a snapshot due, in bytes. */
@@ -88,7 +88,7 @@ export class Space {
     const isRefused = made === undefined;
     if (isRefused && planned > shortest) made = yield* makeSegmentFile(this.#disk, id, shortest);
     this.#freeBytes = isRefused ? 0 : this.#freeBytes - (made?.reserved ?? 0);
-    if (made !== undefined) this.#lengths.set(fileName('segment', id), made.reserved);
+    if (made !== undefined) this.#lengths.set(id, made.reserved);
     return made;
   }
 
@@ -135,7 +135,8 @@ export class Space {
     for (const name of this.#garbage) {
       yield* removeFile(this.#disk, name);
       this.#garbage.delete(name);
-      this.#lengths.delete(name);
+      const file = parseFileName(name);
+      if (file?.kind === 'segment') this.#lengths.delete(file.id);
     }
     yield* this.#look();
     return true;

@@ -77,16 +77,19 @@ export function multiRequest(operations: readonly Operation[]): MultiRequest {
  * @throws ZooKeeperError or TypeError of `make`.
  */
 export function eachOf<Op extends { readonly path: string }, T>(operations: readonly Op[], make: (operation: Op) => T): T[] {
-  // `Array.from` also visits holes of the array, which `map` would skip.
-  return Array.from(operations, (operation, index) => {
+  const made: T[] = [];
+  // The loop also visits holes of the array, which `map` would skip.
+  for (const operation of operations) {
+    const index = made.length;
     try {
-      return make(operation);
+      made.push(make(operation));
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof ZooKeeperError) throw new ZooKeeperError(error.code, `operation ${index}: ${message}`, { path: operation.path });
       throw new TypeError(`operation ${index}: ${message}`);
     }
-  });
+  }
+  return made;
 }
 
 /**

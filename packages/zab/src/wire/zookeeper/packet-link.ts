@@ -62,7 +62,7 @@ export class PacketLink implements ByteChannelHandler {
     const { writer } = this.#context;
     writer.clear();
     writePacket(writer, packet);
-    this.#stream?.send(writer.finish());
+    this.#stream?.send(writer.cut());
   }
 
   /** Sends raw snapshot bytes between packets. */

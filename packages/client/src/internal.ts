@@ -2,6 +2,7 @@
 
 export { callListener } from './call-listener.js';
 export { isTransient, unless } from './calls/expected-errors.js';
+export { inBatches } from './calls/in-batches.js';
 export { CONNECT_TIMEOUT_MS } from './client-options.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
 export { LoginError } from './connection/failure-reasons.js';

@@ -10,6 +10,7 @@ import {
   Server,
   type ServerOptions,
   type Sid,
+  type Surroundings,
   type Transport,
   VotersAbandonedError,
 } from '@quorate/server/internal';
@@ -59,6 +60,8 @@ export interface EarlyParts {
   readonly store?: ServerStore;
   /** Called before the server starts, and with each change of its status. */
   readonly watch?: ((server: Server) => void) | undefined;
+  /** Returns what the server's reports add; by default its own disk. */
+  readonly surroundings?: () => Surroundings;
 }
 
 /** A running server. */
@@ -94,7 +97,7 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport, { timings, store, watch }: EarlyParts = {}) {
+  constructor(config: ServerConfig, transport: Transport, { timings, store, watch, surroundings }: EarlyParts = {}) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -106,7 +109,7 @@ export class RunningServer {
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server(this.#serverOptions(transport, watch));
-    this.#server.reporter.surroundings = () => ({ disks: { [sid]: diskOf(config.dataDir) } });
+    this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: diskOf(config.dataDir) } }));
     watch?.(this.#server);
     this.#timings?.countsOf(this.#server);
     const ports = this.#ports;

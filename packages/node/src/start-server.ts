@@ -26,11 +26,14 @@ import { ServerStore } from './store/server-store.js';
  * console.log(`zkCli.sh -server ${server.clientAddress}`);
  */
 export function startServer(config: ServerConfig | OwnTransportConfig): Promise<RunningServer> {
-  return startWatchedServer(config, undefined);
+  return startWatchedServer(config, {});
 }
 
-/** Starts a server like `startServer`, and shows its core to `watch`. */
-export async function startWatchedServer(given: ServerConfig | OwnTransportConfig, watch: EarlyParts['watch']): Promise<RunningServer> {
+/** Starts a server like `startServer`, and shows its core to `watcher`. */
+export async function startWatchedServer(
+  given: ServerConfig | OwnTransportConfig,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings'>,
+): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
@@ -43,7 +46,7 @@ export async function startWatchedServer(given: ServerConfig | OwnTransportConfi
   try {
     const resolved = join === undefined ? config : await join.resolve(await store.read());
     transport = await transportOf(resolved, log);
-    running = new RunningServer(resolved, transport, { timings, store, watch });
+    running = new RunningServer(resolved, transport, { timings, store, ...watcher });
     await running.open(join);
     return running;
   } catch (error) {

@@ -1,8 +1,8 @@
 /** Reads the locks, elections, jobs, queues and machines at the places where they were found. */
+import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import type { SessionsReport } from '@quorate/server/internal';
 import type { Coordination, Gap, Job, Line, Machine, Queue, Topic } from '../answers.js';
-import { inBatches } from '../in-batches.js';
 import type { Reader } from '../reader.js';
 import { readJob } from './jobs.js';
 import { readLine } from './lines.js';

@@ -1,8 +1,8 @@
 /** Reads the end of a machine's log, and how far each replica has applied it. */
+import { inBatches } from '@quorate/client/internal';
 import { entriesOf, ZnodeLayout } from '@quorate/machine/internal';
 import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
 import type { Machine, Replica } from '../answers.js';
-import { inBatches } from '../in-batches.js';
 import type { Reader } from '../reader.js';
 import { fieldsOf, numberIn, textIn } from './names.js';
 

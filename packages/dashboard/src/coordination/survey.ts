@@ -1,6 +1,6 @@
 /** Searches a tree for the directories of coordinators, recipes and machines, level by level. */
+import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, formatSessionId, joinPath } from '@quorate/protocol';
-import { inBatches } from '../in-batches.js';
 import type { Reader } from '../reader.js';
 import { type Kind, kindOf } from './names.js';
 

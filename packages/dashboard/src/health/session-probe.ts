@@ -4,8 +4,8 @@
  */
 import { type Blueprint, type Client, type Connector, unless } from '@quorate/client/internal';
 import { addressAt, askWord } from '@quorate/connect/internal';
-import { type EnsembleConfig, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
-import { HISTORY_PATH, Journal, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
+import { type EnsembleConfig, epochOf, hasSameItems, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
+import { HISTORY_PATH, Journal, reportOfConfig, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
 import { OwnSession, within } from '../own-session.js';
 import { readVirtual } from '../virtual-znodes.js';
 import { ownHistory, type Probe, type Reading } from './probe.js';
@@ -100,9 +100,9 @@ export class SessionProbe implements Probe {
     const [, report] = await Promise.all([client.sync('/', ONCE), readVirtual<ServerReport>(client, STATUS_PATH, ONCE)]);
     const syncMs = Math.round(10 * (client.clock.now() - beganMs)) / 10;
     if (report === undefined) return { syncMs, isForeign: true, report: await this.#foreignReport(client, syncMs) };
-    const members = JSON.stringify([report.voters, report.observers]);
-    if (members !== JSON.stringify([this.config?.voters, this.config?.observers]))
-      this.config = { ...(await readConfig(client)), voters: report.voters, observers: report.observers };
+    const { voters, observers } = report;
+    if (!hasSameItems(voters, this.config?.voters ?? []) || !hasSameItems(observers, this.config?.observers ?? []))
+      this.config = { ...(await readConfig(client)), voters, observers };
     this.sid = report.sid;
     return { syncMs, report };
   }
@@ -124,11 +124,10 @@ export class SessionProbe implements Probe {
     return {
       sid,
       leader: srvr?.leads || config.voters.length === 0 ? sid : undefined,
-      epoch: Math.floor((srvr?.lastZxid ?? 0) / 2 ** 32),
+      epoch: epochOf(srvr?.lastZxid ?? NO_ZXID),
       voters,
       observers: config.observers ?? [],
-      groups: config.groups?.map(({ weights }) => [...weights]),
-      addresses: Object.fromEntries([...(config.addresses ?? [])].map(([member, { host }]) => [member, host])),
+      ...reportOfConfig(config),
       synchronized: [],
       lastZxid: srvr?.lastZxid ?? NO_ZXID,
       startedMs: wallMs,

@@ -2,11 +2,10 @@
  * Lists a directory in pages. A short one is sorted by name. A long one comes in the server's
  * order, which in Quorate is that of creation.
  */
-import { type Client, unless } from '@quorate/client/internal';
+import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { joinPath, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
 import type { Children } from '../answers.js';
 import { ApiError } from '../api-error.js';
-import { inBatches } from '../in-batches.js';
 import { type Reader, SHORT_LIST_MAX } from '../reader.js';
 import { statOf } from './znodes.js';
 

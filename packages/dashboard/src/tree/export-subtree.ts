@@ -1,11 +1,10 @@
 /** Reads a subtree as JSON (docs/reference/dashboard-api.md). Others may change it meanwhile. */
 import { isUtf8 } from 'node:buffer';
-import { type Client, unless } from '@quorate/client/internal';
+import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError, joinPath, Permission } from '@quorate/protocol';
 import { maskDigests } from '@quorate/server/internal';
 import type { ExportedZnode, Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
-import { inBatches } from '../in-batches.js';
 import { allChildren } from './children.js';
 import { aclEntries, countSubtree, isReserved } from './znodes.js';
 

@@ -2,11 +2,10 @@
  * Writes an exported subtree. It checks the whole file and compares it with the tree before it
  * writes anything. It deletes nothing, so it can be repeated after a failure.
  */
-import { type Client, unless } from '@quorate/client/internal';
+import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import type { Imported } from '../answers.js';
 import { ApiError } from '../api-error.js';
-import { inBatches } from '../in-batches.js';
 import { below } from './export-subtree.js';
 import { bytesIn, isReserved, partly } from './znodes.js';
 

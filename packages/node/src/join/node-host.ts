@@ -94,6 +94,10 @@ export class NodeHost implements Host {
       observer: !config.voters.includes(member),
     }));
     let server!: Server;
+    const watch = (watched: Server): void => {
+      server = watched;
+      onStatus(watched);
+    };
     const running = await startWatchedServer(
       {
         ...chosen,
@@ -102,11 +106,7 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      (watched) => {
-        server = watched;
-        server.reporter.surroundings = this.#surroundings;
-        onStatus(watched);
-      },
+      { watch, surroundings: this.#surroundings },
     );
     this.running = running;
     void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));

@@ -1,6 +1,6 @@
 /** Makes the reports of a server, which clients read from its virtual znodes. */
 import type { Clock } from '@quorate/ports';
-import { formatSessionId, Permission, parentOf, type Zxid } from '@quorate/protocol';
+import { type EnsembleConfig, formatSessionId, Permission, parentOf, type Zxid } from '@quorate/protocol/internal';
 import type { NodeHandle } from '@quorate/tree';
 import type { Replica, Sid } from '@quorate/zab';
 import { permits } from '../access/acl.js';
@@ -59,6 +59,14 @@ const SESSIONS_MAX = 1_000;
 const EPHEMERALS_MAX = 20;
 const PATHS_LENGTH_MAX = 200_000;
 
+/** Returns the parts of a report that only a configuration has. */
+export function reportOfConfig({ groups, addresses }: EnsembleConfig): Pick<ServerReport, 'groups' | 'addresses'> {
+  return {
+    groups: groups?.map(({ weights }) => [...weights]),
+    addresses: Object.fromEntries([...(addresses ?? [])].map(([sid, { host }]) => [sid, host])),
+  };
+}
+
 export class Reporter {
   readonly journal = new Journal();
   /** Returns what the reports add. The program around the server sets it. */
@@ -105,18 +113,16 @@ export class Reporter {
     const { database, front } = this.#member;
     const { lastZxid } = database;
     const { config, learners } = this.#replica;
-    const hosts = [...(config.addresses ?? [])].map(([sid, { host }]) => [sid, host]);
     return {
       sid: this.#sid,
       ...this.observe(),
       lastZxid,
-      groups: config.groups?.map(({ weights }) => [...weights]),
+      ...reportOfConfig(config),
       learners: learners?.map(({ sid, isSynchronized, lastZxid: has }) => ({ sid, isSynchronized, behind: txnsBetween(has, lastZxid) })),
       startedMs: this.#startedMs,
       znodes: database.tree.nodeCount,
       connections: front.portCount,
       events: this.journal.events,
-      addresses: Object.fromEntries(hosts),
       ...this.surroundings(),
     };
   }

@@ -1,13 +1,10 @@
 /** Reads who holds a lock, and who waits for it. */
-import { type Client, unless } from '@quorate/client/internal';
+import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
 import { dateOf } from '../../dates.js';
 import type { Instance } from '../context.js';
 import { speltName, znodeName } from '../names.js';
 import { countHolders, type Entry, type LockMode, lineOf } from './entries.js';
-
-/** The number of locks that are read at a time. */
-const BATCH_SIZE = 32;
 
 /** The number of holders that `readHolders` returns. */
 const HOLDERS_MAX = 10;
@@ -39,10 +36,7 @@ export async function readEntries(client: Client, parent: string, name: string |
     const path = joinPath(parent, znode);
     return readLine(client, path, speltName(znode) ?? (await storedName(client, path, signal)) ?? znode, (line) => line, signal);
   };
-  const lines: Sighting[][] = [];
-  for (let from = 0; from < znodes.length; from += BATCH_SIZE)
-    lines.push(...(await Promise.all(znodes.slice(from, from + BATCH_SIZE).map(read))));
-  return lines.flat();
+  return (await inBatches(znodes, read)).flat();
 }
 
 /** Returns the first holders of a lock. */

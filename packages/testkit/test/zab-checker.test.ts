@@ -446,6 +446,13 @@ describe('the checkers of Zab', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 1);
     });
+    it('a server does not regain its vote in the epoch that it came to', () => {
+      script.establish(1, 1, 2);
+      script.checker.onDown(3);
+      script.checker.onStoreLost(3, { acceptedEpoch: 1, currentEpoch: 1, snapshot: undefined, runs: [], mark: undefined });
+      script.checker.onStart(3, script.checker.witness.config);
+      script.checker.onFlushed(3, { type: 'saveMark', mark: { ensembleId: 'test' } });
+    });
     afterEachExpect(() => script, 'VoteHonesty');
   });
 

@@ -26,6 +26,8 @@ export class PersistenceChecker {
   readonly #historyOf = new Map<string, Entry>();
   /** The epoch and sender of the last LEADERINFO that each server received. */
   readonly #invited = new Map<Sid, { readonly epoch: number; readonly leader: Sid }>();
+  /** The epochs that were established when each server last started. */
+  readonly #earlierEpochs = new Map<Sid, ReadonlySet<number>>();
 
   constructor(witness: Witness) {
     this.#witness = witness;
@@ -34,6 +36,10 @@ export class PersistenceChecker {
   /** Returns the epoch of the last LEADERINFO that the learner received. */
   invitedTo(sid: Sid): number {
     return this.#invited.get(sid)?.epoch ?? 0;
+  }
+
+  onStart(sid: Sid): void {
+    this.#earlierEpochs.set(sid, new Set(this.#witness.established.keys()));
   }
 
   onInvited(sid: Sid, leader: Sid, epoch: number): void {
@@ -182,6 +188,7 @@ export class PersistenceChecker {
         this.#checkHistory(sid, order.epoch);
         return;
       case 'saveMark':
+        if (givesVote(order.mark) && !view.marked && !view.founds) this.#checkRegainedVote(sid);
         view.marked = givesVote(order.mark);
         return;
       case 'mend':
@@ -205,6 +212,13 @@ export class PersistenceChecker {
         return;
       }
     }
+  }
+
+  /** Checks that a server earns its mark in an epoch that cannot count on what it has forgotten. */
+  #checkRegainedVote(sid: Sid): void {
+    const epoch = this.#witness.server(sid).flushedCurrentEpoch;
+    if (this.#earlierEpochs.get(sid)?.has(epoch) === true)
+      this.#fail('VoteHonesty', `server ${sid} regained its vote in epoch ${epoch}, which began before the server started`, 25);
   }
 
   /** Records the history that must be durable before this currentEpoch is. */

@@ -257,6 +257,7 @@ export class ZabChecker {
   onStart(sid: Sid, config: Config): void {
     this.witness.server(sid).configs = [config];
     this.#founding?.onStart(sid);
+    this.#persistence.onStart(sid);
   }
 
   /** Forgets the volatile state of a server that has stopped. */

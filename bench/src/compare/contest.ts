@@ -47,7 +47,7 @@ export class Contest<C extends Entrant = Contestant> {
     const results = new Map(contestants.map((contestant): [C, T[]] => [contestant, []]));
     for (let round = 0; round < this.options.rounds; round++)
       for (const contestant of round % 2 === 0 ? contestants : contestants.toReversed())
-        results.get(contestant)?.push(await measure(contestant));
+        results.get(contestant)?.push(await measure(contestant).catch(blame(contestant)));
     return results;
   }
 
@@ -76,6 +76,13 @@ export class Contest<C extends Entrant = Contestant> {
   }
 }
 
+/** Returns a handler that throws an error again, with the name of the contestant. */
+export function blame({ name }: Entrant): (cause: Error) => never {
+  return (cause) => {
+    throw new Error(`${name}: ${cause.message}`, { cause });
+  };
+}
+
 function ratioText(ours: readonly number[] | undefined, theirs: readonly number[] | undefined): string {
   if (ours === undefined || theirs === undefined) return '–';
   const ratios = ours.map((figure, round) => figure / (theirs[round] as number));
@@ -99,7 +106,7 @@ export async function withClusters(
       clusters.set(contestant, cluster);
       cluster.start();
       await cluster.serving();
-      await prepare(contestant.protocol, cluster.ports[0] as number);
+      await prepare(contestant.protocol, cluster.ports[0] as number).catch(blame(contestant));
     }
     await work((contestant) => clusters.get(contestant) as Cluster);
   } finally {

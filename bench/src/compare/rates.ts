@@ -1,6 +1,6 @@
 /** Measures rates, processor time and latency under steady loads. */
 import type { Setup } from './cluster.js';
-import { type Contest, type Results, withClusters } from './contest.js';
+import { blame, type Contest, type Results, withClusters } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { etcdDoes } from './etcd.js';
 import { load } from './load.js';
@@ -22,7 +22,8 @@ export async function compareRates(contest: Contest, setup: Setup, rows: readonl
       return load({ ...row, protocol: contestant.protocol, ports: chosen, pids, timeMs: ms, warmupMs: timeMs / 4 });
     };
     for (const row of rows)
-      for (const contestant of entrants(row)) if (contestant.protocol !== 'etcd') await run(contestant, row, warmupMs / rows.length);
+      for (const contestant of entrants(row))
+        if (contestant.protocol !== 'etcd') await run(contestant, row, warmupMs / rows.length).catch(blame(contestant));
     contest.printHead(setup.durable ? 'three durable servers' : 'one server in memory');
     for (const row of rows) {
       const results = await contest.rounds(entrants(row), (contestant) => run(contestant, row, timeMs));

@@ -17,8 +17,8 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
   mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
     file: DISK,
-    find: `() => fs.fdatasyncSync(this.#descriptor)`,
-    replace: `() => {}`,
+    find: `fs.fdatasyncSync(this.#descriptor)`,
+    replace: `{}`,
   }),
   mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
     file: DISK,
@@ -37,15 +37,13 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 
 /** Bugs that SIGKILL reveals. */
 export const MUTANTS: readonly Mutant[] = [
-  mutant('write-behind', 'a write completes before it reaches the kernel', {
+  mutant('write-behind', 'a write of records completes before it reaches the kernel', {
     file: DISK,
     find: `    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#write(bytes, offset, callback));`,
     replace: `    this.#call<undefined>(done as Answered<undefined>, (callback) => {
-      const copy = bytes.slice();
-      const write = () => this.#writeFrom(copy, 0, offset, () => {});
-      // What stands at the beginning of a file says which files there are: without it nothing would start.
-      if (offset > 0) setTimeout(write, 50);
-      else write();
+      // A server reads a snapshot back, and would stop before it could lose anything.
+      if (String.fromCharCode(...bytes.subarray(0, 4)) !== 'QREC') return this.#write(bytes, offset, callback);
+      setTimeout(() => this.#writeFrom(bytes, 0, offset, () => {}), 50);
       callback(null, undefined);
     });`,
   }),
@@ -59,7 +57,7 @@ export const MUTANTS: readonly Mutant[] = [
       find: `      const read = yield* reader.next(place);`,
       replace: `      const there = yield* reader.next(place);
       let ahead = there;
-      for (let i = 0; i < 8 && ahead !== undefined; i++) ahead = yield* reader.next(behind(ahead));
+      for (let i = 0; i < 8 && ahead !== undefined; i++) ahead = yield* reader.next(placeAfter(ahead));
       const read = end === undefined && ahead === undefined ? undefined : there;`,
     },
     {

@@ -69,8 +69,8 @@ export async function runRounds({ servers, rounds, seed, onRound }: RoundsOption
       faults = [...faults, error.message];
       return undefined;
     });
-    await Promise.all([keeper, load, ...readers].map((open) => open.close()));
   }
+  await Promise.all([keeper, load, ...readers].map((open) => open.close()));
   return { rounds: done, ...load.counts, restartsMs, faults, hash };
 }
 

@@ -17,7 +17,7 @@ import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
 import type { Mutant, MutantLevel } from '../harness/mutant.ts';
 import { inParallel } from '../harness/parallel.ts';
-import { checkThatAllFit, StaleMutants } from '../harness/patch.ts';
+import { checkThatAllFit, checkThatItRan, StaleMutants } from '../harness/patch.ts';
 import { MUTANTS, mutantOf, SECTIONS } from './catalogue.ts';
 import { complaints, isCaught, listing, type MutantOutcome, progressLine, survivors, table, totals } from './report.ts';
 import { runSeeds, type SeedsOutcome } from './seeds-run.ts';
@@ -58,6 +58,7 @@ async function run({ seeds, jobs, mutants }: Options, folder: string): Promise<b
   const outcomes: MutantOutcome[] = [];
   const runOne = async (mutant: Mutant): Promise<void> => {
     const outcome = { mutant, ...(await runSeeds(files.get(mutant) as string, { level: mutant.level, to: seeds })) };
+    checkThatItRan(mutant, outcome.message);
     outcomes.push(outcome);
     console.log(progressLine(outcomes.length, mutants.length, outcome));
   };

@@ -1,5 +1,6 @@
 /** A child process of `main.ts`. It runs one part with one seed per message, and replies. */
 import { LogStorage } from '@quorate/log';
+import { InvariantError } from '@quorate/protocol';
 import { ContractError, StorageFaults } from '@quorate/testkit';
 import { damageCopies } from './matrix.ts';
 import { keepTree } from './pages.ts';
@@ -30,8 +31,9 @@ async function runOrder({ part, seed }: StorageOrder): Promise<Tally> {
     if (part === 'pages') keepTree(seed, tally);
     if (part === 'faults') await faults(seed, 10).failEachCall();
   } catch (error) {
-    if (!(error instanceof ContractError)) throw error;
-    tally.failures.push(error.message);
+    if (error instanceof ContractError) tally.failures.push(error.message);
+    else if (error instanceof InvariantError) tally.failures.push(`seed ${seed}: ${error.stack}`);
+    else throw error;
   }
   for (const { counts } of used) {
     count(tally, POWER_LOSSES, counts.powerLosses);

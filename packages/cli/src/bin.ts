@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 /** The `quorate` command. */
+import { raiseHeapGrowth } from './heap-growth.js';
 import { main } from './main.js';
+
+if (process.argv[2] === 'serve') raiseHeapGrowth();
 
 const stop = new AbortController();
 

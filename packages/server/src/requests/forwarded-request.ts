@@ -110,7 +110,7 @@ export function encodeForwardedRequest(
     writeRequest(writer, request);
     writer.endLength(at);
   }
-  return writer.finish();
+  return writer.cut();
 }
 
 /**

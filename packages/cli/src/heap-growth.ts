@@ -1,0 +1,17 @@
+/**
+ * Makes full garbage collections rare in a process that only runs a server.
+ *
+ * A server keeps its data and messages in ArrayBuffers, so its heap is small. V8 gives a small heap
+ * little room to grow, and counts new buffers against that room. A busy server would collect
+ * several times a second.
+ */
+import { setFlagsFromString } from 'node:v8';
+
+/** The greatest growth between two collections that V8 also chooses by itself. */
+const GROWTH_PERCENT = 300;
+
+/** Sets the growth, unless the user has set it or the engine is not V8. */
+export function raiseHeapGrowth(): void {
+  const isGiven = process.execArgv.some((flag) => /^--heap[-_]growing[-_]percent/.test(flag));
+  if (!isGiven && process.versions.bun === undefined) setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
+}

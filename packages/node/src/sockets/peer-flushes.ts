@@ -6,7 +6,8 @@ const waiting: (() => void)[] = [];
 
 /** Runs a flush after all ready sockets are read, so that all that they cause shares a write. */
 export function schedulePeerFlush(flush: () => void): void {
-  if (waiting.push(flush) === 1) setImmediate(runPeerFlushes);
+  waiting.push(flush);
+  setImmediate(runPeerFlushes);
 }
 
 /**

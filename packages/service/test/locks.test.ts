@@ -79,6 +79,13 @@ test('grants in the order of the requests, shared ones together, with growing to
   expect(await world.children('/quorate/locks')).toEqual([]);
 });
 
+test('a copy of a held lock has its signal', async () => {
+  const world = await World.start();
+  const { locks } = (await world.join()).coordinator;
+  const copy = await world.settled(locks.request('x', (lock) => ({ ...lock })));
+  expect(copy).toEqual({ name: 'x', mode: 'exclusive', fencingToken: expect.any(Number), signal: expect.any(AbortSignal) });
+});
+
 test('takes one round trip to acquire, and none to release', async () => {
   const world = await World.start();
   const { coordinator } = await world.join({ client: { connector: distant(world) } });

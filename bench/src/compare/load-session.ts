@@ -2,12 +2,10 @@
  * One session of the load generator. It keeps a fixed number of requests in flight, and decodes
  * only the error code of each reply.
  */
-import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { OpCode } from '@quorate/protocol';
 import type { Latencies } from './latencies.js';
 import type { Requests } from './requests.js';
-import { ERR_OFFSET, frameOf, openSession } from './session.js';
+import { closeSession, ERR_OFFSET, openSession } from './session.js';
 
 const LENGTH_BYTES = 4;
 const NOTHING = Buffer.alloc(0);
@@ -67,8 +65,7 @@ export class LoadSession {
 
   async close(): Promise<void> {
     this.#latencies = undefined;
-    this.#socket.end(frameOf({ type: OpCode.closeSession }));
-    await once(this.#socket, 'close');
+    await closeSession(this.#socket);
   }
 
   #send(room: number): void {

@@ -1,13 +1,12 @@
 /** The load generator. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { OpCode } from '@quorate/protocol';
 import { EtcdSession, type EtcdWork } from './etcd.js';
 import { Latencies } from './latencies.js';
 import { LoadSession } from './load-session.js';
 import { createFolder, FOLDER, type LoadOrder, type LoadResult, type Protocol, SESSIONS_MAX, ZNODES, znode } from './order.js';
 import { processorMs } from './processes.js';
 import { create, deletesOf, requestsOf } from './requests.js';
-import { call, dial, openSession } from './session.js';
+import { call, closeSession, dial, openSession } from './session.js';
 
 /** The number of outstanding requests for work that is not measured. */
 const BULK = 200;
@@ -25,8 +24,7 @@ export async function prepare(protocol: Protocol, port: number): Promise<void> {
   await call(socket, create(FOLDER));
   for (let index = 0; index < ZNODES; index++) await call(socket, create(znode(index)));
   for (let session = 0; session < SESSIONS_MAX; session++) await call(socket, create(createFolder(session)));
-  await call(socket, { type: OpCode.closeSession });
-  socket.destroy();
+  await closeSession(socket);
 }
 
 /** Creates `count` znodes in a prepared server, spread over `SESSIONS_MAX` parents. */

@@ -1,6 +1,7 @@
 /** Opens ZooKeeper sessions on plain sockets, without the cost of a client library. */
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { encodeClientMessage, encodeConnectRequest, NO_ZXID, type Request } from '@quorate/protocol';
+import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type Request } from '@quorate/protocol';
 
 /** The offset of a reply's error code, after the length, the xid and the zxid. */
 export const ERR_OFFSET = 16;
@@ -23,6 +24,12 @@ export async function openSession(port: number): Promise<Socket> {
   const socket = dial(port);
   await exchange(socket, HANDSHAKE);
   return socket;
+}
+
+/** Waits only for the end of the connection, which may come before a reply. */
+export async function closeSession(socket: Socket): Promise<void> {
+  socket.resume().end(frameOf({ type: OpCode.closeSession }));
+  await once(socket, 'close');
 }
 
 /** Sends a request with a short reply, and returns the reply. @throws Error if it failed. */

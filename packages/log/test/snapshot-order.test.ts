@@ -21,3 +21,22 @@ test('a local snapshot does not overtake the installation of its history', () =>
   }
   expect([...damages]).toEqual([undefined]);
 });
+
+test('a slow local snapshot does not count once an installation has overtaken it', () => {
+  const clock = new VirtualClock();
+  const disk = new MemoryDisk({ clock });
+  const { storage } = open(disk, clock);
+  storage.append({ zxid: makeZxid(1, 1), payloads: [new Uint8Array(1)] }, () => {});
+  clock.advance(1);
+
+  const ended: string[] = [];
+  const manyPieces = Array.from({ length: 100 }, () => new Uint8Array(1));
+  storage.saveSnapshot(makeZxid(1, 1), manyPieces, () => ended.push('local'));
+  clock.step();
+  const installed = makeZxid(2, 5);
+  storage.installSnapshot({ zxid: installed, pieces: [] }, [], () => ended.push('installed'));
+  clock.advance(1);
+  expect(ended).toEqual(['installed', 'local']);
+  const { image } = open(disk.copy({ clock }), clock);
+  expect([image.snapshot?.zxid, image.damage]).toEqual([installed, undefined]);
+});

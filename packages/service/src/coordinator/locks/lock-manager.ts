@@ -3,7 +3,6 @@ import { checkBoolean, checkFunction, checkOption, formatSessionId } from '@quor
 import { dateOf } from '../../dates.js';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';
-import type { Task } from '../tasks.js';
 import { Deadlines } from './deadlines.js';
 import type { LockMode } from './entries.js';
 import type { Grant, LockTable } from './lock-table.js';
@@ -55,34 +54,6 @@ export interface LockManager {
 
 type Callback = (lock: HeldLock | null) => unknown;
 
-/**
- * An object literal would be slower: V8 keeps its getter, and so the whole request, until the next
- * full collection.
- */
-class GrantedLock implements HeldLock {
-  readonly name: string;
-  readonly mode: LockMode;
-  readonly fencingToken: number;
-  declare readonly signal: AbortSignal;
-  readonly #task: Task;
-
-  /** An own property, so that `{ ...lock }` has the signal. */
-  static readonly #signal: PropertyDescriptor = {
-    enumerable: true,
-    get(this: GrantedLock) {
-      return this.#task.signal;
-    },
-  };
-
-  constructor(name: string, mode: LockMode, { task, fencingToken }: Grant) {
-    this.name = name;
-    this.mode = mode;
-    this.fencingToken = fencingToken;
-    this.#task = task;
-    Object.defineProperty(this, 'signal', GrantedLock.#signal);
-  }
-}
-
 export function lockManager(context: Context, table: LockTable): LockManager {
   const { sessions, telemetry, instance } = context;
   const deadlines = new Deadlines(sessions, table.path);
@@ -100,14 +71,23 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     let grant: Grant | undefined;
     try {
       grant = await telemetry.observe('lock.wait', name, wait);
-      if (grant !== undefined) {
-        const lock = new GrantedLock(name, mode, grant);
-        return await telemetry.observe('lock.hold', name, async () => callback(lock));
-      }
+      if (grant !== undefined) return await hold(name, mode, grant, callback);
     } finally {
       await table.beforeReturn(grant?.release() ?? true);
     }
     return callback(null);
+  }
+
+  function hold(name: string, mode: LockMode, { task, fencingToken }: Grant, callback: Callback): Promise<unknown> {
+    const lock: HeldLock = {
+      name,
+      mode,
+      fencingToken,
+      get signal() {
+        return task.signal;
+      },
+    };
+    return telemetry.observe('lock.hold', name, async () => callback(lock));
   }
 
   async function query(options: LockQueryOptions = {}): Promise<LockSnapshot> {

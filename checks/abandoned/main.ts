@@ -48,6 +48,8 @@ await command(async () => {
     // The directory of a queue stays on purpose.
     const queue = new Queue(holder, '/queue');
     await queue.put('').then(() => queue.take());
+    // Whether a wait of 5 ms gets as far as making this one depends on the machine.
+    await holder.ensurePath('/queue/takers');
     const { watches } = await measure(holder, address);
     await abandon(client, 'warm-up', 5_000);
     const before = await measure(client, address);

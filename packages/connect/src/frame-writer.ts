@@ -11,8 +11,6 @@ export interface FrameWriterOptions {
    * before the event loop waits for I/O.
    */
   readonly schedule?: ((flush: () => void) => void) | undefined;
-  /** True if flushes share an array. That is faster, but an idle writer keeps the array. */
-  readonly sharesArray?: boolean | undefined;
 }
 
 /**
@@ -25,15 +23,13 @@ export class FrameWriter {
   readonly #onWritten: (() => void) | undefined;
   readonly #onUnread: (() => void) | undefined;
   readonly #schedule: (flush: () => void) => void;
-  readonly #sharesArray: boolean;
   readonly #frames = new JuteWriter(0);
 
-  constructor(socket: Duplex, { onWritten, onUnread, schedule = process.nextTick, sharesArray = false }: FrameWriterOptions = {}) {
+  constructor(socket: Duplex, { onWritten, onUnread, schedule = process.nextTick }: FrameWriterOptions = {}) {
     this.#socket = socket;
     this.#onWritten = onWritten;
     this.#onUnread = onUnread;
     this.#schedule = schedule;
-    this.#sharesArray = sharesArray;
   }
 
   /** The number of buffered bytes. */
@@ -53,7 +49,7 @@ export class FrameWriter {
   /** Writes the buffered frames now. */
   readonly flush = (): void => {
     if (this.#frames.length === 0) return;
-    const bytes = this.#sharesArray ? this.#frames.cut() : this.#frames.take();
+    const bytes = this.#frames.take();
     if (!this.#socket.writable) return;
     this.#socket.write(bytes, this.#onWritten);
     if (this.#socket.writableLength > 0) this.#onUnread?.();

@@ -103,7 +103,7 @@ export class PeerSocket implements ByteChannel {
   }
 
   #write(socket: Duplex, bytes: Uint8Array): void {
-    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: schedulePeerFlush, sharesArray: true });
+    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: schedulePeerFlush });
     if (bytes.length < GATHERED_BYTES_MAX) {
       const { frames } = this.#writer;
       frames.raw(bytes);

@@ -23,5 +23,5 @@ export function betweenPeerFlushes(call: () => void): void {
 }
 
 function runPeerFlushes(): void {
-  if (waiting.length > 0) for (const flush of waiting.splice(0)) flush();
+  for (const flush of waiting.splice(0)) flush();
 }

@@ -9,12 +9,13 @@ import { call, dial, exchange, HANDSHAKE } from './session.js';
 const PAUSE_MS = 10;
 /** The time after which another attempt starts beside one that has no answer yet. */
 const SILENCE_MS = 100;
-const GIVE_UP_MS = 60_000;
+/** Leaves room for a start with ten million znodes. */
+const GIVE_UP_MS = 300_000;
 
 /**
  * Calls `begin`, and returns the time until a new session's first write has succeeded.
  *
- * @throws Error if that takes over a minute.
+ * @throws Error if that takes over five minutes.
  */
 export async function msUntilWrite(protocol: Protocol, ports: readonly number[], begin: () => void): Promise<number> {
   const sockets: Socket[] = [];

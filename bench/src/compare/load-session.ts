@@ -3,12 +3,14 @@
  * only the error code of each reply.
  */
 import type { Socket } from 'node:net';
+import { encodeClientMessage, OpCode, Xid } from '@quorate/protocol';
 import type { Latencies } from './latencies.js';
 import type { Requests } from './requests.js';
-import { closeSession, ERR_OFFSET, openSession } from './session.js';
+import { closeSession, ERR_OFFSET, openSession, SESSION_TIMEOUT_MS } from './session.js';
 
 const LENGTH_BYTES = 4;
 const NOTHING = Buffer.alloc(0);
+const PING = encodeClientMessage({ kind: 'request', xid: Xid.ping, request: { type: OpCode.ping } });
 
 export class LoadSession {
   readonly #socket: Socket;
@@ -25,12 +27,16 @@ export class LoadSession {
   #sent = 0;
   #latencies: Latencies | undefined;
   #done: (() => void) | undefined;
+  #fail: ((error: Error) => void) | undefined;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
     socket.on('data', (chunk) => this.#readReplies(chunk));
+    // ZooKeeper 3.8.0 can overlook a commit until its next request (ZOOKEEPER-4537).
+    const pings = setInterval(() => this.#waiting > 0 && socket.write(PING), SESSION_TIMEOUT_MS / 3);
     socket.on('close', () => {
-      if (this.#waiting > 0) throw new Error(`the server has closed a connection with ${this.#waiting} outstanding requests`);
+      clearInterval(pings);
+      this.#fail?.(new Error(`the server has closed a connection with ${this.#waiting} outstanding requests`));
     });
   }
 
@@ -52,8 +58,9 @@ export class LoadSession {
     this.#latencies = latencies;
     this.#left = count;
     this.#sent = 0;
-    const done = new Promise<void>((resolve) => {
+    const done = new Promise<void>((resolve, reject) => {
       this.#done = resolve;
+      this.#fail = reject;
     });
     this.#send(this.#outstanding);
     await done;
@@ -89,9 +96,9 @@ export class LoadSession {
       const end = at + LENGTH_BYTES + bytes.readInt32BE(at);
       if (end > bytes.length) break;
       const err = bytes.readInt32BE(at + ERR_OFFSET);
-      if (err !== 0) throw new Error(`the server has answered with the error ${err}`);
+      if (err !== 0) return this.#fail?.(new Error(`the server has answered with the error ${err}`));
+      if (bytes.readInt32BE(at + LENGTH_BYTES) !== Xid.ping) count++;
       at = end;
-      count++;
     }
     this.#rest = at === bytes.length ? NOTHING : bytes.subarray(at);
     if (count > 0) this.#onReplies(count);

@@ -6,7 +6,7 @@ import { LoadSession } from './load-session.js';
 import { createFolder, FOLDER, type LoadOrder, type LoadResult, type Protocol, SESSIONS_MAX, ZNODES, znode } from './order.js';
 import { processorMs } from './processes.js';
 import { create, deletesOf, requestsOf } from './requests.js';
-import { call, closeSession, dial, openSession } from './session.js';
+import { dial, frameOf } from './session.js';
 
 /** The number of outstanding requests for work that is not measured. */
 const BULK = 200;
@@ -20,11 +20,12 @@ interface Running {
 /** Creates the znodes or keys that the workloads use. */
 export async function prepare(protocol: Protocol, port: number): Promise<void> {
   if (protocol === 'etcd') return new EtcdSession(dial(port), 'write').run(BULK, undefined, ZNODES);
-  const socket = await openSession(port);
-  await call(socket, create(FOLDER));
-  for (let index = 0; index < ZNODES; index++) await call(socket, create(znode(index)));
-  for (let session = 0; session < SESSIONS_MAX; session++) await call(socket, create(createFolder(session)));
-  await closeSession(socket);
+  const znodes = Array.from({ length: ZNODES }, (_, index) => znode(index));
+  const folders = Array.from({ length: SESSIONS_MAX }, (_, session) => createFolder(session));
+  const frames = [FOLDER, ...znodes, ...folders].map((path) => frameOf(create(path)));
+  const session = await LoadSession.open(port);
+  await session.run({ next: (count) => frames.splice(0, count) }, BULK, undefined, frames.length);
+  await session.close();
 }
 
 /** Creates `count` znodes in a prepared server, spread over `SESSIONS_MAX` parents. */
@@ -44,7 +45,8 @@ export async function load(order: LoadOrder): Promise<LoadResult> {
   const latencies = new Latencies();
   const sessionPorts = Array.from({ length: order.sessions }, (_, index) => ports[index % ports.length] as number);
   const sessions = protocol === 'etcd' ? runEtcd(sessionPorts, order, latencies) : await runZooKeeper(sessionPorts, order, latencies);
-  await sleep(warmupMs);
+  const ended = Promise.all(sessions.map((session) => session.ended));
+  await Promise.race([sleep(warmupMs), ended]);
   latencies.clear();
   const start = performance.now();
   const processorBefore = processorMs(pids);
@@ -53,7 +55,7 @@ export async function load(order: LoadOrder): Promise<LoadResult> {
   const perSecond = (operations * 1_000) / (performance.now() - start);
   const result = { perSecond, cpuUs: ((processorMs(pids) - processorBefore) * 1_000) / operations, p99Ms: latencies.quantileMs(0.99) };
   for (const session of sessions) session.stop();
-  await Promise.all(sessions.map(({ ended }) => ended));
+  await ended;
   return result;
 }
 

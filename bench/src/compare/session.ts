@@ -6,11 +6,13 @@ import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type Reques
 /** The offset of a reply's error code, after the length, the xid and the zxid. */
 export const ERR_OFFSET = 16;
 
+export const SESSION_TIMEOUT_MS = 40_000;
+
 export const HANDSHAKE = encodeConnectRequest({
   kind: 'connect',
   protocolVersion: 0,
   lastZxidSeen: NO_ZXID,
-  timeOut: 40_000,
+  timeOut: SESSION_TIMEOUT_MS,
   sessionId: 0n,
   passwd: new Uint8Array(16),
   readOnly: false,

@@ -113,7 +113,9 @@ export class Load {
     await this.#runs;
   }
 
+  /** Ends the sessions, also if the servers no longer answer. */
   async close(): Promise<void> {
+    this.isRunning = false;
     await Promise.all(this.writers.map(({ client }) => client.close()));
   }
 

@@ -39,9 +39,15 @@ export class Contest {
     return this.#winners.size;
   }
 
+  /** Stops the contestants, and resolves when no call is in flight. */
   async stop(): Promise<void> {
     this.#isRunning = false;
     await this.#runs;
+  }
+
+  /** Ends the sessions, also if the servers no longer answer. */
+  async close(): Promise<void> {
+    this.#isRunning = false;
     await Promise.all(this.#clients.map((client) => client.close()));
   }
 

@@ -17,7 +17,7 @@ export class Digests {
     this.#runs = Promise.all(addresses.map((address) => this.#pollDigest(address)));
   }
 
-  async stop(): Promise<void> {
+  async close(): Promise<void> {
     this.#isRunning = false;
     await this.#runs;
   }

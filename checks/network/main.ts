@@ -113,5 +113,3 @@ await command(async () => {
     return report(await (values.netns ? inNamespaces(program, plan) : overRelays(program, plan)));
   });
 }, NoNamespaces);
-// After a fault, clients may still be waiting for the broken ensemble.
-process.exit();

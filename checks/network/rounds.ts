@@ -104,10 +104,9 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
       faults = [...faults, error.message];
       return undefined;
     });
-    await digests.stop();
     faults = [...faults, ...faultsOf()];
-    await Promise.all([keeper, load, ...readers].map((open) => open.close()));
   }
+  await Promise.all([keeper, load, contest, digests, ...readers].map((open) => open.close()));
   const epochs = (ensemble?.epoch ?? 0) - (first?.epoch ?? 0);
   return { rounds: done, ...load.counts, wins, digestsAgreed: digests.agreed, settledMs, epochs, faults, hash };
 }

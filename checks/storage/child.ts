@@ -9,7 +9,7 @@ import { rot } from './rot.ts';
 import { count, FAILED_CALLS, POWER_LOSSES, type Tally } from './tally.ts';
 
 /** Kills are cheap, so each seed of the part "power" also kills this many other stores. */
-const KILLS = 30;
+const KILLS = 100;
 
 process.on('message', (order: StorageOrder) => void runOrder(order).then((tally) => process.send?.(tally)));
 

@@ -89,7 +89,7 @@ export async function runWorkload({ onDisk, seed, batches = 8, isAtomic = false 
     const before = model.state;
     const [name, act] = model.draw(random);
     // A snapshot is not ordered against the other calls, and does not change the history.
-    if (name.startsWith('saveSnapshot')) return act(storage, track(name));
+    if (isSave(name)) return act(storage, track(name));
     if (!isAtomic && !name.startsWith('installSnapshot')) states.push(...statesBetween(before, model.state));
     act(storage, track(name, states.push(model.state) - 1));
   };
@@ -110,6 +110,9 @@ export async function runWorkload({ onDisk, seed, batches = 8, isAtomic = false 
     if (oneIn(random, 4)) {
       let steps = randomBelow(random, 30);
       await runUntil(clock, () => steps-- === 0);
+    } else if (unanswered.some(isSave) && !oneIn(random, 4)) {
+      // A server does not wait for its own snapshots.
+      await runUntil(clock, () => unanswered.every(isSave) || error !== undefined);
     } else {
       await untilIdle();
     }
@@ -129,6 +132,10 @@ export async function recover(onDisk: StorageOnDisk, disk: Disk, clock: VirtualC
   await runUntil(clock, () => results.length > 0);
   storage.close();
   return results[0] ?? new Error('the callback was never called');
+}
+
+function isSave(call: string): boolean {
+  return call.startsWith('saveSnapshot');
 }
 
 export function describeCall({ index, operation, file }: DiskCall): string {

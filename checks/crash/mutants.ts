@@ -23,7 +23,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
     file: DISK,
     find: `fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
-    replace: `setImmediate(() => callback(null, undefined))`,
+    replace: `void setImmediate(() => callback(null, undefined))`,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,

@@ -33,7 +33,7 @@ export const MUTANTS: readonly Mutant[] = [
   mutant('overtaken-leader-goes-on', 'a leader goes on although another instance is many epochs ahead', [
     'membership',
     'if (overtaker === undefined) return;',
-    'if (overtaker !== null) return;',
+    'if (overtaker === undefined || overtaker.id !== undefined) return;',
   ]),
   mutant('joins-a-caller', 'a new instance joins the ensemble of any instance that calls it', [
     'entry-plan',

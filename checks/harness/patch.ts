@@ -31,12 +31,6 @@ export function checkThatAllFit(mutants: readonly Mutant[]): void {
   if (faults.length > 0) throw new StaleMutants(faults.join('\n'));
 }
 
-/** @throws StaleMutants if a mutant has failed only because its text uses a name that is gone. */
-export function checkThatItRan({ id }: Mutant, failure: string | undefined): void {
-  const [unknown] = /\S+ is not (defined|a function)/.exec(failure ?? '') ?? [];
-  if (unknown !== undefined) throw new StaleMutants(`Update the \`replace\` text of the mutant '${id}' under checks/: ${unknown}`);
-}
-
 function replaceOnce(text: string, { file, find, replace }: Edit, id: string): string {
   const times = text.split(find).length - 1;
   if (times !== 1)

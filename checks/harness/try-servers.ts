@@ -1,7 +1,6 @@
 /** Injects bugs into server processes, to verify that a check finds each of them. */
 import { bundle } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
-import { checkThatItRan } from './patch.ts';
 import { PROGRAM } from './quorate.ts';
 
 /** The result of a run: a description of each fault found. */
@@ -14,7 +13,6 @@ export async function tryMutants(folder: string, mutants: readonly Mutant[], run
   let found = 0;
   for (const mutant of mutants) {
     const { faults } = await run(await bundle(PROGRAM, { folder, mutant }));
-    checkThatItRan(mutant, faults[0]);
     if (faults.length > 0) found++;
     console.log(`${mutant.id}: ${faults.length === 0 ? 'NOT FOUND' : `found: ${faults[0]}`}`);
   }

@@ -197,7 +197,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     expects: 'WatchNoPhantom',
   },
   {
-    id: 'withheld-watch-stays',
+    id: 'event-needs-admin',
     title: 'an event requires ADMIN instead of READ',
     origin: 'this code: which permission an event asks for',
     level: 'server',
@@ -208,7 +208,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         replace: 'if (permits(decisive, Permission.ADMIN, watcher.authIds)) watcher.sendEvent',
       },
     ],
-    expects: 'WatchOrder',
+    expects: 'WatchAcl',
   },
   {
     id: 'CVE-2019-0201',

@@ -7,6 +7,7 @@
  *     npm run check mutants -- --only ZK-4646,E1   only these
  *     npm run check mutants -- --seeds 300 --jobs 1
  *     npm run check mutants -- --list              describes the mutants without running them
+ *     npm run check mutants -- --types             type-checks the mutants of all checks
  *
  * Exits with 1 if a mutant survives unexpectedly or the unchanged source fails, and with 2 if the
  * command line is invalid.
@@ -17,13 +18,15 @@ import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
 import type { Mutant, MutantLevel } from '../harness/mutant.ts';
 import { inParallel } from '../harness/parallel.ts';
-import { checkThatAllFit, checkThatItRan, StaleMutants } from '../harness/patch.ts';
+import { checkThatAllFit, StaleMutants } from '../harness/patch.ts';
 import { MUTANTS, mutantOf, SECTIONS } from './catalogue.ts';
 import { complaints, isCaught, listing, type MutantOutcome, progressLine, survivors, table, totals } from './report.ts';
 import { runSeeds, type SeedsOutcome } from './seeds-run.ts';
+import { MUTANTS_OF_ALL_CHECKS, typeErrors } from './stale.ts';
 
 interface Options {
   readonly list: boolean;
+  readonly types: boolean;
   readonly seeds: number;
   readonly jobs: number;
   readonly mutants: readonly Mutant[];
@@ -40,12 +43,14 @@ function readOptions(): Options {
       jobs: { type: 'string', default: String(Math.min(JOBS_MAX, availableParallelism())) },
       all: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
+      types: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true, default: [] },
     },
   });
   const ids = values.only.flatMap((list) => list.split(','));
   const mutants = ids.length > 0 ? ids.map(mutantOf) : MUTANTS.filter(({ survives }) => values.all || survives === undefined);
-  return { list: values.list, seeds: whole('seeds', values.seeds, 1), jobs: whole('jobs', values.jobs, 1), mutants };
+  const { list, types } = values;
+  return { list, types, seeds: whole('seeds', values.seeds, 1), jobs: whole('jobs', values.jobs, 1), mutants };
 }
 
 async function run({ seeds, jobs, mutants }: Options, folder: string): Promise<boolean> {
@@ -58,7 +63,6 @@ async function run({ seeds, jobs, mutants }: Options, folder: string): Promise<b
   const outcomes: MutantOutcome[] = [];
   const runOne = async (mutant: Mutant): Promise<void> => {
     const outcome = { mutant, ...(await runSeeds(files.get(mutant) as string, { level: mutant.level, to: seeds })) };
-    checkThatItRan(mutant, outcome.message);
     outcomes.push(outcome);
     console.log(progressLine(outcomes.length, mutants.length, outcome));
   };
@@ -93,6 +97,11 @@ await command(async () => {
   if (options.list) {
     console.log(listing(SECTIONS).join('\n'));
     return true;
+  }
+  if (options.types) {
+    const errors = typeErrors(MUTANTS_OF_ALL_CHECKS);
+    console.log([...errors, `${MUTANTS_OF_ALL_CHECKS.length} mutants, ${errors.length} type errors`].join('\n'));
+    return errors.length === 0;
   }
   return inTemporaryFolder((folder) => run(options, folder));
 }, StaleMutants);

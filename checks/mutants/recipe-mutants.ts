@@ -619,7 +619,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'recipe double-barrier',
     edits: [{ file: DOUBLE_BARRIER, find: 'return void (await this.#removeReady(round, []));', replace: 'return;' }],
-    expects: 'Progress',
+    expects: 'NothingLeft',
   },
   {
     id: 'member-for-ever',

@@ -644,7 +644,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
           "    if (kind === 'persistent') for (const table of [this.data, this.child, this.recursive]) table.remove(path, watcher);\n    this.tableOf(kind).add(path, watcher);\n",
       },
     ],
-    expects: 'WatchRequest',
+    expects: 'WatchNoPhantom',
   },
   {
     id: 'told-of-each-watch',
@@ -666,7 +666,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
         replace: '',
       },
     ],
-    expects: 'WatchNoPhantom',
+    expects: 'WatchOrder',
   },
   {
     id: 'removed-watch-stays',

@@ -49,11 +49,7 @@ const GROUPS = {
     crash: { shows: 'killed servers lose no acknowledged write', needs: 'for --trace: strace' },
     network: { shows: 'five servers recover from cut and stalled connections', needs: 'for --netns: root, iproute2' },
     flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
-    abandoned: {
-      shows: 'abandoned waits leave no znode, watch or heap behind',
-      needs: `for --apache: ${APACHE}`,
-      command: [NODE, '--expose-gc', ...FROM_SOURCE, 'checks/abandoned/main.ts'],
-    },
+    abandoned: { shows: 'abandoned waits leave no znode, watch or heap behind', needs: `for --apache: ${APACHE}` },
     rollouts: { shows: 'rolling updates of a service lose no write', needs: 'Linux; for --upgrade: the git history, the npm registry' },
     machines: { shows: 'a replicated bank counts each transfer once', needs: `Linux; for --place apache: ${APACHE}` },
     service: { shows: 'one service works in every place and under process managers', needs: `Linux, the npm registry, ${APACHE}` },

@@ -4,7 +4,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Ensemble } from 'quorate';
-import { memory } from './memory.js';
+import { liveBytes } from '../../checks/harness/garbage.ts';
 import { grouped, median, type Report } from './report.js';
 import type { Workload } from './scale-workloads.js';
 import { cpuMs, watchTurns } from './turns.js';
@@ -25,7 +25,7 @@ async function measureSteps(workload: Workload, fraction: number, report?: Repor
   const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000 });
   const client = await ensemble.connect({ sessionTimeoutMs: 60_000 });
   await nextTurn();
-  const empty = memory().held;
+  const empty = liveBytes();
   const measure = async (step: string, task: () => Promise<unknown>, count = size): Promise<void> => {
     await nextTurn();
     const startMs = cpuMs();
@@ -37,7 +37,7 @@ async function measureSteps(workload: Workload, fraction: number, report?: Repor
     const turns = await stop();
     report?.amounts(`${grouped(size)}: ${step}`, {
       'µs each': (usedMs * 1_000) / count,
-      'B each': (memory().held - empty) / size,
+      'B each': (liveBytes() - empty) / size,
       'ms median turn': median(turns),
       'ms p99': turns[Math.floor(turns.length * 0.99)] as number,
       'ms longest': turns.at(-1) as number,

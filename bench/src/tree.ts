@@ -2,7 +2,7 @@
 import { randomBelow, SeededRandom } from '@quorate/ports';
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Txn } from '@quorate/protocol';
 import { DataTree, type DataTreeOptions } from '@quorate/tree';
-import { memory } from './memory.js';
+import { liveBytes } from '../../checks/harness/garbage.ts';
 import { type Baseline, measure, type Report } from './report.js';
 
 export interface TreeBench {
@@ -26,6 +26,7 @@ export async function benchTree({ timeMs, directories }: TreeBench, report: Repo
   };
   report.heading(`Data tree, ${count.toLocaleString('en')} znodes of 100 B`, baseline);
 
+  const memory = () => ({ held: liveBytes(), resident: process.memoryUsage.rss() });
   const before = memory();
   let bench = new FilledTree(paths);
   const after = memory();
@@ -44,7 +45,7 @@ export async function benchTree({ timeMs, directories }: TreeBench, report: Repo
   await rate('setData without the digest', count, () => plain.setAll(order));
   plain = new FilledTree([]);
   await rate('setData', count, () => bench.setAll(order));
-  report.amount('the same per znode, after all these changes', (memory().held - before.held) / count, 'B');
+  report.amount('the same per znode, after all these changes', (liveBytes() - before.held) / count, 'B');
   await rate('find, data and Stat', count, () => bench.getAll(order));
   await rate('getChildren of 1,000', directories, () => bench.listAll(order));
 

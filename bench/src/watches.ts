@@ -5,10 +5,9 @@
  * The baseline is a `Map<string, Set>` from path to watchers. It does less: it cannot find the
  * paths of a watcher that disconnects.
  */
-import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { WatchTable } from '@quorate/session';
 import { Ensemble } from 'quorate';
+import { liveBytes } from '../../checks/harness/garbage.ts';
 import { type Baseline, grouped, median, type Report } from './report.js';
 import { watchTurns } from './turns.js';
 
@@ -101,15 +100,15 @@ function benchShape({ name, paths, watchersOf, watches }: Shape, rounds: number,
   let twinBytes = 0;
   for (let round = 0; round < rounds; round++) {
     const twin = new Map<string, Set<object>>();
-    let empty = usedBytes();
+    let empty = liveBytes();
     rates.twinAdd.push(watches / seconds(() => eachPair(paths, lists, (path, watcher) => addTo(twin, path, watcher))));
-    twinBytes = (usedBytes() - empty) / watches;
+    twinBytes = (liveBytes() - empty) / watches;
     rates.twinFire.push(watches / seconds(() => fireTwin(twin, paths, watches)));
 
     const table = new WatchTable<object>();
-    empty = usedBytes();
+    empty = liveBytes();
     rates.add.push(watches / seconds(() => eachPair(paths, lists, (path, watcher) => table.add('data', path, watcher))));
-    bytes = (usedBytes() - empty) / watches;
+    bytes = (liveBytes() - empty) / watches;
     rates.fire.push(watches / seconds(() => fireTable(table, paths, watches)));
   }
   const setting: Baseline = { name: 'a Map of path to Set, filled', perSecond: median(rates.twinAdd) };
@@ -156,11 +155,4 @@ function seconds(task: () => void): number {
   const start = performance.now();
   task();
   return (performance.now() - start) / 1000;
-}
-
-/** Returns the live bytes after a garbage collection. */
-function usedBytes(): number {
-  setFlagsFromString('--expose-gc');
-  (runInNewContext('gc') as () => void)();
-  return getHeapStatistics().used_heap_size + getHeapStatistics().external_memory;
 }

@@ -1,6 +1,5 @@
 /**
- * Abandons many waits, and checks that znodes, watches and the heap end where they began. Run it
- * with `node --expose-gc`.
+ * Abandons many waits, and checks that znodes, watches and the heap end where they began.
  *
  *     --waits N   the number of waits; 20,000 if absent
  *     --apache    uses Apache ZooKeeper instead of a server in this process
@@ -13,6 +12,7 @@ import { startApache } from '../harness/apache.ts';
 import { ask } from '../harness/ask.ts';
 import { command, whole } from '../harness/command-line.ts';
 import { freePorts } from '../harness/free-ports.ts';
+import { collectGarbage } from '../harness/garbage.ts';
 
 const AT_ONCE = 100;
 
@@ -100,7 +100,6 @@ async function measure(client: Client, address: string): Promise<{ znodes: numbe
   for (let round = 0; round < 3; round++) await client.sync();
   const report = await ask(address, 'mntr');
   const figure = (name: string): number => Number(new RegExp(`zk_${name}\\s+(\\d+)`).exec(report)?.[1]);
-  if (globalThis.gc === undefined) throw new Error('start Node with --expose-gc');
-  globalThis.gc();
+  collectGarbage();
   return { znodes: figure('znode_count'), watches: figure('watch_count'), heapBytes: process.memoryUsage().heapUsed };
 }

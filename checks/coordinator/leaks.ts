@@ -1,12 +1,11 @@
 /** Checks that locks with new names, and abandoned waits, leave no znode, watch or heap behind. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { startServer } from '@quorate/node';
 import { isRecipeError } from '@quorate/recipes';
 import { type Coordinator, openCoordinator } from '@quorate/service';
 import { ask } from '../harness/ask.ts';
 import { freePorts } from '../harness/free-ports.ts';
+import { collectGarbage } from '../harness/garbage.ts';
 
 const AT_ONCE = 200;
 
@@ -90,8 +89,7 @@ async function measure(address: string): Promise<Usage> {
   };
   let figures: number[] = [];
   for (let last = 'none'; String(figures) !== last; figures = await setTimeout(300).then(read)) last = String(figures) || 'none';
-  setFlagsFromString('--expose-gc');
-  runInNewContext('gc')();
+  collectGarbage();
   return { znodes: figures[0] as number, watches: figures[1] as number, heapBytes: process.memoryUsage().heapUsed };
 }
 

@@ -36,7 +36,7 @@ export class Remote<Served extends Functions> {
   #hasExited = false;
 
   constructor(program: string) {
-    this.#child = fork(program, { execArgv: ['--expose-gc'], serialization: 'advanced' });
+    this.#child = fork(program, { execArgv: [], serialization: 'advanced' });
     process.on('exit', this.#kill);
     this.#child.on('message', (reply: Reply) => this.#waiting.get(reply[0])?.(reply));
     this.#child.once('exit', () => {

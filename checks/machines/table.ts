@@ -1,6 +1,7 @@
 /** A process with a replica of a large table. It writes to the table, and measures itself. */
 import { defineMachine, type MachineMember } from '@quorate/machine';
 import { type StartMachineOptions, startMachine } from '@quorate/node';
+import { collectGarbage } from '../harness/garbage.ts';
 import { serve } from './remote.ts';
 
 const OUTSTANDING = 1_000;
@@ -47,7 +48,7 @@ const functions = {
     await replica.ready();
     const pauses = longest;
     const totals = await replica.read((counts) => ({ entries: counts.size, commands: [...counts.values()].reduce((a, b) => a + b, 0) }));
-    gc?.();
+    collectGarbage();
     const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
     last = now();
     longest = { pauseMs: 0, busyMs: 0 };

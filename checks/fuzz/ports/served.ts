@@ -8,6 +8,7 @@ import { MemoryStorage } from '@quorate/server';
 import { type ByteTransport, framed, type Sid } from '@quorate/zab';
 import { Authority } from '../../harness/certificates.ts';
 import { freePorts } from '../../harness/free-ports.ts';
+import { liveBytes } from '../../harness/garbage.ts';
 
 export type PortKind = 'client' | 'http' | 'client by WebSocket' | 'quorum' | 'election' | 'peer by UDP' | 'peer by WebSocket';
 
@@ -90,9 +91,5 @@ async function serve(): Promise<Served> {
   };
 }
 
-process.on('message', () => {
-  globalThis.gc?.();
-  const { heapUsed, external } = process.memoryUsage();
-  process.send?.(heapUsed + external);
-});
+process.on('message', () => process.send?.(liveBytes()));
 process.send?.(await serve());

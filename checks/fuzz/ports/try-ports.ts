@@ -40,7 +40,7 @@ interface Fates {
 export async function tryPorts(count: number, seed: number): Promise<readonly string[]> {
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(new URL('./served.ts', import.meta.url), { folder });
-    const child = fork(program, { execArgv: ['--expose-gc', '--enable-source-maps'] });
+    const child = fork(program, { execArgv: ['--enable-source-maps'] });
     try {
       return await new Trial(child, count, seed).run();
     } finally {

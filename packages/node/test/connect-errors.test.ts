@@ -1,11 +1,10 @@
 /** Connecting to a wrong address fails within the default timeout, and the error says why. */
 import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { connect } from '@quorate/connect';
 import { isZooKeeperError } from '@quorate/protocol';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { collectGarbage } from '../../../checks/harness/garbage.ts';
 import { failedConnect } from './support/failed-connect.ts';
 
 const servers: { close(): unknown }[] = [];
@@ -41,8 +40,7 @@ test.each([
 });
 
 test('a timeout that only `connect` refers to survives garbage collection', async () => {
-  setFlagsFromString('--expose-gc');
-  const collecting = setInterval(runInNewContext('gc') as () => void, 50);
+  const collecting = setInterval(collectGarbage, 50);
   onTestFinished(() => clearInterval(collecting));
   const address = await stopped();
   const start = () => connect(address, { signal: AbortSignal.timeout(200) });

@@ -3,16 +3,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { LogStorage } from '@quorate/log';
 import { defineMachine } from '@quorate/machine';
 import { joinEnsemble, startMachine, startServer } from '@quorate/node';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-
-setFlagsFromString('--expose-gc');
-const collect = runInNewContext('gc') as () => void;
+import { collectGarbage } from '../../../checks/harness/garbage.ts';
 
 type Start = (dataDir: string, address: string) => Promise<AsyncDisposable>;
 
@@ -58,6 +54,6 @@ test.each(Object.entries(starts))('%s lets go of the recovered image', async (_n
   const recovered = watchRecoveries();
   await using _running = await start(dataDir, address);
   await setImmediate();
-  collect();
+  collectGarbage();
   expect(recovered.map((runs) => runs.deref() === undefined)).toEqual([true]);
 });

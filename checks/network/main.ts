@@ -9,8 +9,8 @@
  *     --mutants      injects bugs, which must all be found
  *
  * Exits with 1 if a write is lost, a version is acknowledged twice, a counter decreases, a session
- * expires, trees differ at one zxid, or recovery is too slow. Exits with 2 if the command line is
- * invalid or namespaces are unavailable.
+ * expires, trees differ at one zxid, an isolated server goes on serving, or recovery is too slow.
+ * Exits with 2 if the command line is invalid or namespaces are unavailable.
  */
 import { parseArgs } from 'node:util';
 import { SeededRandom } from '@quorate/ports';

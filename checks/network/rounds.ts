@@ -82,11 +82,20 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
     const storm = stormOf(random, { round: done, sids: servers.map(({ sid }) => sid), leader: ensemble.leader });
     await storm.rage(network);
     const rest = servers.filter(({ sid }) => storm.rest.includes(sid));
-    const [without] = await Promise.all([rest.length === 0 ? undefined : timed(settled(rest, settleMsMax)), sleep(storm.lastsMs)]);
+    const [without, haveStopped] = await Promise.all([
+      rest.length === 0 ? undefined : timed(settled(rest, settleMsMax)),
+      rest.length === 0 ||
+        stopServing(
+          servers.filter((server) => !rest.includes(server)),
+          settleMsMax,
+        ),
+      sleep(storm.lastsMs),
+    ]);
     await network.heal();
     const healed = await timed(settled(servers, settleMsMax));
     ensemble = healed.value;
     if (without !== undefined && without.value === undefined) faults = ['the unaffected servers formed no ensemble'];
+    else if (!haveStopped) faults = ['an isolated server went on serving'];
     else if (ensemble === undefined) faults = ['the servers formed no ensemble after the fault ended'];
     else faults = [...(await readBack(load, readers, 2)), ...faultsOf()];
     faults = faults.map((fault) => `${storm.name}: ${fault}`);
@@ -117,6 +126,16 @@ async function timed<T>(task: Promise<T>): Promise<{ readonly value: T; readonly
   return { value, tookMs: performance.now() - startedAt };
 }
 
+/** Waits until none of these servers leads or follows. Returns false on timeout. */
+async function stopServing(servers: readonly ServerProcess[], withinMs: number): Promise<boolean> {
+  const giveUpAt = performance.now() + withinMs;
+  while (performance.now() < giveUpAt) {
+    if ((await srvrOf(servers)).every((answer) => modeOf(answer) === undefined)) return true;
+    await sleep(POLL_MS);
+  }
+  return false;
+}
+
 interface Settled {
   readonly leader: Sid;
   readonly epoch: number;
@@ -126,8 +145,8 @@ interface Settled {
 async function settled(servers: readonly ServerProcess[], withinMs: number): Promise<Settled | undefined> {
   const giveUpAt = performance.now() + withinMs;
   while (performance.now() < giveUpAt) {
-    const answers = await Promise.all(servers.map(({ address }) => ask(address, 'srvr').catch(() => '')));
-    const modes = answers.map((answer) => /^Mode: (\w+)$/m.exec(answer)?.[1]);
+    const answers = await srvrOf(servers);
+    const modes = answers.map(modeOf);
     const epochs = new Set(answers.map((answer) => /^Zxid: 0x(\w*)\w{8}$/m.exec(answer)?.[1]));
     const leader = servers[modes.indexOf('leader')]?.sid;
     const isOne = leader !== undefined && epochs.size === 1 && modes.filter((mode) => mode === 'follower').length === servers.length - 1;
@@ -135,4 +154,12 @@ async function settled(servers: readonly ServerProcess[], withinMs: number): Pro
     await sleep(POLL_MS);
   }
   return undefined;
+}
+
+function srvrOf(servers: readonly ServerProcess[]): Promise<string[]> {
+  return Promise.all(servers.map(({ address }) => ask(address, 'srvr').catch(() => '')));
+}
+
+function modeOf(srvr: string): string | undefined {
+  return /^Mode: (\w+)$/m.exec(srvr)?.[1];
 }

@@ -113,6 +113,8 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
       faults = [...faults, error.message];
       return undefined;
     });
+    // The last polls may still find a difference.
+    await digests.close();
     faults = [...faults, ...faultsOf()];
   }
   await Promise.all([keeper, load, contest, digests, ...readers].map((open) => open.close()));

@@ -4,7 +4,8 @@ import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions, Logger } from '@quorate/node';
 import { Candidate } from './candidate.js';
 import type { Status } from './host-view.js';
-import { hostMember, hostServer } from './hosted.js';
+import { hostMember } from './hosted-member.js';
+import { hostServer } from './hosted-server.js';
 import type { FromThread, PortableJoin, ThreadData, ToThread } from './messages.js';
 
 /** The limit on log lines that wait for a blocked service. Further lines are dropped. */

@@ -1,11 +1,10 @@
 /** `file:` and `join`: a server that the processes of one machine share. */
 import { resolve } from 'node:path';
 import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
-import { type JoinOptions, retireOnSignals } from '@quorate/node/internal';
+import { type JoinOptions, localConnector, retireOnSignals } from '@quorate/node/internal';
 import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { safeLogger } from '../logger.js';
-import { localConnector } from './local-connector.js';
 import { type SplitJoin, splitJoin } from './portable-join.js';
 import { ServerThread } from './server-thread.js';
 import { code } from './thread-code.js';

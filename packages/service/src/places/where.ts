@@ -1,9 +1,7 @@
 /** The ways to say where the servers of a coordinator run. */
-import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
-import type { JoinOptions } from '@quorate/node';
+import { directoryOf, type JoinOptions } from '@quorate/node/internal';
 
 /** Separate servers that need more than a connect string. */
 export interface SecuredServers {
@@ -72,25 +70,6 @@ function parseText(text: string): ParsedWhere {
   if (/^[./~]/.test(text)) throw new TypeError(`'${text}' looks like a directory: write 'file:${text}'`);
   if (text.startsWith('{')) throw wrong('JSON in a string: parse it first');
   return { kind: 'servers', servers: checkServers({ connect: text }) };
-}
-
-/** Returns the absolute path. Only `file:///…` is a URL, in which `%20` means a blank. */
-function directoryOf(text: string): string {
-  const path = text.slice('file:'.length).trim();
-  if (/^file:\/\/(?:localhost)?\/./i.test(text)) return resolve(pathOfUrl(text));
-  // `file://./data` is no valid URL, but it is common and has only one meaning.
-  if (/^\/\/\.\.?\//.test(path)) return resolve(path.slice('//'.length));
-  if (path === '' || path.startsWith('//') || path.includes('\0'))
-    throw new TypeError(`'${text}' names no directory: write 'file:./coordination' or 'file:/var/lib/coordination'`);
-  if (/^~(?:\/|$)/.test(path)) throw new TypeError(`'${text}': only a shell knows ~, so write the whole path of the directory`);
-  return resolve(path);
-}
-
-function pathOfUrl(text: string): string {
-  try {
-    if (!/[?#]/.test(text)) return fileURLToPath(text);
-  } catch {}
-  throw new TypeError(`'${text}' is not the URL of a directory: write the plain path, as in 'file:/var/lib/coordination'`);
 }
 
 function checkServers(servers: SecuredServers): SecuredServers {

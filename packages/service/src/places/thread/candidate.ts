@@ -10,8 +10,7 @@ import { rmSync, statSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FileDisk, type Logger, listenUnix } from '@quorate/node/internal';
-import { SocketDirectory } from '../socket-directory.js';
+import { FileDisk, type Logger, listenUnix, SocketDirectory } from '@quorate/node/internal';
 import { HostView, REPORT_MS, type Report, type Status } from './host-view.js';
 import type { Hosted } from './hosted.js';
 

@@ -17,6 +17,7 @@ import type { Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
 const CLOSE_TIMEOUT_MS = 5_000;
+const EXIT_TIMEOUT_MS = 5_000;
 
 export interface CoordinatorOptions extends AbortOptions {
   /** The path below which the coordinator has its znodes. The default is `/quorate`. */
@@ -31,6 +32,11 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly sessionTimeoutMs?: number | undefined;
   /** The time that `close` gives running tasks to finish. The default is 5,000. */
   readonly closeTimeoutMs?: number | undefined;
+  /**
+   * The longest time for which an exit without `close` waits, so that the member hands over and the
+   * holds pass on. It applies to `file:` and `join`. The default is 5,000, and 0 switches it off.
+   */
+  readonly exitTimeoutMs?: number | undefined;
 }
 
 /**
@@ -49,7 +55,11 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
   const logger = safeLogger(options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
   let opened: Coordinator | undefined;
-  const place = await openPlace(where, { logger, signal, closeUser: async () => opened?.close() });
+  const tasks = new Tasks();
+  const { exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS } = options;
+  const abortUser = (): void => tasks.abort(new RecipeError('DISPOSED', 'the process exits'));
+  const exit = timeoutMs === 0 ? undefined : { timeoutMs, abortUser };
+  const place = await openPlace(where, { logger, signal, exit, closeUser: async () => opened?.close() });
   let sessions: Sessions | undefined;
   try {
     sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
@@ -61,7 +71,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     const telemetry = telemetryOf(sessions, () => metrics);
     const context: Context = {
       sessions,
-      tasks: new Tasks(),
+      tasks,
       root,
       acl,
       instance: { host: hostname(), pid: process.pid },
@@ -90,7 +100,16 @@ function afterFlush(): Promise<void> {
 }
 
 function checkCoordinatorOptions(options: CoordinatorOptions): void {
-  checkOptions('openCoordinator', options, ['root', 'acl', 'logger', 'registry', 'sessionTimeoutMs', 'closeTimeoutMs', 'signal']);
+  checkOptions('openCoordinator', options, [
+    'root',
+    'acl',
+    'logger',
+    'registry',
+    'sessionTimeoutMs',
+    'closeTimeoutMs',
+    'exitTimeoutMs',
+    'signal',
+  ]);
   const { root, acl, logger, registry, sessionTimeoutMs } = options;
   checkOption(root === undefined || isPath(root), 'root', "a path like '/shop'", root);
   checkOption(acl === undefined || (Array.isArray(acl) && acl.length > 0), 'acl', 'a list like CREATOR_ALL_ACL', acl);
@@ -100,6 +119,7 @@ function checkCoordinatorOptions(options: CoordinatorOptions): void {
   checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
   if (sessionTimeoutMs !== undefined) checkWhole('sessionTimeoutMs', sessionTimeoutMs, 1, 2 ** 31 - 1);
   checkOptionalMs('closeTimeoutMs', options.closeTimeoutMs);
+  if (options.exitTimeoutMs !== undefined) checkWhole('exitTimeoutMs', options.exitTimeoutMs, 0, 2 ** 31 - 1);
 }
 
 function isPath(path: string): boolean {

@@ -10,6 +10,8 @@ import { constants } from 'node:os';
 interface Stoppable {
   retire(): Promise<void>;
   close(): Promise<void>;
+  /** Called before an exit that nothing may delay. */
+  readonly abandon?: (() => void) | undefined;
 }
 
 const SIGNALS = ['SIGTERM', 'SIGINT'] as const;
@@ -39,7 +41,9 @@ function listenFor(signal: Signal, member: Stoppable): () => void {
         void member.retire();
         stepAside();
       } else if (closingSinceMs !== undefined) {
-        if (signal === 'SIGINT' && performance.now() - closingSinceMs > ECHO_MS) exit(signal);
+        if (signal !== 'SIGINT' || performance.now() - closingSinceMs <= ECHO_MS) return;
+        for (const each of members) each?.abandon?.();
+        exit(signal);
       } else {
         closingSinceMs = performance.now();
         void Promise.all(members.map((each) => each?.close())).then(() => exit(signal));

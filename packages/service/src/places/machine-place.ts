@@ -5,8 +5,11 @@ import { type JoinOptions, localConnector, retireOnSignals } from '@quorate/node
 import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { safeLogger } from '../logger.js';
+import { type ExitOptions, leaveOnExit } from './exit-listener.js';
+import { newStage } from './exit-stage.js';
 import { type SplitJoin, splitJoin } from './portable-join.js';
 import { ServerThread } from './server-thread.js';
+import { GOODBYE_MS } from './thread/messages.js';
 import { code } from './thread-code.js';
 
 /** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
@@ -15,22 +18,20 @@ const FILE_SESSION_TIMEOUT_MS = 5_000;
 /** The time between two looks for renewed certificates. */
 const RENEWAL_CHECK_MS = 1_000;
 
-/** The longest wait for the end of the sessions if a signal ends the process. */
-const GOODBYE_MS = 2_000;
-
 interface OpenOptions {
   readonly logger?: ClientLogger | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly closeUser?: (() => Promise<void>) | undefined;
+  readonly exit?: ExitOptions | undefined;
 }
 
-export function openFile(directory: string, { logger, signal }: OpenOptions): Promise<Place> {
-  return new MachinePlace(directory, logger, undefined).open([signal]);
+export function openFile(directory: string, { logger, signal, exit }: OpenOptions): Promise<Place> {
+  return new MachinePlace(directory, { logger, exit }, undefined).open([signal]);
 }
 
-export async function openJoin(options: JoinOptions, { logger, signal, closeUser }: OpenOptions): Promise<Place> {
+export async function openJoin(options: JoinOptions, { logger, signal, closeUser, exit }: OpenOptions): Promise<Place> {
   const split = await splitJoin(options);
-  const place = new MachinePlace(resolve(options.dataDir), options.log ?? logger, { ...split, options });
+  const place = new MachinePlace(resolve(options.dataDir), { logger: options.log ?? logger, exit }, { ...split, options });
   if (options.handleSigterm !== false) place.handleSignals(closeUser);
   return place.open([signal, options.signal]);
 }
@@ -41,19 +42,24 @@ class MachinePlace implements Place {
   readonly #thread: ServerThread;
   readonly #clients = new Set<Client>();
   readonly #cleanUps: (() => void)[] = [];
+  readonly #ignoreExit: (() => void) | undefined;
   #isClosing = false;
 
-  constructor(directory: string, logger: ClientLogger | undefined, join: (SplitJoin & { readonly options: JoinOptions }) | undefined) {
+  constructor(directory: string, { logger, exit }: OpenOptions, join: (SplitJoin & { readonly options: JoinOptions }) | undefined) {
+    const [stage, log] = [newStage(), safeLogger(logger)];
     this.#directory = directory;
     this.#join = join?.options;
     this.#thread = new ServerThread({
       code,
       directory,
       join: join && { ...join.portable, options: { ...join.portable.options, dataDir: directory } },
-      log: safeLogger(logger),
+      stage,
+      log,
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],
     });
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
+    const sessions = () => [...this.#clients].map(({ session }) => session);
+    this.#ignoreExit = exit && leaveOnExit({ ...exit, stage, log, sessions, tell: (message) => this.#thread.tell(message.type, message) });
   }
 
   handleSignals(closeUser: OpenOptions['closeUser']): void {
@@ -62,7 +68,7 @@ class MachinePlace implements Place {
       await closeUser?.();
       await this.close();
     };
-    this.#cleanUps.push(retireOnSignals({ retire, close }));
+    this.#cleanUps.push(retireOnSignals({ retire, close, abandon: this.#ignoreExit }));
   }
 
   async open(signals: readonly (AbortSignal | undefined)[]): Promise<Place> {
@@ -113,6 +119,7 @@ class MachinePlace implements Place {
       await Promise.allSettled([...this.#clients].map((client) => client.close({ signal })));
     }
     await this.#thread.close();
+    this.#ignoreExit?.();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
   }
 

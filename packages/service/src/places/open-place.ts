@@ -2,6 +2,7 @@
 import type { ClientLogger } from '@quorate/client';
 import { openEnsemble } from '@quorate/node';
 import type { Place } from '../coordinator/place.js';
+import type { ExitOptions } from './exit-listener.js';
 import { givenPlace } from './given-place.js';
 import { ServersPlace } from './servers-place.js';
 import { parseWhere, type Where } from './where.js';
@@ -14,6 +15,8 @@ export interface PlaceOptions {
   readonly signal?: AbortSignal | undefined;
   /** Closes the user of the place. It is called first if SIGTERM or SIGINT closes the place. */
   readonly closeUser?: (() => Promise<void>) | undefined;
+  /** The way in which a place with a thread ends if the process exits. By default, it just dies. */
+  readonly exit?: ExitOptions | undefined;
 }
 
 /** @throws TypeError if `where` is invalid; the reason of the signal. */

@@ -1,6 +1,7 @@
 /** The service's end of the thread that runs the server, or stands by to run it. */
 import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
+import { Stage, setStage } from './exit-stage.js';
 import type { FromThread, ThreadData, ToThread } from './thread/messages.js';
 
 const RESTART_PAUSE_MS = 500;
@@ -54,8 +55,13 @@ export class ServerThread {
   }
 
   #start(): void {
-    const { code, directory, join } = this.#options;
-    const workerData: ThreadData = { directory, join, unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)) };
+    const { code, directory, join, stage } = this.#options;
+    const workerData: ThreadData = {
+      directory,
+      join,
+      stage,
+      unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+    };
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
     const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: [] });
@@ -98,6 +104,7 @@ export class ServerThread {
 
   #onExit(err: Error): void {
     this.#worker = undefined;
+    setStage(this.#options.stage, Stage.ABSENT);
     if (this.#closed !== undefined) return;
     if (this.#opening !== undefined) return this.#opening.reject(err);
     this.problem = `the thread of the server has died: ${err.message}`;

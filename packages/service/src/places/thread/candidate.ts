@@ -65,9 +65,9 @@ export class Candidate {
     clearInterval(looks);
   }
 
-  retire(): void {
+  async retire(): Promise<void> {
     this.#isRetired = true;
-    void this.#hosted?.retire();
+    await this.#hosted?.retire();
   }
 
   close(): void {

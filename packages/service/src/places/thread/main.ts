@@ -3,6 +3,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions, Logger } from '@quorate/node';
 import { Candidate } from './candidate.js';
+import { runUntilExit } from './exit-orders.js';
 import type { Status } from './host-view.js';
 import { hostMember } from './hosted-member.js';
 import { hostServer } from './hosted-server.js';
@@ -30,10 +31,10 @@ const candidate = new Candidate({
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
 });
 listen(({ type }) => {
-  if (type === 'retire') candidate.retire();
+  if (type === 'retire') void candidate.retire();
   if (type === 'close') candidate.close();
 });
-void candidate.run().then(() => post({ type: 'closed' }));
+void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 
 /** Returns a function that posts a status if it differs from the last one. */
 function statusPoster(): (status: Status) => void {

@@ -1,7 +1,10 @@
 /** The messages between the service's thread and the server's thread. */
-import type { ClientLogger } from '@quorate/client';
+import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
+
+/** The longest wait for the end of the sessions if the process is about to end. */
+export const GOODBYE_MS = 2_000;
 
 /** The data with which a thread starts. */
 export interface ThreadData {
@@ -11,6 +14,8 @@ export interface ThreadData {
   readonly join: PortableJoin | undefined;
   /** One shared counter: the log lines that the service's thread has not read yet. */
   readonly unreadLines: Int32Array;
+  /** One shared number: the `Stage` of the thread. */
+  readonly stage: Int32Array;
 }
 
 /** The options of `joinEnsemble` without their functions. */
@@ -23,6 +28,9 @@ export interface PortableJoin {
 
 export type ToThread =
   | { readonly type: 'retire' | 'close' }
+  /** The two steps of an exit without `close`: the hand-over, and the end. */
+  | { readonly type: 'exiting' }
+  | { readonly type: 'exit'; readonly sessions: readonly SessionIdentity[] }
   | { readonly type: 'resolved'; readonly result: readonly string[] | Error }
   /** `index` refers to `PortableJoin.renewable`. */
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };

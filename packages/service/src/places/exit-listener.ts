@@ -1,0 +1,97 @@
+/**
+ * Stands in for `close` if the process exits without it (docs/service/where-it-runs.md).
+ *
+ * The service's event loop does not run during the `exit` event, but the server's thread does. So
+ * the listener gives that thread its orders, and blocks until they are carried out.
+ *
+ * The sessions end after the hand-over, and only if no other listener follows. So as little as
+ * possible of this process outlives its locks.
+ */
+import type { ClientLogger, SessionIdentity } from '@quorate/client';
+import { awaitStage, Stage, uptimeMs } from './exit-stage.js';
+import { GOODBYE_MS, type ToThread } from './thread/messages.js';
+
+/** The property that identifies our listener, even that of another copy of this package. */
+const DEPARTURES = Symbol.for('quorate.departures');
+
+/** The steps of one place. Other releases call them too, so steps may only be added. */
+interface Departure {
+  retire(): void;
+  awaitRetired(): void;
+  /** @param freesHolds false if code may still run that relies on them. */
+  leave(freesHolds: boolean): void;
+  awaitLeft(): void;
+}
+
+interface SharedListener {
+  (): void;
+  readonly [DEPARTURES]: { add(departure: Departure): () => void };
+}
+
+export interface ExitOptions {
+  /** The longest time for which the exit is delayed. */
+  readonly timeoutMs: number;
+  /** Aborts the signals of all that the sessions hold. */
+  abortUser(): void;
+}
+
+interface Leaver extends ExitOptions {
+  readonly stage: Int32Array;
+  readonly log: ClientLogger;
+  sessions(): readonly SessionIdentity[];
+  tell(message: ToThread): void;
+}
+
+/** Makes an exit wait for a place. Returns a function that undoes this. */
+export function leaveOnExit(leaver: Leaver): () => void {
+  const shared = process.listeners('exit').find((each) => DEPARTURES in each) as SharedListener | undefined;
+  return (shared ?? listen())[DEPARTURES].add(departureOf(leaver));
+}
+
+function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: Leaver): Departure {
+  let untilMs = 0;
+  return {
+    retire() {
+      untilMs = uptimeMs() + timeoutMs;
+      tell({ type: 'exiting' });
+    },
+    // A member that waits for an heir must leave time for the sessions.
+    awaitRetired: () => void awaitStage(stage, Stage.RETIRED, untilMs - Math.min(GOODBYE_MS, timeoutMs / 2)),
+    leave(freesHolds) {
+      if (freesHolds) abortUser();
+      tell({ type: 'exit', sessions: freesHolds ? sessions() : [] });
+    },
+    awaitLeft() {
+      if (awaitStage(stage, Stage.ABSENT, untilMs)) return;
+      log.warn({ timeoutMs }, `the process exits after ${timeoutMs} ms (exitTimeoutMs), although its server has not finished stopping`);
+    },
+  };
+}
+
+/** Adds the one listener of this process. Its places leave together, so their waits overlap. */
+function listen(): SharedListener {
+  const departures = new Set<Departure>();
+  const onExit = (): void => {
+    const isLast = process.listeners('exit').at(-1) === listener;
+    for (const each of departures) each.retire();
+    for (const each of departures) each.awaitRetired();
+    for (const each of departures) each.leave(isLast);
+    for (const each of departures) each.awaitLeft();
+  };
+  const add = (departure: Departure): (() => void) => {
+    departures.add(departure);
+    return () => {
+      if (departures.delete(departure) && departures.size === 0) process.off('exit', listener).off('newListener', onNewListener);
+    };
+  };
+  const listener: SharedListener = Object.assign(onExit, { [DEPARTURES]: { add } });
+  const moveToEnd = (): void => {
+    if (process.listeners('exit').includes(listener)) process.off('exit', listener).on('exit', listener);
+  };
+  // Node emits this event before it adds the listener.
+  const onNewListener = (event: string | symbol, added: object): void => {
+    if (event === 'exit' && !(DEPARTURES in added)) queueMicrotask(moveToEnd);
+  };
+  process.on('exit', listener).on('newListener', onNewListener);
+  return listener;
+}

@@ -13,6 +13,7 @@ import { type ClientLogger, reportState } from './client-log.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
 import { checkChroot } from './connection/connect-string.js';
 import type { Connector } from './connection/connection.js';
+import { ConnectionSignal } from './connection/connection-signal.js';
 import { endedError, explainAbort } from './connection/failure-reasons.js';
 import { LeaseSignal } from './lease/lease-signal.js';
 import { chrootConnector, configPath } from './machine/chroot.js';
@@ -53,6 +54,7 @@ export abstract class SessionHolder {
    */
   readonly logger: ClientLogger | undefined;
   readonly #lease: LeaseSignal;
+  readonly #connection = new ConnectionSignal();
   readonly #states = new EventStream<ClientState>();
   readonly #listeners = new Set<Registration>();
   /** @internal */
@@ -94,6 +96,7 @@ export abstract class SessionHolder {
       callsMax,
       callBytesMax,
       pathPrefixBytes: encodeUtf8(chroot ?? '').length,
+      auditsEphemerals: true,
       onState: (state) => inRootContext(() => this.#onState(state)),
       onLeaseOver: (code) => inRootContext(() => this.#lease.abort(code)),
     });
@@ -111,6 +114,14 @@ export abstract class SessionHolder {
   get blueprint(): Blueprint {
     const { chroot, clock, random } = this;
     return { connector: this.#connector, credentials: this.#machine.credentials, chroot, clock, random };
+  }
+
+  /**
+   * @internal A signal that aborts with CONNECTION_LOSS when the current connection ends, or has
+   * aborted if there is none. A call with this signal is sent on no later connection.
+   */
+  get connectionSignal(): AbortSignal {
+    return this.#connection.current(isConnected(this.state), this.disconnectReason);
   }
 
   /** The id of the session; `0n` before the first connection. */
@@ -239,6 +250,7 @@ export abstract class SessionHolder {
   }
 
   #onState(state: ClientState): void {
+    this.#connection.onState(this.disconnectReason);
     reportState(this.logger, state, this.sessionId, this.disconnectReason);
     this.#states.push(state);
     if (isFinal(state)) {

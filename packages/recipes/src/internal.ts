@@ -3,4 +3,7 @@
 export * from './index.js';
 export { onAbort, unlessAborted, withSignals } from './parts/aborts.js';
 export { untilLeaseIsGood } from './parts/hold.js';
+export { onOneConnection } from './parts/one-connection.js';
 export { backOffMs } from './parts/persevere.js';
+export { decodeValue } from './parts/schema.js';
+export { Watchpost } from './parts/watchpost.js';

@@ -39,6 +39,8 @@ export interface ClientMachineOptions
   readonly pathPrefixBytes?: number | undefined;
   /** The path by which the client reads the configuration; `/zookeeper/config` when absent. */
   readonly configPath?: string | undefined;
+  /** True to end the session if an ephemeral exists again that was deleted; false when absent. */
+  readonly auditsEphemerals?: boolean | undefined;
   /** Called after every change of `state`. */
   readonly onState?: ((state: ClientState) => void) | undefined;
   /**

@@ -10,7 +10,8 @@
  * - A call that was not sent yet waits for the next connection.
  * - A move to another member fails no call. New calls wait until the sent ones are answered.
  * - On a new connection the machine first logs in by SASL. Then it sends the credentials, the
- *   watches, and the waiting calls (ZooKeeper: `SendThread.primeConnection`).
+ *   watches, and the waiting calls (ZooKeeper: `SendThread.primeConnection`). The calls wait for
+ *   the audit of the ephemerals, if there is one.
  *
  * A callback may call the machine again. `submit`, `addAuth` and `close` call none before they
  * return, except that `close` calls `onLeaseOver`.
@@ -50,6 +51,7 @@ import { CALL_BYTES_MAX, CALLS_MAX, type ClientMachineOptions } from './client-m
 import { ClientSession } from './client-session.js';
 import type { ClientState, FinalState } from './client-state.js';
 import { CloseCall } from './close-call.js';
+import { EphemeralAudit } from './ephemeral-audit.js';
 import { Heartbeat } from './heartbeat.js';
 import { Login, type LoginFault } from './login.js';
 import { nextXid } from './xid.js';
@@ -70,6 +72,8 @@ export class ClientMachine {
   /** Undefined unless the client follows its ensemble. */
   readonly #tracker: EnsembleTracker | undefined;
   readonly #move: ServerMove;
+  /** Undefined unless the client audits its ephemerals. */
+  readonly #audit: EphemeralAudit | undefined;
   readonly #canBeReadOnly: boolean;
   readonly #watches: WatchUpkeep;
   readonly #session: ClientSession;
@@ -148,6 +152,15 @@ export class ClientMachine {
     });
     this.#move = new ServerMove(options.connector, options.clock, () => this.#advanceMove());
     this.#tracker = this.#newTracker(options);
+    this.#audit = options.auditsEphemerals === true ? this.#newAudit() : undefined;
+  }
+
+  #newAudit(): EphemeralAudit {
+    return new EphemeralAudit({
+      send: (call) => this.#sendIfReady(call),
+      onPassed: () => this.#advanceMove(),
+      onFailed: (path) => this.#onGoneBack(path),
+    });
   }
 
   #newTracker(options: ClientMachineOptions): EnsembleTracker | undefined {
@@ -247,7 +260,8 @@ export class ClientMachine {
     assert(call.queue === undefined && call.xid === 0, 'a call is submitted once');
     if (this.#finalState !== undefined || this.#closeCall !== undefined) return this.#refuse(call, this.#refusal());
     if (!this.#hasRoomFor(call)) return this.#refuse(call, 'THROTTLED_OP');
-    if (this.#phase === 'READY' && !this.#move.isOpen) this.#send(call);
+    this.#audit?.onSubmitted(call.request);
+    if (this.#phase === 'READY' && !this.#move.isOpen && this.#audit?.isRunning !== true) this.#send(call);
     else this.#waiting.push(call);
   }
 
@@ -319,6 +333,7 @@ export class ClientMachine {
     this.#closeCall = new CloseCall(() => this.#enterFinalState('CLOSED'));
     this.#closeCall.done.push(done);
     this.#cancelMoves();
+    this.#audit?.onDisconnected();
     // The ephemerals are gone before the answer arrives.
     this.#lease.end();
     if (this.#phase !== 'READY' && !this.#isMoving) return this.#clock.defer(() => this.#enterFinalState('CLOSED'));
@@ -451,6 +466,7 @@ export class ClientMachine {
     if (!message.readOnly) this.#lease.connected(message.timeOut, this.#handshakeAt);
     for (const entry of this.#auths.restart()) this.#sendAuth(entry);
     for (const request of this.#watches.rearm()) this.#connection?.send({ kind: 'request', xid: Xid.setWatches, request });
+    if (!message.readOnly && this.#closeCall === undefined) this.#audit?.onConnected(created !== undefined);
     this.#sendWaiting();
     if (message.readOnly) this.#search.start(this.#attemptMs);
     else if (this.#closeCall === undefined) this.#tracker?.onConnected(this.#server, created);
@@ -552,6 +568,7 @@ export class ClientMachine {
     this.#cancelMoves();
     this.#heartbeat.stop();
     this.#lease.disconnected();
+    this.#audit?.onDisconnected();
     close(connection);
   }
 
@@ -590,6 +607,7 @@ export class ClientMachine {
   }
 
   #sendWaiting(): void {
+    if (this.#audit?.isRunning === true) return;
     for (let call = this.#waiting.shift(); call !== undefined; call = this.#waiting.shift()) this.#send(call);
   }
 
@@ -649,6 +667,7 @@ export class ClientMachine {
     this.#sent.remove(call);
     this.#lease.answered(call.xid, reply.err);
     this.#session.onSeen(reply.zxid);
+    this.#audit?.onReply(call.request, reply);
     this.#watches.onReply(call, reply);
     call.onReply(reply);
     if (this.#move.isOpen) this.#advanceMove();
@@ -661,17 +680,26 @@ export class ClientMachine {
 
   #onEvent(message: EventMessage): void {
     this.#session.onSeen(message.zxid);
+    this.#audit?.onEvent(message);
     this.#watches.onEvent(message);
   }
 
   // Ending
 
-  #enterFinalState(state: FinalState): void {
+  /** Ends the session, which is the only sure way to be rid of what it has given up before. */
+  #onGoneBack(path: string): void {
+    this.#connection?.send({ kind: 'request', xid: nextXid(this.#xid), request: { type: OpCode.closeSession } });
+    const fact = `the servers have gone back to an earlier state, in which it has the deleted ephemeral ${path}`;
+    this.#enterFinalState('EXPIRED', new Error(`the session was ended, because ${fact}`));
+  }
+
+  /** @param reason why the session has ended, if it has not timed out. */
+  #enterFinalState(state: FinalState, reason?: Error): void {
     if (this.#finalState !== undefined) return;
     this.#phase = 'ENDED';
     this.#finalState = state;
     this.#disconnect();
-    if (state === 'EXPIRED') this.#disconnectReason = expiredError(this.#heartbeat.stoodStillMs, this.#disconnectReason);
+    if (state === 'EXPIRED') this.#disconnectReason = reason ?? expiredError(this.#heartbeat.stoodStillMs, this.#disconnectReason);
     this.#expiryTimer?.cancel();
     this.#lease.end();
     this.#watches.clear();

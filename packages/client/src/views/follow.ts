@@ -4,13 +4,16 @@
  * The znode is read when the loop asks for the next value and something has changed since the last
  * read. So a slow loop gets the newest state and nothing in between, and no buffer can overflow. A
  * state that equals the last one is left out.
+ *
+ * The znode is also read on each new connection, because no watch fires for a change that the
+ * servers have lost by going back to an earlier state.
  */
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
 import type { Client } from '../client.js';
-import { isFinal } from '../machine/client-state.js';
+import { isConnected, isFinal } from '../machine/client-state.js';
 import type { Watcher } from '../watches/watch-registry.js';
 
 /**
@@ -30,20 +33,30 @@ export function followedData(client: Client, path: string): Followed<{ data: Zno
 }
 
 export function sameData(a: { readonly stat: Stat } | undefined, b: { readonly stat: Stat } | undefined): boolean {
-  return a?.stat.czxid === b?.stat.czxid && a?.stat.mzxid === b?.stat.mzxid;
+  return sameWrite(a?.stat, b?.stat);
+}
+
+/** Returns true if one txn wrote both. Servers that have gone back may use its zxid again. */
+export function sameWrite(a: Stat | undefined, b: Stat | undefined): boolean {
+  return a?.czxid === b?.czxid && a?.mzxid === b?.mzxid && a?.mtime === b?.mtime;
 }
 
 export function followedChildren(client: Client, path: string): Followed<{ children: string[]; stat: Stat } | undefined> {
   return {
     read: (watch, options) => readIfExists(client, path, watch, options, () => client.getChildren(path, { ...options, watch })),
-    same: (a, b) => a?.stat.czxid === b?.stat.czxid && a?.stat.pzxid === b?.stat.pzxid,
+    same: (a, b) => a?.stat.czxid === b?.stat.czxid && a?.stat.pzxid === b?.stat.pzxid && sameNames(a?.children, b?.children),
   };
+}
+
+function sameNames(a: readonly string[] = [], b: readonly string[] = []): boolean {
+  const names = new Set(a);
+  return a.length === b.length && b.every((name) => names.has(name));
 }
 
 export function followedStat(client: Client, path: string): Followed<Stat | undefined> {
   return {
     read: (watch, options) => client.exists(path, { ...options, watch }),
-    same: (a, b) => a?.czxid === b?.czxid && a?.mzxid === b?.mzxid,
+    same: sameWrite,
   };
 }
 
@@ -82,6 +95,7 @@ async function* following<T>(
   const change = new Change(left.signal, (watch) => client.unwatch(path, watch));
   const stop = client.onState((state) => {
     if (isFinal(state)) change.end();
+    else if (isConnected(state)) change.note();
   });
   // After an abort the caller may never ask for another value, so `finally` may never run.
   left.signal.addEventListener('abort', stop);
@@ -144,12 +158,14 @@ class Change {
   watch(): Watcher {
     if (this.#watch !== undefined) this.#unwatch(this.#watch);
     this.#changed = false;
-    const watch = (): void => {
-      this.#changed = true;
-      this.#wake?.();
-    };
-    this.#watch = watch;
-    return watch;
+    this.#watch = () => this.note();
+    return this.#watch;
+  }
+
+  /** Notes that the znode may have changed. */
+  note(): void {
+    this.#changed = true;
+    this.#wake?.();
   }
 
   /** Ends the wait, and removes the watcher. */

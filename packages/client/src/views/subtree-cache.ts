@@ -4,8 +4,9 @@
  * One recursive watch tells which znode has changed, and a read shows its present state. After a
  * reconnection during which events may have been missed, the cache compares the subtree with its
  * copy, znode by znode. Invariants:
- * - A znode in the cache is never replaced by an older state: the cache compares czxid and mzxid.
- *   It removes a znode only after a read that did not find it, or was not allowed.
+ * - A path has one read at a time, so the last answer is the present state, even if its zxids are
+ *   lower because the servers have gone back.
+ * - The cache removes a znode only after a read that did not find it, or was not allowed.
  * - The cache reads a path again if an event for it came after the last read was sent.
  * - The changes that a loop gets, applied in order to the copy at the beginning of the loop, give
  *   the current copy.
@@ -20,6 +21,7 @@ import { isFinal } from '../machine/client-state.js';
 import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
 import type { PersistentWatch } from '../watches/persistent-watch.js';
 import type { WatchEvent } from '../watches/watch-registry.js';
+import { sameWrite } from './follow.js';
 
 /** The number of znodes that a cache may hold if its options do not say otherwise. */
 export const CACHE_NODES_MAX = 100_000;
@@ -265,8 +267,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   async #readNow(path: string, deep: boolean): Promise<void> {
     try {
       const stat = deep ? await this.#compareChildren(path) : undefined;
-      const known = this.#nodes.get(path)?.stat;
-      if (stat === undefined || known?.czxid !== stat.czxid || known.mzxid !== stat.mzxid) {
+      if (stat === undefined || !sameWrite(this.#nodes.get(path)?.stat, stat)) {
         const { data, stat } = await this.#client.getData(path, { retry: WHILE_IT_LIVES });
         this.#put(path, { data, stat });
       }
@@ -293,14 +294,12 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
     if (this.ended.aborted) return;
     const previous = this.#nodes.get(path);
     if (previous === undefined) return this.#create(path, node);
-    const { czxid, mzxid } = previous.stat;
-    if (node.stat.czxid < czxid || node.stat.mzxid < mzxid) return;
-    if (node.stat.czxid > czxid) {
+    if (node.stat.czxid !== previous.stat.czxid) {
       this.#remove(path);
       return this.#create(path, node);
     }
     this.#nodes.set(path, node);
-    if (node.stat.mzxid > mzxid) this.#changes.push({ type: 'CHANGED', path, node, previous });
+    if (!sameWrite(node.stat, previous.stat)) this.#changes.push({ type: 'CHANGED', path, node, previous });
   }
 
   #create(path: string, node: CachedNode): void {

@@ -52,6 +52,13 @@ export class InvalidValueError extends Error {
   }
 }
 
+/** A znode, and the signal of the connection on which it was read. */
+interface Found {
+  readonly data: Uint8Array;
+  readonly stat: Stat;
+  readonly connection: AbortSignal;
+}
+
 /** The upper limit of the random pause before another attempt of `update`, in milliseconds. */
 const PAUSE_MS = 50;
 
@@ -145,7 +152,8 @@ export class TypedValue<Input, Output = Input> {
       const value = old === undefined ? await next(undefined, undefined) : await this.#nextInput(next, old.data);
       try {
         if (old === undefined) return { value, stat: (await this.create(value, options)).stat };
-        return { value, stat: await this.set(value, { ...options, version: old.stat.version }) };
+        const stat = await this.#write(value, (data) => this.#replace(old, data, options));
+        if (stat !== undefined) return { value, stat };
       } catch (error) {
         const lost = old === undefined ? 'NODE_EXISTS' : 'BAD_VERSION';
         if (!isZooKeeperError(error, lost) && !(old !== undefined && isZooKeeperError(error, 'NO_NODE'))) throw error;
@@ -174,9 +182,20 @@ export class TypedValue<Input, Output = Input> {
     return follow(this.#client, this.path, followed, options);
   }
 
-  async #find(options: CallOptions | undefined): Promise<{ data: Uint8Array; stat: Stat } | undefined> {
+  /**
+   * Writes over what was found. Returns undefined if a later connection shows another write, whose
+   * version may be the same if the servers have gone back.
+   */
+  async #replace(old: Found, data: Data, options: CallOptions | undefined): Promise<Stat | undefined> {
+    for (let now: Found | undefined = old; now !== undefined && sameData(now, old); now = await this.#find(options))
+      if (!now.connection.aborted) return this.#client.setData(this.path, data, { ...options, version: old.stat.version });
+    return undefined;
+  }
+
+  async #find(options: CallOptions | undefined): Promise<Found | undefined> {
     try {
-      return await this.#client.getData(this.path, options);
+      const { data, stat } = await this.#client.getData(this.path, options);
+      return { data, stat, connection: this.#client.connectionSignal };
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
       throw error;

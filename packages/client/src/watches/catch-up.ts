@@ -133,7 +133,7 @@ export class CatchUp {
     }
     const { czxid, mzxid, pzxid } = level.stat;
     let known = siblings?.get(name);
-    if (known !== undefined && this.#isNewer(czxid, known.czxid)) {
+    if (known !== undefined && this.#isUntold(czxid, known.czxid)) {
       tellRemoved(siblings, name, path, czxid);
       known = undefined;
     }
@@ -142,8 +142,8 @@ export class CatchUp {
       known = this.#add(siblings, name, level.stat);
       note('NODE_CREATED', path, czxid);
     } else {
-      if (this.#isNewer(mzxid, known.mzxid)) note('NODE_DATA_CHANGED', path, mzxid);
-      if (!this.#recursive && this.#isNewer(pzxid, known.pzxid)) note('NODE_CHILDREN_CHANGED', path, pzxid);
+      if (this.#isUntold(mzxid, known.mzxid)) note('NODE_DATA_CHANGED', path, mzxid);
+      if (!this.#recursive && this.#isUntold(pzxid, known.pzxid)) note('NODE_CHILDREN_CHANGED', path, pzxid);
       Object.assign(known, { czxid, mzxid, pzxid });
     }
     const there = new Set(level.children);
@@ -152,9 +152,9 @@ export class CatchUp {
     return level.children;
   }
 
-  /** Returns true if a zxid is newer than the last one that the watch has reported. */
-  #isNewer(zxid: Zxid, told: Zxid | undefined): boolean {
-    return zxid > (told ?? this.#toldUpTo);
+  /** Returns true if the watch has not reported a zxid. Servers may go back to a lower one. */
+  #isUntold(zxid: Zxid, told: Zxid | undefined): boolean {
+    return told === undefined ? zxid > this.#toldUpTo : zxid !== told;
   }
 
   /**

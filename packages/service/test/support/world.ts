@@ -1,6 +1,7 @@
 /** An ensemble in virtual time, and coordinators that use it. */
 import { type Client, type ClientOptions, Client as Clients, type Clock, Ensemble, SeededRandom, VirtualClock } from 'quorate';
 import { onTestFinished } from 'vitest';
+import { RestorableStores, type StoreCopy } from '../../../../checks/harness/restorable-stores.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
 
 /** Midnight UTC at the beginning of a Sunday on which Europe changes to summer time. */
@@ -27,13 +28,15 @@ export class World {
   readonly clock = new VirtualClock();
   readonly #random = new SeededRandom(1);
   readonly #members: Member[] = [];
+  readonly #stores = new RestorableStores(this.clock);
   ensemble!: Ensemble;
   /** A client that belongs to no coordinator. */
   operator!: Client;
 
   static async start(servers = 1): Promise<World> {
     const world = new World();
-    world.ensemble = await world.settled(Ensemble.start({ servers, clock: world.#clockOf(0), random: world.#random }));
+    const { storage } = world.#stores;
+    world.ensemble = await world.settled(Ensemble.start({ servers, storage, clock: world.#clockOf(0), random: world.#random }));
     world.operator = await world.settled(world.ensemble.connect());
     onTestFinished(async () => {
       await world.settled(Promise.all(world.#members.map(({ coordinator }) => coordinator.close())));
@@ -65,6 +68,16 @@ export class World {
     const member = { coordinator, log, client: () => client, expire: () => void this.ensemble.expireSession(client) };
     this.#members.push(member);
     return member;
+  }
+
+  copyStore(): Promise<StoreCopy> {
+    return this.settled(this.#stores.copy());
+  }
+
+  /** Puts the store back to a copy, or replaces it by an empty one. The operator connects anew. */
+  async putBack(copy?: StoreCopy): Promise<void> {
+    await this.settled(this.#stores.putBack(this.ensemble, copy));
+    this.operator = await this.settled(this.ensemble.connect());
   }
 
   /** Waits for a promise. The clock moves on whenever no task is left to run. */

@@ -44,6 +44,21 @@ export function nextStep({ throughMs, run }: JobRecord, { schedule, catchUp, rer
   return { type: 'run', throughMs: dueMs, skipped, scheduledAtMs: dueMs, attempt: 1 };
 }
 
+/**
+ * Returns true if the store has lost a step that an earlier record had, which would be taken again.
+ * A record from the future does not count: deleting it is the way to be rid of it.
+ */
+export function hasGoneBack(record: JobRecord, earlier: JobRecord, nowMs: number): boolean {
+  const before = progressOf(earlier);
+  const change = progressOf(record).map((part, index) => part - (before[index] as number));
+  return (change.find((part) => part !== 0) ?? 0) < 0 && earlier.throughMs <= nowMs + LATE_MS_MAX;
+}
+
+/** Returns numbers of which each step raises one, and leaves those before it as they are. */
+function progressOf({ throughMs, run }: JobRecord): number[] {
+  return [throughMs, run?.scheduledAtMs ?? 0, run?.attempt ?? 0, run?.endedAtMs === undefined ? 0 : 1];
+}
+
 /** Returns the last scheduled time up to now. It bisects, because an outage may last for years. */
 function lastDue(schedule: Schedule, firstMs: number, nowMs: number): number {
   let dueMs = firstMs;

@@ -7,9 +7,9 @@ import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context, Instance } from '../context.js';
 import { quoted, znodeName } from '../names.js';
 import { isCausedBy, type Task } from '../tasks.js';
-import { type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
+import { hasGoneBack, type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
 import type { JobOutcome, JobRecord, RunRecord } from './job-record.js';
-import { type Claim, JobStore } from './job-store.js';
+import { type Claim, JobStore, type StoredJob } from './job-store.js';
 
 /** The longest sleep, in milliseconds. The wall clock may jump, and the record may be deleted. */
 const SLEEP_MS_MAX = 30_000;
@@ -63,8 +63,8 @@ export class ScheduledJob implements Job {
   readonly #work: (run: JobRun) => unknown;
   readonly #store: JobStore;
   readonly #stopping = new AbortController();
-  /** True until this instance has seen the record. A record that was deleted begins anew. */
-  #isNew = true;
+  /** The newest record that this instance has read or written; undefined before the first. */
+  #newest: JobRecord | undefined;
   /** True once the record has named this instance's schedule. Instances must not fight over it. */
   #hasShownSchedule = false;
   #hasWarnedOfClock = false;
@@ -113,35 +113,52 @@ export class ScheduledJob implements Job {
   async #step(client: Client, sinceMs: number, signal: AbortSignal): Promise<void> {
     const stored = await this.#store.read(client, signal);
     const nowMs = client.clock.wallNow();
+    // A record that was deleted begins anew.
     if (stored === undefined)
-      return this.#store.create(client, this.#withSchedule({ throughMs: this.#isNew ? sinceMs : nowMs, skipped: 0 }), signal);
-    this.#isNew = false;
-    if (stored.isRunning) return this.#store.untilIdle(client, signal);
-    const { record, version } = stored;
+      return this.#store.create(client, this.#withSchedule({ throughMs: this.#newest ? nowMs : sinceMs, skipped: 0 }), signal);
+    const { record, isRunning } = stored;
+    const lost = this.#newest && hasGoneBack(record, this.#newest, nowMs) ? this.#newest : undefined;
+    this.#newest = lost ?? record;
+    if (isRunning) return this.#store.untilIdle(client, signal);
+    if (lost !== undefined) return this.#writeBack(client, lost, stored);
     this.#checkClock(record, nowMs);
     const step = nextStep(record, this.#rules, nowMs);
     this.#hasShownSchedule ||= record.schedule === this.#rules.expression && record.timeZone === this.#rules.timeZone;
     if (step.type === 'wait' && !this.#hasShownSchedule) {
-      this.#hasShownSchedule = await this.#store.write(client, this.#withSchedule(record), version);
+      this.#hasShownSchedule = await this.#store.write(client, this.#withSchedule(record), stored);
       return;
     }
     if (step.type === 'wait') return pause(client.clock, Math.min(step.untilMs - nowMs, SLEEP_MS_MAX), { signal });
     signal.throwIfAborted();
     const next = this.#withSchedule({ ...record, throughMs: step.throughMs, skipped: record.skipped + step.skipped });
     if (step.type === 'skip') {
-      if (await this.#store.write(client, next, version)) this.#report(step);
+      if (await this.#store.write(client, next, stored)) this.#report(step);
       return;
     }
     const { scheduledAtMs, attempt } = step;
     const run: RunRecord = { scheduledAtMs, startedAtMs: nowMs, attempt, outcome: 'running', ...this.#context.instance };
-    const claim = await this.#store.claim(client, { ...next, run }, version);
+    const claimed = { ...next, run };
+    const claim = await this.#store.claim(client, claimed, stored);
     if (claim === undefined) return;
     this.#report(step);
     await untilLeaseIsGood(client);
     const task = this.#context.tasks.begin(client);
-    const ended = await this.#run(run, claim, task);
+    this.#store.guard(client, claim, task.signal, task.abort);
+    const ended = { ...next, run: await this.#run(run, claim, task) };
     task.end();
-    await this.#context.sessions.run((current) => this.#store.finish(current, claim, { ...next, run: ended }));
+    this.#newest = ended;
+    await this.#context.sessions.run((current) => this.#store.finish(current, claim, { claimed, ended }));
+  }
+
+  /** Writes a record that the store has lost, so that no instance runs its times again. */
+  async #writeBack(client: Client, lost: JobRecord, stored: StoredJob): Promise<void> {
+    const run: RunRecord | undefined = lost.run?.outcome === 'running' ? { ...lost.run, outcome: 'interrupted' } : lost.run;
+    if (!(await this.#store.write(client, this.#withSchedule({ ...lost, run }), stored))) return;
+    const remedy = `it is again recorded as done up to ${dateOf(lost.throughMs).toISOString()}`;
+    this.#context.logger.warn(
+      { job: this.#name },
+      `the store has gone back, and had lost runs of the job ${quoted(this.#name)}: ${remedy}`,
+    );
   }
 
   #withSchedule(record: JobRecord): JobRecord {

@@ -5,7 +5,7 @@ export { isTransient, unless } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
 export { CONNECT_TIMEOUT_MS } from './client-options.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
-export { LoginError } from './connection/failure-reasons.js';
+export { explainAbort, LoginError, messagesOf } from './connection/failure-reasons.js';
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
 export * from './index.js';

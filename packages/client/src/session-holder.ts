@@ -155,6 +155,11 @@ export abstract class SessionHolder {
     return this.#machine.disconnectReason;
   }
 
+  /** @internal The error of the last attempt at each server, while none is connected. */
+  get attemptFailures(): readonly Error[] {
+    return this.#machine.attemptFailures;
+  }
+
   /**
    * A signal that aborts before an ephemeral of this session may be gone. Bind everything to it
    * that must not go on without the ephemeral.

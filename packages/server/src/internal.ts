@@ -13,7 +13,15 @@ export { serverMessageBytes } from './connections/message-bytes.js';
 export * from './index.js';
 export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';
 export { quantileMs } from './monitoring/latency-counts.js';
-export { type DiskSpace, reportOfConfig, type ServerReport, type SessionsReport, type Surroundings } from './monitoring/reporter.js';
+export type { Outlook } from './monitoring/outlook.js';
+export {
+  type DiskSpace,
+  type Presence,
+  reportOfConfig,
+  type ServerReport,
+  type SessionsReport,
+  type Surroundings,
+} from './monitoring/reporter.js';
 export { checkChosenOption, chosenOptions } from './options/option-rules.js';
 export { AUTH_SCHEMES } from './options/sasl-options.js';
 export { type ClientWrite, isWrite } from './requests/forwarded-request.js';

@@ -75,6 +75,8 @@ export interface Connector {
    * is called. Without this method, clients read `/zookeeper/config`.
    */
   subscribeToConfig?: ((listener: (config: EnsembleConfig) => void) => () => void) | undefined;
+  /** @internal Returns what this process knows of the server without a connection. */
+  outlook?: (() => { readonly problem?: string | undefined }) | undefined;
 }
 
 /** Ends a connection at once, if it can do that. */

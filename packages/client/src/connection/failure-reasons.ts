@@ -1,6 +1,7 @@
 /** Errors that explain to an operator why a client has no connection or no session. */
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import type { ClientState } from '../machine/client-state.js';
+import type { Connector } from './connection.js';
 
 /** The reason why a login by SASL has not succeeded. */
 export class LoginError extends Error {}
@@ -14,12 +15,26 @@ export function messageOf(error: Error): string {
   return error.message || errors?.map(({ message }) => message).join(', ') || String(error);
 }
 
+/** Returns the messages of errors as one text, in which none is repeated. */
+export function messagesOf(errors: readonly Error[]): string {
+  return [...new Set(errors.map(messageOf))].sort().join('; ');
+}
+
+/**
+ * Returns the reason why a connection has ended. A client sees only the symptom, so the problem of
+ * a local server comes first.
+ */
+export function deepestReason(connector: Connector, seen: Error): Error {
+  const problem = seen instanceof LoginError ? undefined : connector.outlook?.().problem;
+  return problem === undefined ? seen : new Error(problem, { cause: seen });
+}
+
 /**
  * Returns the error of a `connect` that was not connected in time. Its cause is the error of the
  * last attempt.
  */
 export function notConnectedError(withinMs: number, reasons: readonly Error[]): ZooKeeperError {
-  const why = [...new Set(reasons.map(messageOf))].join('; ') || 'no server has answered yet';
+  const why = messagesOf(reasons) || 'no server has answered yet';
   return new ZooKeeperError('CONNECTION_LOSS', `connect: no server has taken the client within ${withinMs} ms: ${why}`, {
     operation: 'connect',
     cause: reasons.at(-1),
@@ -45,7 +60,7 @@ export function explainAbort(reason: unknown, cause: Error | undefined): unknown
  */
 export function refusedError(): Error {
   return new Error(
-    'the server has closed the connection without an answer: it may serve too many connections from this address, or find no leader',
+    'the server has closed the connection without an answer: it may have no leader, or too many connections from this address',
   );
 }
 

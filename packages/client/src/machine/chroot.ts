@@ -42,6 +42,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
       return connector.servers;
     },
     sasl: connector.sasl,
+    outlook: connector.outlook,
     indexOfMember: connector.indexOfMember?.bind(connector),
     subscribeToConfig: connector.subscribeToConfig?.bind(connector),
     connect(index: number, handler: ConnectionHandler): Connection {

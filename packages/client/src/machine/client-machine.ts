@@ -37,7 +37,7 @@ import {
 import { callListener } from '../call-listener.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 import { EnsembleTracker } from '../connection/ensemble-tracker.js';
-import { expiredError, refusedError } from '../connection/failure-reasons.js';
+import { deepestReason, expiredError, refusedError } from '../connection/failure-reasons.js';
 import { type Found, ReadWriteSearch } from '../connection/read-write-search.js';
 import { ServerMove } from '../connection/server-move.js';
 import { ServerRotation } from '../connection/server-rotation.js';
@@ -532,7 +532,8 @@ export class ClientMachine {
   }
 
   /** Handles the end of a connection or attempt, and begins the next attempt. */
-  #onLost(reason: Error): void {
+  #onLost(seen: Error): void {
+    const reason = deepestReason(this.#connector, seen);
     this.#disconnectReason = reason;
     this.#attemptFailures.delete(this.#server);
     this.#attemptFailures.set(this.#server, reason);

@@ -9,6 +9,7 @@
  * has reached have nominated it. A nomination moves only after its nominee has nominated another
  * instance, and that nominee then never founds. So no instance counts toward two foundings.
  */
+import { whyUnadmitted } from './explanations.js';
 import type { Identity } from './identity.js';
 
 export type Entrant = Omit<Identity, 'name'> & { readonly address?: string };
@@ -41,12 +42,11 @@ export type EntryPlan =
   | { readonly type: 'orphaned'; readonly reason: string };
 
 const ADOPTION = 'Founding waits for every instance: if some do not call joinEnsemble yet, let the rollout go on without awaiting it';
-const WAY_OUT = 'If its majority is lost for good, run quorate recover; to give up its data, empty the directories of all instances';
 
 /** Returns the next step of an instance that no configuration lists. */
 export function planEntry(self: Entrant, survey: Survey, rules: FoundingRules): EntryPlan {
   const { listed, present, isIncomplete } = survey;
-  const unadmitted = `no leader of ensemble ${self.ensemble} has admitted this instance yet. ${WAY_OUT}`;
+  const unadmitted = whyUnadmitted(self.ensemble, present);
   if (self.ensemble !== undefined && self.isFounded === true) return wait(unadmitted);
 
   const abandoned = [self, ...present].flatMap((one) => one.abandoned ?? []);

@@ -1,8 +1,11 @@
 /** The sentences in which an instance tells its operator what it lacks. */
 import type { Config, Server, Sid } from '@quorate/server';
 import type { Directory } from './directory.js';
-import type { Settled } from './greeting.js';
+import type { Greeting, Settled } from './greeting.js';
 import { idOf } from './roster.js';
+
+/** The free space below which a disk counts as full. */
+const FULL_BELOW_BYTES = 2 ** 20;
 
 /** Explains why a server does not serve, with the address and the trouble of each voter. */
 export function whyNoLeader({ sid: own, status }: Server, config: Config, directory: Directory, isFounded: boolean): string {
@@ -11,7 +14,7 @@ export function whyNoLeader({ sid: own, status }: Server, config: Config, direct
   const troubles = config.voters.flatMap((sid) => {
     const id = idOf(config, sid);
     const name = sid === own ? `this instance, voter ${sid},` : nameOf(sid, config, directory);
-    if (sid !== own && !directory.isPresent(id)) return `${name} does not reply (${directory.absenceOf(id)})`;
+    if (sid !== own && !directory.isPresent(id)) return `${name} ${whyAbsent(id, directory)}`;
     const votes = sid === own ? status.votes : directory.greetingOf(id)?.process?.server?.votes;
     return votes === false ? `${name} has a new, lost or damaged store` : [];
   });
@@ -19,6 +22,26 @@ export function whyNoLeader({ sid: own, status }: Server, config: Config, direct
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
   const advice = 'Start the missing instances with their directories. If those are lost for good, run quorate recover';
   return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}`;
+}
+
+/** Explains an absence, with what the last greeting has revealed. */
+function whyAbsent(id: string, directory: Directory): string {
+  const { phase = 'RUNNING', process } = directory.greetingOf(id) ?? {};
+  const { free = Infinity, total = 0 } = process?.disk ?? {};
+  const notes = [phase !== 'RUNNING' && 'it was shut down', total > 0 && free < FULL_BELOW_BYTES && 'its disk was full'];
+  return `does not reply (${[directory.absenceOf(id), ...notes].filter(Boolean).join(', ')})`;
+}
+
+/** Explains why an instance has no sid yet. It advises a recovery only if nobody serves. */
+export function whyUnadmitted(
+  ensemble: string | undefined,
+  present: readonly Pick<Greeting, 'ensemble' | 'process' | 'settled'>[],
+): string {
+  const kin = present.filter((other) => other.ensemble === ensemble);
+  if (kin.some(({ process, settled }) => (process?.server?.epoch ?? settled) !== undefined))
+    return `ensemble ${ensemble} serves, and its leader has not admitted this instance yet`;
+  const advice = 'Start its missing instances with their directories. If its majority is lost for good, run quorate recover';
+  return `no leader of ensemble ${ensemble} has admitted this instance yet. ${advice}`;
 }
 
 export function nameOf(sid: Sid, config: Config, directory: Directory): string {

@@ -1,7 +1,7 @@
 /** The first message in each direction of a connection between instances. */
 import type { DiskSpace } from '@quorate/server/internal';
 import { IDENTITY, type Identity, isId } from './identity.js';
-import { type Check, isBoolean, isCount, listOf, oneOf, optional, parsed, recordOf, type Shape } from './shape.js';
+import { type Check, isBoolean, isCount, isString, listOf, oneOf, optional, parsed, recordOf, type Shape } from './shape.js';
 
 /** A LEAVING instance gives up its vote. A CLOSING instance has also closed its sessions. */
 export type Phase = 'RUNNING' | 'LEAVING' | 'CLOSING';
@@ -36,6 +36,8 @@ export interface ProcessState {
   /** Absent if no server runs. */
   readonly server?: ServerState | undefined;
   readonly disk?: DiskSpace | undefined;
+  /** The name of the sender's machine. */
+  readonly host?: string | undefined;
 }
 
 interface ServerState {
@@ -62,6 +64,7 @@ const GREETING: Shape<Greeting> = {
       startedMs: Number.isSafeInteger,
       sequence: isCount,
       committed: isCount,
+      host: optional(isString),
       disk: optional(recordOf<DiskSpace>({ free: Number.isFinite, total: Number.isFinite })),
       server: optional(recordOf<ServerState>({ epoch: optional(isCount), leads: isBoolean, votes: isBoolean, lastZxid: isCount })),
     }),

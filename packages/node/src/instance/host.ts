@@ -10,6 +10,8 @@ import type { ByteChannel } from '@quorate/zab';
 import type { Identity } from './identity.js';
 
 export interface Host {
+  /** The name of the machine. It is only shown to people. */
+  readonly name?: string;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Readonly<Record<'info' | 'warn' | 'error', (fields: object, message: string) => void>>;

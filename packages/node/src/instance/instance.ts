@@ -11,7 +11,7 @@ import type { ByteChannel } from '@quorate/zab';
 import { CALL_TIMEOUT_MS, Call } from './call.js';
 import type { Directory } from './directory.js';
 import { costOfLoss, nameOf } from './explanations.js';
-import { type Phase, parseGreeting } from './greeting.js';
+import { type Phase, parseGreeting, type Settled } from './greeting.js';
 import type { Host, Settings, SocketHandler } from './host.js';
 import type { Identity } from './identity.js';
 import { Membership, STEPS_PER_TICK } from './membership.js';
@@ -100,6 +100,11 @@ export class Instance {
   /** The newest committed configuration, from the local server or from another instance. */
   get config(): Config {
     return this.#membership.config;
+  }
+
+  /** The latest verdict of the leader; undefined if the server does not serve. */
+  get settled(): Settled | undefined {
+    return this.#membership.member?.settled;
   }
 
   get server(): Server | undefined {

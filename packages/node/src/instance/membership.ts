@@ -111,6 +111,7 @@ export class Membership {
         committed,
         server: member?.state,
         disk: this.#options.host.disk?.(),
+        host: this.#options.host.name,
       },
     };
   }

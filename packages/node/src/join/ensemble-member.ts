@@ -3,9 +3,10 @@
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol/internal';
-import type { Sid, Surroundings } from '@quorate/server/internal';
+import type { Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
 import { inProcessConnector } from 'quorate';
 import { Instance } from '../instance/instance.js';
+import { presenceOf } from '../instance/presence.js';
 import { idOf } from '../instance/roster.js';
 import type { RunningServer } from '../running-server.js';
 import type { InstanceFiles } from './instance-files.js';
@@ -14,6 +15,9 @@ import { MemberLog } from './member-log.js';
 import { NodeHost } from './node-host.js';
 import { answerRequest } from './operator-requests.js';
 import { onSignals } from './signals.js';
+
+/** The least time between two rounds of probes that the readers of reports cause. */
+const LOOK_EVERY_MS = 500;
 
 /** One member of the ensemble. */
 export interface MemberInfo {
@@ -33,6 +37,9 @@ export class EnsembleMember {
   readonly #clients = new Set<Client>();
   readonly #stopped = new AbortController();
   #closed: Promise<void> | undefined;
+  /** The last reason why the instance has waited, until it is ready. */
+  #reason: string | undefined;
+  #lookedAtMs = Number.NEGATIVE_INFINITY;
 
   private constructor(settings: JoinSettings, files: InstanceFiles) {
     const log = new MemberLog(settings, realClock);
@@ -51,7 +58,11 @@ export class EnsembleMember {
       host: this.#host,
       settings,
       handler: {
-        onStep: (reason) => log.noteWaiting(reason),
+        onStep: (reason) => {
+          log.noteWaiting(reason);
+          // A step that waits for the disk gives no reason.
+          this.#reason = reason ?? (this.#instance.server?.status.serving === true ? undefined : this.#reason);
+        },
         onRequest: (text, call) => answerRequest(text, call, { name: settings.name, instance: this.#instance }),
         onEnd,
       },
@@ -94,6 +105,13 @@ export class EnsembleMember {
     return this.#instance.isReady;
   }
 
+  /** @internal The things that this member knows without a quorum. */
+  get outlook(): Outlook {
+    const problem = this.#problem;
+    const report = problem === undefined ? undefined : this.#instance.server?.reporter.status();
+    return { service: this.#settings.name, isRunning: !this.#stopped.signal.aborted, problem, report };
+  }
+
   /**
    * Waits until this member serves, has a vote if one is due to it, and has heard from every voter
    * that the leader counts on. Each call asks the voters anew.
@@ -131,7 +149,7 @@ export class EnsembleMember {
       ...(signal === undefined && { connectTimeoutMs: CONNECT_TIMEOUT_MS }),
       ...this.#settings.client,
       ...options,
-      connector: inProcessConnector(() => this.server),
+      connector: { ...inProcessConnector(() => this.server), outlook: () => this.outlook },
       signal: AbortSignal.any(sources),
     }).finally(() => sources.splice(0));
     this.#clients.add(client);
@@ -162,14 +180,41 @@ export class EnsembleMember {
     return this.close();
   }
 
-  /** Returns the addresses of the members, and their disks as their last greetings had them. */
+  get #problem(): string | undefined {
+    if (this.isReady) return undefined;
+    const { aborted, reason } = this.#stopped.signal;
+    if (aborted) return reason.message;
+    const own = `the member at ${this.#settings.listen}`;
+    if (this.#instance.phase === 'RUNNING') return this.#reason ?? `${own} has no leader yet`;
+    return this.#reason === undefined ? `${own} is stopping` : `${own} is stopping; ${this.#reason}`;
+  }
+
+  /** Returns what the last greetings have said of the members, and asks for newer ones. */
   #surroundings(): Surroundings {
-    const { config, directory, id: ownId } = this.#instance;
+    const { config, directory, settled, id: ownId } = this.#instance;
+    this.#look();
+    const stateOf = (id: string): Presence => (id === ownId ? this.#presence : presenceOf(id, directory, settled));
     const diskOf = (id: string) => (id === ownId ? this.#host.disk() : directory.greetingOf(id)?.process?.disk);
     return {
       addresses: Object.fromEntries(this.members.map(({ sid, address }) => [sid, address])),
       disks: Object.fromEntries(this.members.map(({ sid }) => [sid, diskOf(idOf(config, sid))])),
+      service: this.#settings.name,
+      instances: Object.fromEntries(this.members.map(({ sid }) => [sid, stateOf(idOf(config, sid))])),
     };
+  }
+
+  get #presence(): Presence {
+    const { phase, server } = this.#instance;
+    const running = server?.status.serving === true ? 'serving' : 'waiting';
+    return { state: phase === 'RUNNING' ? running : 'stopping', host: this.#host.name };
+  }
+
+  /** Probes the members. A resting instance does that too seldom for somebody who watches. */
+  #look(): void {
+    const { config, directory } = this.#instance;
+    if (realClock.now() - this.#lookedAtMs < LOOK_EVERY_MS) return;
+    this.#lookedAtMs = realClock.now();
+    for (const sid of membersOf(config)) directory.probeInstance(idOf(config, sid));
   }
 
   async #closeClients(signal: AbortSignal): Promise<void> {

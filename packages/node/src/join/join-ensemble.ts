@@ -28,12 +28,18 @@ export interface JoinedEnsemble extends AsyncDisposable {
  *   secret: process.env.ENSEMBLE_SECRET,
  * });
  */
-export async function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
+export function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
+  return joinWatched(options, () => {});
+}
+
+/** Joins like `joinEnsemble`, and shows the member to `watch` before it is ready. */
+export async function joinWatched(options: JoinOptions, watch: (member: EnsembleMember) => void): Promise<JoinedEnsemble> {
   const settings = settingsOf(options);
   const { signal } = settings;
   signal?.throwIfAborted();
   const member = await startMember(settings);
   try {
+    watch(member);
     await member.ready({ signal });
     const client = await member.connect({ signal, connectTimeoutMs: Number.POSITIVE_INFINITY });
     return { client, member, [Symbol.asyncDispose]: () => member.close() };

@@ -1,5 +1,6 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
 import { lookup } from 'node:dns/promises';
+import { hostname } from 'node:os';
 import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Completion, DiskSpace, Server, Surroundings } from '@quorate/server/internal';
@@ -25,6 +26,7 @@ interface HostParts {
 }
 
 export class NodeHost implements Host {
+  readonly name = hostname();
   readonly clock = new TickClock(realClock);
   readonly random = realRandom;
   readonly log: Host['log'];

@@ -1,14 +1,16 @@
 /** Connects to the server of this machine, whichever process runs it. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
+import type { Outlook } from '@quorate/server/internal';
 import { SocketDirectory } from './socket-directory.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */
 const REDIAL_MS = 5;
 const DIALS_MAX = 200;
 
-export function localConnector(directory: string): Connector {
-  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler) };
+/** @param outlook returns what this process knows of the server, if it follows its reports. */
+export function localConnector(directory: string, outlook?: () => Outlook): Connector {
+  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler), outlook };
 }
 
 /** A connection that waits briefly for a server that is starting. */
@@ -51,7 +53,8 @@ class PatientConnection implements Connection {
         onMessage: (message) => this.#handler.onMessage(message),
         onClose: (reason) => {
           if (this.#dialsLeft-- > 0) this.#timer = setTimeout(() => this.#dial(), REDIAL_MS);
-          else this.#handler.onClose(reason);
+          // Without a reason, the client would suspect a limit that this socket does not have.
+          else this.#handler.onClose(reason ?? new Error(`the server in ${this.#directory} has closed the connection`));
         },
       });
     } catch (error) {

@@ -15,12 +15,31 @@ export interface DiskSpace {
   readonly total: number;
 }
 
+/** The state of an instance of a service, as another instance sees it. */
+export interface Presence {
+  /**
+   * - `serving`, `waiting`: it runs, with a leader or without one.
+   * - `stopping`: it has announced its end, and still replies.
+   * - `left`: it has announced its end, and replies no more.
+   * - `absent`: it does not reply, and has announced nothing.
+   */
+  readonly state: 'serving' | 'waiting' | 'stopping' | 'left' | 'absent';
+  /** The name of its machine. */
+  readonly host?: string | undefined;
+  /** The reason why it is absent, or cannot vote. */
+  readonly problem?: string | undefined;
+}
+
 /** The things that only the program around a server knows. */
 export interface Surroundings {
   /** The file systems of the stores that are known here, by sid. */
   readonly disks?: Readonly<Record<Sid, DiskSpace | undefined>> | undefined;
   /** The addresses by which people know the members, by sid. */
   readonly addresses?: Readonly<Record<Sid, string | undefined>> | undefined;
+  /** The name of the service whose instances are the members. */
+  readonly service?: string | undefined;
+  /** The instances of that service, by sid. */
+  readonly instances?: Readonly<Record<Sid, Presence | undefined>> | undefined;
 }
 
 /** The JSON of `STATUS_PATH`. Other releases read it too, so fields may only be added. */

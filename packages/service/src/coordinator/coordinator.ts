@@ -72,10 +72,7 @@ export class Coordinator implements AsyncDisposable {
 
   /** The readiness of this instance to be granted something. Reading it asks no server. */
   get health(): Health {
-    const reason =
-      this.#closed === undefined
-        ? (this.#context.sessions.problem ?? this.#place.problem ?? this.#machines.problem)
-        : 'the coordinator was closed';
+    const reason = this.#closed === undefined ? (this.#context.sessions.problem ?? this.#machines.problem) : 'the coordinator was closed';
     return reason === undefined ? { isReady: true } : { isReady: false, reason };
   }
 
@@ -139,7 +136,8 @@ export class Coordinator implements AsyncDisposable {
     checkOption(typeof schema?.['~standard']?.validate === 'function', 'schema', 'a Standard Schema, such as one of Zod', schema);
     checkOptions('value', options, ['initial', 'signal']);
     this.#context.sessions.ended.throwIfAborted();
-    return unlessAborted(this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial), options);
+    const opened = this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial);
+    return unlessAborted(opened, options).catch(this.#context.sessions.explain);
   }
 
   /**
@@ -149,7 +147,7 @@ export class Coordinator implements AsyncDisposable {
    * @throws MachineError TIMEOUT, WRONG_VERSION or FAILED.
    */
   machine<State, C>(machine: Machine<State, C>, options: ReplicaOptions = {}): Promise<MachineReplica<State, C>> {
-    return this.#machines.open(machine, options);
+    return this.#machines.open(machine, options).catch(this.#context.sessions.explain);
   }
 
   /**

@@ -1,8 +1,9 @@
 /** The sessions of a coordinator, one after the other. */
-import { type Client, forEachSession, isFinal } from '@quorate/client/internal';
+import { type Client, explainAbort, forEachSession, isFinal, messagesOf } from '@quorate/client/internal';
 import { type Clock, inRootContext } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { onAbort, persevere, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
+import { type Outage, Outages } from './outages.js';
 import type { Place, SessionOptions } from './place.js';
 
 /** The time that the servers get to confirm the end of the session, in milliseconds. */
@@ -11,13 +12,25 @@ const CLOSE_MS = 1_000;
 export class Sessions {
   readonly #ending = new AbortController();
   readonly #listeners = new Set<(client: Client) => void>();
+  readonly #place: Place;
+  readonly #outages: Outages;
   #client: Client;
   /** The reason why the last attempt to open the next session has failed. */
   #refusal: string | undefined;
 
   private constructor(first: Client, place: Place, { sessionTimeoutMs, logger }: SessionOptions) {
     this.#client = first;
+    this.#place = place;
+    this.#outages = new Outages({
+      clock: first.clock,
+      cause: () => this.#whyDisconnected,
+      onLasting: (cause) => {
+        // A refusal has a line of its own.
+        if (this.#refusal === undefined) logger?.warn({}, `the coordinator is not ready: ${cause}`);
+      },
+    });
     const signal = this.ended;
+    onAbort(signal, () => this.#outages.end());
     const next = async (): Promise<Client> =>
       this.#client.state === 'EXPIRED' ? this.#connectAgain(place, { sessionTimeoutMs, logger, signal }) : first;
     inRootContext(() => {
@@ -53,13 +66,22 @@ export class Sessions {
     return this.#client.state === 'CONNECTED';
   }
 
-  /** The reason why nothing can be held now; undefined if something can. */
+  /** The deepest known reason why this instance is not ready; undefined if it is. */
   get problem(): string | undefined {
     if (this.ended.aborted) return this.ended.reason.message;
-    if (this.isConnected) return this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined;
-    const cause = this.#refusal ?? this.#client.disconnectReason?.message;
-    return `no server can be reached${cause === undefined ? '' : `: ${cause}`}`;
+    if (!this.isConnected) return this.#whyDisconnected;
+    return this.#place.problem ?? (this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined);
   }
+
+  get lastOutage(): Outage | undefined {
+    return this.#outages.last;
+  }
+
+  /** Throws an error again. The bare reason of a signal gets the problem as its `cause`. */
+  readonly explain = (error: unknown): never => {
+    const { problem } = this;
+    throw explainAbort(error, problem === undefined ? undefined : new Error(problem));
+  };
 
   /** Calls `listener` after each new connection, until the returned function is called. */
   onConnected(listener: (client: Client) => void): () => void {
@@ -81,6 +103,8 @@ export class Sessions {
       return await new Promise((resolve, reject) => {
         stops.push(this.onConnected(resolve), onAbort(signal, reject), onAbort(this.ended, reject));
       });
+    } catch (error) {
+      return this.explain(error);
     } finally {
       for (const stop of stops) stop();
     }
@@ -98,7 +122,7 @@ export class Sessions {
         try {
           return await persevere(client, () => work(client, signal), { signal });
         } catch (error) {
-          if (!isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
+          if (!isZooKeeperError(error, 'SESSION_EXPIRED')) this.explain(error);
           await untilFinal(client);
         }
       }
@@ -115,13 +139,23 @@ export class Sessions {
     timer.cancel();
   }
 
+  get #whyDisconnected(): string {
+    if (this.#place.problem !== undefined) return this.#place.problem;
+    const { state, attemptFailures, disconnectReason } = this.#client;
+    const cause = this.#refusal ?? ((state === 'CONNECTING' && messagesOf(attemptFailures)) || disconnectReason?.message);
+    return `no server can be reached${cause === undefined ? '' : `: ${cause}`}`;
+  }
+
   async #live(client: Client): Promise<void> {
     this.#client = client;
     this.#refusal = undefined;
     // The first read makes the client keep its lease, so that no lock has to wait for one.
     void client.leaseSignal;
     const announce = (): void => {
-      if (client.state === 'CONNECTED') for (const listener of [...this.#listeners]) listener(client);
+      if (client.state === 'CONNECTED') {
+        this.#outages.end();
+        for (const listener of [...this.#listeners]) listener(client);
+      } else if (!this.ended.aborted) this.#outages.begin();
     };
     client.onState(announce);
     announce();

@@ -97,7 +97,7 @@ class MachinePlace implements Place {
       ...defaults,
       sessionTimeoutMs: sessionTimeoutMs ?? defaults?.sessionTimeoutMs,
       logger: this.#join?.client?.logger ?? logger,
-      connector: localConnector(this.#directory),
+      connector: localConnector(this.#directory, () => this.#thread.outlook),
       signal,
     });
     // After a signal, the process would exit with this session open, and with all that it holds.

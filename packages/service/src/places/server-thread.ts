@@ -1,7 +1,9 @@
 /** The service's end of the thread that runs the server, or stands by to run it. */
 import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
+import type { Outlook } from '@quorate/node/internal';
 import { Stage, setStage } from './exit-stage.js';
+import { STARTING, type Status } from './thread/host-view.js';
 import type { FromThread, ThreadData, ToThread } from './thread/messages.js';
 
 const RESTART_PAUSE_MS = 500;
@@ -19,8 +21,8 @@ export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines'> {
 export class ServerThread {
   /** Resolves when a server first serves. Rejects if one fails before that. */
   readonly opened: Promise<void>;
-  problem: string | undefined = 'the server is starting';
   readonly #options: ServerThreadOptions;
+  #status: Status = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
   #worker: Worker | undefined;
   #restart: NodeJS.Timeout | undefined;
@@ -34,6 +36,15 @@ export class ServerThread {
       this.#opening = { resolve, reject };
     });
     this.#start();
+  }
+
+  get problem(): string | undefined {
+    return this.#status.problem;
+  }
+
+  get outlook(): Outlook {
+    const { isServing, problem, report } = this.#status;
+    return { service: this.#options.join?.options.name, isRunning: isServing || report !== undefined, problem, report };
   }
 
   /** Sends a message that holds until the next one with the same key. */
@@ -79,7 +90,7 @@ export class ServerThread {
     const { log, directory, resolve } = this.#options;
     switch (message.type) {
       case 'status':
-        this.problem = message.problem;
+        this.#status = message;
         if (!message.isServing) return;
         this.#opening?.resolve();
         this.#opening = undefined;
@@ -107,7 +118,7 @@ export class ServerThread {
     setStage(this.#options.stage, Stage.ABSENT);
     if (this.#closed !== undefined) return;
     if (this.#opening !== undefined) return this.#opening.reject(err);
-    this.problem = `the thread of the server has died: ${err.message}`;
+    this.#status = { isServing: false, problem: `the thread of the server has died: ${err.message}` };
     this.#options.log.error({ err, directory: this.#options.directory }, `${this.problem}; it is started again`);
     this.#restart = setTimeout(() => this.#start(), RESTART_PAUSE_MS);
   }

@@ -53,7 +53,8 @@ export class Deadlines {
     const passed = `waiting for the lock ${quoted(name)}: ${timeoutMs} ms have passed`;
     if (!isConnected)
       return new RecipeError('TIMEOUT', `${passed}, and ${problem}`, { reason: 'NO_CONNECTION', cause: client.disconnectReason });
-    if (sightings === undefined) return new RecipeError('TIMEOUT', `${passed}, and the ensemble has not answered`, { reason: 'NO_ANSWER' });
+    if (sightings === undefined)
+      return new RecipeError('TIMEOUT', `${passed}, and ${problem ?? 'the ensemble has not answered'}`, { reason: 'NO_ANSWER' });
     if (sightings.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
     const holders = sightings.map(({ info, path, stat }) => ({
       path,

@@ -72,6 +72,9 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     try {
       grant = await telemetry.observe('lock.wait', name, wait);
       if (grant !== undefined) return await hold(name, mode, grant, callback);
+    } catch (error) {
+      if (grant === undefined) sessions.explain(error);
+      throw error;
     } finally {
       await table.beforeReturn(grant?.release() ?? true);
     }

@@ -11,7 +11,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FileDisk, type Logger, listenUnix, SocketDirectory } from '@quorate/node/internal';
-import { HostView, REPORT_MS, type Report, type Status } from './host-view.js';
+import { afterFailure, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-view.js';
 import type { Hosted } from './hosted.js';
 
 /** The longest pause after a lost race. It is random, because both racers may have backed off. */
@@ -26,6 +26,8 @@ export interface CandidateOptions {
   readonly purpose: Report['purpose'];
   readonly log: Logger;
   start(signal: AbortSignal): Promise<Hosted>;
+  /** Adds to the status of this process's server what the server itself knows. */
+  explain(status: Status): Status;
   onStatus(status: Status): void;
   onFailure(error: Error): void;
 }
@@ -137,7 +139,7 @@ export class Candidate {
     let inode: number | undefined;
     let end: ((error?: Error) => void) | undefined;
     const report = (): void => {
-      const status = { isServing: end !== undefined, problem: end === undefined ? 'the server is starting' : this.#hosted?.problem };
+      const status = this.#options.explain({ isServing: end !== undefined, problem: end === undefined ? STARTING : undefined });
       const line = `${JSON.stringify({ ...status, pid: process.pid, purpose } satisfies Report)}\n`;
       // A stopped process reads nothing, and needs only the newest report when it continues.
       for (const socket of others) if (socket.writableLength === 0) socket.write(line);
@@ -182,9 +184,9 @@ export class Candidate {
     }
   }
 
-  #publish({ isServing, problem }: Status): void {
-    if (isServing) this.#failure = undefined;
-    this.#options.onStatus({ isServing, problem: this.#failure ?? problem });
+  #publish(status: Status): void {
+    if (status.isServing) this.#failure = undefined;
+    this.#options.onStatus(afterFailure(status, this.#failure));
   }
 }
 

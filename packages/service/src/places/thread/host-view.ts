@@ -1,4 +1,5 @@
 /** The view that a process on standby has of the host, from its reports. It knows no clock. */
+import type { ServerReport } from '@quorate/node/internal';
 
 /** The time between two reports of a host, and between two looks at them. */
 export const REPORT_MS = 100;
@@ -10,6 +11,17 @@ export interface Status {
   /** True if clients can connect. */
   readonly isServing: boolean;
   readonly problem: string | undefined;
+  /** The view of a member that has a problem. Its server may take no client. */
+  readonly report?: ServerReport | undefined;
+}
+
+export const STARTING = 'the server is starting';
+
+/** Adds the last failure to the status of the server that was started after it. */
+export function afterFailure(status: Status, failure: string | undefined): Status {
+  if (failure === undefined) return status;
+  const { problem = STARTING } = status;
+  return { ...status, problem: problem === STARTING ? failure : `${failure}. It was started again: ${problem}` };
 }
 
 /** One line of JSON from the host. Other releases read it too, so fields may only be added. */
@@ -48,7 +60,7 @@ export class HostView {
   }
 
   get status(): Status {
-    if (!this.isSilent) return this.#report ?? { isServing: false, problem: 'the server is starting' };
+    if (!this.isSilent) return this.#report ?? { isServing: false, problem: STARTING };
     const host = this.#report === undefined ? 'the process' : `process ${this.#report.pid}`;
     return { isServing: false, problem: `${host} that runs the server does not answer: if it is stopped, continue it or end it` };
   }

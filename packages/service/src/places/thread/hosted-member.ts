@@ -1,14 +1,17 @@
 /** The member of `{ join }`. */
-import { type JoinOptions, joinEnsemble, type Logger } from '@quorate/node';
+import { type EnsembleMember, type JoinOptions, joinWatched, type Logger } from '@quorate/node/internal';
 import type { Hosted } from './hosted.js';
 
-export async function hostMember(options: JoinOptions, log: Logger, signal: AbortSignal): Promise<Hosted> {
-  const { client, member } = await joinEnsemble({ ...options, log, signal, handleSigterm: false });
+/** @param watch receives the member as soon as it has started. */
+export async function hostMember(
+  options: JoinOptions,
+  log: Logger,
+  signal: AbortSignal,
+  watch: (member: EnsembleMember) => void,
+): Promise<Hosted> {
+  const { client, member } = await joinWatched({ ...options, log, signal, handleSigterm: false }, watch);
   void client.close().catch(() => {});
   return {
-    get problem() {
-      return member.isReady ? undefined : `the member at ${options.listen} is not ready: it has no leader, or is joining or stopping`;
-    },
     ended: member.ended,
     accept(link) {
       if (member.server !== undefined) return member.server.accept(link);

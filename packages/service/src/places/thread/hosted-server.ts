@@ -4,5 +4,5 @@ import type { Hosted } from './hosted.js';
 
 export async function hostServer(directory: string, log: Logger, signal: AbortSignal): Promise<Hosted> {
   const server = await startFileServer(directory, log, signal);
-  return { problem: undefined, ended: server.ended, accept: (link) => server.accept(link), async retire() {}, close: () => server.close() };
+  return { ended: server.ended, accept: (link) => server.accept(link), async retire() {}, close: () => server.close() };
 }

@@ -2,8 +2,6 @@
 import type { Acceptor } from '@quorate/node';
 
 export interface Hosted extends Acceptor {
-  /** The reason why a readiness probe must fail; else undefined. */
-  readonly problem: string | undefined;
   /** Resolves when it has stopped, with the error if it has failed. */
   readonly ended: Promise<Error | undefined>;
   retire(): Promise<void>;

@@ -1,7 +1,7 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import type { JoinOptions, Logger } from '@quorate/node';
+import type { EnsembleMember, JoinOptions, Logger } from '@quorate/node';
 import { Candidate } from './candidate.js';
 import { runUntilExit } from './exit-orders.js';
 import type { Status } from './host-view.js';
@@ -11,6 +11,9 @@ import type { FromThread, PortableJoin, ThreadData, ToThread } from './messages.
 
 /** The limit on log lines that wait for a blocked service. Further lines are dropped. */
 const UNREAD_LINES_MAX = 10_000;
+
+/** The time between two reports of a member whose problem stays the same. */
+const REPORT_POST_MS = 500;
 
 /** The wait for the service's resolver after which its last answer is used. */
 const RESOLVER_WAIT_MS = 200;
@@ -22,11 +25,14 @@ const listen = (listener: (message: ToThread) => void): void => void port.on('me
 
 const log = forwardingLogger();
 const options = join && restored(join);
+/** The member of this thread, from its start to its end. */
+let member: EnsembleMember | undefined;
 const candidate = new Candidate({
   directory,
   purpose: options === undefined ? 'file:' : `the member of "${options.name}" at ${options.listen}`,
   log,
-  start: (signal) => (options === undefined ? hostServer(directory, log, signal) : hostMember(options, log, signal)),
+  start: (signal) => (options === undefined ? hostServer(directory, log, signal) : hostMember(options, log, signal, watch)),
+  explain,
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
 });
@@ -36,12 +42,28 @@ listen(({ type }) => {
 });
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 
-/** Returns a function that posts a status if it differs from the last one. */
+function watch(started: EnsembleMember): void {
+  member = started;
+  void started.ended.then(() => {
+    if (member === started) member = undefined;
+  });
+}
+
+function explain(status: Status): Status {
+  const { problem = status.problem, report } = member?.outlook ?? {};
+  return { ...status, problem, report };
+}
+
+/** Returns a function that posts a status if it is news. A report alone is news only at times. */
 function statusPoster(): (status: Status) => void {
   let last: Status | undefined;
-  return (status) => {
-    if (status.isServing !== last?.isServing || status.problem !== last.problem) post({ type: 'status', ...status });
-    last = status;
+  let postedAtMs = 0;
+  return ({ isServing, problem, report }) => {
+    const hasNewReport = report !== undefined && performance.now() - postedAtMs >= REPORT_POST_MS;
+    if (isServing === last?.isServing && problem === last.problem && !hasNewReport) return;
+    last = { isServing, problem, report };
+    postedAtMs = performance.now();
+    post({ type: 'status', ...last });
   };
 }
 

@@ -2,6 +2,7 @@
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
+import type { Status } from './host-view.js';
 
 /** The longest wait for the end of the sessions if the process is about to end. */
 export const GOODBYE_MS = 2_000;
@@ -36,7 +37,7 @@ export type ToThread =
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };
 
 export type FromThread =
-  | { readonly type: 'status'; readonly isServing: boolean; readonly problem: string | undefined }
+  | ({ readonly type: 'status' } & Status)
   | { readonly type: 'log'; readonly level: keyof ClientLogger; readonly fields: object; readonly message: string }
   /** The server could not start or has failed. A cloned error lacks its `code` and `name`. */
   | { readonly type: 'failed'; readonly error: Error; readonly properties: object }

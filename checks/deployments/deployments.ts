@@ -1,11 +1,19 @@
 /** Ordinary deployments. None may lose a write, end a member, or need an operator. */
 import type { Random } from '@quorate/ports';
+import { membersOf } from '@quorate/protocol';
 import { between, chance, millis, pick } from '@quorate/testkit';
+import { PROBATION_TICKS } from '../../packages/node/src/instance/autopilot.ts';
 import { shuffled } from '../../packages/testkit/src/world/random-streams.ts';
 import type { Pod } from './pod.ts';
 import { Service } from './service.ts';
 import { Volume } from './volume.ts';
 import { type Script, Violated } from './world.ts';
+
+/** The time after which new members have taken their votes: twice their probation. */
+const SETTLING_MS = 2 * PROBATION_TICKS * 500;
+
+/** The time within which a leader removes the members that have stopped. */
+const FORGETTING_MS = 70_000;
 
 export type Operation = (service: Service, random: Random) => Script;
 
@@ -92,6 +100,38 @@ export const SEVERAL_AT_ONCE = {
     const old = service.hasList ? green : blue;
     for (const pod of old) pod.terminate();
     yield* service.until(() => old.every(({ isAlive }) => !isAlive), 'the old pods exit');
+  },
+
+  *'blue-green, with process.exit() at once'(service, random) {
+    const blue = [...service.pods];
+    const green = blue.map(() => service.start(random));
+    yield* service.joined(...green);
+    yield millis(random, 0, pick(random, [0, 2_000, SETTLING_MS]));
+    const isRollback = service.hasList || chance(random, 200);
+    yield* service.exit(random, isRollback ? green : blue);
+  },
+
+  *'blue-green, killed at once after a while'(service, random) {
+    if (service.hasList) return;
+    const blue = [...service.pods];
+    // A member that has stopped lately may be of a release that crashes, and holds up the change.
+    yield* service.within(FORGETTING_MS, () => blue.every(({ instance }) => membersOf(instance.config).length === blue.length));
+    yield* service.joined(...blue.map(() => service.start(random)));
+    yield SETTLING_MS;
+    for (const pod of blue) pod.kill(chance(random, 200));
+  },
+
+  /** All new pods die together, again and again, before their probation is over. */
+  *'release that crashes'(service, random) {
+    const keepsVolumes = chance(random, 500);
+    let volumes = service.pods.map(() => new Volume());
+    for (let crashes = between(random, 2, 5); crashes > 0; crashes--) {
+      const pods = volumes.map((volume) => service.start(random, { volume, address: service.world.newAddress() }));
+      yield millis(random, 0, SETTLING_MS / 2);
+      for (const pod of pods) pod.kill();
+      if (!keepsVolumes) volumes = volumes.map(() => new Volume());
+      yield gap(random);
+    }
   },
 
   *'drained node with most of the pods'(service, random) {

@@ -98,7 +98,7 @@ export const DISASTERS = {
     const backup: Snapshot = { zxid: server.lastZxid, pieces: [...server.snapshot()] };
     const kept = [...service.promised].filter((path) => server.tree.find(path) !== undefined);
     const lost = [...service.pods];
-    for (const pod of lost) pod.kill();
+    yield* stopAll(service, random);
     service.promised.clear();
     for (const path of kept) service.promised.add(path);
     const restoredCount = between(random, 1, lost.length);
@@ -113,6 +113,14 @@ export const DISASTERS = {
     service.settings = { ...service.settings, autocreate: true };
   },
 
+  *'service without volumes, stopped and started'(service, random) {
+    const count = service.pods.length;
+    yield* stopAll(service, random);
+    service.promised.clear();
+    yield gap(random);
+    yield* service.joined(...Array.from({ length: count }, () => service.start(random)));
+  },
+
   *'new pods that see the end of a dead ensemble'(service, random) {
     const [last, ...lost] = shuffled(random, service.pods) as [Pod, ...Pod[]];
     for (const pod of lost) pod.kill();
@@ -123,6 +131,13 @@ export const DISASTERS = {
     yield* service.joined(...fresh, service.start(random));
   },
 } satisfies Record<string, Operation>;
+
+/** Stops all pods at once, by `process.exit()` or by SIGKILL. */
+function* stopAll(service: Service, random: Random): Script {
+  const pods = [...service.pods];
+  if (chance(random, 500)) yield* service.exit(random, pods);
+  else for (const pod of pods) pod.kill();
+}
 
 /**
  * Restores the volume of one pod, which may have been the only voter at the time. The others run,

@@ -19,6 +19,16 @@ export const MUTANTS: readonly Mutant[] = [
     'isLeaving && !(votes && needsLeavers)',
     'isLeaving',
   ]),
+  mutant('oldest-keep-their-votes', 'new members take no votes from healthy old ones', [
+    'membership-plan',
+    'return isSettled ?',
+    'return isSettled && voters.length === 0 ?',
+  ]),
+  mutant('no-probation', 'new members take the majority as soon as they are synchronized', [
+    'membership-plan',
+    'isDependable(member) && member.isProven',
+    'isDependable(member)',
+  ]),
   mutant('restart-shrinks-to-two', 'three voters become two if one of them stops', [
     'membership-plan',
     '  if (awaitsOne &&',

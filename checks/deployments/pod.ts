@@ -6,6 +6,8 @@ import type { ByteChannel } from '@quorate/zab';
 import type { Host, LocalServer, LocalServerOptions, Settings, SocketHandler } from '../../packages/node/src/instance/host.ts';
 import { randomId } from '../../packages/node/src/instance/identity.ts';
 import { Instance } from '../../packages/node/src/instance/instance.ts';
+import { EXIT_TIMEOUT_MS } from '../../packages/service/src/places/exit-listener.ts';
+import { GOODBYE_MS } from '../../packages/service/src/places/thread/messages.ts';
 import { HostClock, SimProcess } from '../../packages/testkit/src/world/sim-process.ts';
 import type { Station } from './network.ts';
 import type { Volume } from './volume.ts';
@@ -43,6 +45,7 @@ export class Pod implements Station {
   readonly #options: PodOptions;
   readonly #random: Random;
   readonly #diskMs: number;
+  #isClosing = false;
 
   constructor(world: World, options: PodOptions) {
     const { name, settings, volume, side } = options;
@@ -85,7 +88,20 @@ export class Pod implements Station {
   /** Sends SIGTERM. The pod exits when its member has closed. */
   terminate(): void {
     this.#world.note(this.name, 'SIGTERM', 'fault');
-    this.process.enter(() => this.instance.close((done) => this.process.setTimer(this.#diskMs, done)));
+    this.process.enter(() => this.#close());
+  }
+
+  /** Calls `process.exit()`. The coordinator's listener takes its two steps, for a limited time. */
+  exit(): void {
+    this.#world.note(this.name, 'process.exit()', 'fault');
+    this.process.enter(() => {
+      const impatience = this.process.setTimer(EXIT_TIMEOUT_MS - GOODBYE_MS, () => this.#close());
+      this.process.setTimer(EXIT_TIMEOUT_MS, () => this.kill());
+      this.instance.retire(() => {
+        impatience.cancel();
+        this.#close();
+      });
+    });
   }
 
   /** @param isSilent true if the machine dies too, so that no connection is reset. */
@@ -101,6 +117,11 @@ export class Pod implements Station {
     this.#world.noteSpan(this.name, 'blocked', forMs);
     this.process.pause();
     this.#world.clock.setTimer(forMs, () => this.process.resume());
+  }
+
+  #close(): void {
+    if (!this.#isClosing) this.instance.close((done) => this.process.setTimer(this.#diskMs, done));
+    this.#isClosing = true;
   }
 
   #host(): Host {

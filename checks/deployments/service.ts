@@ -96,6 +96,13 @@ export class Service {
     yield* this.until(() => !pod.isAlive, `${pod.name} exits`);
   }
 
+  /** Lets pods call `process.exit()` at about the same time, and waits until they have ended. */
+  *exit(random: Random, pods: readonly Pod[]): Script {
+    const spreadMs = pick(random, [0, 20, 500]);
+    for (const pod of pods) this.world.clock.setTimer(millis(random, 0, spreadMs), () => pod.exit());
+    yield* this.until(() => pods.every(({ isAlive }) => !isAlive), 'the pods exit');
+  }
+
   /** Waits until `joinEnsemble` has resolved in these pods. */
   joined(...pods: readonly Pod[]): Script {
     return this.until(() => pods.every(({ hasJoined }) => hasJoined), `${pods.map(({ name }) => name).join(', ')} get ready`);

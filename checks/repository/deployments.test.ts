@@ -74,6 +74,43 @@ test('settled instances seldom call each other, unless an address is silent', ()
   expect(callsInAMinute()).toBeGreaterThan(3 * 2 * 8);
 });
 
+test.each([
+  ['leader', 'are killed'],
+  ['follower', 'are killed'],
+  ['leader', 'die in silence'],
+  ['follower', 'die in silence'],
+])("a %s closes well within Docker's 10 s if the others %s", (role, fate) => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  const last = service.pods.find(({ isLeading }) => isLeading === (role === 'leader')) as Pod;
+  for (const pod of service.pods.filter((each) => each !== last)) pod.kill(fate === 'die in silence');
+  // The replacement stays, so the last voter has somebody to wait for.
+  service.start(random);
+  last.terminate();
+  world.clock.advance(6_500);
+  expect(last.isAlive).toBe(false);
+  expect(world.events.map(({ text }) => text)).toContain('stopping without a leader, although others may need this instance');
+});
+
+test('new members take the majority by one change, and keep it under another leader', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const deploy = (): Pod[] => [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...deploy()));
+  const green = deploy();
+  world.play(service.joined(...green));
+  const since = world.events.length;
+  for (let leaders = 0; leaders < 4; leaders++) {
+    world.clock.advance(20_000);
+    const { process, instance } = service.pods.find(({ isLeading }) => isLeading) as Pod;
+    process.enter(() => instance.server?.handOver());
+  }
+  const changes = world.events.slice(since).filter(({ text }) => text.startsWith('changing the members'));
+  expect(changes.map(({ text }) => text)).toEqual([expect.stringMatching(/: promote \d, demote \d \(older\)$/)]);
+  for (const { instance } of green) expect(instance.config.voters).toContain(instance.server?.sid);
+});
+
 test('a seed always gives the same history', () => {
   expect(play(drawHistory(2)).record).toEqual(play(drawHistory(2)).record);
 });

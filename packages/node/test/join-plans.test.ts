@@ -18,12 +18,15 @@ const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', j: 'JOINING',
 
 /**
  * Parses members with sids from 1. Each letter gives a member's health. A capital marks a voter,
- * and `!` marks a member that is leaving.
+ * and `!` marks a member that is leaving. A digit is the deployment that has brought the member,
+ * and `?` marks one that is not proven.
  */
 function parse(text: string): MemberState[] {
-  return text.split(' ').map(([letter = '', mark], index) => {
+  return text.split(' ').map(([letter = '', ...marks], index) => {
     const lower = letter.toLowerCase();
-    return { sid: index + 1, votes: letter !== lower, health: HEALTHS[lower] as Health, isLeaving: mark === '!' };
+    const health = HEALTHS[lower] as Health;
+    const standing = { admitted: Number(marks.join('').match(/\d/) ?? 0), isProven: health === 'READY' && !marks.includes('?') };
+    return { sid: index + 1, votes: letter !== lower, health, isLeaving: marks.includes('!'), ...standing };
   });
 }
 
@@ -64,6 +67,16 @@ describe('planMembership', () => {
     ['a spare replaces a voter that cannot synchronize', 'R R J r', { promote: [4], demote: [3] }],
     ['three keep a gone voter without a spare', 'R R G', {}],
     ['five become three without a spare', 'R G R G R', { demote: [2, 4] }],
+    ['the newest members become a majority', 'R R R R1 R1 r1', { promote: [6], demote: [3] }],
+    ['a majority is enough', 'R R R R R r1 r1 r1 r1 r1', { promote: [6, 7, 8], demote: [3, 4, 5] }],
+    ['the oldest voter gives way', 'R2 R R1 r3', { promote: [4], demote: [2] }],
+    ['the leader does not give way', 'R R R R1 R1 r1', { promote: [6], demote: [2] }, { leader: 3 }],
+    ['the only voter does not give way', 'R r1', {}],
+    ['too few new members displace nobody', 'R R R R R r1 r1', {}],
+    ['an unproven member displaces nobody', 'R R R R1 R1 r1?', {}],
+    ['nobody gives way while a newer member has crashed', 'R R R a1 R2 R2 r2', {}],
+    ['an older member that has stopped does not matter', 'R1 R1 R1 a R2 R2 r2', { promote: [7], demote: [3] }],
+    ['the newest proven spare takes a vote', 'R R A r1 r2 r3?', { promote: [5], demote: [3] }],
     ['only an observer that is gone is removed', 'R R R a j g', { remove: [6] }],
     ['absent observers are limited', `R${' a'.repeat(ABSENT_OBSERVERS_MAX + 2)}`, { remove: [2, 3] }],
     ['a change does not reuse the sid that it frees', 'R R R g', { admit: [5], remove: [4] }, { applicants: 1 }],
@@ -77,7 +90,9 @@ describe('planMembership', () => {
   const toleranceOf = (voters: readonly MemberState[]): number => voters.filter(isDependable).length - Math.floor(voters.length / 2) - 1;
 
   test('a change keeps a quorum, never weakens the ensemble, and is not taken back', () => {
-    const others = fc.array(fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G!'.split(' ')), { maxLength: 10 });
+    const state = fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G! R? r?'.split(' '));
+    const member = fc.tuple(state, fc.nat(3)).map((parts) => parts.join(''));
+    const others = fc.array(member, { maxLength: 10 });
     const limits = fc.record({ votersMin: fc.constantFrom(1, 3), votersMax: fc.constantFrom(3, 5, 7) });
     const property = fc.property(fc.constantFrom('R', 'R!'), others, limits, (first, rest, limit) => {
       const members = parse([first, ...rest].join(' '));
@@ -94,9 +109,13 @@ describe('planMembership', () => {
       if (!before.every(isDependable)) expect(after.length).toBeLessThanOrEqual(before.length);
       if (first === 'R') expect(demote).not.toContain(1);
       const again = planMembership({ leader: 1, members: next, applicants: 0 }, limit);
-      // Only growth may follow, once the absent voters are replaced.
-      if (before.length % 2 === 1) expect(again.demote).toEqual([]);
-      if (before.every(isDependable)) expect(again.promote).toEqual([]);
+      // Only growth may follow, once the absent voters are replaced, or newer members take over.
+      const admissionsOf = (sids: readonly number[]) => members.filter(({ sid }) => sids.includes(sid)).map(({ admitted }) => admitted);
+      if (before.length % 2 === 1 && again.demote.length > 0) {
+        expect(again.promote).toHaveLength(again.demote.length);
+        expect(Math.min(...admissionsOf(again.promote))).toBeGreaterThan(Math.max(...admissionsOf(again.demote)));
+      }
+      if (before.every(isDependable) && before.length === after.length) expect(again.promote).toEqual([]);
     });
     fc.assert(property, { numRuns: 1_000 });
   });

@@ -12,12 +12,12 @@ import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
 import { safeLogger } from './logger.js';
+import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
 import { openPlace, type Where } from './places/open-place.js';
 import type { Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
 const CLOSE_TIMEOUT_MS = 5_000;
-const EXIT_TIMEOUT_MS = 5_000;
 
 export interface CoordinatorOptions extends AbortOptions {
   /** The path below which the coordinator has its znodes. The default is `/quorate`. */

@@ -4,6 +4,7 @@ import { type Config, hasQuorum, type Server, type Sid } from '@quorate/server';
 import type { Directory } from './directory.js';
 import type { Phase, Settled } from './greeting.js';
 import type { Host, Settings } from './host.js';
+import type { Identity } from './identity.js';
 import {
   type Health,
   hasDependableQuorum,
@@ -14,7 +15,11 @@ import {
 } from './membership-plan.js';
 import { idOf, plannedConfig, sidOf } from './roster.js';
 
+/** The ticks for which a member must stay synchronized before it displaces a healthy voter. */
+export const PROBATION_TICKS = 10;
+
 interface AutopilotOptions {
+  readonly identity: Identity;
   readonly directory: Directory;
   readonly host: Host;
   readonly settings: Settings;
@@ -26,6 +31,8 @@ export class Autopilot {
   readonly #options: AutopilotOptions;
   /** The time since which each member has not been synchronized. */
   readonly #absentSinceMs = new Map<Sid, number>();
+  /** The time since which each of the other members has been synchronized. */
+  readonly #readySinceMs = new Map<Sid, number>();
   /** The voters that were absent or leaving at the last step; undefined before the first step. */
   #doubtful: readonly Sid[] | undefined;
   #pausedUntilMs = 0;
@@ -77,20 +84,30 @@ export class Autopilot {
   }
 
   #observe(config: Config, ownPhase: Phase): MemberState[] {
-    const { directory, host } = this.#options;
+    const { directory, host, identity, settings } = this.#options;
+    const nowMs = host.clock.now();
     const sids = membersOf(config);
     const { readyServers } = this.#server;
     const absent = sids.filter((sid) => !readyServers.includes(sid));
     for (const sid of this.#absentSinceMs.keys()) if (!absent.includes(sid)) this.#absentSinceMs.delete(sid);
     for (const sid of absent) {
       if (this.#absentSinceMs.has(sid)) continue;
-      this.#absentSinceMs.set(sid, host.clock.now());
+      this.#absentSinceMs.set(sid, nowMs);
       directory.probeInstance(idOf(config, sid));
     }
+    for (const sid of this.#readySinceMs.keys()) if (!readyServers.includes(sid)) this.#readySinceMs.delete(sid);
+    for (const sid of readyServers) if (!this.#readySinceMs.has(sid)) this.#readySinceMs.set(sid, nowMs);
     return sids.map((sid) => {
       const id = idOf(config, sid);
-      const phase = sid === this.#server.sid ? ownPhase : (directory.greetingOf(id)?.phase ?? 'RUNNING');
-      return { sid, votes: config.voters.includes(sid), health: this.#healthOf(sid, id), isLeaving: phase !== 'RUNNING' };
+      const known = sid === this.#server.sid ? { admission: identity.admission, phase: ownPhase } : directory.greetingOf(id);
+      return {
+        sid,
+        votes: config.voters.includes(sid),
+        health: this.#healthOf(sid, id),
+        isLeaving: (known?.phase ?? 'RUNNING') !== 'RUNNING',
+        admitted: known?.admission?.version ?? 0,
+        isProven: nowMs - (this.#readySinceMs.get(sid) ?? nowMs) >= PROBATION_TICKS * settings.tickTimeMs,
+      };
     });
   }
 
@@ -174,7 +191,7 @@ function replacesVoters({ promote, demote }: MembershipPlan, members: readonly M
 function describe({ admit, promote, demote, remove }: MembershipPlan, members: readonly MemberState[]): string {
   const reasonOf = ({ health, isLeaving }: MemberState): string => {
     if (isLeaving) return 'leaving';
-    return { READY: 'surplus', JOINING: 'not synchronized', ABSENT: 'absent', GONE: 'gone' }[health];
+    return { READY: promote.length > 0 ? 'older' : 'surplus', JOINING: 'not synchronized', ABSENT: 'absent', GONE: 'gone' }[health];
   };
   return [
     ...admit.map((sid) => `admit ${sid}`),

@@ -34,6 +34,12 @@ const RESTING_STEPS_PER_TICK = 2;
  */
 const SKIPPED_ROUNDS_MAX = 9;
 
+/**
+ * The time without a leader after which a stopping instance waits no longer. Only a leader can take
+ * its vote, and Docker kills a container 10 s after SIGTERM.
+ */
+const LEADERLESS_MS_MAX = 3_000;
+
 export interface InstanceHandler {
   /** Called at each step, with the reason why the instance is not ready, if there is one. */
   onStep(reason: string | undefined): void;
@@ -62,6 +68,8 @@ export class Instance {
   #wasReady = false;
   /** The latest reason why a confirmation is incomplete. */
   #doubt: string | undefined;
+  /** The time of the first step since which the server has not served; undefined if it serves. */
+  #leaderlessSinceMs: number | undefined;
   #stepsSinceRefresh = 0;
   #skippedRounds = 0;
   /** True if the last step found nothing to do or to wait for. */
@@ -150,10 +158,11 @@ export class Instance {
     );
   }
 
-  /** Gives up leadership and vote. Calls `done` once the leader agrees, or the time is up. */
+  /** Gives up leadership and vote. Calls `done` once the leader agrees, or waiting is futile. */
   retire(done: () => void): void {
     if (this.phase === 'RUNNING') this.#announce('LEAVING');
-    this.#waits.until(() => this.server === undefined || this.#isReleased, done, this.#host.clock.now() + this.#settings.leaveTimeoutMs);
+    const untilMs = this.#host.clock.now() + this.#settings.leaveTimeoutMs;
+    this.#waits.until(() => this.server === undefined || this.#isReleased || this.#isStranded, done, untilMs);
   }
 
   /** Retires and ends. `endSessions` runs while the server still serves. */
@@ -161,15 +170,13 @@ export class Instance {
     const { leaveTimeoutMs } = this.#settings;
     const untilMs = this.#host.clock.now() + leaveTimeoutMs;
     const stop = (isInTime: boolean): void => {
-      if (!isInTime && !this.#isEnding)
-        this.#host.log.warn({ sid: this.server?.sid }, `stopping after ${leaveTimeoutMs} ms, although others may need this instance`);
+      const why = isInTime ? 'without a leader' : `after ${leaveTimeoutMs} ms`;
+      if (!this.#mayStop) this.#host.log.warn({ sid: this.server?.sid }, `stopping ${why}, although others may need this instance`);
       this.#end(undefined);
     };
     if (this.phase === 'RUNNING') this.#announce('LEAVING');
-    endSessions(() => {
-      this.#announce('CLOSING');
-      this.#waits.until(() => this.#mayStop, stop, untilMs);
-    });
+    endSessions(() => this.#announce('CLOSING'));
+    this.#waits.until(() => this.#isStranded || (this.phase === 'CLOSING' && this.#mayStop), stop, untilMs);
   }
 
   /** Continues without a lost majority. The survivors first get time to notice, reply and elect. */
@@ -196,6 +203,7 @@ export class Instance {
       const reason = this.#membership.step();
       if (this.#isEnding) return;
       this.#doubt = undefined;
+      this.#leaderlessSinceMs = this.server?.status.serving ? undefined : (this.#leaderlessSinceMs ?? this.#host.clock.now());
       this.#keepReady();
       this.#waits.check();
       this.#isResting = reason === undefined && this.#mayRest;
@@ -287,6 +295,10 @@ export class Instance {
   /** True if the leader can do without this instance, and plans no further change. */
   get #isReleased(): boolean {
     return this.#membership.member?.settled?.leaving.includes(this.id) === true;
+  }
+
+  get #isStranded(): boolean {
+    return this.#leaderlessSinceMs !== undefined && this.#host.clock.now() - this.#leaderlessSinceMs >= LEADERLESS_MS_MAX;
   }
 
   get #mayStop(): boolean {

@@ -5,6 +5,7 @@
  * - Only a synchronized member gains a vote.
  * - The voters change only if a quorum of the new ones is synchronized and stays.
  * - The voters grow only if all of them are synchronized and stay.
+ * - The newest members get a majority of the votes, once they have proven themselves.
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
  */
 
@@ -33,6 +34,10 @@ export interface MemberState {
   readonly health: Health;
   /** True if the member has announced that it is stopping. */
   readonly isLeaving: boolean;
+  /** The version of the configuration that has admitted it. A newer member has a higher one. */
+  readonly admitted: number;
+  /** True if it has been synchronized for a while without a break. */
+  readonly isProven: boolean;
 }
 
 export interface Situation {
@@ -73,9 +78,29 @@ export function planMembership(situation: Situation, limits: VoterLimits): Membe
 function chooseVoters({ leader, members }: Situation, limits: VoterLimits): readonly MemberState[] {
   const voters = members.filter(({ votes }) => votes);
   const spares = members.filter((member) => !member.votes && isDependable(member));
-  const candidates = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || a.sid - b.sid);
+  const candidates = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || byMerit(a, b));
   const chosen = candidates.slice(0, countVoters(voters, candidates, limits));
-  return hasDependableQuorum(chosen) ? chosen : voters;
+  if (!hasDependableQuorum(chosen)) return voters;
+  const isSettled = chosen.length === voters.length && chosen.every((member) => member.votes && isDependable(member));
+  return isSettled ? rejuvenated(chosen, { leader, members }) : chosen;
+}
+
+/**
+ * Returns voters of which the newest members are a majority, because a deployment stops the oldest
+ * ones, and may kill them all at once. The leader keeps its vote. Nothing changes while any newer
+ * member is unproven or has stopped, because its release may be one that crashes.
+ */
+function rejuvenated(voters: readonly MemberState[], { leader, members }: Omit<Situation, 'applicants'>): readonly MemberState[] {
+  const byAge = members.filter(isDependable).sort((a, b) => b.admitted - a.admitted || Number(b.votes) - Number(a.votes));
+  const newest = byAge.slice(0, Math.floor(voters.length / 2) + 1);
+  const heirs = newest.filter(({ votes }) => !votes);
+  const elders = byAge.filter((member) => member.votes && member.sid !== leader && !newest.includes(member));
+  if (heirs.length === 0 || elders.length < heirs.length) return voters;
+  const displaced = elders.slice(-heirs.length);
+  const newer = members.filter(({ admitted }) => displaced.every((elder) => admitted > elder.admitted));
+  if (!newest.every((member) => newer.includes(member))) return voters;
+  if (!newer.every((member) => isDependable(member) && member.isProven)) return voters;
+  return [...voters.filter((voter) => !displaced.includes(voter)), ...heirs];
 }
 
 /** Returns the number of voters that survives the most failures. A tie changes nothing. */
@@ -106,6 +131,11 @@ function rankOf({ sid, votes, health, isLeaving }: MemberState, leader: Sid): nu
   if (health !== 'READY') return health === 'JOINING' ? 3 : 4;
   if (!votes) return 2;
   return sid === leader ? 0 : 1;
+}
+
+/** Orders candidates of one rank: the proven ones first, and of those the newest. */
+function byMerit(a: MemberState, b: MemberState): number {
+  return Number(b.isProven) - Number(a.isProven) || b.admitted - a.admitted || a.sid - b.sid;
 }
 
 export function oddAtMost(count: number): number {

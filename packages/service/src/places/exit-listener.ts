@@ -11,6 +11,9 @@ import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import { awaitStage, Stage, uptimeMs } from './exit-stage.js';
 import { GOODBYE_MS, type ToThread } from './thread/messages.js';
 
+/** The default of `exitTimeoutMs`. It is half of the time that Docker gives a container. */
+export const EXIT_TIMEOUT_MS = 5_000;
+
 /** The property that identifies our listener, even that of another copy of this package. */
 const DEPARTURES = Symbol.for('quorate.departures');
 

@@ -548,6 +548,9 @@ importers:
       '@quorate/recipes':
         specifier: workspace:*
         version: link:../recipes
+      '@quorate/server':
+        specifier: workspace:*
+        version: link:../server
       croner:
         specifier: ^11.2.0
         version: 11.2.0

@@ -61,9 +61,13 @@ export class Volume {
       saveIdentity: (identity, done) => slowly(() => Object.assign(this, { identity }), done),
       deleteStore: (done) => replace(() => EMPTY, done),
       setStoreAside: (_, done) => replace(() => EMPTY, done),
-      detachStore: (done) => replace(() => detachedImage(this.image), done),
+      detachStore: (done) => replace(() => detachedImage(this.image, process.wallNow()), done),
       restoreStore: (done) =>
-        replace(() => detachedImage({ ...EMPTY, snapshot: this.backup, acceptedEpoch: epochOf((this.backup as Snapshot).zxid) }), done),
+        replace(
+          () =>
+            detachedImage({ ...EMPTY, snapshot: this.backup, acceptedEpoch: epochOf((this.backup as Snapshot).zxid) }, process.wallNow()),
+          done,
+        ),
       deleteBackup: (done) => slowly(() => Object.assign(this, { backup: undefined }), done),
     };
   }

@@ -34,6 +34,7 @@ no preparation: it starts once all voters are reachable and all their directorie
   --import             import the Apache ZooKeeper data in DIR, once; Apache's files are not modified
   --abandon-voters     start without the other voters, if they are lost for good; writes that only
                        they have are lost, and they can rejoin only with empty directories
+  --min-fencing-token N  as the leader, raise zxids and fencing tokens to at least N; the store keeps that
   --join HOST:PORT,…   add this server to the running ensemble with these client addresses, unless it
                        is a member; zoo.cfg needs only this server's own server.N line
   --join-auth-file FILE  the user:password that may reconfigure (default: $QUORATE_JOIN_AUTH)
@@ -66,6 +67,7 @@ export const serveOptions = {
   create: { type: 'boolean' },
   import: { type: 'boolean' },
   'abandon-voters': { type: 'boolean' },
+  'min-fencing-token': { type: 'string' },
   join: { type: 'string' },
   'join-auth-file': { type: 'string' },
   'join-tls': { type: 'boolean' },
@@ -171,6 +173,7 @@ function configOf(args: readonly string[], io: Io): Served {
     if (!isOverridden(note, { adminPort: values['admin-port'], joins: values.join !== undefined }))
       io.stderr.write(`${file ?? 'quorate'}: ${note}\n`);
   const { data, memory, host, port, sid, words, audit, log, 'tick-time': tickTime, 'metrics-port': metricsPort } = values;
+  const minToken = values['min-fencing-token'];
   if (data !== undefined && memory === true) throw new UsageError('--data and --memory exclude each other');
   return {
     apacheLogDir,
@@ -181,6 +184,7 @@ function configOf(args: readonly string[], io: Io): Served {
       ...(file !== undefined && { autocreate: config.autocreate ?? true }),
       ...(values.create === true && { autocreate: true }),
       ...(values['abandon-voters'] === true && { abandonVoters: true }),
+      ...(minToken !== undefined && { minFencingToken: numberOf('--min-fencing-token', minToken) }),
       blockingFlush: values['no-blocking-flush'] !== true,
       ...storeOf(config.dataDir, data, memory),
       ...(sid !== undefined && { sid: numberOf('--sid', sid) }),

@@ -14,6 +14,7 @@ export { FULL_VERSION } from './monitoring/server-version.js';
 export { startFileServer } from './places/file-server.js';
 export { directoryOf } from './places/file-url.js';
 export { localConnector } from './places/local-connector.js';
+export { type PlainUserHost, screeningPlainUsers } from './places/plain-users.js';
 export { SocketDirectory } from './places/socket-directory.js';
 export { ensureFormatted } from './server-parts.js';
 export { listenAt } from './sockets/listen-port.js';

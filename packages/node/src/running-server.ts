@@ -11,6 +11,7 @@ import {
   type ServerOptions,
   type Sid,
   type Surroundings,
+  type TokenPolicy,
   type Transport,
   VotersAbandonedError,
 } from '@quorate/server/internal';
@@ -62,6 +63,7 @@ export interface EarlyParts {
   readonly watch?: ((server: Server) => void) | undefined;
   /** Returns what the server's reports add; by default its own disk. */
   readonly surroundings?: () => Surroundings;
+  readonly tokens?: TokenPolicy;
 }
 
 /** A running server. */
@@ -97,7 +99,7 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport, { timings, store, watch, surroundings }: EarlyParts = {}) {
+  constructor(config: ServerConfig, transport: Transport, { timings, store, watch, surroundings, tokens }: EarlyParts = {}) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -108,7 +110,7 @@ export class RunningServer {
     this.#timings = timings;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
-    this.#server = new Server(this.#serverOptions(transport, watch));
+    this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens });
     this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: diskOf(config.dataDir) } }));
     watch?.(this.#server);
     this.#timings?.countsOf(this.#server);

@@ -7,6 +7,7 @@ import { epochOf, formatConfig, isProtocolError, type Zxid } from '@quorate/prot
 import {
   type Completion,
   type Config,
+  epochAfterLoss,
   type FoundingOptions,
   type Mark,
   MemoryNetwork,
@@ -80,23 +81,33 @@ export async function prepareStore(
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
-  const restored = begin && withoutMembers(begin);
+  const restored = begin && restoredFrom(begin);
   onFormerVoters?.(restored?.voters ?? []);
-  if (restored !== undefined) await fill(storage, restored.snapshot);
+  if (restored !== undefined) await fill(storage, restored);
   // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));
   return name;
 }
 
-/** Returns a backup without the members of its ensemble, and the voters among them. */
-function withoutMembers(snapshot: Snapshot): { readonly snapshot: Snapshot; readonly voters: readonly Sid[] } {
+/** A backup without the members of its ensemble. */
+interface Restored {
+  readonly snapshot: Snapshot;
+  /** The voters among those members. */
+  readonly voters: readonly Sid[];
+  readonly acceptedEpoch: number;
+}
+
+function restoredFrom(snapshot: Snapshot): Restored {
+  const epoch = epochOf(snapshot.zxid);
   try {
     const database = databaseOf({ snapshot, runs: [] });
     const voters = membersIn(database)?.voters ?? [];
-    return { voters, snapshot: forgetMembers(database) ? { zxid: snapshot.zxid, pieces: [...database.snapshot()] } : snapshot };
+    const acceptedEpoch = epochAfterLoss(database.tree, epoch, realClock.wallNow());
+    const pieces = forgetMembers(database) ? [...database.snapshot()] : snapshot.pieces;
+    return { voters, acceptedEpoch, snapshot: { zxid: snapshot.zxid, pieces } };
   } catch (error) {
     // The server reports an unreadable snapshot when it starts.
-    if (isProtocolError(error)) return { snapshot, voters: [] };
+    if (isProtocolError(error)) return { snapshot, voters: [], acceptedEpoch: epoch };
     throw error;
   }
 }
@@ -141,11 +152,10 @@ function checkUnused({ acceptedEpoch, mark, snapshot, runs, damage }: StoredImag
 }
 
 /** Writes a snapshot and its epochs into an empty store. */
-async function fill(storage: Storage, snapshot: Snapshot): Promise<void> {
-  const epoch = epochOf(snapshot.zxid);
-  await completed((done) => storage.saveAcceptedEpoch(epoch, done));
+async function fill(storage: Storage, { snapshot, acceptedEpoch }: Restored): Promise<void> {
+  await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
   await completed((done) => storage.installSnapshot(snapshot, [], done));
-  await completed((done) => storage.saveCurrentEpoch(epoch, done));
+  await completed((done) => storage.saveCurrentEpoch(epochOf(snapshot.zxid), done));
 }
 
 export function recovered(storage: Storage): Promise<StoredImage> {

@@ -24,6 +24,7 @@ import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quora
 import type { Broadcast } from './broadcast.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ClientLink } from './connections/port-host.js';
+import type { TokenKeeper } from './fencing/token-keeper.js';
 import { Leadership, NO_CXID } from './leader/leadership.js';
 import type { QuotaPolicy } from './leader/quota.js';
 import type { ReconfigPolicy } from './leader/reconfig.js';
@@ -47,6 +48,7 @@ export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader
   readonly quotas: QuotaPolicy;
   readonly containerNeverUsedMaxMs: number;
   readonly reconfig?: ReconfigPolicy | undefined;
+  readonly tokens?: TokenKeeper | undefined;
   readonly onConfig?: ((config: Config) => void) | undefined;
   readonly onStatus: (status: Status) => void;
   readonly onSessionEnd?: ((end: SessionEnd) => void) | undefined;
@@ -255,6 +257,7 @@ export class Member implements Application, QuickRestart {
       this.#syncs.repeatAll();
     } else {
       if (status.state === 'LEADING') this.#leader.leadership = this.#newLeadership(status.epoch);
+      this.#leader.leadership?.beginEpoch();
       if (this.#recordsConfig) this.#leader.leadership?.recordConfig();
       this.#front.onTermBegun();
     }
@@ -286,6 +289,7 @@ export class Member implements Application, QuickRestart {
       quotas,
       saslAcls: sasl !== undefined && sasl.inAcls !== false,
       reconfig: this.#options.reconfig,
+      tokens: this.#options.tokens,
       scheduleHandOver: this.#options.scheduleHandOver,
       tell: (to, message) => this.#leader.tell(to, message),
     });

@@ -3,7 +3,7 @@
  * does no I/O itself; the clock, transport and storage are passed in.
  */
 import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
-import { ErrorCode, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
 import {
@@ -24,6 +24,8 @@ import {
 import type { ClientPort } from './connections/client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 import type { ClientLink } from './connections/port-host.js';
+import { clockToken } from './fencing/first-epoch.js';
+import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
@@ -47,6 +49,8 @@ export interface ServerOptions extends ChosenOptions {
    * stores that are already marked count.
    */
   readonly founding?: FoundingOptions;
+  /** @internal */
+  readonly tokens?: TokenPolicy | undefined;
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /**
@@ -113,7 +117,7 @@ export class Server {
     if (!(minSessionTimeoutMs > 0 && minSessionTimeoutMs <= maxSessionTimeoutMs)) {
       throw new TypeError('minSessionTimeoutMs must be above 0 and not above maxSessionTimeoutMs');
     }
-    const { sid, clock, superDigest, reconfigEnabled = false, standaloneEnabled = false } = options;
+    const { sid, clock, superDigest, reconfigEnabled = false, standaloneEnabled = false, tokens, minFencingToken = 0 } = options;
     const onFailure = (error: Error): void => this.#fail(error);
     const server = this;
     const isStandalone = membersOf(options.config).length === 1 && (standaloneEnabled || !reconfigEnabled);
@@ -163,6 +167,7 @@ export class Server {
         isChanging: () => this.#replica.isChanging,
         isQuorumReady: (config) => this.#replica.isQuorumReady(config),
       },
+      tokens: tokens && new TokenKeeper(tokens, minFencingToken),
       onConfig: options.onConfig,
       onStatus: (status) => {
         if (status.serving) this.#heard.clear();
@@ -195,6 +200,7 @@ export class Server {
       application: this.#member,
       quickRestart: this.#member,
       copyBytes: false,
+      afterEpoch: epochOf(Math.max(minFencingToken, tokens?.beginsAtClock === true ? clockToken(clock.wallNow()) : 0) as Zxid),
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
       ...(initLimit !== undefined && { initLimit }),

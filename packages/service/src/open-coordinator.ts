@@ -4,10 +4,12 @@ import type { ClientLogger } from '@quorate/client';
 import { realClock } from '@quorate/ports';
 import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';
 import type { Context } from './coordinator/context.js';
 import { Coordinator } from './coordinator/coordinator.js';
+import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
 import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
@@ -37,6 +39,8 @@ export interface CoordinatorOptions extends AbortOptions {
    * holds pass on. It applies to `file:` and `join`. The default is 5,000, and 0 switches it off.
    */
   readonly exitTimeoutMs?: number | undefined;
+  /** The least fencing token from the next start of the server on, for `file:` and `join`. */
+  readonly minFencingToken?: number | undefined;
 }
 
 /**
@@ -51,7 +55,7 @@ export interface CoordinatorOptions extends AbortOptions {
  */
 export async function openCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
   checkCoordinatorOptions(options);
-  const { root = '/quorate', acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, signal } = options;
+  const { root = '/quorate', acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, minFencingToken, signal } = options;
   const logger = safeLogger(options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
   let opened: Coordinator | undefined;
@@ -59,10 +63,11 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
   const { exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS } = options;
   const abortUser = (): void => tasks.abort(new RecipeError('DISPOSED', 'the process exits'));
   const exit = timeoutMs === 0 ? undefined : { timeoutMs, abortUser };
-  const place = await openPlace(where, { logger, signal, exit, closeUser: async () => opened?.close() });
+  const place = await openPlace(where, { logger, signal, exit, minFencingToken, closeUser: async () => opened?.close() });
   let sessions: Sessions | undefined;
   try {
     sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
+    if (place.hasSeparateServers === true) await warnIfUnused(sessions, { root, logger, signal });
     await sessions.run(async (client, either) => {
       for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(joinPath(root, folder), { acl, signal: either });
     }, signal);
@@ -72,6 +77,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     const context: Context = {
       sessions,
       tasks,
+      tokens: new FencingTokens(sessions, place.hasTokenSpans === true, logger),
       root,
       acl,
       instance: { host: hostname(), pid: process.pid },
@@ -108,6 +114,7 @@ function checkCoordinatorOptions(options: CoordinatorOptions): void {
     'sessionTimeoutMs',
     'closeTimeoutMs',
     'exitTimeoutMs',
+    'minFencingToken',
     'signal',
   ]);
   const { root, acl, logger, registry, sessionTimeoutMs } = options;
@@ -119,6 +126,7 @@ function checkCoordinatorOptions(options: CoordinatorOptions): void {
   checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
   if (sessionTimeoutMs !== undefined) checkWhole('sessionTimeoutMs', sessionTimeoutMs, 1, 2 ** 31 - 1);
   checkOptionalMs('closeTimeoutMs', options.closeTimeoutMs);
+  if (options.minFencingToken !== undefined) checkChosenOption('minFencingToken', options.minFencingToken);
   if (options.exitTimeoutMs !== undefined) checkWhole('exitTimeoutMs', options.exitTimeoutMs, 0, 2 ** 31 - 1);
 }
 

@@ -52,7 +52,7 @@ export interface PeerState {
   readonly durable: { acceptedEpoch: number; currentEpoch: number; lastZxid: Zxid; marked: boolean };
   /** The pending writes on the log lane, oldest first. */
   readonly lane: LaneOrder[];
-  /** The highest acceptedEpoch that any learner has reported. A new epoch must exceed it. */
+  /** The highest acceptedEpoch of any learner, or `afterEpoch`. A new epoch must exceed it. */
   highestEpochSeen: number;
   /**
    * Leaders that were silent while this server followed them. It does not vote for them until it

@@ -48,6 +48,8 @@ export interface PeerOptions {
    * the config against the voters recorded in its store.
    */
   readonly founding?: FoundingOptions | undefined;
+  /** @internal An epoch that every epoch of this server as the leader exceeds. */
+  readonly afterEpoch?: number | undefined;
 }
 
 export class Peer {
@@ -92,6 +94,7 @@ export class Peer {
     const keepsMark = isRecorded || (config.voters.length === 1 && config.voters[0] !== sid);
     const mark = founding === undefined || keepsMark ? image.mark : markAtStart(image, config, founding);
     const peer = new Peer(options, recoverState(image, mark, configs));
+    peer.state.highestEpochSeen = options.afterEpoch ?? 0;
     if (mark !== image.mark) peer.saveMark(mark);
     return peer;
   }

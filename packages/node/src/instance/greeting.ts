@@ -38,6 +38,8 @@ export interface ProcessState {
   readonly disk?: DiskSpace | undefined;
   /** The name of the sender's machine. */
   readonly host?: string | undefined;
+  /** True if all clients of its server read the spans of fencing tokens. */
+  readonly readsSpans?: boolean | undefined;
 }
 
 interface ServerState {
@@ -65,6 +67,7 @@ const GREETING: Shape<Greeting> = {
       sequence: isCount,
       committed: isCount,
       host: optional(isString),
+      readsSpans: optional(isBoolean),
       disk: optional(recordOf<DiskSpace>({ free: Number.isFinite, total: Number.isFinite })),
       server: optional(recordOf<ServerState>({ epoch: optional(isCount), leads: isBoolean, votes: isBoolean, lastZxid: isCount })),
     }),

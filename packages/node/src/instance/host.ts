@@ -5,7 +5,7 @@
 
 import type { Clock, Random } from '@quorate/ports';
 import type { Completion, Config, Server, Sid, Transport } from '@quorate/server';
-import type { DiskSpace } from '@quorate/server/internal';
+import type { DiskSpace, TokenPolicy } from '@quorate/server/internal';
 import type { ByteChannel } from '@quorate/zab';
 import type { Identity } from './identity.js';
 
@@ -52,6 +52,7 @@ export interface LocalServerOptions {
   readonly config: Config;
   /** True if an empty store may found the ensemble. */
   readonly autocreate: boolean;
+  readonly tokens: TokenPolicy;
   readonly transport: Transport;
   /** Called at once with each change of status. */
   onStatus(server: Server): void;
@@ -80,4 +81,6 @@ export interface Settings {
   readonly autopilot: boolean;
   readonly tickTimeMs: number;
   readonly syncLimit: number;
+  /** True if every client of the server is a coordinator, unless `admitPlainUser` is called. */
+  readonly servesCoordinators?: boolean | undefined;
 }

@@ -158,6 +158,11 @@ export class Instance {
     );
   }
 
+  /** Notes a client that takes zxids for fencing tokens. Returns true once it may be served. */
+  admitPlainUser(): boolean {
+    return this.#membership.tokenUsers.admitPlainUser(this.server);
+  }
+
   /** Gives up leadership and vote. Calls `done` once the leader agrees, or waiting is futile. */
   retire(done: () => void): void {
     if (this.phase === 'RUNNING') this.#announce('LEAVING');

@@ -65,7 +65,7 @@ export class LocalMember {
     return { epoch, leads: status.state === 'LEADING', votes: status.votes, lastZxid: lastLoggedZxid };
   }
 
-  start(server: Pick<LocalServerOptions, 'sid' | 'config' | 'autocreate'>, done: Completion): void {
+  start(server: Pick<LocalServerOptions, 'sid' | 'config' | 'autocreate' | 'tokens'>, done: Completion): void {
     const { host, onConfig, onStatus, onEnd } = this.#options;
     const { sid } = server;
     const onViolation = (violation: object): void => host.log.warn({ sid, violation }, 'a peer was cut off');

@@ -16,6 +16,7 @@ import { type Dismissal, Lineage, yieldsToTwin } from './lineage.js';
 import { LocalMember } from './local-member.js';
 import { foundingConfig, holdsSid, sidOf } from './roster.js';
 import { lastEpochOf } from './timeline.js';
+import { TOKENS_ANEW, TokenUsers } from './token-users.js';
 
 export const STEPS_PER_TICK = 5;
 
@@ -36,6 +37,7 @@ interface MembershipOptions {
 
 export class Membership {
   readonly directory: Directory;
+  readonly tokenUsers: TokenUsers;
   phase: Phase = 'RUNNING';
   readonly #options: MembershipOptions;
   readonly #file: IdentityFile;
@@ -65,6 +67,7 @@ export class Membership {
       onGreeting: (greeting, isReply) => this.#onGreeting(greeting, isReply),
       isMember: (id) => sidOf(this.config, id) !== undefined,
     });
+    this.tokenUsers = new TokenUsers(settings, this.directory);
     this.#entry = new Entry({ host, settings, file: this.#file, directory: this.directory, stopServer: this.#stopServer });
     if (identity.config !== undefined) this.#learn(parseConfig(identity.config));
   }
@@ -110,6 +113,7 @@ export class Membership {
         sequence: ++this.#greetingCount,
         committed,
         server: member?.state,
+        readsSpans: this.tokenUsers.readsSpans,
         disk: this.#options.host.disk?.(),
         host: this.#options.host.name,
       },
@@ -123,6 +127,7 @@ export class Membership {
     if (server === undefined) return reason;
     this.#onStatus(server);
     this.#watchOvertaker(server);
+    this.tokenUsers.review(this.config);
     this.member?.step(this.phase);
     return (
       reason ?? (server.status.serving ? undefined : whyNoLeader(server, this.config, this.directory, this.identity.isFounded === true))
@@ -205,9 +210,11 @@ export class Membership {
       onEnd: onFailure,
     });
     this.#member = member;
-    this.#file.run((done) =>
-      member.start({ sid, config: parseConfig(identity.config ?? ''), autocreate: identity.isFounded !== true }, done),
-    );
+    this.tokenUsers.review(this.config);
+    const isFounding = identity.isFounded !== true;
+    if (isFounding && sid === 1 && identity.origin === undefined && !this.tokenUsers.readsSpans) host.log.warn({ sid }, TOKENS_ANEW);
+    const tokens = { beginsAtClock: isFounding, hasPlainUsers: () => this.tokenUsers.hasPlainUsers };
+    this.#file.run((done) => member.start({ sid, config: parseConfig(identity.config ?? ''), autocreate: isFounding, tokens }, done));
   }
 
   readonly #stopServer: Task = (done) => {
@@ -289,6 +296,7 @@ export class Membership {
     }
     if (own.admission === undefined || ensemble === undefined || this.#dismissal !== undefined) return true;
     if (ensemble === own.ensemble) {
+      this.tokenUsers.hear(other);
       if (config !== undefined && config !== this.#known.text) this.#hear(readConfig(config), other);
     } else if (this.directory.greetingOf(id)?.ensemble !== ensemble && own.abandoned?.includes(ensemble) !== true) {
       host.log.error({ address, ensemble, own: own.ensemble }, `an instance of this service belongs to another ensemble: ${address}`);

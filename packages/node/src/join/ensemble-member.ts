@@ -167,6 +167,11 @@ export class EnsembleMember {
     return new Promise((resolve) => this.#instance.retire(() => resolve()));
   }
 
+  /** @internal Notes a client that takes zxids for tokens. Returns true once it may be served. */
+  admitPlainUser(): boolean {
+    return this.#instance.admitPlainUser();
+  }
+
   /** Closes this member's clients, retires it, and stops its server. */
   close(): Promise<void> {
     if (this.#closed === undefined) {

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { realRandom } from '@quorate/ports';
+import { realClock, realRandom } from '@quorate/ports';
 import { type Identity, parseIdentity, randomId } from '../instance/identity.js';
 import { completed, formatStore, recovered, withStore } from '../server-parts.js';
 import { FileDisk } from '../store/file-disk.js';
@@ -72,7 +72,7 @@ export class InstanceFiles {
   /** Of a damaged store, the readable part remains. The mark comes last, so it proves the rest. */
   detachStore(): Promise<void> {
     return withStore(this.storeDir, async (storage) => {
-      const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage));
+      const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage), realClock.wallNow());
       await completed((done) => storage.saveMark(undefined, done));
       await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
       await completed((done) => storage.installSnapshot(snapshot, [], done));

@@ -81,6 +81,8 @@ export interface JoinOptions {
   readonly log?: Logger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
+  /** @internal True if the server's clients are coordinators, which read the spans of tokens. */
+  readonly servesCoordinators?: boolean | undefined;
 }
 
 const DEFAULTS = {
@@ -125,6 +127,7 @@ const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
   leaveTimeoutMs: duration,
   autopilot: flag,
   handleSigterm: flag,
+  servesCoordinators: flag,
   resolve: (name, value) => checkFunction(name, value),
   server: checkServer,
   client: record,

@@ -88,7 +88,7 @@ export class NodeHost implements Host {
     return found.map((entry: string) => (isAddress(entry) ? entry : hostPort(entry, parseAddress(listen).port)));
   }
 
-  async #startServer({ sid, config, autocreate, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
+  async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
     const { server: chosen = {}, tickTimeMs, log } = this.#settings;
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
@@ -108,7 +108,7 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      { watch, surroundings: this.#surroundings },
+      { watch, tokens, surroundings: this.#surroundings },
     );
     this.running = running;
     void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));

@@ -1,23 +1,33 @@
 /** Starts the single server of `file:`, for a service or for a command. */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
 import type { Logger } from '../monitoring/server-log.js';
 import type { RunningServer } from '../running-server.js';
-import { startServer } from '../start-server.js';
+import { startWatchedServer } from '../start-server.js';
 
 /** Sessions expire at a tick, so a short one frees the locks of a dead process on time. */
 const TICK_TIME_MS = 50;
 const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 
+/** The settings of fencing tokens. By default, no client is of an earlier release. */
+interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
+
 /** @throws TypeError if the directory is a member's, whose history a write would fork. */
-export async function startFileServer(directory: string, log: Logger, signal: AbortSignal): Promise<RunningServer> {
+export async function startFileServer(
+  directory: string,
+  log: Logger,
+  signal: AbortSignal,
+  { minFencingToken, hasPlainUsers = () => false }: FileTokens = {},
+): Promise<RunningServer> {
   if (existsSync(join(directory, 'instance.json')))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
   const dataDir = join(directory, 'store');
   // The data is as private as the socket, even in a directory that other users can enter.
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
-  const server = await startServer({
+  const config = {
     dataDir,
+    minFencingToken,
     autocreate: true,
     client: false,
     tickTimeMs: TICK_TIME_MS,
@@ -25,7 +35,9 @@ export async function startFileServer(directory: string, log: Logger, signal: Ab
     // This thread has nothing else to do, whereas the service may keep the thread pool busy.
     blockingFlush: true,
     log,
-  });
+  } as const;
+  // Any start may be that of an old copy of the directory.
+  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers } });
   try {
     await server.ready({ signal });
   } catch (error) {

@@ -2,6 +2,7 @@
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
 import type { Outlook } from '@quorate/server/internal';
+import { asSpanReader } from './plain-users.js';
 import { SocketDirectory } from './socket-directory.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */
@@ -28,7 +29,7 @@ class PatientConnection implements Connection {
   }
 
   send(message: Parameters<Connection['send']>[0]): void {
-    this.#connection?.send(message);
+    this.#connection?.send(asSpanReader(message));
   }
 
   close(): void {

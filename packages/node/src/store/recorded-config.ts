@@ -2,8 +2,9 @@
  * Reconciles a store's recorded configuration with its server's options
  * (docs/decisions/joining-servers.md).
  */
+import { realClock } from '@quorate/ports';
 import { epochOf, membersOf } from '@quorate/protocol/internal';
-import { type Config, configReader, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
+import { type Config, configReader, epochAfterLoss, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
 import { configsOf, nameOf } from '@quorate/zab/internal';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import { silent } from '../monitoring/server-log.js';
@@ -51,21 +52,23 @@ function obstacleOf(recorded: readonly Config[], config: ServerConfig): string |
 
 /**
  * Turns a member's store into a founder's, like a restored backup. The mark is written first. After
- * a crash between the two writes, the store is a member's without a vote, and this can be repeated.
+ * a crash between the writes, the store is a member's without a vote, and this can be repeated.
  */
 async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<StoredImage> {
-  const { snapshot, mark } = detachedImage(image);
+  const { snapshot, mark, acceptedEpoch } = detachedImage(image, realClock.wallNow());
   await completed((done) => storage.saveMark(mark, done));
+  await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
   await completed((done) => storage.installSnapshot(snapshot, [], done));
-  return { ...image, mark, snapshot, runs: [] };
+  return { ...image, mark, acceptedEpoch, snapshot, runs: [] };
 }
 
 /** Returns the image of a founder's store that has the readable data of a member's store. */
-export function detachedImage(image: StoredImage): StoredImage & { readonly snapshot: Snapshot } {
+export function detachedImage(image: StoredImage, wallMs: number): StoredImage & { readonly snapshot: Snapshot } {
   const database = databaseOf(image);
   forgetMembers(database);
   const snapshot = { zxid: database.lastZxid, pieces: [...database.snapshot()] };
   const currentEpoch = Math.max(image.currentEpoch, epochOf(snapshot.zxid));
   const mark = founderMark(nameOf(image.mark?.ensembleId ?? ''), snapshot.zxid);
-  return { acceptedEpoch: Math.max(image.acceptedEpoch, currentEpoch), currentEpoch, snapshot, runs: [], mark };
+  const acceptedEpoch = epochAfterLoss(database.tree, Math.max(image.acceptedEpoch, currentEpoch), wallMs);
+  return { acceptedEpoch, currentEpoch, snapshot, runs: [], mark };
 }

@@ -29,7 +29,9 @@ import {
 } from '@quorate/protocol/internal';
 import { SessionTracker } from '@quorate/session';
 import type { Config, Sid } from '@quorate/zab';
+import { SUPER_SCHEME } from '../access/auth-ids.js';
 import type { Broadcast } from '../broadcast.js';
+import type { TokenKeeper } from '../fencing/token-keeper.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { Fifo } from '../requests/fifo.js';
 import type { ForwardedRequest, LocalOrigin } from '../requests/forwarded-request.js';
@@ -68,6 +70,8 @@ export interface LeadershipOptions {
   readonly containerNeverUsedMaxMs: number;
   /** The rules for changing the members. Without them, the members are fixed. */
   readonly reconfig?: ReconfigPolicy | undefined;
+  /** The keeper of fencing tokens. Without it, each zxid is its own token. */
+  readonly tokens?: TokenKeeper | undefined;
   /** Makes a hand-over begin after this turn. Returns false if no server can take over. */
   readonly scheduleHandOver?: (() => boolean) | undefined;
   /** Sends a session message to a server, which may be this one. */
@@ -91,6 +95,7 @@ interface Owner {
 export const NO_CXID = 0;
 /** The session id of a txn that belongs to no session. */
 const NO_SESSION = 0n;
+const OWN_IDS = [{ scheme: SUPER_SCHEME, id: '' }];
 
 /**
  * The most sessions that expire in one turn. Thousands at once would block the leader for so long
@@ -141,6 +146,12 @@ export class Leadership {
     for (const [session, timeoutMs] of database.sessions.entries()) this.#tracker.open(session, timeoutMs, nowMs);
   }
 
+  /** Records the fencing tokens of this epoch. It precedes every other proposal of the epoch. */
+  beginEpoch(): void {
+    const { tokens, database, broadcast, clock } = this.#options;
+    this.#proposeOwn(tokens?.beginEpoch(database.tree, { last: database.lastZxid, first: broadcast.nextZxid, wallMs: clock.wallNow() }));
+  }
+
   /** Stops proposing until `resume`. */
   pause(): void {
     this.#waiting ??= [];
@@ -153,6 +164,7 @@ export class Leadership {
     this.#epoch = epoch;
     this.#moves = 0;
     this.#observeTime();
+    this.beginEpoch();
     for (const task of waiting) task();
   }
 
@@ -166,6 +178,7 @@ export class Leadership {
 
   #processRequest(from: Sid, forwarded: ForwardedRequest): void {
     const { session, cxid, request, local } = forwarded;
+    this.#reviewTokens();
     if (request.type === OpCode.createSession) {
       this.#createSession(from, session, request.timeOut);
       return;
@@ -257,6 +270,7 @@ export class Leadership {
   /** Expires sessions, containers and TTL znodes. Called every tick. */
   tick(): void {
     if (this.#waiting !== undefined) return;
+    this.#reviewTokens();
     const nowMs = this.#observeTime();
     this.#expireBatch(nowMs);
     const wallMs = this.#options.clock.wallNow();
@@ -393,6 +407,16 @@ export class Leadership {
     const owns = local === undefined || local.upgrading;
     const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, saslAcls };
     this.#propose(session, cxid, prepare(this.#changes, request, context), time);
+  }
+
+  #reviewTokens(): void {
+    const { tokens, broadcast } = this.#options;
+    if (tokens !== undefined) this.#proposeOwn(tokens.review(broadcast.nextZxid));
+  }
+
+  /** Proposes a write of the leader itself, regardless of ACLs. */
+  #proposeOwn(request: TreeWrite | undefined): void {
+    if (request !== undefined) this.#proposeWrite({ session: NO_SESSION, cxid: NO_CXID, authIds: OWN_IDS, request }, request);
   }
 
   #propose(clientId: bigint, cxid: number, txn: Txn, time = this.#options.clock.wallNow()): void {

@@ -81,6 +81,11 @@ export interface ChosenOptions {
    * differs (`zookeeper.digest.enabled`); true when absent.
    */
   readonly digest?: boolean | undefined;
+  /**
+   * The least zxid and fencing token of each epoch that this server begins as the leader, 0 to
+   * 2^52. The store keeps the effect, so it is needed once. It cannot be undone.
+   */
+  readonly minFencingToken?: number | undefined;
   /** True if hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
   readonly enforceQuota?: boolean | undefined;
   /** Called on the leader before it proposes or refuses a request over a soft or hard quota. */

@@ -2,6 +2,7 @@
 
 import type { Random } from '@quorate/ports';
 import { checkBoolean, checkFunction, checkOption, checkString, checkWhole } from '@quorate/protocol/internal';
+import { TOKEN_FLOOR_MAX } from '../fencing/first-epoch.js';
 import type { ServerOptions } from '../server.js';
 import type { ChosenOptions } from './chosen-options.js';
 import { checkSaslOptions, checkSchemes } from './sasl-options.js';
@@ -20,6 +21,7 @@ const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
   containerCheckIntervalMs: wholeNumber(1, 0x7fff_ffff),
   containersPerMinuteMax: wholeNumber(1, 0x7fff_ffff),
   containerNeverUsedMaxMs: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  minFencingToken: wholeNumber(0, TOKEN_FLOOR_MAX),
   localSessions: checkBoolean,
   localSessionsUpgrading: checkBoolean,
   readOnlyMode: checkBoolean,

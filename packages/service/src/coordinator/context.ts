@@ -1,6 +1,7 @@
 /** The things that all parts of one coordinator use. */
 import type { ClientLogger } from '@quorate/client';
 import type { Acl } from '@quorate/protocol';
+import type { FencingTokens } from './fencing-tokens.js';
 import type { Sessions } from './sessions.js';
 import type { Tasks } from './tasks.js';
 
@@ -26,6 +27,7 @@ export interface Telemetry {
 export interface Context {
   readonly sessions: Sessions;
   readonly tasks: Tasks;
+  readonly tokens: FencingTokens;
   /** The path below which the coordinator has its znodes. */
   readonly root: string;
   readonly acl: readonly Acl[] | undefined;

@@ -18,6 +18,10 @@ export interface Place {
   connect(options: SessionOptions): Promise<Client>;
   /** The reason why a readiness probe must fail although a session may exist; else undefined. */
   readonly problem?: string | undefined;
+  /** True if its servers record spans, by which fencing tokens lie below zxids. */
+  readonly hasTokenSpans?: boolean;
+  /** True if its servers run apart from the service, and may have lost their data unnoticed. */
+  readonly hasSeparateServers?: boolean;
   /** Stops whatever the place has started. The caller has closed its clients. Never rejects. */
   close(): Promise<void>;
 }

@@ -23,20 +23,22 @@ interface OpenOptions {
   readonly signal?: AbortSignal | undefined;
   readonly closeUser?: (() => Promise<void>) | undefined;
   readonly exit?: ExitOptions | undefined;
+  readonly minFencingToken?: number | undefined;
 }
 
-export function openFile(directory: string, { logger, signal, exit }: OpenOptions): Promise<Place> {
-  return new MachinePlace(directory, { logger, exit }, undefined).open([signal]);
+export function openFile(directory: string, { signal, ...rest }: OpenOptions): Promise<Place> {
+  return new MachinePlace(directory, rest, undefined).open([signal]);
 }
 
-export async function openJoin(options: JoinOptions, { logger, signal, closeUser, exit }: OpenOptions): Promise<Place> {
+export async function openJoin(options: JoinOptions, { logger, signal, closeUser, ...rest }: OpenOptions): Promise<Place> {
   const split = await splitJoin(options);
-  const place = new MachinePlace(resolve(options.dataDir), { logger: options.log ?? logger, exit }, { ...split, options });
+  const place = new MachinePlace(resolve(options.dataDir), { ...rest, logger: options.log ?? logger }, { ...split, options });
   if (options.handleSigterm !== false) place.handleSignals(closeUser);
   return place.open([signal, options.signal]);
 }
 
 class MachinePlace implements Place {
+  readonly hasTokenSpans = true;
   readonly #directory: string;
   readonly #join: JoinOptions | undefined;
   readonly #thread: ServerThread;
@@ -45,7 +47,11 @@ class MachinePlace implements Place {
   readonly #ignoreExit: (() => void) | undefined;
   #isClosing = false;
 
-  constructor(directory: string, { logger, exit }: OpenOptions, join: (SplitJoin & { readonly options: JoinOptions }) | undefined) {
+  constructor(
+    directory: string,
+    { logger, exit, minFencingToken }: OpenOptions,
+    join: (SplitJoin & { readonly options: JoinOptions }) | undefined,
+  ) {
     const [stage, log] = [newStage(), safeLogger(logger)];
     this.#directory = directory;
     this.#join = join?.options;
@@ -53,6 +59,7 @@ class MachinePlace implements Place {
       code,
       directory,
       join: join && { ...join.portable, options: { ...join.portable.options, dataDir: directory } },
+      minFencingToken,
       stage,
       log,
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],

@@ -17,11 +17,16 @@ export interface PlaceOptions {
   readonly closeUser?: (() => Promise<void>) | undefined;
   /** The way in which a place with a thread ends if the process exits. By default, it just dies. */
   readonly exit?: ExitOptions | undefined;
+  readonly minFencingToken?: number | undefined;
 }
 
 /** @throws TypeError if `where` is invalid; the reason of the signal. */
 export async function openPlace(where: Where, options: PlaceOptions): Promise<Place> {
   const parsed = parseWhere(where);
+  if (options.minFencingToken !== undefined && parsed.kind !== 'file' && parsed.kind !== 'join')
+    throw new TypeError(
+      "minFencingToken is for file: and join: give it to Quorate's servers instead, as in quorate serve --min-fencing-token",
+    );
   options.signal?.throwIfAborted();
   switch (parsed.kind) {
     case 'memory': {

@@ -66,10 +66,11 @@ export class ServerThread {
   }
 
   #start(): void {
-    const { code, directory, join, stage } = this.#options;
+    const { code, directory, join, minFencingToken, stage } = this.#options;
     const workerData: ThreadData = {
       directory,
       join,
+      minFencingToken,
       stage,
       unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
     };

@@ -5,6 +5,7 @@ import type { Place, SessionOptions } from '../coordinator/place.js';
 import type { SecuredServers } from './where.js';
 
 export class ServersPlace implements Place {
+  readonly hasSeparateServers = true;
   readonly #connector: Connector;
   readonly #auth: string | undefined;
 

@@ -34,6 +34,8 @@ export interface ReplicaOptions {
   readonly snapshotEvery?: number;
   /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
   readonly founding?: FoundingOptions | undefined;
+  /** @internal An epoch that every epoch of this server as the leader exceeds. Default: 0. */
+  readonly afterEpoch?: number;
   /**
    * True if payloads and pieces of snapshots are copied, so that the application may reuse its
    * buffers. Set it to false if the application never changes such bytes. Default: true.

@@ -344,11 +344,12 @@ export class Replica {
   }
 
   #joinEnsemble(image: StoredImage): void {
-    const { sid, config, limits, founding } = this.#options;
+    const { sid, config, founding, afterEpoch } = this.#options;
+    const limits = { ...DEFAULT_LIMITS, ...this.#options.limits };
     try {
       const timing = this.#timing;
       const configReader = this.#options.reconfiguration;
-      this.#peer = Peer.recover({ sid, config, configReader, timing, limits: { ...DEFAULT_LIMITS, ...limits }, image, founding });
+      this.#peer = Peer.recover({ sid, config, configReader, timing, limits, image, founding, afterEpoch });
       if (image.snapshot === undefined) this.#meetPeers();
       else this.#restore(image.snapshot, this.#meetPeers);
     } catch (error) {

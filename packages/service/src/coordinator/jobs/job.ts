@@ -9,7 +9,7 @@ import { quoted, znodeName } from '../names.js';
 import { isCausedBy, type Task } from '../tasks.js';
 import { hasGoneBack, type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
 import type { JobOutcome, JobRecord, RunRecord } from './job-record.js';
-import { type Claim, JobStore, type StoredJob } from './job-store.js';
+import { JobStore, type StoredJob } from './job-store.js';
 
 /** The longest sleep, in milliseconds. The wall clock may jump, and the record may be deleted. */
 const SLEEP_MS_MAX = 30_000;
@@ -141,13 +141,16 @@ export class ScheduledJob implements Job {
     const claim = await this.#store.claim(client, claimed, stored);
     if (claim === undefined) return;
     this.#report(step);
+    const { sessions, tokens } = this.#context;
+    if (!tokens.isCurrent) await sessions.run((current) => tokens.catchUp(current));
+    const fencingToken = tokens.of(client, claim.zxid);
     await untilLeaseIsGood(client);
     const task = this.#context.tasks.begin(client);
     this.#store.guard(client, claim, task.signal, task.abort);
-    const ended = { ...next, run: await this.#run(run, claim, task) };
+    const ended = { ...next, run: await this.#run(run, fencingToken, task) };
     task.end();
     this.#newest = ended;
-    await this.#context.sessions.run((current) => this.#store.finish(current, claim, { claimed, ended }));
+    await sessions.run((current) => this.#store.finish(current, claim, { claimed, ended }));
   }
 
   /** Writes a record that the store has lost, so that no instance runs its times again. */
@@ -167,12 +170,12 @@ export class ScheduledJob implements Job {
   }
 
   /** Runs the task, and returns the record of its end. */
-  async #run(run: RunRecord, { zxid }: Claim, task: Task): Promise<RunRecord> {
+  async #run(run: RunRecord, fencingToken: number, task: Task): Promise<RunRecord> {
     const { sessions, logger, telemetry } = this.#context;
     const given: JobRun = {
       scheduledAt: dateOf(run.scheduledAtMs),
       attempt: run.attempt,
-      fencingToken: zxid,
+      fencingToken,
       get signal() {
         return task.signal;
       },

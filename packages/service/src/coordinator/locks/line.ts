@@ -15,6 +15,7 @@ import { type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
 import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import type { FencingTokens } from '../fencing-tokens.js';
 import type { Task } from '../tasks.js';
 import type { Batch, InContext } from './batch.js';
 import type { Directory, OwnEntry } from './directory.js';
@@ -61,6 +62,7 @@ interface Holder {
 export interface LineOwner {
   readonly batch: Batch;
   readonly history: History;
+  readonly tokens: FencingTokens;
   /** Asks for a call of `round`. */
   needsRound(): void;
   /** Reports that the line has no request any more. It is not used again. */
@@ -141,6 +143,7 @@ export class Line {
     this.#client = client;
     try {
       const line = await (mayClaim ? this.#claim(client) : this.#enterAndList(client));
+      if (!this.#owner.tokens.isCurrent) await this.#owner.tokens.catchUp(client);
       if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.poke());
       else if (mayClaim) this.#grantClaimed();
       else this.#advance(client, line, beganAtMs);
@@ -236,7 +239,8 @@ export class Line {
     let last = -1;
     for (const request of this.#front()) {
       const { entry } = request;
-      const index = entry === undefined || entry.sequence > SEQUENCE_MAX ? -1 : (indexes.get(entry.znode) ?? -1);
+      const isUsable = entry !== undefined && entry.sequence <= SEQUENCE_MAX && this.#owner.tokens.knows(entry.czxid);
+      const index = isUsable ? (indexes.get(entry.znode) ?? -1) : -1;
       if (index > last) ordered.push([request, index]);
       else this.#leave(request);
       last = index > last ? index : Infinity;

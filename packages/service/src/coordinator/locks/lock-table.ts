@@ -1,6 +1,5 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
 import { bindContext, inRootContext } from '@quorate/ports/internal';
-import type { Zxid } from '@quorate/protocol';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
@@ -25,7 +24,7 @@ export interface Wish {
 
 export interface Grant {
   readonly task: Task;
-  readonly fencingToken: Zxid;
+  readonly fencingToken: number;
   /**
    * Aborts the task's signal, and then gives the lock back. Returns false if the release may leave
    * this process with the next request, because no other instance is known to wait.
@@ -135,13 +134,14 @@ export class LockTable {
       return line.isContended;
     };
     this.#held++;
-    return { task, fencingToken: entry.czxid, release };
+    return { task, fencingToken: this.#context.tokens.of(entry.client, entry.czxid), release };
   }
 
   #open(name: string): Line {
     const line: Line = new Line(new Directory(this.#context, this.path, name, this.#leaving), {
       batch: this.#batch,
       history: this.#history,
+      tokens: this.#context.tokens,
       needsRound: () => {
         this.#due.add(line);
         this.#sendAtEndOfTurn();

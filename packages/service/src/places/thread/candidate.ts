@@ -10,7 +10,7 @@ import { rmSync, statSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FileDisk, type Logger, listenUnix, SocketDirectory } from '@quorate/node/internal';
+import { FileDisk, type Logger, listenUnix, SocketDirectory, screeningPlainUsers } from '@quorate/node/internal';
 import { afterFailure, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-view.js';
 import type { Hosted } from './hosted.js';
 
@@ -159,7 +159,7 @@ export class Candidate {
       inode = inodeOf(sockets.reports);
       const hosted = await start(signal);
       this.#hosted = hosted;
-      listener = await listenUnix(hosted, sockets.clients);
+      listener = await listenUnix(screeningPlainUsers(hosted), sockets.clients);
       log.info({ directory }, 'this process runs the server');
       if (this.#isRetired) void hosted.retire();
       const failure = await new Promise<Error | undefined>((resolve) => {

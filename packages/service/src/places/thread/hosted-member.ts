@@ -9,7 +9,9 @@ export async function hostMember(
   signal: AbortSignal,
   watch: (member: EnsembleMember) => void,
 ): Promise<Hosted> {
-  const { client, member } = await joinWatched({ ...options, log, signal, handleSigterm: false }, watch);
+  // Any program may come through a client port.
+  const servesCoordinators = !(options.server?.client || options.server?.secureClient || options.server?.webSocket);
+  const { client, member } = await joinWatched({ ...options, servesCoordinators, log, signal, handleSigterm: false }, watch);
   void client.close().catch(() => {});
   return {
     ended: member.ended,
@@ -18,6 +20,7 @@ export async function hostMember(
       queueMicrotask(() => link.close());
       return { receive() {}, heard() {}, closed() {} };
     },
+    admitPlainUser: () => member.admitPlainUser(),
     retire: () => member.retire(),
     close: () => member.close(),
   };

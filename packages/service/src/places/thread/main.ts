@@ -19,7 +19,7 @@ const REPORT_POST_MS = 500;
 const RESOLVER_WAIT_MS = 200;
 
 const port = parentPort as MessagePort;
-const { directory, join, unreadLines } = workerData as ThreadData;
+const { directory, join, minFencingToken, unreadLines } = workerData as ThreadData;
 const post = (message: FromThread): void => port.postMessage(message);
 const listen = (listener: (message: ToThread) => void): void => void port.on('message', listener);
 
@@ -31,7 +31,10 @@ const candidate = new Candidate({
   directory,
   purpose: options === undefined ? 'file:' : `the member of "${options.name}" at ${options.listen}`,
   log,
-  start: (signal) => (options === undefined ? hostServer(directory, log, signal) : hostMember(options, log, signal, watch)),
+  start: (signal) =>
+    options === undefined
+      ? hostServer(directory, log, signal, minFencingToken)
+      : hostMember({ ...options, server: { minFencingToken, ...options.server } }, log, signal, watch),
   explain,
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),

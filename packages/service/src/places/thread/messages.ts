@@ -13,6 +13,7 @@ export interface ThreadData {
   readonly directory: string;
   /** Undefined for `file:`. */
   readonly join: PortableJoin | undefined;
+  readonly minFencingToken: number | undefined;
   /** One shared counter: the log lines that the service's thread has not read yet. */
   readonly unreadLines: Int32Array;
   /** One shared number: the `Stage` of the thread. */

@@ -1,0 +1,60 @@
+/**
+ * Knows if a process of the service takes zxids for fencing tokens: a member or a guest of an
+ * earlier release, or a program without a coordinator (docs/decisions/fencing-tokens.md).
+ */
+import { membersOf } from '@quorate/protocol/internal';
+import { type Config, lastTokenIn, type Server } from '@quorate/server/internal';
+import type { Directory } from './directory.js';
+import type { Greeting } from './greeting.js';
+import type { Settings } from './host.js';
+import { idOf } from './roster.js';
+
+/** The warning of a founder whose tokens are zxids, which the last ensemble may have exceeded. */
+export const TOKENS_ANEW =
+  'this ensemble is new, so fencing tokens begin anew, from the clock: if a database refuses them, set server.minFencingToken';
+
+export class TokenUsers {
+  readonly #directory: Directory;
+  #readsSpans: boolean;
+  /** True if another instance has such a process. Until the first review, that is assumed. */
+  #hasPlainKin = true;
+
+  constructor({ servesCoordinators = false }: Settings, directory: Directory) {
+    this.#directory = directory;
+    this.#readsSpans = servesCoordinators;
+  }
+
+  /** True while every client of this instance's server reads the spans of tokens. */
+  get readsSpans(): boolean {
+    return this.#readsSpans;
+  }
+
+  get hasPlainUsers(): boolean {
+    return !this.#readsSpans || this.#hasPlainKin;
+  }
+
+  /** Notes a greeting of the same ensemble. It comes before any request from its sender. */
+  hear(greeting: Greeting): void {
+    this.#hasPlainKin ||= isPlain(greeting);
+  }
+
+  /** Forgets the instances that have left or were upgraded. */
+  review(config: Config): void {
+    if (!this.#readsSpans || !this.#hasPlainKin) return;
+    const members = membersOf(config).flatMap((sid) => this.#directory.greetingOf(idOf(config, sid)) ?? []);
+    this.#hasPlainKin = [...members, ...this.#directory.kin].some(isPlain);
+  }
+
+  /** Tells the leader of a plain client of this instance. Returns true once tokens are zxids. */
+  admitPlainUser(server: Server | undefined): boolean {
+    if (this.#readsSpans) {
+      this.#readsSpans = false;
+      this.#directory.refresh();
+    }
+    return server?.status.serving === true && lastTokenIn(server.tree) === server.lastZxid;
+  }
+}
+
+function isPlain({ process }: Greeting): boolean {
+  return process?.readsSpans !== true;
+}

@@ -50,7 +50,10 @@ const GROUPS = {
     network: { shows: 'five servers recover from cut and stalled connections', needs: 'for --netns: root, iproute2' },
     flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
     abandoned: { shows: 'abandoned waits leave no znode, watch or heap behind', needs: `for --apache: ${APACHE}` },
-    rollouts: { shows: 'rolling updates of a service lose no write', needs: 'Linux; for --upgrade: the git history, the npm registry' },
+    rollouts: {
+      shows: 'deployments of a service lose no write, and no token falls',
+      needs: 'Linux; for --upgrade and --beside: the git history, the npm registry',
+    },
     machines: { shows: 'a replicated bank counts each transfer once', needs: `Linux; for --place apache: ${APACHE}` },
     service: { shows: 'one service works in every place and under process managers', needs: `Linux, the npm registry, ${APACHE}` },
     deploy: { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },

@@ -14,21 +14,33 @@ let program;
  * as a string. A separate file would be left behind by a user's bundler.
  * @type {import('esbuild').Plugin}
  */
-export const embedThread = {
-  name: 'embed-thread',
-  setup(outer) {
-    outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => {
-      program ??= threadProgram();
-      return { contents: `export const code = ${JSON.stringify(await program)};`, loader: 'js' };
-    });
-  },
-};
+export const embedThread = embedding(() => (program ??= threadProgram()));
 
-/** Returns the program of the server's thread as one script. */
-export async function threadProgram() {
+/**
+ * Returns a plugin like `embedThread` for another program.
+ * @param {() => ReturnType<typeof threadProgram>} programOf
+ * @returns {import('esbuild').Plugin}
+ */
+export function embedding(programOf) {
+  return {
+    name: 'embed-thread',
+    setup(outer) {
+      outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => ({
+        contents: `export const code = ${JSON.stringify(await programOf())};`,
+        loader: 'js',
+      }));
+    },
+  };
+}
+
+/**
+ * Returns the program of the server's thread as one script.
+ * @param {string} root the folder that has `packages`.
+ */
+export async function threadProgram(root = fileURLToPath(new URL('..', import.meta.url))) {
   const { outputFiles } = await build({
     entryPoints: ['packages/service/src/places/thread/main.ts'],
-    absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
+    absWorkingDir: root,
     format: 'cjs',
     platform: 'node',
     target: 'es2022',

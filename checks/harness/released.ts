@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { buildSync } from 'esbuild';
+import { embedding, threadProgram } from '../../scripts/embed-thread.mjs';
 import { bundle } from './bundle.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -44,5 +45,6 @@ export function releasedProgram(commit: string, program: string | URL, folder: s
       platform: 'node',
       format: 'esm',
     });
-  return bundle(pathToFileURL(entry), { folder });
+  // Without this plugin, the server's thread would run the code of the working tree.
+  return bundle(pathToFileURL(entry), { folder, plugins: [embedding(() => threadProgram(folder))] });
 }

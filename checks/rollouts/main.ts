@@ -1,149 +1,121 @@
 /**
- * Rolling updates of real processes that use `joinEnsemble`, under writes. Each old instance is
- * killed and loses its directory. Updates with and without surge take turns.
+ * Deployments of a service, as real processes under load.
+ *
+ * Instances with `joinEnsemble` get rolling updates, with and without surge. Each old instance is
+ * killed and loses its directory. No acknowledged write may be lost.
+ *
+ * Instances with `openCoordinator({ join })` are all replaced at once, restored from a backup, and
+ * recreated without their directories. No time of a job may run twice, no two instances may hold
+ * one thing, and no fencing token may fall.
  *
  *     --updates N     the number of rolling updates (30)
+ *     --rounds N      the rounds with coordinators (4). In odd ones the old instances call
+ *                     process.exit(), and in even ones they are killed
  *     --instances N   the size of the service; by default, one of three and one of five
- *     --upgrade       begins with the last release, and upgrades it in two ways
+ *     --upgrade       instead, upgrades joinEnsemble of 0.2.0 in two ways, before the updates
+ *     --beside        instead, updates coordinators from 0.3.0 and back, and to 0.3.0 and back
  */
-import assert from 'node:assert/strict';
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { freePorts } from '../harness/free-ports.ts';
 import { releasedProgram } from '../harness/released.ts';
-import { until } from '../harness/until.ts';
-import type { Report } from './instance.ts';
+import { CoordinatorService } from './coordinator-service.ts';
+import { MemberService } from './member-service.ts';
 
-const PROGRAM = new URL('./instance.ts', import.meta.url);
-const RELEASE = { name: '0.2.0', commit: '745a66e' };
+const MEMBER = new URL('./member-instance.ts', import.meta.url);
+const COORDINATOR = new URL('./coordinator-instance.ts', import.meta.url);
+const CLI = new URL('../../packages/cli/src/bin.ts', import.meta.url);
+const COMMITS = { '0.2.0': '745a66e', '0.3.0': '192462b' };
 
-interface Pod {
-  readonly child: ChildProcess;
-  readonly dataDir: string;
-  readonly address: string;
-  isReady: boolean;
-  writes: number;
-  stored?: readonly string[];
-}
-
-class Deployment {
-  readonly pods: Pod[] = [];
-  readonly #folder: string;
-  readonly #acknowledged: string[] = [];
-  #lastWriteMs: number | undefined;
-  #longestPauseMs = 0;
-
-  constructor(folder: string) {
-    this.#folder = mkdtempSync(join(folder, 'service-'));
-    process.on('exit', () => {
-      for (const { child } of this.pods) child.kill('SIGKILL');
-    });
-  }
-
-  /** Starts an instance, and waits until it is ready. */
-  async start(program: string, dataDir = mkdtempSync(join(this.#folder, 'data-'))): Promise<void> {
-    const address = `127.0.0.1:${await freePorts(1)}`;
-    const child = fork(program, [dataDir, address, join(this.#folder, 'dns')], { execArgv: [] });
-    const pod: Pod = { child, dataDir, address, isReady: false, writes: 0 };
-    child.on('message', (report: Report) => this.#onReport(pod, report));
-    this.pods.push(pod);
-    this.#publish();
-    await until(`${address} is ready`, () => {
-      assert.equal(child.exitCode, null, `${address} has exited`);
-      return pod.isReady;
-    });
-  }
-
-  async stop(pod: Pod, signal: NodeJS.Signals): Promise<void> {
-    assert(pod.child.kill(signal), `${pod.address} has exited by itself`);
-    await once(pod.child, 'exit');
-    this.pods.splice(this.pods.indexOf(pod), 1);
-    this.#publish();
-  }
-
-  async update(program: string, hasSurge: boolean, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
-    for (const old of [...this.pods]) {
-      if (hasSurge) await this.start(program);
-      await this.stop(old, signal);
-      rmSync(old.dataDir, { recursive: true });
-      if (!hasSurge) await this.start(program);
-    }
-    // With surge, the update ends with a kill. The next one must wait for a readiness after that.
-    const last = this.pods.at(-1) as Pod;
-    last.isReady = false;
-    last.child.send('ready?');
-    await until(`${last.address} is ready again`, () => last.isReady);
-  }
-
-  /** Checks that every instance writes and has every acknowledged write, and stops them all. */
-  async finish(title: string): Promise<void> {
-    const [acknowledged, before] = [[...this.#acknowledged], this.pods.map(({ writes }) => writes)];
-    await until('all instances write', () => this.pods.every(({ writes }, index) => writes > (before[index] as number) + 2));
-    for (const { child } of this.pods) child.send('stored?');
-    await until('all instances list their data', () => this.pods.every(({ stored }) => stored !== undefined));
-    for (const pod of [...this.pods]) {
-      const stored = new Set(pod.stored);
-      assert.equal(acknowledged.filter((name) => !stored.has(name)).length, 0, `${pod.address} has lost acknowledged writes`);
-      await this.stop(pod, 'SIGKILL');
-    }
-    console.log(
-      `${title}: ${acknowledged.length} acknowledged writes, none lost; the longest pause was ${Math.round(this.#longestPauseMs)} ms`,
-    );
-  }
-
-  #onReport(pod: Pod, report: Report): void {
-    if (report === 'ready') pod.isReady = true;
-    else if ('stored' in report) pod.stored = report.stored;
-    else {
-      const nowMs = performance.now();
-      this.#longestPauseMs = Math.max(this.#longestPauseMs, nowMs - (this.#lastWriteMs ?? nowMs));
-      this.#lastWriteMs = nowMs;
-      this.#acknowledged.push(report.acknowledged);
-      pod.writes++;
-    }
-  }
-
-  #publish(): void {
-    const file = join(this.#folder, 'dns');
-    writeFileSync(`${file}.new`, JSON.stringify(this.pods.map(({ address }) => address)));
-    renameSync(`${file}.new`, file);
-  }
+interface Setting {
+  readonly folder: string;
+  readonly sizes: readonly number[];
+  readonly updates: number;
+  readonly rounds: number;
 }
 
 await command(() => {
   const { values } = parseArgs({
-    options: { updates: { type: 'string', default: '30' }, instances: { type: 'string' }, upgrade: { type: 'boolean', default: false } },
+    options: {
+      updates: { type: 'string', default: '30' },
+      rounds: { type: 'string', default: '4' },
+      instances: { type: 'string' },
+      upgrade: { type: 'boolean', default: false },
+      beside: { type: 'boolean', default: false },
+    },
   });
-  const updates = whole('updates', values.updates, 1);
+  const [updates, rounds] = [whole('updates', values.updates, 0), whole('rounds', values.rounds, 0)];
   const sizes = values.instances === undefined ? [3, 5] : [whole('instances', values.instances, 3)];
+  const chosen = [...(values.upgrade ? [upgradeMembers] : []), ...(values.beside ? [mixCoordinators] : [])];
+  if (chosen.length === 0) chosen.push(...(updates > 0 ? [updateMembers] : []), ...(rounds > 0 ? [deployCoordinators] : []));
+  if (chosen.length === 0) throw new RangeError('--updates and --rounds cannot both be 0');
   return inTemporaryFolder(async (folder) => {
-    const current = await bundle(PROGRAM, { folder });
-    const first = values.upgrade ? await releasedProgram(RELEASE.commit, PROGRAM, join(folder, 'release')) : current;
-    const deploy = async (size: number): Promise<Deployment> => {
-      const deployment = new Deployment(folder);
-      await Promise.all(Array.from({ length: size }, () => deployment.start(first)));
-      return deployment;
-    };
-    for (const size of sizes) {
-      const deployment = await deploy(size);
-      for (const old of values.upgrade ? [...deployment.pods] : []) {
-        await deployment.stop(old, 'SIGTERM');
-        await deployment.start(current, old.dataDir);
-      }
-      for (let update = 0; update < updates; update++) await deployment.update(current, update % 2 === 0);
-      await deployment.finish(
-        `${size} instances, ${values.upgrade ? `upgraded from ${RELEASE.name} in place, ` : ''}${updates} rolling updates`,
-      );
-      if (!values.upgrade) continue;
-      const replaced = await deploy(size);
-      await replaced.update(current, true, 'SIGTERM');
-      await replaced.finish(`${size} instances of ${RELEASE.name}, replaced by a rolling update`);
-    }
+    for (const part of chosen) await part({ folder, sizes, updates, rounds });
     return true;
   });
 });
+
+async function updateMembers({ folder, sizes, updates }: Setting): Promise<void> {
+  const program = await bundle(MEMBER, { folder });
+  for (const size of sizes) {
+    const service = new MemberService(folder);
+    await service.platform.startAll(program, size);
+    for (let update = 0; update < updates; update++) await service.update(program, update % 2 === 0);
+    await service.finish(`${size} instances, ${updates} rolling updates`);
+  }
+}
+
+async function upgradeMembers({ folder, sizes, updates }: Setting): Promise<void> {
+  const [current, released] = [await bundle(MEMBER, { folder }), await releasedProgram(COMMITS['0.2.0'], MEMBER, join(folder, '0.2.0'))];
+  for (const size of sizes) {
+    const [upgraded, replaced] = [new MemberService(folder), new MemberService(folder)];
+    await upgraded.platform.startAll(released, size);
+    for (const old of [...upgraded.platform.pods]) {
+      await upgraded.platform.stop([old], 'SIGTERM');
+      await upgraded.platform.start(current, old.dataDir);
+    }
+    for (let update = 0; update < updates; update++) await upgraded.update(current, update % 2 === 0);
+    await upgraded.finish(`${size} instances, upgraded from 0.2.0 in place, ${updates} rolling updates`);
+    await replaced.platform.startAll(released, size);
+    await replaced.update(current, true, 'SIGTERM');
+    await replaced.finish(`${size} instances of 0.2.0, replaced by a rolling update`);
+  }
+}
+
+async function deployCoordinators({ folder, sizes, rounds }: Setting): Promise<void> {
+  const [program, cli] = await Promise.all([bundle(COORDINATOR, { folder }), bundle(CLI, { folder })]);
+  for (const size of sizes) {
+    const service = new CoordinatorService(folder, size);
+    await service.found(program);
+    for (let round = 1; round <= rounds; round++) {
+      await service.replaceAll(program, round % 2 === 1 ? 'SIGTERM' : 'SIGKILL');
+      await service.judge(`${size} coordinators, replaced at once with ${round % 2 === 1 ? 'process.exit()' : 'SIGKILL'}`);
+      await service.restore(program, cli);
+      await service.judge(`${size} coordinators, restored`);
+      await service.recreate(program);
+      await service.judge(`${size} coordinators, recreated`);
+    }
+    await service.end();
+  }
+}
+
+async function mixCoordinators({ folder, sizes }: Setting): Promise<void> {
+  const current = { name: 'this version', program: await bundle(COORDINATOR, { folder }) };
+  const released = { name: '0.3.0', program: await releasedProgram(COMMITS['0.3.0'], COORDINATOR, join(folder, '0.3.0')) };
+  for (const size of sizes) {
+    for (const founder of [released, current]) {
+      const other = founder === current ? released : current;
+      const service = new CoordinatorService(folder, size);
+      await service.found(founder.program);
+      await service.judge(`${size} coordinators, founded by ${founder.name}`);
+      for (const keepsDirectories of [false, true]) {
+        for (const { name, program } of [other, founder]) {
+          await service.update(program, keepsDirectories);
+          await service.judge(`  updated to ${name}, ${keepsDirectories ? 'in place' : 'with new directories'}`);
+        }
+      }
+      await service.end();
+    }
+  }
+}

@@ -7,6 +7,9 @@ export type Fact =
   | { readonly type: 'ran'; readonly scheduledAtMs: number }
   | { readonly type: 'counted'; readonly scheduledAtMs: number; readonly skipped: number }
   | { readonly type: 'locked'; readonly name: string }
+  | { readonly type: 'wrote'; readonly count: number }
+  /** At `seenMs`, the signal of this process's hold with the number `serial` had not aborted. */
+  | { readonly type: 'holds'; readonly name: string; readonly serial: number; readonly token: number; readonly seenMs: number }
   | { readonly type: 'complains'; readonly message: string };
 
 export type Entry<T = Fact['type']> = Fact & { readonly type: T; readonly pid: number; readonly atMs: number };

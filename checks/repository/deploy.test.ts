@@ -4,18 +4,21 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { readZooCfg } from '@quorate/node';
+import { runInNewContext } from 'node:vm';
+import { type JoinOptions, readZooCfg } from '@quorate/node';
 import { Ajv } from 'ajv';
 import dockerfile from 'dockerfile-utils';
 import ts from 'typescript';
 import { afterAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { settingsOf } from '../../packages/node/src/join/join-options.ts';
 
 const deploy = resolve(import.meta.dirname, '../../examples/deploy');
 const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const textOf = (file: string): string => readFileSync(join(deploy, file), 'utf8');
+const objectsOf = (file: string) => parseAllDocuments(textOf(file)).map((document) => document.toJS());
 
 test('the Dockerfile passes a linter', () => {
   expect(dockerfile.validate('RUNN x').length).toBeGreaterThan(0);
@@ -69,12 +72,35 @@ function kubernetesFaults(objects: readonly KubernetesObject[]): string[][] {
   return faults;
 }
 
-test('kubernetes.yaml holds valid Kubernetes objects', () => {
-  const objects = parseAllDocuments(textOf('kubernetes.yaml')).map((document) => document.toJS());
-  expect(objects.map(({ kind }) => kind)).toEqual(['Service', 'Service', 'NetworkPolicy', 'PodDisruptionBudget', 'StatefulSet']);
+test('the manifests hold valid Kubernetes objects', () => {
+  const [servers, service] = [objectsOf('kubernetes.yaml'), objectsOf('kubernetes-join.yaml')];
+  expect(servers.map(({ kind }) => kind)).toEqual(['Service', 'Service', 'NetworkPolicy', 'PodDisruptionBudget', 'StatefulSet']);
+  expect(service.map(({ kind }) => kind)).toEqual(['Service', 'Service', 'PodDisruptionBudget', 'StatefulSet']);
+  const objects = [...servers, ...service];
   const [misspelt, ...faults] = kubernetesFaults([{ ...objects[0], specc: {} }, ...objects]);
   expect(misspelt).toHaveLength(1);
   expect(faults).toEqual(objects.map(() => []));
+});
+
+test("kubernetes-join.yaml gives the guide's options what they need", () => {
+  const [, peers, budget, { spec }] = objectsOf('kubernetes-join.yaml');
+  const { containers, terminationGracePeriodSeconds } = spec.template.spec;
+  const [{ env, ports, volumeMounts, livenessProbe }] = containers;
+  const valueOf = ({ fieldRef }: { fieldRef?: { fieldPath: string } }): string =>
+    fieldRef?.fieldPath === 'status.podIP' ? '192.0.2.7' : 'f'.repeat(64);
+  const variables = Object.fromEntries(env.map(({ name, valueFrom }: { name: string; valueFrom: object }) => [name, valueOf(valueFrom)]));
+  const guide = /openCoordinator\((\{\n {2}join:.*?\n\})\)/s.exec(textOf('../../docs/service/where-it-runs.md'))?.[1];
+  const { join: options }: { join: JoinOptions } = runInNewContext(`(${guide})`, { process: { env: variables } });
+  const { members, listen, dataDir, founders, leaveTimeoutMs } = settingsOf(options);
+
+  expect(peers).toMatchObject({ metadata: { name: members }, spec: { clusterIP: 'None', publishNotReadyAddresses: true } });
+  expect([peers.spec.selector, budget.spec.selector.matchLabels]).toEqual([spec.template.metadata.labels, spec.template.metadata.labels]);
+  expect(listen).toBe(`192.0.2.7:${peers.spec.ports[0].port}`);
+  expect(ports).toContainEqual({ name: 'ensemble', containerPort: peers.spec.ports[0].port });
+  expect(volumeMounts).toEqual([{ name: spec.volumeClaimTemplates[0].metadata.name, mountPath: dataDir }]);
+  expect(spec).toMatchObject({ serviceName: members, replicas: founders, podManagementPolicy: 'Parallel' });
+  expect(terminationGracePeriodSeconds * 1_000).toBeGreaterThan(2 * leaveTimeoutMs);
+  expect(livenessProbe).toBeUndefined();
 });
 
 /** Runs the entrypoint with extra environment variables, and parses the zoo.cfg that it writes. */
@@ -111,7 +137,6 @@ test("the entrypoint names the official image's log directory if it holds a log"
 });
 
 test('every rule of the network policy names the pods that it admits', () => {
-  const objects = parseAllDocuments(textOf('kubernetes.yaml')).map((document) => document.toJS());
-  const { ingress } = objects.find(({ kind }) => kind === 'NetworkPolicy').spec;
+  const { ingress } = objectsOf('kubernetes.yaml').find(({ kind }) => kind === 'NetworkPolicy').spec;
   expect(ingress).toMatchObject([{ from: [{ podSelector: {} }] }, { from: [{ podSelector: { matchLabels: { app: 'quorate' } } }] }]);
 });

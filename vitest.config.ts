@@ -43,7 +43,7 @@ export default defineConfig({
     // A project that inherits `maxWorkers` by `extends` ignores the command line's value.
     projects: [
       project('isolated', SHORT_MS, ISOLATED),
-      project('long', LONG_MS, LONG, PROSE),
+      project('long', LONG_MS, LONG, [...ISOLATED, ...PROSE]),
       project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
       // CI runs these at the lowest priority, so they have no limit.
       project('prose', 0, PROSE),

@@ -8,6 +8,7 @@ export const PROSE = [
 
 /** Tests that reload or mock a module, or measure the heap. Each file has its own process. */
 export const ISOLATED = [
+  'checks/repository/commands/coordinators.test.ts',
   'packages/ports/test/real-clock.test.ts',
   'packages/node/test/{blocking-flush,slow-addresses,start-memory}.test.ts',
   'packages/service/test/places/{exit,fencing,file}.test.ts',

@@ -1,58 +1,113 @@
-/** `quorate doctor`: reports the contents of a data directory, any damage, and what to do. */
+/** `quorate doctor`: reports the state of a place, any damage, and what to do. */
 import { parseArgs } from 'node:util';
-import { type Examination, examineDataDirectory, type Finding, type Verdict } from '@quorate/node';
+import type { Health } from '@quorate/dashboard/internal';
+import {
+  type DirectoryPlace,
+  type Examination,
+  examineDirectory,
+  type Finding,
+  hasHost,
+  type LiveExamination,
+  type Verdict,
+} from '@quorate/node/internal';
 import { formatZxid, type Zxid } from '@quorate/protocol';
+import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';
-import { checkDirectory } from './given-directory.js';
+import { askServers, healthLines, serves } from './doctor-servers.js';
+import { REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
+import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { bytesText, ProgressLine } from './progress.js';
 
-export const DOCTOR_HELP = `quorate doctor DIR [options]: says what is in a data directory, and what is wrong with it
+export const DOCTOR_HELP = `quorate doctor PLACE [options]: says what is wrong with a data directory or with running servers
 
-DIR is a Quorate store, the dataDir of a joinEnsemble instance, or an Apache ZooKeeper dataDir.
-Stop its server first. DIR is not modified.
+${PLACE_HELP}
+A directory is read, and not modified. It may also be an Apache ZooKeeper dataDir.
 
-  --logs DIR           Apache ZooKeeper's dataLogDir, if it is separate
-  --progress           show progress even if stderr is not a terminal
-  --json               print the report as JSON
+  --logs DIR            Apache ZooKeeper's dataLogDir, if it is separate
+  --progress            show progress even if stderr is not a terminal
+  --json                print the report as JSON
 
-Exit code: 0 if the directory is sound, 1 if it is damaged, 2 if it cannot be examined.
+${REACH_HELP}
+Exit code: 0 if the place is sound, 1 if it is damaged or does not serve, 2 if it cannot be examined.
 `;
 
-export const doctorOptions = { logs: { type: 'string' }, progress: { type: 'boolean' }, json: { type: 'boolean' } } as const;
+export const doctorOptions = {
+  ...reachOptions,
+  logs: { type: 'string' },
+  progress: { type: 'boolean' },
+  json: { type: 'boolean' },
+} as const;
+
+interface Report {
+  readonly isSound: boolean;
+  readonly text: string;
+  readonly json: object;
+}
 
 export async function doctor(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: doctorOptions, allowPositionals: true });
-  const [directory, ...more] = positionals;
-  if (directory === undefined || more.length > 0) throw new UsageError('doctor takes one data directory');
-  checkDirectory(directory, 'give a data directory');
-  const line = new ProgressLine(io, values.progress);
-  let examination: Examination;
-  try {
-    examination = await examineDataDirectory({ directory, logDirectory: values.logs, onProgress: line.onProgress });
-  } catch (error) {
-    throw new UsageError((error as Error).message, { cause: error });
-  } finally {
-    line.end();
-  }
-  const { verdict } = examination;
-  const advice = adviceFor(examination, directory);
-  io.stdout.write(
-    values.json === true ? `${JSON.stringify(plain(directory, examination, advice))}\n` : text(directory, examination, advice),
-  );
-  return verdict === 'DAMAGED' ? ExitCode.FAILED : ExitCode.OK;
+  const [where, ...more] = positionals;
+  if (where === undefined || more.length > 0) throw new UsageError('doctor takes one data directory, or another PLACE');
+  const place = givenPlace(where, { values, io, bareName: 'directory' });
+  const examining =
+    place.kind === 'directory'
+      ? existingDirectory(place.directory).then((found) => directoryReport(found, values, io))
+      : reach(place, values, io).then((reached) => serversReport(reached, io));
+  const report = await examining.catch((error: Error) => {
+    throw new UsageError(error.message, { cause: error });
+  });
+  io.stdout.write(values.json === true ? `${JSON.stringify(report.json)}\n` : report.text);
+  return report.isSound ? ExitCode.OK : ExitCode.FAILED;
+}
+
+async function serversReport(reached: Reached, io: Io): Promise<Report> {
+  const { health, advice: trouble } = await askServers(reached, io);
+  const isSound = serves(health);
+  const verdict = isSound ? 'OK' : 'NOT_SERVING';
+  const advice = isSound ? 'The ensemble serves. To check the files of a server, run quorate doctor DIR on its machine.' : trouble;
+  const lines = [`${reached.label}: running servers`, ...healthLines(health), `verdict: ${verdict.replace('_', ' ')}`, advice, ''];
+  return { isSound, text: lines.join('\n'), json: { kind: 'servers', verdict, health, advice } };
+}
+
+async function directoryReport(
+  place: DirectoryPlace,
+  { logs, progress }: { readonly logs?: string | undefined; readonly progress?: boolean | undefined },
+  io: Io,
+): Promise<Report> {
+  const { kind, directory } = place;
+  const line = new ProgressLine(io, progress);
+  const read = await examineDirectory({ directory, logDirectory: logs, onProgress: line.onProgress }).finally(() => line.end());
+  const examination: LiveExamination = kind === 'file' && isUnusable(read) ? { ...read, verdict: 'DAMAGED' } : read;
+  const asked = (await hasHost(directory)) ? await askServers(await toHost(directory), io) : undefined;
+  const health = asked?.health;
+  const isDown = examination.verdict !== 'DAMAGED' && health !== undefined && !serves(health);
+  const advice = isDown ? `The files are sound. ${asked?.advice}` : adviceFor(examination, place);
+  // One server is all that `file:` can have, so the warning about it would mislead.
+  const shown = kind === 'file' ? undefined : health;
+  return {
+    isSound: examination.verdict !== 'DAMAGED' && !isDown,
+    text: text(place, examination, { advice, health: shown, isDown }),
+    json: { ...plain(directory, examination, advice), place: kind, health },
+  };
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = { OK: 'OK', CUT_TAIL: 'OK, cut tail', SPARED: 'OK, spared', DAMAGED: 'DAMAGED' };
 
-function text(directory: string, { kind, verdict, findings, files, state, instance }: Examination, advice: string): string {
+function text(
+  { directory, kind: placeKind }: DirectoryPlace,
+  { kind, verdict, findings, files, state, instance, isInUse }: LiveExamination,
+  { advice, health, isDown }: { readonly advice: string; readonly health: Health | undefined; readonly isDown: boolean },
+): string {
   const sum = files.reduce((bytes, file) => bytes + file.bytes, 0);
-  const title = kind === 'quorate' ? 'a store of quorate' : 'a data directory of Apache ZooKeeper';
+  const store = placeKind === 'file' ? 'the directory of a service on file:' : 'a store of quorate';
+  const title = kind === 'quorate' ? store : 'a data directory of Apache ZooKeeper';
   const lines = instance === undefined ? [`${directory}: ${title}`] : instanceLines(directory, instance);
+  if (isInUse) lines.push('  in use     yes: its server runs');
   if (state !== undefined) {
     const { snapshotZxid, ensembleId } = state;
     if (verdict === 'DAMAGED') lines.push('  as far as it can be read:');
-    if (kind === 'quorate' && instance === undefined)
+    if (placeKind === 'server' || placeKind === 'aside')
       lines.push(`  ensemble   ${ensembleId ?? 'none: its server cannot vote until it has synchronized with a leader'}`);
     if (state.voters !== undefined) lines.push(`  voters     ${state.voters.join(', ')}`);
     lines.push(...block('config', state.config), ...block('pending', state.pendingConfig));
@@ -66,7 +121,8 @@ function text(directory: string, { kind, verdict, findings, files, state, instan
     `  files      ${files.length}, ${bytesText(sum)}`,
     ...files.map(({ name, bytes }) => `             ${name} ${bytesText(bytes)}`),
   );
-  lines.push(`verdict: ${WORDS[verdict]}`, ...findings.map((finding) => `  ${findingText(finding)}`), advice, '');
+  if (health !== undefined) lines.push(...healthLines(health));
+  lines.push(`verdict: ${isDown ? 'NOT SERVING' : WORDS[verdict]}`, ...findings.map((finding) => `  ${findingText(finding)}`), advice, '');
   return lines.join('\n');
 }
 
@@ -88,7 +144,11 @@ function plain(directory: string, { state, failingTxn, ...rest }: Examination, a
 }
 
 /** Returns what the operator should do, with the command for it. */
-function adviceFor({ kind, verdict, state, failingTxn, instance }: Examination, directory: string): string {
+function adviceFor(examination: LiveExamination, { kind: placeKind, directory }: DirectoryPlace): string {
+  const { kind, verdict, state, failingTxn, instance, isInUse } = examination;
+  if (placeKind === 'file') return fileAdvice(directory, examination);
+  if (placeKind === 'aside') return asideAdvice(directory, examination);
+  if (isInUse && verdict === 'OK') return 'Its files are intact, and its server runs.';
   if (instance !== undefined && failingTxn === undefined) return instanceAdvice(instance, verdict, state !== undefined);
   if (kind !== 'quorate') return apacheAdvice(verdict, directory);
   return failingTxn === undefined ? storeAdvice(verdict, directory, startOf(directory, state)) : txnAdvice(failingTxn, directory);

@@ -1,18 +1,44 @@
-/** Connects to the servers that the arguments of a command name, with the login that they give. */
-import type { Connector } from '@quorate/client';
-import { tcpConnector, tlsFiles } from '@quorate/node';
+/** Reaches the servers of a place, with the login that the arguments of a command give. */
+import type { Client, ClientOptions, Connector } from '@quorate/client';
+import {
+  connectBy,
+  type DirectoryPlace,
+  followOutlook,
+  hasHost,
+  hostAsGuest,
+  hostOutlook,
+  type InstanceAccess,
+  instanceConnector,
+  instanceOutlook,
+  localConnector,
+  type Outlook,
+  readDirectory,
+  readInstanceDirectory,
+  serveCopy,
+  tcpConnector,
+  tlsFiles,
+} from '@quorate/node/internal';
+import { isZooKeeperError } from '@quorate/protocol';
+import { asOwnerOf } from './as-owner.js';
 import { clientLogin } from './client-login.js';
-import { UsageError } from './io.js';
+import { ACCESS_HELP, type AccessValues, accessOptions, existingDirectory, type GivenPlace } from './given-place.js';
+import { type Io, UsageError } from './io.js';
 import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
 
-export const LOGIN_HELP = `  --auth USER:PASSWORD  a digest id (default: $QUORATE_AUTH, which other users cannot see)
-  --jaas FILE           log in by SASL, with the section Client of a jaas.conf
-  --tls-ca FILE         connect by TLS, and trust this authority (PEM)
+/** The timeout for connecting, and for closing a session. */
+const CONNECT_TIMEOUT_MS = 10_000;
+
+export const REACH_HELP = `${ACCESS_HELP}
+To log in:
+
+  --auth USER:PASSWORD  a digest id (default: $QUORATE_AUTH, which other users cannot see)
+  --jaas FILE           log in to separate servers by SASL, with the section Client of a jaas.conf
+  --tls-ca FILE         connect to them by TLS, and trust this authority (PEM)
   --tls-cert FILE, --tls-key FILE
                         the client's certificate and its key (PEM)
 `;
 
-export const loginOptions = {
+const loginOptions = {
   auth: { type: 'string' },
   jaas: { type: 'string' },
   'tls-ca': { type: 'string' },
@@ -20,23 +46,127 @@ export const loginOptions = {
   'tls-key': { type: 'string' },
 } as const;
 
-export type LoginValues = { readonly [Name in keyof typeof loginOptions]?: string | undefined };
+export const reachOptions = { ...accessOptions, ...loginOptions } as const;
 
-export interface GivenServers {
+export type ReachValues = AccessValues & { readonly [Name in keyof typeof loginOptions]?: string | undefined };
+
+/** The way to a place. Disposal stops the server that the command may have started for it. */
+export interface Reached extends AsyncDisposable {
   readonly connector: Connector;
   readonly auth: string | undefined;
-  /** True if a client would prove an identity. */
-  readonly hasLogin: boolean;
+  /** True if a client gets more than any user of this machine would. */
+  readonly isPrivileged: boolean;
+  /** The place as messages name it. */
+  readonly label: string;
+  /** A step to take if no server answers. A connector with an outlook gives the reason itself. */
+  readonly advice?: string;
 }
 
-export function givenServers(hosts: string, values: LoginValues): GivenServers {
+type Way = Omit<Reached, 'auth'>;
+
+/** @throws UsageError if an option is wrong; Error if an instance or a directory cannot be used. */
+export async function reach(place: GivenPlace, values: ReachValues, io: Io): Promise<Reached> {
   const { auth = process.env.QUORATE_AUTH || undefined, jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-key': key } = values;
   if (auth?.includes(':') === false) throw new UsageError('--auth and QUORATE_AUTH must be USER:PASSWORD');
+  if (place.kind === 'servers') {
+    const way = toServers(place.hosts, values);
+    return { ...way, auth, isPrivileged: way.isPrivileged || auth !== undefined };
+  }
+  if ([jaas, ca, cert, key].some((value) => value !== undefined))
+    throw new UsageError('--jaas and the --tls options are for separate servers: an instance takes --key, --cert and --ca');
+  return {
+    ...(await (place.kind === 'instance' ? toInstance(place.access) : toDirectory(await existingDirectory(place.directory), io))),
+    auth,
+  };
+}
+
+/** Opens a session, and logs in. */
+export async function openSession(reached: Reached, io: Io, options: Omit<ClientOptions, 'connector'> = {}): Promise<Client> {
+  const { connector, auth, label, advice } = reached;
+  const client = await connectBy(connector, { connectTimeoutMs: CONNECT_TIMEOUT_MS, ...options, signal: io.stop }).catch((error) => {
+    if (io.stop.aborted) throw new Error(`no server of ${label} answers`);
+    throw isZooKeeperError(error, 'CONNECTION_LOSS')
+      ? new Error(`no server of ${label} answers: ${error.message}${advice ? `\n${advice}` : ''}`)
+      : error;
+  });
+  try {
+    if (auth !== undefined) await client.addAuth('digest', auth, { signal: io.stop });
+    return client;
+  } catch (error) {
+    await closeSession(client);
+    throw error;
+  }
+}
+
+export function closeSession(client: Client): Promise<void> {
+  return client.close({ signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) }).catch(() => {});
+}
+
+/** Returns the way to the socket of a directory's host. It creates nothing. */
+export async function toHost(directory: string): Promise<Reached> {
+  const service = (await readInstanceDirectory(directory))?.instance?.name;
+  const ask = (): Promise<Outlook> => hostOutlook(directory, service);
+  const outlook = followOutlook(await ask(), ask);
+  const connector = localConnector(directory, outlook.current, { isVisitor: true });
+  return { connector, auth: undefined, isPrivileged: true, label: directory, [Symbol.asyncDispose]: async () => outlook[Symbol.dispose]() };
+}
+
+function toServers(hosts: string, { jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-key': key }: ReachValues): Way {
   if ((cert === undefined) !== (key === undefined)) throw new UsageError('--tls-cert and --tls-key need each other');
   const properties = jvmProperties(process.env.CLIENT_JVMFLAGS, process.env.JVMFLAGS);
   useKrb5Conf(properties);
   const sasl = clientLogin(jaas, properties);
   const files = { ...(ca !== undefined && { ca }), ...(cert !== undefined && { cert }), ...(key !== undefined && { key }) };
   const tls = ca === undefined && cert === undefined ? undefined : tlsFiles(files);
-  return { connector: tcpConnector(hosts, { tls, sasl }), auth, hasLogin: [auth, sasl, cert].some((login) => login !== undefined) };
+  return {
+    connector: tcpConnector(hosts, { tls, sasl }),
+    isPrivileged: sasl !== undefined || cert !== undefined,
+    label: hosts,
+    advice: 'For the listen address of an instance, add the --name of its service. For a directory, write file:DIR.',
+    async [Symbol.asyncDispose]() {},
+  };
+}
+
+async function toInstance(access: InstanceAccess): Promise<Way> {
+  const ask = (): Promise<Outlook> => instanceOutlook(access);
+  const first = await ask().catch((error: Error) => {
+    if (error.message.includes('it closed the connection'))
+      error.message += ' If it is, the instance runs release 0.3.0 or earlier: name its directory instead, on its machine';
+    throw error;
+  });
+  const outlook = followOutlook(first, ask);
+  const connector = { ...instanceConnector(access), outlook: outlook.current };
+  return { connector, isPrivileged: true, label: access.address, [Symbol.asyncDispose]: async () => outlook[Symbol.dispose]() };
+}
+
+async function toDirectory(place: DirectoryPlace, io: Io): Promise<Way> {
+  const { kind, directory } = place;
+  if ((kind === 'file' || kind === 'instance') && (await hasHost(directory))) return toHost(directory);
+  if (kind === 'file') return asGuest(directory, io);
+  const copy = await serveCopy((await readDirectory(place)).database);
+  const way = kind === 'instance' ? 'the address and --name of a running instance' : 'the address of a running server';
+  io.stderr.write(`this is a read-only copy of what ${directory} has now. For the live data, or to write, give ${way}\n`);
+  return { ...copy, isPrivileged: true, label: directory };
+}
+
+/** Runs the server of a stopped `file:` until the command ends, or the service starts. */
+async function asGuest(directory: string, io: Io): Promise<Way> {
+  const owner = asOwnerOf(directory);
+  const guest = await hostAsGuest(directory, io.stop).catch((error) => {
+    owner[Symbol.dispose]();
+    throw error;
+  });
+  const ended = Promise.resolve(guest?.ended).then((error) => {
+    owner[Symbol.dispose]();
+    if (error !== undefined) io.stderr.write(`the server of ${directory} has failed: ${error.message}\n`);
+  });
+  const way = await toHost(directory);
+  return {
+    ...way,
+    async [Symbol.asyncDispose]() {
+      await way[Symbol.asyncDispose]();
+      guest?.stop();
+      await ended;
+    },
+  };
 }

@@ -1,15 +1,18 @@
 /** `quorate COMMAND …`: finds the command, runs it, and turns its errors into an exit code. */
 import { FULL_VERSION } from '@quorate/node/internal';
+import { BACKUP_HELP, backup, backupOptions } from './backup.js';
 import { COMPLETION_HELP, completionScript } from './completion.js';
 import { DOCTOR_HELP, doctor, doctorOptions } from './doctor.js';
 import { EXPORT_HELP, exportDirectory, exportOptions } from './export.js';
 import { FORMAT_HELP, format, formatOptions } from './format.js';
-import { loginOptions } from './given-client.js';
+import { reachOptions } from './given-client.js';
+import { PLACE_HELP } from './given-place.js';
 import { IMPORT_HELP, importDirectory, importOptions } from './import.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { MAY_STOP_HELP, mayStop, mayStopOptions } from './may-stop.js';
+import { RECOVER_HELP, recover, recoverOptions } from './recover.js';
+import { RESTORE_HELP, restore, restoreOptions } from './restore.js';
 import { SERVE_HELP, serve, serveOptions } from './serve.js';
-import { accessOptions, BACKUP_HELP, backup, RECOVER_HELP, RESTORE_HELP, recover, restore, restoreOptions } from './service.js';
 import { SHELL_HELP, shell, shellOptions, shellWords } from './shell.js';
 import { EXPORT_TREE_HELP, exportTree, IMPORT_TREE_HELP, importTree, importTreeOptions } from './subtrees.js';
 import { UI_HELP, ui, uiOptions } from './ui.js';
@@ -19,17 +22,20 @@ const HELP = `quorate: a ZooKeeper server, and a shell for any ZooKeeper
   quorate serve [zoo.cfg] [options]    run a server
   quorate format --data DIR --name NAME
                                        give a new ensemble a name, or a backup to begin with
-  quorate shell [options] [command]    run commands against a server
-  quorate ui [HOSTS]                   serve a dashboard for any ZooKeeper on this machine
+  quorate shell [PLACE] [command]      read and write znodes
+  quorate ui [PLACE]                   serve a dashboard on this machine
   quorate export-tree, import-tree     copy a subtree to JSON, and back
   quorate import APACHE-DIR …          take over a data directory of Apache ZooKeeper
   quorate export … APACHE-DIR          write one
-  quorate doctor DIR                   say what is wrong with a data directory
+  quorate doctor PLACE                 say what is wrong with a data directory or with running servers
   quorate may-stop [HOST:PORT]         say whether a server may be stopped now, or wait until it may
-  quorate backup, restore, recover     save, restore or revive the ensemble inside a service
+  quorate backup PLACE FILE            save all data
+  quorate restore FILE PLACE           put a backup into a directory without data
+  quorate recover PLACE                go on after damage, or after the loss of a majority
   quorate completion bash|zsh          print a shell completion script
   quorate version
 
+${PLACE_HELP}
 quorate COMMAND --help says more.
 `;
 
@@ -47,15 +53,15 @@ const commands: ReadonlyMap<string, Command> = new Map(
     format: { help: FORMAT_HELP, run: format, options: formatOptions },
     shell: { help: SHELL_HELP, run: shell, options: shellOptions, words: shellWords },
     ui: { help: UI_HELP, run: ui, options: uiOptions },
-    'export-tree': { help: EXPORT_TREE_HELP, run: exportTree, options: loginOptions },
+    'export-tree': { help: EXPORT_TREE_HELP, run: exportTree, options: reachOptions },
     'import-tree': { help: IMPORT_TREE_HELP, run: importTree, options: importTreeOptions },
     import: { help: IMPORT_HELP, run: importDirectory, options: importOptions },
     export: { help: EXPORT_HELP, run: exportDirectory, options: exportOptions },
     doctor: { help: DOCTOR_HELP, run: doctor, options: doctorOptions },
     'may-stop': { help: MAY_STOP_HELP, run: mayStop, options: mayStopOptions },
-    backup: { help: BACKUP_HELP, run: backup, options: accessOptions },
+    backup: { help: BACKUP_HELP, run: backup, options: backupOptions },
     restore: { help: RESTORE_HELP, run: restore, options: restoreOptions },
-    recover: { help: RECOVER_HELP, run: recover, options: accessOptions },
+    recover: { help: RECOVER_HELP, run: recover, options: recoverOptions },
     completion: { help: COMPLETION_HELP, run: completion, words: ['bash', 'zsh'] },
   }),
 );

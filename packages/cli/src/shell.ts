@@ -1,29 +1,31 @@
 /** `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many. */
 
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal, LoginError } from '@quorate/client/internal';
-import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
-import { clientLogin } from './client-login.js';
+import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
+import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
-import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
 import { type Answer, type Command, commands } from './shell-commands.js';
 import { complete } from './shell-completion.js';
 import { errorText, eventText } from './shell-text.js';
 import { wordsOf } from './shell-words.js';
 
-export const SHELL_HELP = `quorate shell [options] [command]: runs commands against a ZooKeeper server
+export const SHELL_HELP = `quorate shell [PLACE] [options] [command]: runs commands against any ZooKeeper
 
 Without a command it reads one command per line from the terminal or standard input.
 
-  -server HOST:PORT,…   the servers (default 127.0.0.1:2181)
+${PLACE_HELP}
+  -server PLACE         the same as PLACE (default 127.0.0.1:2181)
   -timeout MS           the requested session timeout (default 30000)
   -r                    accept a read-only server
-  -jaas FILE            log in by SASL, with the section Client of a jaas.conf (default:
-                        -Djava.security.auth.login.config in $CLIENT_JVMFLAGS or $JVMFLAGS)
   --json                show each answer as a line of JSON
+
+${REACH_HELP}
+Without --jaas, -Djava.security.auth.login.config in $CLIENT_JVMFLAGS or $JVMFLAGS names that file.
 
 Commands, besides help, history and quit (or exit):
 
@@ -36,15 +38,13 @@ export const shellOptions = {
   server: { type: 'string' },
   timeout: { type: 'string' },
   r: { type: 'boolean' },
-  jaas: { type: 'string' },
+  ...reachOptions,
   json: { type: 'boolean' },
 } as const;
 
 /** The shell commands that may be given on the command line. */
 export const shellWords: readonly string[] = [...commands.keys()];
 
-/** The timeout for connecting and for closing the session, in milliseconds. */
-const CONNECT_TIMEOUT_MS = 10_000;
 const SESSION_TIMEOUT_MS = 30_000;
 const HISTORY_LINES = 1_000;
 
@@ -56,26 +56,20 @@ const STATE_TEXTS = {
 } as const;
 
 interface Options {
-  readonly hosts: string;
+  readonly where: string;
   readonly sessionTimeoutMs: number;
   readonly canBeReadOnly: boolean;
-  readonly jaas: string | undefined;
+  readonly values: ReachValues;
   readonly json: boolean;
   readonly command: readonly string[];
 }
 
 export async function shell(args: readonly string[], io: Io): Promise<ExitCode> {
   const options = optionsOf(args);
-  const { hosts, sessionTimeoutMs, canBeReadOnly, command } = options;
-  const properties = jvmProperties(process.env.CLIENT_JVMFLAGS, process.env.JVMFLAGS);
-  useKrb5Conf(properties);
-  const sasl = clientLogin(options.jaas, properties);
-  const patience = { connectTimeoutMs: CONNECT_TIMEOUT_MS, signal: io.stop };
+  const { where, values, sessionTimeoutMs, canBeReadOnly, command } = options;
+  await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
   // Like zkCli.sh, the shell stays with the servers that the operator has named.
-  const client = await connect(hosts, { sessionTimeoutMs, canBeReadOnly, sasl, followEnsemble: false, ...patience }).catch((error) => {
-    if (io.stop.aborted) throw new Error(`no server of ${hosts} answers`);
-    throw isZooKeeperError(error, 'CONNECTION_LOSS') ? new Error(`no server of ${hosts} answers: ${error.message}`) : error;
-  });
+  const client = await openSession(reached, io, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false });
   client.onState((state) => {
     if (!isFinal(state)) io.stderr.write(`${STATE_TEXTS[state]}\n`);
   });
@@ -83,31 +77,40 @@ export async function shell(args: readonly string[], io: Io): Promise<ExitCode> 
     const session = new Shell(client, io, options);
     return await (command.length > 0 ? session.runOnce(command) : session.runLines());
   } finally {
-    await client.close({ signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) }).catch(() => {});
+    await closeSession(client);
   }
 }
 
 /**
- * Parses the options before the command; everything after them belongs to the command. An option
- * has one dash, as in zkCli.sh, or two.
+ * Parses the place and the options before the command; everything after them belongs to the
+ * command. An option has one dash, as in zkCli.sh, or two.
  */
 function optionsOf(args: readonly string[]): Options {
-  const values: Partial<Record<keyof typeof shellOptions, string>> = {};
+  const given: Partial<Record<keyof typeof shellOptions, string>> = {};
   let at = 0;
-  for (; args[at]?.startsWith('-'); at++) {
-    const name = (args[at] as string).replace(/^--?/, '');
-    if (!isOption(name)) throw new UsageError(`there is no option ${args[at]}: quorate shell --help lists them`);
-    values[name] = shellOptions[name].type === 'string' ? valueOf(args, ++at, name) : '';
+  for (; at < args.length; at++) {
+    const word = args[at] as string;
+    if (word.startsWith('-')) {
+      const name = word.replace(/^--?/, '');
+      if (!isOption(name)) throw new UsageError(`there is no option ${word}: quorate shell --help lists them`);
+      given[name] = shellOptions[name].type === 'string' ? valueOf(args, ++at, name) : '';
+    } else if (given.server === undefined && isPlace(word)) given.server = word;
+    else break;
   }
-  const { server = '127.0.0.1:2181', timeout, r, jaas, json } = values;
+  const { server = '127.0.0.1:2181', timeout, r, json, 'insecure-peers': insecure, ...values } = given;
   return {
-    hosts: server,
+    where: server,
     sessionTimeoutMs: timeout === undefined ? SESSION_TIMEOUT_MS : Number(timeout),
     canBeReadOnly: r !== undefined,
-    jaas,
+    values: { ...values, ...(insecure !== undefined && { 'insecure-peers': true }) },
     json: json !== undefined,
     command: args.slice(at),
   };
+}
+
+/** Returns true for a word that cannot be meant as a command. */
+function isPlace(word: string): boolean {
+  return /[:/.,]|^memory$/.test(word) || (!commands.has(word) && existsSync(word));
 }
 
 function isOption(name: string): name is keyof typeof shellOptions {
@@ -188,7 +191,7 @@ class Shell {
 
   #prompt(lines: Interface): void {
     if (!lines.terminal) return;
-    lines.setPrompt(`[zk: ${this.#options.hosts}(${this.#client.state}) ${this.#history.length}] `);
+    lines.setPrompt(`[zk: ${this.#options.where}(${this.#client.state}) ${this.#history.length}] `);
     lines.prompt();
   }
 

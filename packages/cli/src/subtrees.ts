@@ -2,44 +2,48 @@
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { Client } from '@quorate/client';
+import type { Client } from '@quorate/client';
 import { pathFault } from '@quorate/protocol';
-import { givenServers, LOGIN_HELP, type LoginValues, loginOptions } from './given-client.js';
+import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
+import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
 const ZNODES_MAX = 1_000_000;
 const BYTES_MAX = 128 * 2 ** 20;
-const CONNECT_TIMEOUT_MS = 10_000;
 
-export const EXPORT_TREE_HELP = `quorate export-tree HOSTS PATH [options]: writes a subtree to standard output, as JSON
+export const EXPORT_TREE_HELP = `quorate export-tree PLACE PATH [options]: writes a subtree to standard output, as JSON
 
-${LOGIN_HELP}
+${PLACE_HELP}
+${REACH_HELP}
 Ephemerals are left out. ACLs are kept, with the hashes of digest ids if the client may see them.
 The limits are ${ZNODES_MAX} znodes and ${BYTES_MAX / 2 ** 20} MiB.
 
 Exit code: 0 on success, 1 on failure or if ACLs have hidden a part, 2 for invalid options.
 `;
 
-export const IMPORT_TREE_HELP = `quorate import-tree HOSTS PATH FILE [options]: creates the znodes of an export at PATH
+export const IMPORT_TREE_HELP = `quorate import-tree PLACE PATH FILE [options]: creates the znodes of an export at PATH
 
+${PLACE_HELP}
 FILE is the output of export-tree or of the dashboard, or - for standard input.
 
   --overwrite           replace data that differs; otherwise such a znode refuses the import
   --dry-run             only count what would be done
-${LOGIN_HELP}
+
+${REACH_HELP}
 It deletes nothing, and keeps the ACLs of znodes that exist. After a failure, run it again.
 `;
 
-export const importTreeOptions = { ...loginOptions, overwrite: { type: 'boolean' }, 'dry-run': { type: 'boolean' } } as const;
+export const importTreeOptions = { ...reachOptions, overwrite: { type: 'boolean' }, 'dry-run': { type: 'boolean' } } as const;
 
 export async function exportTree(args: readonly string[], io: Io): Promise<ExitCode> {
-  const { values, positionals } = parseArgs({ args: [...args], options: loginOptions, allowPositionals: true });
-  if (positionals.length !== 2) throw new UsageError('export-tree takes HOSTS and PATH, like 127.0.0.1:2181 /config');
-  const [hosts, path] = positionals as [string, string];
+  const { values, positionals } = parseArgs({ args: [...args], options: reachOptions, allowPositionals: true });
+  if (positionals.length !== 2)
+    throw new UsageError('export-tree takes HOSTS and PATH, like 127.0.0.1:2181 /config, or another PLACE and PATH');
+  const [where, path] = positionals as [string, string];
   checkPath(path);
   const { exportSubtree } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
-  const { znodes, ...rest } = await withClient(hosts, values, io, (client) => exportSubtree(client, path, options));
+  const { znodes, ...rest } = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
   // One line for each znode, so that two exports can be compared.
   io.stdout.write(`${JSON.stringify(rest).slice(0, -1)},"znodes":[\n${znodes.map((znode) => JSON.stringify(znode)).join(',\n')}\n]}\n`);
   if (rest.ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${rest.ephemerals}\n`);
@@ -50,14 +54,14 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
 
 export async function importTree(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: importTreeOptions, allowPositionals: true });
-  if (positionals.length !== 3) throw new UsageError('import-tree takes HOSTS, PATH and FILE, like 127.0.0.1:2181 /config config.json');
-  const [hosts, path, file] = positionals as [string, string, string];
+  if (positionals.length !== 3) throw new UsageError('import-tree takes PLACE, PATH and FILE, like 127.0.0.1:2181 /config config.json');
+  const [where, path, file] = positionals as [string, string, string];
   const { overwrite = false, 'dry-run': dryRun = false } = values;
   checkPath(path);
   const { importSubtree, parseExport } = await import('./dashboard-parts.js');
   const subtree = parseExport(await (file === '-' ? buffer(io.stdin) : readFile(file)), file === '-' ? 'the input' : file);
   const options = { znodesMax: ZNODES_MAX, overwrite, dryRun, signal: io.stop };
-  const { created, changed, unchanged } = await withClient(hosts, values, io, (client) => importSubtree(client, path, subtree, options));
+  const { created, changed, unchanged } = await withClient(where, values, io, (client) => importSubtree(client, path, subtree, options));
   io.stdout.write(`${dryRun ? 'nothing was written; it would be: ' : ''}${created} created, ${changed} changed, ${unchanged} unchanged\n`);
   return ExitCode.OK;
 }
@@ -67,15 +71,13 @@ function checkPath(path: string): void {
   if (fault !== undefined) throw new UsageError(`PATH must be that of a znode, like /config: ${fault}`);
 }
 
-async function withClient<T>(hosts: string, values: LoginValues, io: Io, work: (client: Client) => Promise<T>): Promise<T> {
-  const { connector, auth } = givenServers(hosts, values);
-  const options = { signal: io.stop };
-  const client = await Client.connect({ connector, connectTimeoutMs: CONNECT_TIMEOUT_MS, ...options });
+async function withClient<T>(where: string, values: ReachValues, io: Io, work: (client: Client) => Promise<T>): Promise<T> {
+  await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
+  const client = await openSession(reached, io);
   try {
-    if (auth !== undefined) await client.addAuth('digest', auth, options);
-    await client.sync('/', options);
+    await client.sync('/', { signal: io.stop });
     return await work(client);
   } finally {
-    await client.close({ signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) }).catch(() => {});
+    await closeSession(client);
   }
 }

@@ -1,39 +1,42 @@
-/** `quorate ui`: serves the dashboard of any ZooKeeper on loopback. */
+/** `quorate ui`: serves the dashboard of any place on loopback. */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { listenAt } from '@quorate/node/internal';
-import { realClock, realRandom } from '@quorate/ports';
-import { givenServers, LOGIN_HELP, loginOptions } from './given-client.js';
+import { blueprintOf } from './blueprint.js';
+import { REACH_HELP, reach, reachOptions } from './given-client.js';
+import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
-export const UI_HELP = `quorate ui [HOSTS] [options]: serves a dashboard for any ZooKeeper on 127.0.0.1
+export const UI_HELP = `quorate ui [PLACE] [options]: serves a dashboard for any ZooKeeper on 127.0.0.1
 
-HOSTS is a connect string (default 127.0.0.1:2181). Name every server, so that each is counted.
+${PLACE_HELP}
+The default is 127.0.0.1:2181. Name every separate server, so that each is counted.
 
   --port PORT           the port of the page (default: a free one)
   --allow-changes       allow edits, deletions, imports, ending sessions and hand-overs
-${LOGIN_HELP}
-It prints the address of the page. With a login or --allow-changes, the address contains a secret,
-which keeps out the other users of this machine. It runs until Ctrl-C.
+
+${REACH_HELP}
+It prints the address of the page. With a directory, an instance, a login or --allow-changes, the
+address contains a secret, which keeps out the other users of this machine. It runs until Ctrl-C.
 `;
 
-export const uiOptions = { ...loginOptions, port: { type: 'string' }, 'allow-changes': { type: 'boolean' } } as const;
+export const uiOptions = { ...reachOptions, port: { type: 'string' }, 'allow-changes': { type: 'boolean' } } as const;
 
 export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: uiOptions, allowPositionals: true });
   if (positionals.length > 1) throw new UsageError(`ui takes one connect string, like ${positionals.join(',')}`);
   const { port = '0', 'allow-changes': mayChange = false } = values;
   if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) throw new UsageError(`--port must be 0 to 65535, not ${port}`);
-  const { connector, auth, hasLogin } = givenServers(positionals[0] ?? '127.0.0.1:2181', values);
+  const place = givenPlace(positionals[0] ?? '127.0.0.1:2181', { values, io, bareName: 'host' });
   const [{ createServer }, { handlerOf, openDashboard }] = await Promise.all([import('node:http'), import('./dashboard-parts.js')]);
 
-  const credentials = auth === undefined ? [] : [{ scheme: 'digest', auth: Buffer.from(auth) }];
-  const blueprint = { connector, credentials, chroot: connector.chroot ?? '/', clock: realClock, random: realRandom };
+  await using reached = await reach(place, values, io);
+  const blueprint = blueprintOf(reached);
   const host = openDashboard({ blueprint: () => blueprint }, { allowChanges: mayChange ? () => true : undefined });
   await using handler = handlerOf(host);
-  const base = Buffer.from(mayChange || hasLogin ? `/${randomBytes(16).toString('hex')}/` : '/');
+  const base = Buffer.from(mayChange || reached.isPrivileged ? `/${randomBytes(16).toString('hex')}/` : '/');
   const server = createServer((request, response) => {
     const given = Buffer.from(`${request.url}/`).subarray(0, base.length);
     if (given.length === base.length && timingSafeEqual(given, base)) handler(request, response);

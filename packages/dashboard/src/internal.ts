@@ -1,5 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export type { Health } from './answers.js';
 export { ApiError } from './api-error.js';
 export { openDashboard } from './dashboard.js';
 export { HealthMonitor } from './health/health-monitor.js';

@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { readJaas } from '@quorate/connect/internal';
+export { connectBy, readJaas } from '@quorate/connect/internal';
 export type { Outlook, ServerReport } from '@quorate/server/internal';
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
@@ -8,13 +8,27 @@ export { listenUnix } from './clients/listen-unix.js';
 export { readJavaSettings } from './config/zoo-cfg.js';
 export { isOverridden } from './config/zoo-cfg-notes.js';
 export * from './index.js';
+export { readInstanceDirectory } from './join/examine-instance.js';
 export { joinWatched } from './join/join-ensemble.js';
+export { instanceConnector, instanceOutlook } from './join/operator-requests.js';
 export { onSignals as retireOnSignals } from './join/signals.js';
 export { FULL_VERSION } from './monitoring/server-version.js';
+export { type DirectoryPlace, directoryPlace, interruptedCommand } from './places/directory-place.js';
+export { damageAdvice, fileWord, interruptionAdvice, restoreAdvice, shellWord } from './places/file-advice.js';
 export { startFileServer } from './places/file-server.js';
 export { directoryOf } from './places/file-url.js';
+export { hostAsGuest } from './places/guest-host.js';
+export { hasHost } from './places/host-lock.js';
 export { localConnector } from './places/local-connector.js';
+export { followOutlook, hostOutlook } from './places/outlooks.js';
+export { readDirectory, readServer } from './places/place-data.js';
 export { type PlainUserHost, screeningPlainUsers } from './places/plain-users.js';
+export { serveCopy } from './places/read-only-copy.js';
+export { offerRecovery, type RecoveryOffer, recoverFile } from './places/recover-file.js';
+export { restoreDirectory } from './places/restore-directory.js';
 export { SocketDirectory } from './places/socket-directory.js';
 export { ensureFormatted } from './server-parts.js';
 export { listenAt } from './sockets/listen-port.js';
+export { readBackup, writeBackup } from './store/backup-file.js';
+export { examineDirectory, type LiveExamination } from './store/data-directory.js';
+export { checkBackupPath, saveBackup } from './store/save-backup.js';

@@ -36,7 +36,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { stride } from '../../../checks/harness/runs.ts';
 import { adler32 } from '../src/apache/adler32.js';
 import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache/directory.js';
-import { inspectStore } from '../src/apache/export.js';
+import { readStore } from '../src/store/read-store.js';
 import { databaseOf } from '../src/store/stored-database.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-apache-'));
@@ -237,7 +237,7 @@ describe('an Apache data directory', () => {
     expect(after.tree.acl(after.tree.find('/a') as NodeHandle)[0]?.id.id).toBe('😀');
     const dataDir = empty();
     await importApache({ directory, dataDir, ensembleId: 'test' });
-    const { image } = await inspectStore(dataDir);
+    const { image } = await readStore(dataDir);
     expect(databaseOf(image).tree.serialize()).toEqual(after.tree.serialize());
   });
 
@@ -307,7 +307,7 @@ async function serve(dataDir: string): Promise<Pick<RunningServer, 'clientAddres
 describe('an import', () => {
   test('creates a voter’s store with the full state', async () => {
     const { database } = await readApacheDirectory({ directory: FIXTURE });
-    const { image, damage, spared } = await inspectStore(await imported());
+    const { image, damage, spared } = await readStore(await imported());
     expect([damage, spared]).toEqual([undefined, []]);
     expect(image).toMatchObject({ mark: { ensembleId: 'test' }, acceptedEpoch: 0, currentEpoch: 0, runs: [], snapshot: { zxid: LAST } });
     const kept = databaseOf(image);
@@ -335,7 +335,7 @@ describe('an import', () => {
     append(file('log.22'), record(LAST + 1, members));
     const dataDir = empty();
     await importApache({ directory, dataDir, ensembleId: 'test' });
-    const { tree, lastZxid } = databaseOf((await inspectStore(dataDir)).image);
+    const { tree, lastZxid } = databaseOf((await readStore(dataDir)).image);
     const config = tree.find('/zookeeper/config') as NodeHandle;
     expect([tree.dataLength(config), tree.version(config), lastZxid]).toEqual([0, 5, LAST + 1]);
   });

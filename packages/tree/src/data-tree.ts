@@ -325,6 +325,11 @@ export class DataTree {
     for (const node of this.store.ephemerals.containersAndTtls()) yield this.store.rows.path(node);
   }
 
+  /** @internal Returns the different ACLs that znodes have, and the open one. */
+  acls(): (readonly Acl[])[] {
+    return this.store.acls.snapshot().map(({ acl }) => acl);
+  }
+
   /** @internal Returns the paths of a session's oldest ephemerals, and the number of all. */
   firstEphemeralsOf(session: bigint, max: number): { paths: string[]; count: number } {
     const nodes = this.store.ephemerals.nodesOf(session);

@@ -1,11 +1,10 @@
 /** Exports a Quorate store as an Apache ZooKeeper data directory. */
 import { mkdir, open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describeDamage, type Inspection, inspect } from '@quorate/log';
-import type { DiskError } from '@quorate/ports';
+import { describeDamage } from '@quorate/log';
+import { DiskError } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import { meteredDisk } from '../monitoring/metered-disk.js';
-import { FileDisk } from '../store/file-disk.js';
+import { readStore } from '../store/read-store.js';
 import { databaseOf, forgetMembers, membersIn } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { checkEmpty } from './import.js';
@@ -44,7 +43,8 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   await stat(dataDir);
   await mkdir(directory, { recursive: true });
   await checkEmpty(directory);
-  const { image, damage } = await inspectStore(dataDir, onProgress);
+  const { image, damage, isInUse } = await readStore(dataDir, onProgress);
+  if (isInUse) throw new DiskError('LOCKED', `another process uses this directory, ${dataDir}: stop it first`);
   if (damage !== undefined)
     throw new RangeError(`${dataDir} is damaged, ${describeDamage(damage)}: quorate doctor ${dataDir} says what to do`);
   const { snapshot: stored, runs, mark } = image;
@@ -67,30 +67,6 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   await flushFolder(folder);
   await flushFolder(directory);
   return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size, voters };
-}
-
-/**
- * Locks a store and reads it without changing it.
- *
- * @throws DiskError if the store is in use or cannot be read.
- */
-export async function inspectStore(dataDir: string, onProgress: OnProgress = () => {}): Promise<Inspection> {
-  let done = 0;
-  const files = FileDisk.open(dataDir);
-  const disk = meteredDisk(files, {
-    onBytes: (count) => {
-      done += count;
-      // The used part of a segment is known only after reading it, so there is no total.
-      onProgress({ step: 'read', done, total: undefined, unit: 'bytes' });
-    },
-  });
-  try {
-    await new Promise<void>((resolve, reject) => disk.lock((error?: DiskError) => (error === undefined ? resolve() : reject(error))));
-    return await new Promise((resolve, reject) => inspect(disk, (result) => (result instanceof Error ? reject(result) : resolve(result))));
-  } finally {
-    disk.close();
-    await files.released;
-  }
 }
 
 async function writeFlushed(file: string, pieces: Iterable<Uint8Array>): Promise<void> {

@@ -5,12 +5,14 @@
  */
 import type { Socket } from 'node:net';
 
+export type WatchedSocket = Pick<Socket, 'bytesWritten' | 'writableLength'>;
+
 export class ReadingWatch {
-  readonly #socket: Socket;
+  readonly #socket: WatchedSocket;
   readonly #giveUp: () => void;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(socket: Socket, giveUp: () => void) {
+  constructor(socket: WatchedSocket, giveUp: () => void) {
     this.#socket = socket;
     this.#giveUp = giveUp;
   }
@@ -32,7 +34,7 @@ export class ReadingWatch {
 }
 
 /** Returns the bytes of the completed writes, and the bytes left of the write in progress. */
-function takenOf(socket: Socket): { readonly whole: number; readonly left: number } {
+function takenOf(socket: WatchedSocket): { readonly whole: number; readonly left: number } {
   // Node has no public API for the latter. If it is missing, only completed writes count.
   const { _handle: handle } = socket as { readonly _handle?: { readonly writeQueueSize?: number } | null };
   return { whole: socket.bytesWritten - socket.writableLength, left: handle?.writeQueueSize ?? 0 };

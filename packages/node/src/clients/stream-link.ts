@@ -38,7 +38,7 @@ import {
 import type { LinkMemory } from './link-memory.js';
 import type { ListenerCounts } from './listener-counts.js';
 import type { ReadTurns } from './read-turns.js';
-import { ReadingWatch } from './reading-watch.js';
+import { ReadingWatch, type WatchedSocket } from './reading-watch.js';
 
 /** Gives a link to a server. */
 export type Accept = (link: ClientLink) => LinkPort;
@@ -71,7 +71,7 @@ export interface LinkOrigin {
   /** The ids that the connection itself proves, such as that of a certificate. */
   readonly ids: readonly Id[];
   /** The underlying socket. */
-  readonly socket: Socket;
+  readonly socket: WatchedSocket;
 }
 
 const WORD_BYTES = 4;

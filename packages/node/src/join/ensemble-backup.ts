@@ -1,12 +1,9 @@
 /** Backup and restore for the ensemble of a service. The file is that of any Quorate server. */
-import { createWriteStream } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { PassThrough } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
+import { addAbortSignal, PassThrough } from 'node:stream';
 import { checkOption, formatZxid } from '@quorate/protocol/internal';
-import { readBackup, restoredName } from '../store/backup-file.js';
-import { InstanceFiles, sync } from './instance-files.js';
+import { type Backup, readBackup, restoredName, writeBackup } from '../store/backup-file.js';
+import { saveBackup } from '../store/save-backup.js';
+import { InstanceFiles } from './instance-files.js';
 import type { InstanceAccess, JoinOptions } from './join-options.js';
 import { ask, SILENCE_MS_MAX } from './operator-requests.js';
 
@@ -25,20 +22,17 @@ export async function backupEnsemble(file: string, access: InstanceAccess): Prom
   const bytes = new PassThrough();
   const [, call] = await ask(access, 'backup', { onBytes: (chunk) => bytes.write(Buffer.from(chunk)), onClose: () => bytes.end() });
   const stalled = setTimeout(() => call.fail('timeout'), SILENCE_MS_MAX);
-  const partial = `${file}.${process.pid}.partial`;
+  async function* received(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of access.signal === undefined ? bytes : addAbortSignal(access.signal, bytes)) {
+      stalled.refresh();
+      yield chunk;
+    }
+  }
   try {
-    const written = pipeline(bytes, createWriteStream(partial, { mode: 0o600 }), { signal: access.signal });
-    bytes.on('data', () => stalled.refresh());
-    await written;
-    const { zxid } = readBackup(partial);
-    await sync(partial);
-    await rename(partial, file);
-    await sync(dirname(file));
-    return formatZxid(zxid);
+    return await saveBackup(file, received(), access.signal);
   } finally {
     clearTimeout(stalled);
     call.close();
-    await rm(partial, { force: true });
   }
 }
 
@@ -57,13 +51,18 @@ export async function restoreEnsemble(file: string, options: Pick<JoinOptions, '
   const { name, dataDir } = options ?? {};
   for (const [option, value] of Object.entries({ file, name, dataDir })) checkPath(option, value);
   const backup = readBackup(file);
+  await restoreInstance(backup, { name, dataDir });
+  return formatZxid(backup.zxid);
+}
+
+/** Does the work of `restoreEnsemble` for a backup that has been read. */
+export async function restoreInstance(backup: Backup, { name, dataDir }: Pick<JoinOptions, 'name' | 'dataDir'>): Promise<void> {
   const files = await InstanceFiles.open({ name, dataDir });
   try {
     const { admission, isFounded } = files.identity;
     if (admission !== undefined || isFounded === true)
       throw new TypeError(`dataDir ${dataDir} has been in use: restore into an empty directory`);
-    await files.saveBackup(file, restoredName(name, backup));
-    return formatZxid(backup.zxid);
+    await files.saveBackup(writeBackup(backup.zxid, backup.pieces), restoredName(name, backup));
   } finally {
     await files.close();
   }

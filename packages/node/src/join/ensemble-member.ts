@@ -63,7 +63,8 @@ export class EnsembleMember {
           // A step that waits for the disk gives no reason.
           this.#reason = reason ?? (this.#instance.server?.status.serving === true ? undefined : this.#reason);
         },
-        onRequest: (text, call) => answerRequest(text, call, { name: settings.name, instance: this.#instance }),
+        onRequest: (text, call) =>
+          answerRequest(text, call, { name: settings.name, instance: this.#instance, outlook: () => this.outlook }),
         onEnd,
       },
     });

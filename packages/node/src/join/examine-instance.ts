@@ -1,9 +1,9 @@
 /** Reads the directory of an instance for `quorate doctor`, without changing it. */
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { parseIdentity } from '../instance/identity.js';
-import { IDENTITY_FILE, OUTDATED_STORE, STORE } from './instance-files.js';
+import { IDENTITY_FILE, OUTDATED_STORE } from './instance-files.js';
 
 /** An instance of `joinEnsemble`, as its directory describes it. */
 export interface ExaminedInstance {
@@ -23,20 +23,17 @@ export interface ExaminedInstance {
 
 interface InstanceDirectory {
   readonly identityFile: string;
-  readonly storeDir: string;
   /** Undefined if the identity is damaged. */
   readonly instance: ExaminedInstance | undefined;
 }
 
-/** Reads the directory of an instance, given it or its store. Returns undefined for any other. */
-export async function readInstanceDirectory(directory: string): Promise<InstanceDirectory | undefined> {
-  const candidates = basename(resolve(directory)) === STORE ? [directory, dirname(resolve(directory))] : [directory];
-  const dataDir = candidates.find((candidate) => existsSync(join(candidate, IDENTITY_FILE)));
-  if (dataDir === undefined) return undefined;
-  const paths = { identityFile: join(dataDir, IDENTITY_FILE), storeDir: join(dataDir, STORE) };
-  const identity = parseIdentity(await readFile(paths.identityFile, 'utf8'));
-  if (identity === undefined) return { ...paths, instance: undefined };
+/** Returns undefined for a directory that is not an instance's. */
+export async function readInstanceDirectory(dataDir: string): Promise<InstanceDirectory | undefined> {
+  const identityFile = join(dataDir, IDENTITY_FILE);
+  if (!existsSync(identityFile)) return undefined;
+  const identity = parseIdentity(await readFile(identityFile, 'utf8'));
+  if (identity === undefined) return { identityFile, instance: undefined };
   const { name, id, ensemble, admission, store, backup } = identity;
   const outdatedStores = (await readdir(dataDir)).filter((entry) => entry.startsWith(OUTDATED_STORE)).map((entry) => join(dataDir, entry));
-  return { ...paths, instance: { name, id, ensemble, sid: admission?.sid, isOutdated: store === 'OUTDATED', backup, outdatedStores } };
+  return { identityFile, instance: { name, id, ensemble, sid: admission?.sid, isOutdated: store === 'OUTDATED', backup, outdatedStores } };
 }

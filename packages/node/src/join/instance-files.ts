@@ -1,6 +1,6 @@
 /** The data directory of an instance (docs/reference/data-formats.md). */
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
 import { type Identity, parseIdentity, randomId } from '../instance/identity.js';
@@ -82,8 +82,8 @@ export class InstanceFiles {
   }
 
   /** Keeps a copy of a backup, under the name that the founders compare. */
-  async saveBackup(file: string, name: string): Promise<void> {
-    await copyFile(file, join(this.#dataDir, BACKUP));
+  async saveBackup(bytes: Iterable<Uint8Array>, name: string): Promise<void> {
+    await writeFile(join(this.#dataDir, BACKUP), bytes, { mode: 0o600 });
     await sync(join(this.#dataDir, BACKUP));
     await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
   }

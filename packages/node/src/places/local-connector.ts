@@ -3,27 +3,29 @@ import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
 import type { Outlook } from '@quorate/server/internal';
 import { asSpanReader } from './plain-users.js';
-import { SocketDirectory } from './socket-directory.js';
+import { SocketDirectory, type SocketOptions } from './socket-directory.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */
 const REDIAL_MS = 5;
 const DIALS_MAX = 200;
 
 /** @param outlook returns what this process knows of the server, if it follows its reports. */
-export function localConnector(directory: string, outlook?: () => Outlook): Connector {
-  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler), outlook };
+export function localConnector(directory: string, outlook?: () => Outlook, options?: SocketOptions): Connector {
+  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler, options), outlook };
 }
 
 /** A connection that waits briefly for a server that is starting. */
 class PatientConnection implements Connection {
   readonly #directory: string;
+  readonly #options: SocketOptions | undefined;
   readonly #handler: ConnectionHandler;
   #connection: Connection | undefined;
   #timer: NodeJS.Timeout | undefined;
   #dialsLeft = DIALS_MAX;
 
-  constructor(directory: string, handler: ConnectionHandler) {
+  constructor(directory: string, handler: ConnectionHandler, options: SocketOptions | undefined) {
     this.#directory = directory;
+    this.#options = options;
     this.#handler = handler;
     this.#dial();
   }
@@ -45,7 +47,7 @@ class PatientConnection implements Connection {
   #dial(): void {
     let sockets: SocketDirectory | undefined;
     try {
-      sockets = new SocketDirectory(this.#directory);
+      sockets = new SocketDirectory(this.#directory, this.#options);
       this.#connection = unixConnector(sockets.clients).connect(0, {
         onOpen: () => {
           this.#dialsLeft = 0;

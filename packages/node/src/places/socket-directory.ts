@@ -5,12 +5,22 @@ import { join } from 'node:path';
 /** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
 const PATH_BYTES_MAX = 90;
 
+/** The name of the folder. */
+export const SOCKETS = 'local';
+
+export interface SocketOptions {
+  /** True for a command that only connects. It creates nothing, and root may be such a visitor. */
+  readonly isVisitor?: boolean;
+}
+
 export class SocketDirectory {
   readonly path: string;
   /** The socket for ZooKeeper clients. */
   readonly clients: string;
   /** The socket on which the host reports to the processes that stand by. */
   readonly reports: string;
+  /** The socket on which a command that is the host reports to other commands. */
+  readonly guest: string;
   #descriptor: number | undefined;
 
   /**
@@ -18,25 +28,30 @@ export class SocketDirectory {
    *
    * @throws TypeError if this system or this user cannot use it; any error of the file system.
    */
-  constructor(directory: string) {
+  constructor(directory: string, { isVisitor = false }: SocketOptions = {}) {
     if (process.platform === 'win32') throw new TypeError('file: and join need Unix sockets: on Windows, use WSL or a connect string');
-    this.path = join(directory, 'local');
+    this.path = join(directory, SOCKETS);
     const isLong = Buffer.byteLength(this.path) > PATH_BYTES_MAX;
     if (isLong && process.platform !== 'linux')
       throw new TypeError(`${this.path} is too long for a socket: choose a directory that keeps it within ${PATH_BYTES_MAX} bytes`);
-    mkdirSync(this.path, { recursive: true, mode: 0o700 });
-    const { uid, mode } = statSync(this.path);
-    if (uid !== process.geteuid?.())
-      throw new TypeError(`${this.path} belongs to user ${uid}: run all processes as that user, or choose another directory`);
-    if ((mode & 0o077) !== 0) chmodSync(this.path, 0o700);
+    if (!isVisitor) makePrivate(this.path);
     this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
     const short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
     this.clients = join(short, 'clients');
     this.reports = join(short, 'reports');
+    this.guest = join(short, 'guest');
   }
 
   close(): void {
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
   }
+}
+
+function makePrivate(path: string): void {
+  mkdirSync(path, { recursive: true, mode: 0o700 });
+  const { uid, mode } = statSync(path);
+  if (uid !== process.geteuid?.())
+    throw new TypeError(`${path} belongs to user ${uid}: run all processes as that user, or choose another directory`);
+  if ((mode & 0o077) !== 0) chmodSync(path, 0o700);
 }

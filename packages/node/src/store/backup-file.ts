@@ -46,6 +46,11 @@ export function* writeBackup(zxid: Zxid, pieces: Iterable<Uint8Array>): Generato
   yield int(crc32Of(checksum));
 }
 
+/** Returns all bytes of a backup. */
+export function backupBytesOf({ zxid, pieces }: Snapshot): Uint8Array {
+  return Buffer.concat([...writeBackup(zxid, pieces)]);
+}
+
 /** Random access to a backup of any size. */
 interface Source {
   readonly length: number;

@@ -1,16 +1,19 @@
 /** Examines a data directory, ours or Apache ZooKeeper's, without changing it. */
-import { existsSync } from 'node:fs';
-import { open, readdir, stat } from 'node:fs/promises';
+import { statSync } from 'node:fs';
+import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Damage, Inspection } from '@quorate/log';
+import { DiskError } from '@quorate/ports';
 import { formatConfig, InvariantError, isProtocolError, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
 import type { Database } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
-import { type ApacheDirectoryOptions, isApacheDirectory, readApacheDirectory } from '../apache/directory.js';
-import { inspectStore } from '../apache/export.js';
+import { type ApacheDirectoryOptions, readApacheDirectory } from '../apache/directory.js';
 import { ApacheFileError } from '../apache/file-error.js';
 import { type ExaminedInstance, readInstanceDirectory } from '../join/examine-instance.js';
+import { directoryPlace, hasStore } from '../places/directory-place.js';
 import { isLockName } from './directory-lock.js';
+import { isLocked } from './lock-probe.js';
+import { readStore } from './read-store.js';
 import { recordedConfigs } from './recorded-config.js';
 import { databaseOf, TxnError } from './stored-database.js';
 import type { OnProgress } from './work-progress.js';
@@ -76,6 +79,7 @@ export interface ExaminedState {
 
 const TORN = 'the last write is incomplete';
 const READ_BYTES = 1024 * 1024;
+const NO_STORE: LiveExamination = { kind: 'quorate', verdict: 'OK', findings: [], files: [], state: undefined, isInUse: false };
 
 /**
  * Examines a data directory that is not in use.
@@ -84,34 +88,41 @@ const READ_BYTES = 1024 * 1024;
  * ApacheFileError UNSUPPORTED, or any error of the file system.
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
-  const { directory, onProgress } = options;
-  const own = await readInstanceDirectory(directory);
-  // An instance has no store before its admission.
-  const hasStoreDir = own === undefined || existsSync(own.storeDir);
-  const store = hasStoreDir ? await examineIfStore(own?.storeDir ?? directory, onProgress) : undefined;
-  if (own !== undefined) {
-    const { findings = [], ...rest } = store ?? { kind: 'quorate', files: [], state: undefined };
-    const damage = { verdict: 'DAMAGED', file: own.identityFile, offset: 0, reason: 'it is not the identity of an instance' } as const;
-    return { ...rest, ...found(own.instance === undefined ? [damage, ...findings] : findings), instance: own.instance ?? null };
+  const { isInUse, ...examination } = await examineDirectory(options);
+  if (isInUse) throw new DiskError('LOCKED', `another process uses this directory, ${options.directory}: stop it first`);
+  return examination;
+}
+
+/** An examination that may have been made while a server was running. */
+export interface LiveExamination extends Examination {
+  readonly isInUse: boolean;
+}
+
+/** Examines a directory like `examineDataDirectory`, even if it is in use. */
+export async function examineDirectory(options: ApacheDirectoryOptions): Promise<LiveExamination> {
+  const { kind, directory, storeDir } = await directoryPlace(options.directory);
+  if (kind === 'apache') return { ...(await examineApache(options)), isInUse: false };
+  if (kind === 'none') {
+    statSync(directory);
+    throw new RangeError(`${directory} is not a data directory: it has no Quorate or Apache ZooKeeper files`);
   }
-  if (store !== undefined) return store;
-  if (await isApacheDirectory(directory)) return await examineApache(options);
-  throw new RangeError(`${directory} is not a data directory: it has no Quorate or Apache ZooKeeper files`);
+  // An instance has no store before its admission.
+  const store = hasStore(storeDir) ? await examineStore(storeDir, options.onProgress) : NO_STORE;
+  const own = kind === 'instance' ? await readInstanceDirectory(directory) : undefined;
+  if (own === undefined) return store;
+  const damage = { verdict: 'DAMAGED', file: own.identityFile, offset: 0, reason: 'it is not the identity of an instance' } as const;
+  const findings = own.instance === undefined ? [damage, ...store.findings] : store.findings;
+  return { ...store, ...found(findings), instance: own.instance ?? null, isInUse: await isLocked(directory) };
 }
 
-async function examineIfStore(directory: string, onProgress: OnProgress | undefined): Promise<Examination | undefined> {
+async function examineStore(directory: string, onProgress: OnProgress | undefined): Promise<LiveExamination> {
+  const inspection = await readStore(directory, onProgress);
+  const { image, damage, spared, openEnd, isInUse } = inspection;
   const names = (await readdir(directory)).filter((name) => !isLockName(name));
-  const isStore = names.some((name) => /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name));
-  return isStore ? await examineStore(directory, names, onProgress) : undefined;
-}
-
-async function examineStore(directory: string, names: readonly string[], onProgress: OnProgress | undefined): Promise<Examination> {
-  const inspection = await inspectStore(directory, onProgress);
-  const { image, damage, spared, openEnd } = inspection;
   const finding = (verdict: Finding['verdict'], damaged: Damage): Finding => ({ verdict, ...damaged, file: join(directory, damaged.file) });
   const findings = spared.map((each) => finding('SPARED', each));
   if (damage !== undefined) findings.push(finding('DAMAGED', damage));
-  else if (openEnd !== undefined && (await isTorn(join(directory, openEnd.file), openEnd.offset)))
+  else if (!isInUse && openEnd !== undefined && (await isTorn(join(directory, openEnd.file), openEnd.offset)))
     findings.push(finding('CUT_TAIL', { ...openEnd, reason: TORN }));
   const { snapshot, acceptedEpoch, currentEpoch, mark } = image;
   const content = contentOf(inspection);
@@ -124,8 +135,9 @@ async function examineStore(directory: string, names: readonly string[], onProgr
     });
   return {
     kind: 'quorate',
+    isInUse,
     ...found(findings),
-    files: await sizesOf(directory, names),
+    files: sizesOf(directory, names),
     ...(content instanceof TxnError && { failingTxn: content.zxid }),
     state:
       content instanceof Error
@@ -205,13 +217,17 @@ async function apacheFiles(folders: readonly string[]): Promise<Examination['fil
     folders.map(async (folder) => {
       const names = await readdir(folder);
       const inner = names.includes('version-2') ? join(folder, 'version-2') : folder;
-      return await sizesOf(inner, inner === folder ? names : await readdir(inner));
+      return sizesOf(inner, inner === folder ? names : await readdir(inner));
     }),
   );
   return lists.flat();
 }
 
-async function sizesOf(folder: string, names: readonly string[]): Promise<Examination['files']> {
-  const files = await Promise.all(names.map(async (name) => ({ name, bytes: (await stat(join(folder, name))).size })));
+/** Leaves out the files that a running server has removed meanwhile. */
+function sizesOf(folder: string, names: readonly string[]): Examination['files'] {
+  const files = names.flatMap((name) => {
+    const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+    return stats === undefined ? [] : [{ name, bytes: stats.size }];
+  });
   return files.sort((one, other) => (one.name < other.name ? -1 : 1));
 }

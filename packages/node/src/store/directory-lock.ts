@@ -61,7 +61,7 @@ async function refuseIfHeld(directory: string, locks: readonly number[]): Promis
 }
 
 /** Probes a lock. It counts as held unless the error proves that nothing is listening. */
-function isHeld(path: string): Promise<boolean> {
+export function isHeld(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once('connect', () => {

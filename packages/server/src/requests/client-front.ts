@@ -42,6 +42,7 @@ import type { OwnerStamp, SessionMessage } from '../session-messages.js';
 import type { Database } from '../state/database.js';
 import type { WatchEvents } from '../state/watch-events.js';
 import { isAnswerTo, responseTo } from './answers.js';
+import { BackupReads } from './backup-reads.js';
 import { isWrite, type LocalOrigin } from './forwarded-request.js';
 import type { LeaderLink } from './leader-link.js';
 import { LeaderWait } from './leader-wait.js';
@@ -101,6 +102,7 @@ export class ClientFront {
   readonly #options: ClientFrontOptions;
   readonly #clients: Clients;
   readonly #admission: Admission;
+  readonly #backups: BackupReads;
   readonly #handshakes: Handshakes;
   readonly #localSessions: LocalSessions;
   readonly #readOnly: ReadOnlyMode;
@@ -119,6 +121,7 @@ export class ClientFront {
     const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
     this.#clients = new Clients(clock);
     this.#admission = new Admission(options, clock);
+    this.#backups = new BackupReads(clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(options.requestThrottle);
     this.#portHost = this.#makePortHost();
@@ -211,6 +214,7 @@ export class ClientFront {
     }
     counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
     this.#admission.logins.tick();
+    this.#backups.tick();
     this.#readOnly.tick();
   }
 
@@ -423,6 +427,7 @@ export class ClientFront {
     for (const pending of port.session?.forwarded ?? []) this.#onWrite(port.sessionId, pending, undefined);
     this.#clients.remove(port);
     this.#admission.logins.remove(port);
+    this.#backups.remove(port);
     this.#handshakes.onPortClosed(port);
     this.#options.watches.removeAll(port);
   }
@@ -455,7 +460,10 @@ export class ClientFront {
         const { host, watches, members, reports } = this.#options;
         const { tree, config } = host.database;
         const answer = answerLocally(tree, watches, pending, request);
-        if (answer.err === ErrorCode.NO_NODE) return (reports && readVirtual(tree, reports, pending, request)) ?? answer;
+        if (answer.err === ErrorCode.NO_NODE)
+          return (
+            (reports && (readVirtual(tree, reports, pending, request) ?? this.#backups.answer(host.database, pending, request))) ?? answer
+          );
         return withMembers(answer, request, config === undefined ? members : undefined);
       },
       admission: this.#admission,

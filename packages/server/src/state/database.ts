@@ -155,9 +155,11 @@ export class Database {
   /**
    * Returns the exact state at the current `lastZxid`, in pieces of at most 64 KiB. The pieces are
    * produced lazily, and txns may be applied in between.
+   *
+   * @param sessions the sessions to include; all by default. Every owner of ephemerals must be one.
    */
-  snapshot(): Iterable<Uint8Array> {
-    return concat(this.#head(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION), this.tree.snapshot());
+  snapshot(sessions = this.sessions): Iterable<Uint8Array> {
+    return concat(this.#head(this.#fuzzy ? FORMAT_VERSION_FUZZY : FORMAT_VERSION, sessions), this.tree.snapshot());
   }
 
   /**
@@ -172,14 +174,14 @@ export class Database {
   }
 
   /** Returns all that comes before the tree. The tree's length is not known in advance. */
-  #head(version: number): Uint8Array[] {
+  #head(version: number, sessions = this.sessions): Uint8Array[] {
     const writer = new JuteWriter();
     if (this.config !== undefined) {
       writer.int(FORMAT_VERSION_CONFIG);
       writer.string(formatConfig(this.config));
     }
     writer.int(version);
-    writer.buffer(this.sessions.serialize());
+    writer.buffer(sessions.serialize());
     return piecesOf(writer.finish());
   }
 

@@ -1,0 +1,101 @@
+/** `quorate backup`: saves all data of any place in one file. */
+import { parseArgs } from 'node:util';
+import {
+  backupEnsemble,
+  checkBackupPath,
+  type DirectoryPlace,
+  hasHost,
+  readDirectory,
+  readServer,
+  saveBackup,
+  writeBackup,
+} from '@quorate/node/internal';
+import { isZooKeeperError } from '@quorate/protocol';
+import { closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
+import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
+import { ExitCode, type Io, UsageError } from './io.js';
+
+export const BACKUP_HELP = `quorate backup PLACE FILE [options]: saves all data, exactly as it was after one txn
+
+The servers keep serving. FILE is replaced only by a whole backup, and only you can read it.
+${PLACE_HELP}
+Separate servers give a backup only to a client that may read every znode. For Apache ZooKeeper,
+name the dataDir of a server.
+
+  --logs DIR            Apache ZooKeeper's dataLogDir, if it is separate
+
+${REACH_HELP}`;
+
+export const backupOptions = { ...reachOptions, logs: { type: 'string' } } as const;
+
+/** The time that a member gets to catch up with its leader. */
+const SYNC_MS_MAX = 5_000;
+
+const ON_THE_MACHINE = "On a server's machine, run: quorate backup DATA-DIR FILE";
+
+export async function backup(args: readonly string[], io: Io): Promise<ExitCode> {
+  const { values, positionals } = parseArgs({ args: [...args], options: backupOptions, allowPositionals: true });
+  const [where, file, ...more] = positionals;
+  if (where === undefined || !file || more.length > 0) throw new UsageError('backup takes a PLACE, and the FILE to write');
+  const place = givenPlace(where, { values, io, bareName: 'directory' });
+  checkBackupPath(file);
+  let zxid: string;
+  if (place.kind === 'instance') zxid = await backupEnsemble(file, place.access);
+  else if (place.kind === 'servers') zxid = await fromServers(await reach(place, values, io), file, io);
+  else zxid = await fromDirectory(await existingDirectory(place.directory), { file, logDirectory: values.logs }, io);
+  io.stdout.write(`${file} has the data as of txn ${zxid}\n`);
+  return ExitCode.OK;
+}
+
+interface DirectoryBackup {
+  readonly file: string;
+  readonly logDirectory: string | undefined;
+}
+
+async function fromDirectory(place: DirectoryPlace, { file, logDirectory }: DirectoryBackup, io: Io): Promise<string> {
+  const { kind, directory } = place;
+  const isCurrent = kind === 'file' || (kind === 'instance' && (await hasCaughtUp(directory, io)));
+  const { database } = await readDirectory(place, { logDirectory });
+  const zxid = await saveBackup(file, writeBackup(database.lastZxid, database.snapshot()), io.stop);
+  if (!isCurrent) io.stderr.write(`this is what ${directory} has on disk. If its ensemble has other servers, they may have later writes\n`);
+  return zxid;
+}
+
+/** Returns true if the member in a directory runs, and now has all that its leader had. */
+async function hasCaughtUp(directory: string, io: Io): Promise<boolean> {
+  if (!(await hasHost(directory))) return false;
+  await using reached = await toHost(directory);
+  const client = await openSession(reached, io, { connectTimeoutMs: SYNC_MS_MAX }).catch(() => undefined);
+  if (client === undefined) return false;
+  const synced = client.sync('/', { signal: AbortSignal.timeout(SYNC_MS_MAX) });
+  return synced
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => closeSession(client));
+}
+
+async function fromServers(reached: Reached, file: string, io: Io): Promise<string> {
+  const { connector, label } = reached;
+  const whole = { ...reached, connector: { ...connector, chroot: undefined } };
+  const client = await openSession(whole, io, { followEnsemble: false });
+  const snapshot = await readServer(client, io.stop)
+    .catch((error) => Promise.reject(explained(error, label)))
+    .finally(() => closeSession(client));
+  if (snapshot === undefined)
+    throw new Error(`${label} gives no backup to clients: it is Apache ZooKeeper, or Quorate 0.3.0 or earlier. ${ON_THE_MACHINE}`);
+  const zxid = await saveBackup(file, writeBackup(snapshot.zxid, snapshot.pieces), io.stop);
+  if (connector.chroot !== undefined) io.stderr.write(`a backup has the whole tree, with the data of ${connector.chroot} at that path\n`);
+  return zxid;
+}
+
+function explained(error: unknown, label: string): unknown {
+  const because = (text: string): Error => new Error(text, { cause: error });
+  if (isZooKeeperError(error, 'NO_AUTH'))
+    return because(
+      `ACLs hide a part of ${label} from this client. Log in as the superuser or as the owner of all znodes, by --auth, --jaas or --tls-cert. ${ON_THE_MACHINE}`,
+    );
+  if (isZooKeeperError(error, 'THROTTLED_OP')) return because(`the server of ${label} is busy, perhaps with other backups: try again`);
+  return isZooKeeperError(error, 'CONNECTION_LOSS') ? because(`the connection to ${label} broke during the backup: try again`) : error;
+}

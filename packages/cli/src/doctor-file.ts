@@ -1,0 +1,41 @@
+/** The parts of `quorate doctor` for `file:`, and for a store that was set aside. */
+import {
+  damageAdvice,
+  fileWord,
+  interruptedCommand,
+  interruptionAdvice,
+  type LiveExamination,
+  restoreAdvice,
+  shellWord,
+} from '@quorate/node/internal';
+import { NO_ZXID } from '@quorate/protocol';
+
+/** Returns true if the server of `file:` would refuse to start. */
+export function isUnusable({ verdict, state }: LiveExamination): boolean {
+  return verdict === 'DAMAGED' || state === undefined || (state.ensembleId === undefined && state.lastZxid !== NO_ZXID);
+}
+
+export function fileAdvice(directory: string, examination: LiveExamination): string {
+  const { verdict, isInUse } = examination;
+  const interrupted = interruptedCommand(directory);
+  if (interrupted !== undefined) return interruptionAdvice(directory, interrupted);
+  if (isUnusable(examination))
+    return [
+      isInUse
+        ? 'The server still has all data in memory, but could not start again. Check the disk, and stop the service.'
+        : 'Check the disk.',
+      `To see what is lost, run: quorate recover ${fileWord(directory)} --dry-run`,
+      damageAdvice(directory),
+      restoreAdvice(directory),
+    ].join('\n');
+  const next = isInUse ? 'The service runs.' : 'Start the service.';
+  if (verdict === 'SPARED') return `Nothing is lost, because other files hold the same data. Check the disk. ${next}`;
+  return verdict === 'CUT_TAIL'
+    ? `Nothing is lost, because the unfinished write was never acknowledged. ${next}`
+    : `Nothing is lost. ${next}`;
+}
+
+export function asideAdvice(directory: string, { verdict }: LiveExamination): string {
+  const look = verdict === 'DAMAGED' ? '' : ` To look into it: quorate shell ${shellWord(directory)}`;
+  return `This store was set aside, and nothing uses it. Delete it once you need none of its writes.${look}`;
+}

@@ -1,0 +1,60 @@
+/**
+ * Runs the server of `file:` for a command while the service is stopped. It gives way as soon as a
+ * process of the service stands by, so no service depends on a terminal. Sessions survive that.
+ */
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { createServer, type Server, type Socket } from 'node:net';
+import { listenUnix } from '../clients/listen-unix.js';
+import { silent } from '../monitoring/server-log.js';
+import { startFileServer } from './file-server.js';
+import { type HostLock, takeHostLock } from './host-lock.js';
+import { screeningPlainUsers } from './plain-users.js';
+
+export interface GuestHost {
+  /** Resolves when the directory is free again, with the error if the server has failed. */
+  readonly ended: Promise<Error | undefined>;
+  stop(): void;
+}
+
+/**
+ * Resolves when the socket for clients is open; with undefined if another process is the host.
+ *
+ * @throws any error of `startFileServer`.
+ */
+export async function hostAsGuest(directory: string, signal: AbortSignal): Promise<GuestHost | undefined> {
+  const lock = await takeHostLock(directory);
+  if (lock === undefined) return undefined;
+  return new Promise((resolve, reject) => {
+    const ended: GuestHost['ended'] = serve(directory, lock, signal, (stop) => resolve({ ended, stop })).catch((error: Error) => {
+      reject(error);
+      return error;
+    });
+  });
+}
+
+async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
+  await using held = lock;
+  const { clients, reports, guest } = held.sockets;
+  // A host that was killed has left its sockets behind.
+  for (const path of [clients, reports, guest]) rmSync(path, { force: true });
+  await using server = await startFileServer(directory, silent, signal);
+  // A service of 0.3.0 would take other fencing tokens. It is served once it is the host itself.
+  await using _listener = await listenUnix(
+    screeningPlainUsers({ accept: (link) => server.accept(link), admitPlainUser: () => false }),
+    clients,
+  );
+  await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
+  await using door = await listen(reports, (socket) => socket.destroy());
+  return await new Promise((end) => {
+    door.once('connection', () => end(undefined));
+    void server.ended.then(end);
+    onOpen(() => end(undefined));
+  });
+}
+
+async function listen(path: string, onSocket: (socket: Socket) => void): Promise<Server> {
+  const server = createServer((socket) => onSocket(socket.on('error', () => {})));
+  await once(server.on('error', () => {}).listen({ path, exclusive: true }), 'listening');
+  return server;
+}

@@ -1,0 +1,44 @@
+/** Writes the file of a backup, which is replaced only by a whole one. */
+import { statSync } from 'node:fs';
+import { open, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { formatZxid } from '@quorate/protocol';
+import { sync } from '../join/instance-files.js';
+import { readBackup } from './backup-file.js';
+
+/** @throws TypeError if a backup cannot take the place of this path. */
+export function checkBackupPath(file: string): void {
+  const folder = dirname(resolve(file));
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new TypeError(`there is no directory ${folder} for the backup: make it, or name another file`);
+  if (file.endsWith('/') || statSync(file, { throwIfNoEntry: false })?.isFile() === false)
+    throw new TypeError(`${file} is not a regular file: name the file of the backup, like shop.backup`);
+}
+
+/**
+ * Writes and verifies a backup that only this user can read.
+ *
+ * @returns the zxid of the backup.
+ * @throws TypeError if the bytes are no whole backup; any error of the file system.
+ */
+export async function saveBackup(
+  file: string,
+  bytes: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const partial = `${file}.${process.pid}.partial`;
+  try {
+    // A file that somebody has put there would keep its owner and its mode.
+    await rm(partial, { force: true });
+    const handle = await open(partial, 'wx', 0o600);
+    await writeFile(handle, bytes, { signal }).finally(() => handle.close());
+    signal?.throwIfAborted();
+    const { zxid } = readBackup(partial);
+    await sync(partial);
+    await rename(partial, file);
+    await sync(dirname(file));
+    return formatZxid(zxid);
+  } finally {
+    await rm(partial, { force: true });
+  }
+}

@@ -6,14 +6,15 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
 }
 
 const DISK = 'packages/node/src/store/file-disk.ts';
+const FLUSH = `this.#flush((error) => callback(error ?? this.#owner.lostLock(), undefined))`;
 const RECOVERY = 'packages/log/src/recovery.ts';
 
 /** Bugs that only `--trace` can find, because the page cache survives a killed process. */
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
-    find: `(callback) => this.#flush(callback)`,
-    replace: `(callback) => setImmediate(() => callback(null, undefined))`,
+    find: FLUSH,
+    replace: `setImmediate(() => callback(null, undefined))`,
   }),
   mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
     file: DISK,
@@ -27,11 +28,8 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
-    find: `(callback) => this.#flush(callback)`,
-    replace: `(callback) => {
-      setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20);
-      callback(null, undefined);
-    }`,
+    find: FLUSH,
+    replace: `setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20) && callback(null, undefined)`,
   }),
 ];
 
@@ -39,13 +37,17 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant('write-behind', 'a write of records completes before it reaches the kernel', {
     file: DISK,
-    find: `    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#write(bytes, offset, callback));`,
-    replace: `    this.#call<undefined>(done as Answered<undefined>, (callback) => {
-      // A server reads a snapshot back, and would stop before it could lose anything.
-      if (String.fromCharCode(...bytes.subarray(0, 4)) !== 'QREC') return this.#write(bytes, offset, callback);
+    find: `    this.#unflushedBytes += bytes.length;`,
+    replace: `    this.#unflushedBytes += bytes.length;
+    // A server reads a snapshot back, and would stop before it could lose anything.
+    if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
       setTimeout(() => this.#writeFrom(bytes, 0, offset, () => {}), 50);
-      callback(null, undefined);
-    });`,
+      // The store would miss these bytes, and take that for somebody else's change.
+      return process.nextTick(() => {
+        callback(null, undefined);
+        this.#owner.onWriting();
+      });
+    }`,
   }),
   // All servers start and agree, and no reader sees a counter decrease. Only the record of
   // acknowledged writes reveals this bug.

@@ -29,6 +29,8 @@ export { restoreDirectory } from './places/restore-directory.js';
 export { SocketDirectory } from './places/socket-directory.js';
 export { ensureFormatted } from './server-parts.js';
 export { listenAt } from './sockets/listen-port.js';
+export { listenOwned, type OwnSocket } from './sockets/own-socket.js';
 export { readBackup, writeBackup } from './store/backup-file.js';
 export { examineDirectory, type LiveExamination } from './store/data-directory.js';
+export { LockedDirectory } from './store/locked-directory.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';

@@ -32,7 +32,8 @@ import { ensembleConfigOf, foundingOf, membersZnodeOf } from './server-parts.js'
 import { ServerPorts } from './server-ports.js';
 import { removeFormerVoters } from './store/former-voters.js';
 import { ServerStore } from './store/server-store.js';
-import { diskOf, removeInitializeFile, sizesOf } from './store/store-files.js';
+import { removeInitializeFile, sizesOf } from './store/store-files.js';
+import { Volume } from './store/volume.js';
 
 /** The status of a server. */
 export interface RunningStatus {
@@ -111,7 +112,8 @@ export class RunningServer {
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens });
-    this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: diskOf(config.dataDir) } }));
+    const volume = config.dataDir === undefined ? undefined : new Volume(config.dataDir);
+    this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: volume?.space() } }));
     watch?.(this.#server);
     this.#timings?.countsOf(this.#server);
     const ports = this.#ports;

@@ -1,6 +1,6 @@
 /** ZooKeeper's client protocol on a Unix socket. */
-import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
+import { listenOwned } from '../sockets/own-socket.js';
 import { type Acceptor, newLinks, newListenerShare } from './listen.js';
 import { originOf } from './stream-link.js';
 
@@ -17,13 +17,11 @@ export async function listenUnix(acceptor: Acceptor, path: string): Promise<Asyn
     sockets.add(socket.once('close', () => sockets.delete(socket)));
     link(socket, { ...originOf(socket), isLocal: true });
   });
-  // A failed accept must not end the process, and workers of node:cluster must not share the path.
-  await once(server.on('error', () => {}).listen({ path, exclusive: true }), 'listening');
+  const own = await listenOwned(server, path);
   return {
-    [Symbol.asyncDispose]: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        for (const socket of sockets) socket.destroy();
-      }),
+    [Symbol.asyncDispose]() {
+      for (const socket of sockets) socket.destroy();
+      return own.close();
+    },
   };
 }

@@ -1,11 +1,12 @@
 /** The data directory of an instance (docs/reference/data-formats.md). */
 import { existsSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
 import { type Identity, parseIdentity, randomId } from '../instance/identity.js';
 import { completed, formatStore, recovered, withStore } from '../server-parts.js';
-import { FileDisk } from '../store/file-disk.js';
+import { tampered } from '../store/disk-errors.js';
+import { LockedDirectory, sync } from '../store/locked-directory.js';
 import { detachedImage } from '../store/recorded-config.js';
 
 export const IDENTITY_FILE = 'instance.json';
@@ -18,14 +19,14 @@ const DATA = /^(?:store|manifest-.|version-2)$/;
 
 export class InstanceFiles {
   readonly storeDir: string;
-  readonly #dataDir: string;
-  readonly #lock: FileDisk;
+  readonly #directory: LockedDirectory;
   #identity: Identity;
+  /** The text of the identity's file, as this process has read or written it. */
+  #stored: string | undefined;
 
-  private constructor(dataDir: string, name: string) {
-    this.#dataDir = dataDir;
-    this.storeDir = join(dataDir, STORE);
-    this.#lock = FileDisk.open(dataDir);
+  private constructor(directory: LockedDirectory, name: string) {
+    this.#directory = directory;
+    this.storeDir = join(directory.path, STORE);
     this.#identity = { name, id: randomId(realRandom) };
   }
 
@@ -35,9 +36,8 @@ export class InstanceFiles {
    * @throws DiskError LOCKED if it is in use, or TypeError if it holds other data.
    */
   static async open({ dataDir, name }: { readonly dataDir: string; readonly name: string }): Promise<InstanceFiles> {
-    const files = new InstanceFiles(resolve(dataDir), name);
+    const files = new InstanceFiles(await LockedDirectory.open(resolve(dataDir)), name);
     try {
-      await completed((done) => files.#lock.lock(done));
       await files.#load();
       return files;
     } catch (error) {
@@ -52,26 +52,30 @@ export class InstanceFiles {
   }
 
   async saveIdentity(identity: Identity): Promise<void> {
-    const path = join(this.#dataDir, IDENTITY_FILE);
-    await writeFile(`${path}.new`, `${JSON.stringify(identity, undefined, 2)}\n`, { flush: true });
-    await rename(`${path}.new`, path);
-    await sync(this.#dataDir);
+    const text = `${JSON.stringify(identity, undefined, 2)}\n`;
+    await this.#change(async (directory) => {
+      const path = join(directory, IDENTITY_FILE);
+      await writeFile(`${path}.new`, text, { flush: true });
+      await rename(`${path}.new`, path);
+    });
+    this.#stored = text;
     this.#identity = identity;
   }
 
-  async deleteStore(): Promise<void> {
-    await rm(this.storeDir, { recursive: true, force: true });
-    await sync(this.#dataDir);
+  deleteStore(): Promise<void> {
+    return this.#change((directory) => rm(join(directory, STORE), { recursive: true, force: true }));
   }
 
-  async setStoreAside(id: string): Promise<void> {
-    if (existsSync(this.storeDir)) await rename(this.storeDir, join(this.#dataDir, OUTDATED_STORE + id));
-    await sync(this.#dataDir);
+  setStoreAside(id: string): Promise<void> {
+    return this.#change(async (directory) => {
+      if (existsSync(join(directory, STORE))) await rename(join(directory, STORE), join(directory, OUTDATED_STORE + id));
+    });
   }
 
   /** Of a damaged store, the readable part remains. The mark comes last, so it proves the rest. */
-  detachStore(): Promise<void> {
-    return withStore(this.storeDir, async (storage) => {
+  async detachStore(): Promise<void> {
+    await this.check();
+    await withStore(this.storeDir, async (storage) => {
       const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage), realClock.wallNow());
       await completed((done) => storage.saveMark(undefined, done));
       await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
@@ -83,42 +87,55 @@ export class InstanceFiles {
 
   /** Keeps a copy of a backup, under the name that the founders compare. */
   async saveBackup(bytes: Iterable<Uint8Array>, name: string): Promise<void> {
-    await writeFile(join(this.#dataDir, BACKUP), bytes, { mode: 0o600 });
-    await sync(join(this.#dataDir, BACKUP));
+    await this.#change((directory) => writeFile(join(directory, BACKUP), bytes, { mode: 0o600, flush: true }));
     await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
   }
 
-  async restoreStore(): Promise<void> {
-    await mkdir(this.storeDir, { recursive: true });
-    await formatStore(this.storeDir, this.#identity.name, join(this.#dataDir, BACKUP));
-    await sync(this.#dataDir);
+  restoreStore(): Promise<void> {
+    return this.#change(() => formatStore(this.storeDir, this.#identity.name, join(this.#directory.path, BACKUP)));
   }
 
   deleteBackup(): Promise<void> {
-    return rm(join(this.#dataDir, BACKUP), { force: true });
+    return this.#change((directory) => rm(join(directory, BACKUP), { force: true }));
+  }
+
+  /** @throws DiskError if somebody has replaced the directory or its identity. */
+  async check(): Promise<void> {
+    const path = join(this.#directory.path, IDENTITY_FILE);
+    const found = await readFile(path, 'utf8').catch((error) => (error.code === 'ENOENT' ? undefined : this.#stored));
+    const loss = this.#directory.loss() ?? (found === this.#stored ? undefined : tampered(`${path} was removed or overwritten`));
+    if (loss !== undefined) throw loss;
   }
 
   close(): Promise<void> {
-    this.#lock.close();
-    return this.#lock.released;
+    return this.#directory.release();
+  }
+
+  /** Makes a durable change, unless the directory is no longer the one that was opened. */
+  async #change(work: (directory: string) => Promise<unknown>): Promise<void> {
+    const { anchor, path } = this.#directory;
+    await this.check();
+    try {
+      await work(anchor);
+      await sync(anchor);
+    } catch (error) {
+      throw Object.assign(error as Error, { message: (error as Error).message.replaceAll(anchor, () => path) });
+    }
   }
 
   async #load(): Promise<void> {
-    const refusal = (fault: string): TypeError => new TypeError(`dataDir ${this.#dataDir} ${fault}: give this instance an empty directory`);
-    const names = await readdir(this.#dataDir);
+    const { path } = this.#directory;
+    const refusal = (fault: string): TypeError => new TypeError(`dataDir ${path} ${fault}: give this instance an empty directory`);
+    const names = await readdir(path);
     if (!names.includes(IDENTITY_FILE)) {
       if (names.some((name) => DATA.test(name))) throw refusal(`has a server's data, but no ${IDENTITY_FILE}`);
+      await this.#directory.syncParents();
       return this.saveIdentity(this.#identity);
     }
-    const stored = parseIdentity(await readFile(join(this.#dataDir, IDENTITY_FILE), 'utf8'));
+    this.#stored = await readFile(join(path, IDENTITY_FILE), 'utf8');
+    const stored = parseIdentity(this.#stored);
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
     if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
     this.#identity = stored;
   }
-}
-
-/** Flushes a file or a directory. */
-export async function sync(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  await handle.sync().finally(() => handle.close());
 }

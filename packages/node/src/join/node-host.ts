@@ -8,7 +8,7 @@ import type { ByteChannel } from '@quorate/zab';
 import type { Files, Host, LocalServer, LocalServerOptions, SocketHandler } from '../instance/host.js';
 import type { RunningServer } from '../running-server.js';
 import { startWatchedServer } from '../start-server.js';
-import { diskOf } from '../store/store-files.js';
+import { Volume } from '../store/volume.js';
 import { isAddress, parseAddress } from './instance-address.js';
 import type { InstanceFiles } from './instance-files.js';
 import { InstancePort, reasonOf } from './instance-port.js';
@@ -35,6 +35,7 @@ export class NodeHost implements Host {
   running: RunningServer | undefined;
   readonly #settings: JoinSettings;
   readonly #directory: InstanceFiles;
+  readonly #volume: Volume;
   readonly #port: InstancePort;
   readonly #surroundings: HostParts['surroundings'];
 
@@ -43,6 +44,7 @@ export class NodeHost implements Host {
     this.log = log;
     this.#settings = settings;
     this.#directory = directory;
+    this.#volume = new Volume(settings.dataDir);
     this.#port = new InstancePort(settings, accept);
     const report = (work: Promise<void>, done: Completion): void => void work.then(() => done(), done);
     this.files = {
@@ -74,7 +76,7 @@ export class NodeHost implements Host {
   }
 
   disk(): DiskSpace | undefined {
-    return diskOf(this.#settings.dataDir);
+    return this.#volume.space();
   }
 
   startServer(options: LocalServerOptions, done: (result: LocalServer | Error) => void): void {
@@ -90,6 +92,7 @@ export class NodeHost implements Host {
 
   async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
     const { server: chosen = {}, tickTimeMs, log } = this.#settings;
+    await this.#directory.check();
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
       sid: member,

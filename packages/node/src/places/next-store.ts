@@ -5,10 +5,11 @@
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Snapshot } from '@quorate/server';
-import { STORE, sync } from '../join/instance-files.js';
+import { STORE } from '../join/instance-files.js';
 import { formatStore } from '../server-parts.js';
 import { backupBytesOf } from '../store/backup-file.js';
 import { removeFormerVoters } from '../store/former-voters.js';
+import { sync } from '../store/locked-directory.js';
 import { NEXT_STORE } from './directory-place.js';
 
 const ENSEMBLE_NAME = 'file';

@@ -7,7 +7,8 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Zxid } from '@quorate/protocol';
-import { STORE, sync } from '../join/instance-files.js';
+import { STORE } from '../join/instance-files.js';
+import { sync } from '../store/locked-directory.js';
 import { readStore } from '../store/read-store.js';
 import { membersIn } from '../store/stored-database.js';
 import { DAMAGED_STORE, interruptedCommand, lastOriginal } from './directory-place.js';

@@ -10,19 +10,23 @@
  * processes race, the later probe finds the other process, so at least one backs off.
  */
 import { readdir, rm } from 'node:fs/promises';
-import { connect, createServer, type Server } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DiskError } from '@quorate/ports';
+import { listenOwned, type OwnSocket } from '../sockets/own-socket.js';
 
-const PREFIX = 'lock-';
+/** The name of a lock. Up to 0.3.0, another file that began like one led to `lock-NaN`. */
+const LOCK = /^lock-(?:(\d{1,15})|NaN)$/;
 
 /** A held lock. */
 export interface DirectoryLock {
+  /** Returns true if this lock is still in the directory at a path. */
+  isIn(directory: string): boolean;
   release(): Promise<void>;
 }
 
 export function isLockName(name: string): boolean {
-  return name.startsWith(PREFIX);
+  return LOCK.test(name);
 }
 
 /**
@@ -31,31 +35,34 @@ export function isLockName(name: string): boolean {
  * created.
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
-  const before = await numbers(directory);
+  const before = await locksIn(directory);
   await refuseIfHeld(directory, before);
-  const mine = Math.max(0, ...before) + 1;
-  const server = await listen(join(directory, PREFIX + mine));
-  const release = (): Promise<void> => new Promise((resolve) => server.close(() => resolve()));
+  const mine = Math.max(0, ...before.map(numberOf)) + 1;
+  const name = `lock-${mine}`;
+  const socket = await listen(join(directory, name));
   try {
-    const others = (await numbers(directory)).filter((number) => number !== mine);
+    const others = (await locksIn(directory)).filter((other) => other !== name);
     await refuseIfHeld(directory, others);
     // Their owners are dead, or are about to listen and will then find this lock.
-    for (const number of others) if (number < mine) await rm(join(directory, PREFIX + number), { force: true });
+    for (const other of others) if (numberOf(other) < mine) await rm(join(directory, other), { force: true }).catch(() => {});
   } catch (error) {
-    await release();
+    await socket.close();
     throw error;
   }
-  return { release };
+  return { isIn: (where) => socket.isAt(`${where}/${name}`), release: () => socket.close() };
 }
 
-async function numbers(directory: string): Promise<number[]> {
-  const names = await readdir(directory);
-  return names.filter(isLockName).map((name) => Number(name.slice(PREFIX.length)));
+async function locksIn(directory: string): Promise<string[]> {
+  return (await readdir(directory)).filter(isLockName);
 }
 
-async function refuseIfHeld(directory: string, locks: readonly number[]): Promise<void> {
-  for (const number of locks) {
-    const path = join(directory, PREFIX + number);
+function numberOf(name: string): number {
+  return Number(LOCK.exec(name)?.[1] ?? 0);
+}
+
+async function refuseIfHeld(directory: string, names: readonly string[]): Promise<void> {
+  for (const name of names) {
+    const path = join(directory, name);
     if (await isHeld(path)) throw new DiskError('LOCKED', `another process uses this directory: it listens on ${path}; stop it first`);
   }
 }
@@ -68,26 +75,20 @@ export function isHeld(path: string): Promise<boolean> {
       socket.destroy();
       resolve(true);
     });
-    socket.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED' && code !== 'ENOENT'));
+    socket.once('error', ({ code }: NodeJS.ErrnoException) => resolve(!['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(code ?? '')));
   });
 }
 
-function listen(path: string): Promise<Server> {
-  return new Promise((resolve, reject) => {
-    const server = createServer((socket) => socket.destroy());
-    server.on('error', (cause: NodeJS.ErrnoException) => {
-      const taken = cause.code === 'EADDRINUSE';
-      reject(
-        taken
-          ? new DiskError('LOCKED', `another process is about to use this directory: ${path}`)
-          : new DiskError('IO', `cannot create the lock socket ${path}: ${cause.message}`, { cause }),
-      );
-    });
-    // Workers of node:cluster would share the socket, and all of them would hold the lock.
-    server.listen({ path, exclusive: true }, () => {
-      // The lock must not keep the process alive.
-      server.unref();
-      resolve(server);
-    });
-  });
+async function listen(path: string): Promise<OwnSocket> {
+  const server = createServer((socket) => socket.destroy());
+  try {
+    const socket = await listenOwned(server, path);
+    // The lock must not keep the process alive.
+    server.unref();
+    return socket;
+  } catch (error) {
+    const cause = error as NodeJS.ErrnoException;
+    if (cause.code === 'EADDRINUSE') throw new DiskError('LOCKED', `another process is about to use this directory: ${path}`);
+    throw new DiskError('IO', `cannot create the lock socket ${path}: ${cause.message}`, { cause });
+  }
 }

@@ -1,11 +1,14 @@
 /** A directory of the file system as a `Disk`. */
 import * as fs from 'node:fs';
-import { mkdir, open } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
-import { type Answered, type Disk, DiskError, type DiskErrorCode, type DiskFile, type Finished, realClock } from '@quorate/ports';
+import { join, resolve } from 'node:path';
+import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, realClock } from '@quorate/ports';
 import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
-import { type DirectoryLock, isLockName, lockDirectory } from './directory-lock.js';
+import { isLockName } from './directory-lock.js';
+import { diskError, tampered } from './disk-errors.js';
+import { LockedDirectory } from './locked-directory.js';
+import { Volume } from './volume.js';
+import { type OpenFile, WrittenFiles } from './written-files.js';
 
 /**
  * The size of one write of zeros, in bytes. Linux may cache such a write as one folio, all of whose
@@ -15,11 +18,8 @@ const ZEROS_BYTES = 256 * 1024;
 /** The source of all such writes. Fresh arrays of this size would hasten full collections. */
 const ZEROS = new Uint8Array(ZEROS_BYTES);
 
-/**
- * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
- * through `/proc/self/fd`. Other systems refuse them.
- */
-const SOCKET_DIRECTORY_BYTES_MAX = 90;
+/** A file that every store has once it has data. */
+const DATA_FILE = 'manifest-a';
 
 /** The most unflushed bytes for which a write or a flush may block the event loop. */
 const BLOCKING_BYTES_MAX = 16 * 1024;
@@ -36,9 +36,11 @@ export class FileDisk implements Disk {
   /** Undefined if no call may block. */
   readonly #budget: BlockingBudget | undefined;
   readonly #directory: string;
-  /** The directory's file descriptor, while it is locked. */
-  #descriptor: number | undefined;
-  #lock: DirectoryLock | undefined;
+  readonly #volume: Volume;
+  #locked: LockedDirectory | undefined;
+  readonly #written = new WrittenFiles();
+  /** The change by somebody else after which this disk refuses every change of its own. */
+  #tampering: DiskError | undefined;
   readonly #open = new Set<File>();
   /** The number of calls in progress. A closed disk releases its lock when this reaches zero. */
   #outstanding = 0;
@@ -51,6 +53,7 @@ export class FileDisk implements Disk {
   private constructor(directory: string, { blockingFlush = false }: FileDiskOptions) {
     this.#budget = blockingFlush ? new BlockingBudget(realClock) : undefined;
     this.#directory = resolve(directory);
+    this.#volume = new Volume(this.#directory);
     this.released = new Promise((done) => {
       this.#onReleased = done;
     });
@@ -59,6 +62,9 @@ export class FileDisk implements Disk {
   /**
    * Returns the disk for a directory; `lock` creates the directory if needed. Every file in it
    * except the lock belongs to the store.
+   *
+   * If somebody replaces the directory, deletes its lock or overwrites its open files, every later
+   * change and flush fails with IO.
    *
    * A flush is an fdatasync, so it is as reliable as the file system and the device.
    */
@@ -76,29 +82,13 @@ export class FileDisk implements Disk {
   }
 
   async #acquireLock(): Promise<void> {
-    const bytes = Buffer.byteLength(this.#directory);
-    const long = bytes > SOCKET_DIRECTORY_BYTES_MAX;
-    if (process.platform === 'win32')
-      throw new DiskError('IO', `cannot lock ${this.#directory} without Unix sockets: on Windows, use WSL or keep the data in memory`);
-    if (long && process.platform !== 'linux')
-      throw new DiskError(
-        'IO',
-        `cannot lock ${this.#directory}: the path has ${bytes} bytes, and this system allows ${SOCKET_DIRECTORY_BYTES_MAX}; choose a shorter one, or a symbolic link`,
-      );
-    await makeDirectory(this.#directory);
-    const descriptor = fs.openSync(this.#directory, 'r');
-    try {
-      this.#lock = await lockDirectory(long ? `/proc/self/fd/${descriptor}` : this.#directory);
-      this.#descriptor = descriptor;
-    } catch (error) {
-      fs.closeSync(descriptor);
-      throw error;
-    }
+    this.#locked = await LockedDirectory.open(this.#directory);
+    if (!fs.existsSync(join(this.#anchor, DATA_FILE))) await this.#locked.syncParents();
   }
 
   list(done: Answered<readonly string[]>): void {
     this.#call<readonly string[]>(undefined, done, (callback) => {
-      fs.readdir(this.#directory, (error, names) =>
+      fs.readdir(this.#anchor, (error, names) =>
         callback(
           error,
           names?.filter((name) => !isLockName(name)),
@@ -108,23 +98,21 @@ export class FileDisk implements Disk {
   }
 
   create(name: string, done: Answered<DiskFile>): void {
-    this.#openFile(name, 'wx+', done);
+    this.#call<DiskFile>(name, done, (callback) => this.#change(callback, () => this.#openFile(name, 'wx+', callback)));
   }
 
   open(name: string, done: Answered<DiskFile>): void {
-    this.#openFile(name, 'r+', done);
+    this.#call<DiskFile>(name, done, (callback) => this.#openFile(name, 'r+', callback));
   }
 
-  #openFile(name: string, flags: string, done: Answered<DiskFile>): void {
-    this.#call<DiskFile>(name, done, (callback) => {
-      fs.open(join(this.#directory, name), flags, (error, descriptor) => {
-        if (error) return callback(error, undefined);
-        if (this.#closed) {
-          fs.closeSync(descriptor);
-          return callback(null, undefined);
-        }
-        callback(null, this.#adopt(name, descriptor));
-      });
+  #openFile(name: string, flags: string, callback: Callback<DiskFile>): void {
+    fs.open(join(this.#anchor, name), flags, (error, descriptor) => {
+      if (error) return callback(error, undefined);
+      if (this.#closed) {
+        fs.closeSync(descriptor);
+        return callback(null, undefined);
+      }
+      callback(null, this.#adopt(name, descriptor));
     });
   }
 
@@ -133,33 +121,44 @@ export class FileDisk implements Disk {
    * callback alive, and with it everything that a start has read.
    */
   #adopt(name: string, descriptor: number): File {
+    const { dev, ino } = fs.fstatSync(descriptor);
+    const opened: OpenFile = { path: join(this.#directory, name), descriptor, dev, ino };
     const file = new File(descriptor, {
       call: (done, begin) => this.#call(name, done, begin),
+      change: (callback, begin) => this.#change(callback, begin),
+      onWriting: () => this.#written.forget(opened.path),
+      onWritten: (offset, bytes) => this.#written.note(opened, offset, bytes),
+      lostLock: () => this.#lostLock(),
       // Another call, such as the flush of a snapshot, could keep the device busy for a long time.
       budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
       isClosed: () => this.#closed,
-      onClosed: () => this.#open.delete(file),
+      onClosed: () => {
+        this.#open.delete(file);
+        this.#written.close(opened);
+      },
     });
     this.#open.add(file);
+    this.#written.open(opened);
     return file;
   }
 
   remove(name: string, done: Finished): void {
     this.#call<undefined>(name, done as Answered<undefined>, (callback) =>
-      fs.unlink(join(this.#directory, name), (error) => callback(error, undefined)),
+      this.#change(callback, () => {
+        this.#written.remove(join(this.#directory, name));
+        fs.unlink(join(this.#anchor, name), (error) => callback(error, undefined));
+      }),
     );
   }
 
   flushDirectory(done: Finished): void {
     this.#call<undefined>(undefined, done as Answered<undefined>, (callback) =>
-      fs.fsync(this.#descriptor as number, (error) => callback(error, undefined)),
+      fs.fsync(this.#locked?.descriptor as number, (error) => callback(error ?? this.#lostLock(), undefined)),
     );
   }
 
   freeBytes(done: Answered<number>): void {
-    this.#call<number>(undefined, done, (callback) =>
-      fs.statfs(this.#directory, (error, stats) => callback(error, error ? undefined : stats.bavail * stats.bsize)),
-    );
+    this.#call<number>(undefined, done, (callback) => this.#volume.freeBytes((bytes) => callback(null, bytes)));
   }
 
   close(): void {
@@ -173,14 +172,25 @@ export class FileDisk implements Disk {
     if (!this.#closed || this.#outstanding > 0 || this.#isReleasing) return;
     this.#isReleasing = true;
     for (const file of this.#open) file.close();
-    const descriptor = this.#descriptor;
-    this.#descriptor = undefined;
-    const lock = this.#lock;
-    this.#lock = undefined;
-    void (lock?.release() ?? Promise.resolve()).then(() => {
-      if (descriptor !== undefined) fs.closeSync(descriptor);
-      this.#onReleased();
-    });
+    void Promise.resolve(this.#locked?.release()).then(this.#onReleased);
+  }
+
+  get #anchor(): string {
+    return this.#locked?.anchor ?? this.#directory;
+  }
+
+  /** Begins a change, unless it could damage what somebody else has put into the directory. */
+  #change(callback: Callback<never>, begin: () => void): void {
+    const changed = this.#lostLock() === null ? this.#written.findChanged() : undefined;
+    if (changed !== undefined) this.#tampering = tampered(`${changed} was removed or overwritten`);
+    if (this.#tampering === undefined) begin();
+    else process.nextTick(callback, this.#tampering, undefined);
+  }
+
+  /** Returns an error if another process may have the directory. A flush then proves nothing. */
+  #lostLock(): DiskError | null {
+    this.#tampering ??= this.#locked?.loss();
+    return this.#tampering ?? null;
   }
 
   /**
@@ -194,7 +204,8 @@ export class FileDisk implements Disk {
     begin((error, result) => {
       this.#outstanding--;
       if (this.#closed) this.#releaseIfIdle();
-      else done(error ? diskError(error, name) : (result as T));
+      else if (error) done(diskError(error, { file: name, message: error.message.replaceAll(this.#anchor, () => this.#directory) }));
+      else done(result as T);
     });
   }
 }
@@ -203,6 +214,11 @@ type Callback<T> = (error: Error | null, result: T | undefined) => void;
 
 interface FileOwner {
   call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void;
+  /** Calls `begin` if the file may be changed, and else passes the error to `callback`. */
+  change(callback: Callback<never>, begin: () => void): void;
+  onWriting(): void;
+  onWritten(offset: number, bytes: Uint8Array): void;
+  lostLock(): DiskError | null;
   /** Returns the budget for the current call, or undefined if it must not block. */
   budget(): BlockingBudget | undefined;
   /** Returns true if the disk is closed, so that results are no longer needed. */
@@ -254,7 +270,15 @@ class File implements DiskFile {
   }
 
   write(offset: number, bytes: Uint8Array, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#write(bytes, offset, callback));
+    this.#call<undefined>(done as Answered<undefined>, (callback) =>
+      this.#owner.change(callback, () => {
+        this.#owner.onWriting();
+        this.#write(bytes, offset, (error) => {
+          if (!error) this.#owner.onWritten(offset, bytes);
+          callback(error, undefined);
+        });
+      }),
+    );
   }
 
   #write(bytes: Uint8Array, offset: number, callback: Callback<undefined>): void {
@@ -284,7 +308,7 @@ class File implements DiskFile {
     this.#call<undefined>(done as Answered<undefined>, (callback) => {
       fs.fstat(this.#descriptor, (error, stats) => {
         if (error) return callback(error, undefined);
-        this.#writeZeros(stats.size, length, callback);
+        this.#owner.change(callback, () => this.#writeZeros(stats.size, length, callback));
       });
     });
   }
@@ -304,7 +328,9 @@ class File implements DiskFile {
   }
 
   flush(done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) => this.#flush(callback));
+    this.#call<undefined>(done as Answered<undefined>, (callback) =>
+      this.#flush((error) => callback(error ?? this.#owner.lostLock(), undefined)),
+    );
   }
 
   #flush(callback: Callback<undefined>): void {
@@ -346,40 +372,5 @@ class File implements DiskFile {
     this.#ended = true;
     this.#owner.onClosed();
     fs.close(this.#descriptor, () => {});
-  }
-}
-
-/** Creates a directory and its parents, and syncs them so that they survive a power loss. */
-async function makeDirectory(directory: string): Promise<void> {
-  const first = await mkdir(directory, { recursive: true });
-  if (first === undefined) return;
-  for (let at = dirname(directory); ; at = dirname(at)) {
-    const parent = await open(at, 'r');
-    await parent.sync();
-    await parent.close();
-    if (at === dirname(first)) return;
-  }
-}
-
-function diskError(cause: NodeJS.ErrnoException, file: string | undefined): DiskError {
-  if (cause instanceof DiskError) return cause;
-  return new DiskError(codeOf(cause.code), cause.message, { cause, ...(file !== undefined && { file }) });
-}
-
-function codeOf(code: string | undefined): DiskErrorCode {
-  switch (code) {
-    case 'ENOENT':
-      return 'NOT_FOUND';
-    case 'EEXIST':
-      return 'EXISTS';
-    case 'ENOSPC':
-    case 'EDQUOT':
-      return 'NO_SPACE';
-    case 'EACCES':
-    case 'EPERM':
-    case 'EROFS':
-      return 'FORBIDDEN';
-    default:
-      return 'IO';
   }
 }

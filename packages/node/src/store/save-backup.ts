@@ -3,8 +3,8 @@ import { statSync } from 'node:fs';
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { formatZxid } from '@quorate/protocol';
-import { sync } from '../join/instance-files.js';
 import { readBackup } from './backup-file.js';
+import { sync } from './locked-directory.js';
 
 /** @throws TypeError if a backup cannot take the place of this path. */
 export function checkBackupPath(file: string): void {

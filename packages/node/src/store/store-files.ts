@@ -1,7 +1,6 @@
 /** Reads sizes and times of the files of a store while its server runs. */
-import { readdirSync, rmSync, type Stats, statfsSync, statSync } from 'node:fs';
+import { readdirSync, rmSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DiskSpace } from '@quorate/server/internal';
 import type { ServerConfig } from '../config/server-config.js';
 
 /**
@@ -17,18 +16,6 @@ export function sizesOf(config: ServerConfig): { readonly snapshots: number; rea
   const sizes = { snapshots: 0, log: 0 };
   for (const [name, { size }] of filesOf(config)) sizes[isSnapshot(name) ? 'snapshots' : 'log'] += size;
   return sizes;
-}
-
-/** Returns the free and the whole space of the store's file system; undefined if it is unknown. */
-export function diskOf(dataDir: string | undefined): DiskSpace | undefined {
-  if (dataDir === undefined) return undefined;
-  try {
-    const { bavail, blocks, bsize } = statfsSync(dataDir);
-    return { free: bavail * bsize, total: blocks * bsize };
-  } catch {
-    // A report must not stop the server. Its next write finds out if the directory is gone.
-    return undefined;
-  }
 }
 
 /** Returns when the newest snapshot was written, by the wall clock; undefined if there is none. */

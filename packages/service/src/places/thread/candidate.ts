@@ -5,12 +5,19 @@
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
  * the lock from a living host, so there are never two servers on one store.
  */
-import { once } from 'node:events';
-import { rmSync, statSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FileDisk, type Logger, listenUnix, SocketDirectory, screeningPlainUsers } from '@quorate/node/internal';
+import {
+  LockedDirectory,
+  type Logger,
+  listenOwned,
+  listenUnix,
+  type OwnSocket,
+  SocketDirectory,
+  screeningPlainUsers,
+} from '@quorate/node/internal';
 import { afterFailure, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-view.js';
 import type { Hosted } from './hosted.js';
 
@@ -77,18 +84,15 @@ export class Candidate {
   }
 
   async #takeTurn(sockets: SocketDirectory): Promise<void> {
-    const lock = FileDisk.open(sockets.path);
+    const lock = await LockedDirectory.open(sockets.path).catch((error) => (error.code === 'LOCKED' ? undefined : Promise.reject(error)));
+    if (lock === undefined) return this.#standBy(sockets);
+    this.#isHost = true;
     try {
-      const refusal = await new Promise<(Error & { code?: string }) | undefined>((resolve) => lock.lock(resolve));
-      this.#isHost = refusal === undefined;
-      if (refusal === undefined) return await this.#host(sockets);
-      if (refusal.code !== 'LOCKED') throw refusal;
+      await this.#host(sockets, lock);
     } finally {
       this.#isHost = false;
-      lock.close();
-      await lock.released;
+      await lock.release();
     }
-    await this.#standBy(sockets);
   }
 
   async #standBy({ reports }: SocketDirectory): Promise<void> {
@@ -129,14 +133,14 @@ export class Candidate {
     this.#publish(status);
   }
 
-  async #host(sockets: SocketDirectory): Promise<void> {
+  async #host(sockets: SocketDirectory, lock: LockedDirectory): Promise<void> {
     const { directory, purpose, log, start } = this.#options;
     const { signal } = this.#closing;
     // A host that was killed has left its sockets behind.
     for (const path of [sockets.clients, sockets.reports]) rmSync(path, { force: true });
     const others = new Set<Socket>();
     let listener: AsyncDisposable | undefined;
-    let inode: number | undefined;
+    let reports: OwnSocket | undefined;
     let end: ((error?: Error) => void) | undefined;
     const report = (): void => {
       const status = this.#options.explain({ isServing: end !== undefined, problem: end === undefined ? STARTING : undefined });
@@ -144,7 +148,8 @@ export class Candidate {
       // A stopped process reads nothing, and needs only the newest report when it continues.
       for (const socket of others) if (socket.writableLength === 0) socket.write(line);
       this.#publish(status);
-      if (inodeOf(sockets.reports) !== inode) end?.(new Error('its directory was removed or replaced'));
+      const loss = lock.loss() ?? (reports?.isAt() === false ? new Error(`the sockets in ${lock.path} were deleted`) : undefined);
+      if (loss !== undefined) end?.(loss);
     };
     const reporter = createServer((socket) => {
       others.add(socket.on('error', () => {}).on('close', () => others.delete(socket)));
@@ -155,8 +160,7 @@ export class Candidate {
     const onClosing = (): void => end?.();
     signal.addEventListener('abort', onClosing);
     try {
-      await once(reporter.on('error', () => {}).listen({ path: sockets.reports, exclusive: true }), 'listening');
-      inode = inodeOf(sockets.reports);
+      reports = await listenOwned(reporter, sockets.reports);
       const hosted = await start(signal);
       this.#hosted = hosted;
       listener = await listenUnix(screeningPlainUsers(hosted), sockets.clients);
@@ -179,7 +183,7 @@ export class Candidate {
       await this.#hosted?.close();
       this.#hosted = undefined;
       this.#view = new HostView(purpose);
-      reporter.close();
+      void reports?.close();
       for (const socket of others) socket.destroy();
     }
   }
@@ -187,13 +191,5 @@ export class Candidate {
   #publish(status: Status): void {
     if (status.isServing) this.#failure = undefined;
     this.#options.onStatus(afterFailure(status, this.#failure));
-  }
-}
-
-function inodeOf(path: string): number | undefined {
-  try {
-    return statSync(path).ino;
-  } catch {
-    return undefined;
   }
 }

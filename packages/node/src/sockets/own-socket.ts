@@ -1,0 +1,74 @@
+/**
+ * A Unix socket whose owner removes it only while it is still its own.
+ *
+ * Node unlinks the path of a server when it closes. By then that path may be another process's
+ * socket, because somebody has replaced the directory or deleted the file. So the server binds a
+ * passing name, and the socket gets its real name as a hard link.
+ */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { linkSync, rmSync, type Stats, statSync } from 'node:fs';
+import type { Server } from 'node:net';
+import { dirname, join } from 'node:path';
+
+export interface OwnSocket {
+  /** Returns true if this socket is at a path; by default, at the one that it was given. */
+  isAt(path?: string): boolean;
+  /** Stops listening. Resolves when the server's connections have ended too. */
+  close(): Promise<void>;
+}
+
+/**
+ * Makes a server listen at a path that does not exist yet.
+ *
+ * @throws the error of the operating system, with the code EADDRINUSE if the path exists.
+ */
+export async function listenOwned(server: Server, path: string): Promise<OwnSocket> {
+  const passing = join(dirname(path), `.${randomBytes(4).toString('hex')}`);
+  // A failed accept must not end the process.
+  server.on('error', () => {});
+  await listen(server, passing);
+  let own: Stats;
+  try {
+    own = statSync(passing);
+    linkSync(passing, path);
+    rmSync(passing, { force: true });
+  } catch {
+    // The path exists, which binding reports too, or the file system cannot link sockets.
+    await close(server);
+    await listen(server, path);
+    own = statSync(path);
+  }
+  // A socket that is bound keeps its inode, so no other file can get that number.
+  const isAt = (where = path): boolean => isSameFile(where, own);
+  return {
+    isAt,
+    close() {
+      try {
+        if (isAt()) rmSync(path);
+      } catch {
+        // The next owner of the directory removes a dead socket.
+      }
+      return close(server);
+    },
+  };
+}
+
+/** Returns true if a path still leads to a file. */
+export function isSameFile(path: string, { dev, ino }: Pick<Stats, 'dev' | 'ino'>): boolean {
+  try {
+    const found = statSync(path);
+    return found.ino === ino && found.dev === dev;
+  } catch {
+    return false;
+  }
+}
+
+async function listen(server: Server, path: string): Promise<void> {
+  // Workers of node:cluster would share the socket.
+  await once(server.listen({ path, exclusive: true }), 'listening');
+}
+
+function close(server: Server): Promise<void> {
+  return new Promise((resolve) => server.close(() => resolve()));
+}

@@ -1,0 +1,103 @@
+/**
+ * A directory that this process has opened and locked. Its path may come to name another one: an
+ * operator moves a backup into its place, or removes it.
+ */
+import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
+import { mkdir, open } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { DiskError } from '@quorate/ports';
+import { isSameFile } from '../sockets/own-socket.js';
+import { type DirectoryLock, lockDirectory } from './directory-lock.js';
+import { diskError, tampered } from './disk-errors.js';
+
+/**
+ * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
+ * through `/proc/self/fd`. Other systems refuse them.
+ */
+const SOCKET_DIRECTORY_BYTES_MAX = 90;
+
+/** The errors of a parent that this process may not read, or whose file system has no sync. */
+const UNSYNCABLE = ['EACCES', 'EPERM', 'EINVAL', 'EROFS', 'ENOTSUP'];
+
+export class LockedDirectory {
+  readonly path: string;
+  readonly descriptor: number;
+  /** The path for changes. On Linux it follows the directory, wherever that is moved. */
+  readonly anchor: string;
+  readonly #lock: DirectoryLock;
+  #released: Promise<void> | undefined;
+
+  private constructor(path: string, descriptor: number, lock: DirectoryLock) {
+    this.path = path;
+    this.descriptor = descriptor;
+    this.anchor = anchorOf(descriptor) ?? path;
+    this.#lock = lock;
+  }
+
+  /**
+   * Creates a directory if it is missing, and locks it.
+   *
+   * @param path an absolute path.
+   * @throws DiskError LOCKED if another process has it, or another code if it cannot be used.
+   */
+  static async open(path: string): Promise<LockedDirectory> {
+    const bytes = Buffer.byteLength(path);
+    const isLong = bytes > SOCKET_DIRECTORY_BYTES_MAX;
+    if (process.platform === 'win32')
+      throw new DiskError('IO', `cannot lock ${path} without Unix sockets: on Windows, use WSL or keep the data in memory`);
+    if (isLong && process.platform !== 'linux')
+      throw new DiskError(
+        'IO',
+        `cannot lock ${path}: the path has ${bytes} bytes, and this system allows ${SOCKET_DIRECTORY_BYTES_MAX}; choose a shorter one, or a symbolic link`,
+      );
+    let descriptor: number | undefined;
+    try {
+      await mkdir(path, { recursive: true });
+      descriptor = openSync(path, 'r');
+      return new LockedDirectory(path, descriptor, await lockDirectory(isLong ? `/proc/self/fd/${descriptor}` : path));
+    } catch (error) {
+      if (descriptor !== undefined) closeSync(descriptor);
+      throw diskError(error as Error);
+    }
+  }
+
+  /**
+   * Makes the way to this directory survive a loss of power, before it gets its first data. Any of
+   * its parents may be new, and whoever has created them may not have synced them.
+   */
+  async syncParents(): Promise<void> {
+    for (let at = this.path; at !== dirname(at); at = dirname(at))
+      await sync(dirname(at)).catch((error: NodeJS.ErrnoException) => {
+        if (!UNSYNCABLE.includes(error.code ?? '')) throw error;
+      });
+  }
+
+  /** Returns an error if the path no longer leads to this lock, so that others may use it. */
+  loss(): DiskError | undefined {
+    if (this.#lock.isIn(this.path)) return undefined;
+    const isThere = isSameFile(this.path, fstatSync(this.descriptor));
+    return tampered(isThere ? `the lock in ${this.path} was deleted` : `${this.path}: the directory was removed or replaced`);
+  }
+
+  /** Lets another process lock the directory. No call on it may be under way. */
+  release(): Promise<void> {
+    this.#released ??= this.#lock.release().then(() => closeSync(this.descriptor));
+    return this.#released;
+  }
+}
+
+/** Flushes a file or a directory. */
+export async function sync(path: string): Promise<void> {
+  const handle = await open(path, 'r');
+  await handle.sync().finally(() => handle.close());
+}
+
+function anchorOf(descriptor: number): string | undefined {
+  const path = `/proc/self/fd/${descriptor}`;
+  try {
+    return process.platform === 'linux' && existsSync(path) ? path : undefined;
+  } catch {
+    // A runtime may forbid /proc.
+    return undefined;
+  }
+}

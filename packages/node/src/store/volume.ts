@@ -1,0 +1,52 @@
+/** The size of the file system that a directory is on. */
+import { execFileSync } from 'node:child_process';
+import * as fs from 'node:fs';
+import type { DiskSpace } from '@quorate/server/internal';
+
+/** The greatest `bsize` that is surely the unit of the counts, and not a size for transfers. */
+const PLAIN_BLOCK_BYTES_MAX = 4_096;
+
+const STAT_TIMEOUT_MS = 2_000;
+
+/** Node 20 leaves out `frsize`. */
+type Counts = fs.StatsFs & { readonly frsize?: number };
+
+export class Volume {
+  readonly #directory: string;
+  #unitBytes: number | undefined;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** Returns the free and the whole space; undefined if the file system does not tell. */
+  space(): DiskSpace | undefined {
+    try {
+      return this.#spaceOf(fs.statfsSync(this.#directory));
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Reports the free bytes. If they are unknown, only a write can find out that there are none. */
+  freeBytes(done: (bytes: number) => void): void {
+    fs.statfs(this.#directory, (error, counts) => done((error ? undefined : this.#spaceOf(counts))?.free ?? Number.POSITIVE_INFINITY));
+  }
+
+  /** ramfs, a tmpfs without a limit, and FUSE without statfs all report no blocks. */
+  #spaceOf({ bavail, blocks, bsize, frsize }: Counts): DiskSpace | undefined {
+    if (blocks === 0) return undefined;
+    this.#unitBytes ??= frsize || (bsize > PLAIN_BLOCK_BYTES_MAX && this.#askForUnit()) || bsize;
+    return { free: bavail * this.#unitBytes, total: blocks * this.#unitBytes };
+  }
+
+  /** Asks `stat` for `f_frsize`. On the virtiofs of Docker Desktop, `f_bsize` is 256 times that. */
+  #askForUnit(): number | undefined {
+    if (process.platform !== 'linux') return undefined;
+    try {
+      return Number(execFileSync('stat', ['-f', '-c', '%S', '--', this.#directory], { stdio: 'pipe', timeout: STAT_TIMEOUT_MS }));
+    } catch {
+      return undefined;
+    }
+  }
+}

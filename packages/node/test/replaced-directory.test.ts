@@ -1,0 +1,160 @@
+/** What people do to the directory of a store while it is in use. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Client } from '@quorate/client';
+import { FileDisk, type RunningServer, startServer } from '@quorate/node';
+import { DiskError, type DiskFile } from '@quorate/ports';
+import { inProcessConnector } from 'quorate';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { InstanceFiles } from '../src/join/instance-files.ts';
+
+function newDirectory(): string {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-replaced-'));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  return directory;
+}
+
+const isLock = (path: string): boolean => /lock-\d+$/.test(path);
+
+function filesOf(directory: string): Record<string, string> {
+  const names = readdirSync(directory).filter((name) => statSync(join(directory, name)).isFile());
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), 'base64')]));
+}
+
+function deleteLocks(directory: string): void {
+  for (const name of readdirSync(directory).filter(isLock)) rmSync(join(directory, name));
+}
+
+/** The ways to put a copy into the place of a directory, each with the words of its error. */
+const REPLACEMENTS: readonly [string, (directory: string, copy: string) => void, RegExp][] = [
+  [
+    'mv',
+    (directory, copy) => {
+      renameSync(directory, join(newDirectory(), 'old'));
+      cpSync(copy, directory, { recursive: true });
+    },
+    /was removed or replaced/,
+  ],
+  [
+    'rm and cp',
+    (directory, copy) => {
+      rmSync(directory, { recursive: true });
+      cpSync(copy, directory, { recursive: true });
+    },
+    /was removed or replaced/,
+  ],
+  [
+    'tar',
+    (directory, copy) => {
+      const archive = join(newDirectory(), 'copy.tar');
+      execFileSync('tar', ['-cf', archive, '-C', copy, '.']);
+      execFileSync('tar', ['-xf', archive, '-C', directory]);
+    },
+    /was removed or overwritten/,
+  ],
+  ['cp -p', (directory, copy) => void execFileSync('cp', ['-Rp', `${copy}/.`, directory]), /was removed or overwritten/],
+];
+
+async function serve(dataDir: string, blockingFlush = false): Promise<{ server: RunningServer; client: Client }> {
+  const server = await startServer({ dataDir, autocreate: true, client: false, blockingFlush, snapshotEvery: 5 });
+  onTestFinished(() => server.close());
+  await server.ready();
+  const client = await Client.connect({ connector: inProcessConnector(() => server), sessionTimeoutMs: 30_000 });
+  onTestFinished(() => client.close({ signal: AbortSignal.abort() }).catch(() => {}));
+  return { server, client };
+}
+
+describe.each([false, true])('a server with blockingFlush %s', (blockingFlush) => {
+  test.each(REPLACEMENTS)('acknowledges nothing after %s, and leaves the copy whole', async (_, replace, words) => {
+    const [directory, copy] = [newDirectory(), newDirectory()];
+    const first = await serve(directory);
+    await first.client.create('/flag', 'of the copy');
+    await first.server.close();
+    cpSync(directory, copy, { recursive: true });
+    const { server, client } = await serve(directory, blockingFlush);
+    for (let write = 0; write < 3; write++) await client.setData('/flag', 'later');
+
+    replace(directory, copy);
+    await expect(client.setData('/flag', 'lost')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
+    expect((await server.ended)?.message).toMatch(words);
+    expect(filesOf(directory)).toMatchObject(filesOf(copy));
+    expect(String((await (await serve(directory)).client.getData('/flag')).data)).toBe('of the copy');
+  });
+
+  test("acknowledges nothing after its lock was deleted, and leaves the next server's lock", async () => {
+    const directory = newDirectory();
+    const first = await serve(directory, blockingFlush);
+    await first.client.create('/flag', 'first');
+    deleteLocks(directory);
+    const second = await serve(directory);
+    await expect(first.client.setData('/flag', 'lost')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
+    expect((await first.server.ended)?.message).toMatch(/the lock in .* was deleted/);
+    await second.client.setData('/flag', 'second');
+    await expect(serve(directory)).rejects.toThrow('another process uses this directory');
+  });
+});
+
+describe('a FileDisk', () => {
+  const call = <T>(begin: (done: (result?: T | DiskError) => void) => void): Promise<T> =>
+    new Promise((resolve, reject) => begin((result) => (result instanceof DiskError ? reject(result) : resolve(result as T))));
+
+  async function locked(directory: string): Promise<FileDisk> {
+    const disk = FileDisk.open(directory);
+    onTestFinished(() => disk.close());
+    await call((done) => disk.lock(done));
+    return disk;
+  }
+
+  test('does not count a flush if its lock was deleted after the write', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    const file = await call<DiskFile>((done) => disk.create('a', done));
+    await call((done) => file.write(0, Uint8Array.of(1), done));
+    deleteLocks(directory);
+    await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
+    for (const change of ['create', 'remove'] as const)
+      await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
+  });
+
+  test('goes on after a backup program has read, linked or touched its files', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    const file = await call<DiskFile>((done) => disk.create('a', done));
+    await call((done) => file.write(0, Uint8Array.of(1), done));
+    execFileSync('sh', ['-c', 'ln a b && touch a && chmod 600 a'], { cwd: directory });
+    await expect(call((done) => file.write(1, Uint8Array.of(2), done))).resolves.toBeUndefined();
+  });
+
+  test('names the directory by its path in an error', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    await expect(call((done) => disk.open('a', done))).rejects.toThrow(join(directory, 'a'));
+  });
+
+  test.each(['lock-notes.txt', 'lock-', 'lock-007', 'lock-1', 'lock-1e3', 'lock--1', 'lock-NaN', `lock-${'9'.repeat(30)}`])(
+    'is locked once, beside a stray file or folder %s',
+    async (name) => {
+      for (const make of [(path: string) => writeFileSync(path, ''), mkdirSync]) {
+        const directory = newDirectory();
+        make(join(directory, name));
+        await locked(directory);
+        await expect(locked(directory)).rejects.toMatchObject({ code: 'LOCKED', message: expect.stringMatching(/lock-\d; stop it/) });
+      }
+    },
+  );
+});
+
+test.each(REPLACEMENTS)('an instance changes nothing after %s', async (_, replace, words) => {
+  const [dataDir, copy] = [newDirectory(), newDirectory()];
+  await InstanceFiles.open({ name: 'shop', dataDir: copy }).then((other) => other.close());
+  mkdirSync(join(copy, 'store'));
+  const files = await InstanceFiles.open({ name: 'shop', dataDir });
+  onTestFinished(() => files.close());
+  replace(dataDir, copy);
+  const changes = [() => files.deleteStore(), () => files.setStoreAside('1'), () => files.saveIdentity(files.identity)];
+  for (const change of changes) await expect(change()).rejects.toThrow(words);
+  expect(filesOf(dataDir)).toEqual(filesOf(copy));
+  expect(readdirSync(dataDir)).toContain('store');
+});

@@ -30,9 +30,13 @@ export const DISASTERS = {
     const volumes = restored.map(({ volume }) => volume.copy());
     yield millis(random, 500, 5_000);
     for (const pod of restored) pod.kill();
+    service.checksTokens = false;
     for (const volume of volumes) service.start(random, { volume });
     yield* untilServing(service, random);
     service.promised.clear();
+    service.fence = 0;
+    yield* service.verify();
+    service.checksTokens = true;
   },
 
   /** The copies found a second ensemble with the same id, out of sight. The original must win. */
@@ -97,8 +101,11 @@ export const DISASTERS = {
     const server = pick(random, service.pods).instance.server as Server;
     const backup: Snapshot = { zxid: server.lastZxid, pieces: [...server.snapshot()] };
     const kept = [...service.promised].filter((path) => server.tree.find(path) !== undefined);
+    // The history that is lost may have further elections.
+    if (chance(random, 500)) yield* ONE_AT_A_TIME['rolling update without surge'](service, random);
     const lost = [...service.pods];
     yield* stopAll(service, random);
+    allowForSkew(service);
     service.promised.clear();
     for (const path of kept) service.promised.add(path);
     const restoredCount = between(random, 1, lost.length);
@@ -116,7 +123,7 @@ export const DISASTERS = {
   *'service without volumes, stopped and started'(service, random) {
     const count = service.pods.length;
     yield* stopAll(service, random);
-    service.promised.clear();
+    beginAnew(service);
     yield gap(random);
     yield* service.joined(...Array.from({ length: count }, () => service.start(random)));
   },
@@ -127,10 +134,23 @@ export const DISASTERS = {
     const fresh = lost.map(() => service.start(random));
     yield service.world.knobs.dnsAgeMs + millis(random, 0, 3_000);
     last.kill();
-    service.promised.clear();
+    beginAnew(service);
     yield* service.joined(...fresh, service.start(random));
   },
 } satisfies Record<string, Operation>;
+
+/** Gives up the data. Only a coordinator's tokens outlast that (docs/service/fencing.md). */
+function beginAnew(service: Service): void {
+  service.promised.clear();
+  if (service.world.knobs.servesCoordinators) allowForSkew(service);
+  else service.fence = 0;
+}
+
+/** After a loss, a coordinator's tokens may fall by as much as the clocks differ. */
+function allowForSkew(service: Service): void {
+  const { servesCoordinators, skewMsMax } = service.world.knobs;
+  if (servesCoordinators) service.fence -= skewMsMax * 1_000;
+}
 
 /** Stops all pods at once, by `process.exit()` or by SIGKILL. */
 function* stopAll(service: Service, random: Random): Script {

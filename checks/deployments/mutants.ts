@@ -65,6 +65,11 @@ export const MUTANTS: readonly Mutant[] = [
     'lastZxidOf(other) > lastZxidOf(best)',
     'lastZxidOf(best) === 0 && lastZxidOf(other) > 0',
   ]),
+  mutant('founding-begins-at-one', 'a new ensemble begins in the first epoch, whatever the clock says', [
+    'membership',
+    'beginsAtClock: isFounding',
+    'beginsAtClock: false',
+  ]),
   mutant('abandoned-voters-serve', 'abandoned voters go on after they have met the recovered ensemble', [
     'lineage',
     'abandoned?.includes(this.#ensemble) === true',

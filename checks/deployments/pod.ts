@@ -12,7 +12,7 @@ import { HostClock, SimProcess } from '../../packages/testkit/src/world/sim-proc
 import type { Station } from './network.ts';
 import type { Volume } from './volume.ts';
 import type { World } from './world.ts';
-import { Writer } from './writer.ts';
+import { type Write, Writer } from './writer.ts';
 
 /** The number of txns between snapshots. It is low, so that new pods often get a snapshot. */
 const SNAPSHOT_EVERY = 60;
@@ -24,7 +24,9 @@ export interface PodOptions {
   readonly side: number;
   /** Returns what DNS answers now. */
   lookUp(pod: Pod): readonly string[] | Error;
-  onAcknowledged(path: string, pod: Pod): void;
+  /** Returns the greatest fencing token that the service has handed out. */
+  fence(): number;
+  onAcknowledged(write: Write, pod: Pod): void;
   onExit(pod: Pod): void;
 }
 
@@ -169,8 +171,8 @@ export class Pod implements Station {
   #onJoined(): void {
     this.hasJoined = true;
     this.#world.note(this.name, 'is ready');
-    const onAcknowledged = (path: string): void => this.#options.onAcknowledged(path, this);
-    new Writer({ name: this.name, clock: this.process, server: () => this.instance.server, onAcknowledged });
+    const onAcknowledged = (write: Write): void => this.#options.onAcknowledged(write, this);
+    new Writer({ name: this.name, clock: this.process, server: () => this.instance.server, fence: this.#options.fence, onAcknowledged });
   }
 
   #onEnd(error: Error | undefined): void {

@@ -7,6 +7,7 @@ import { settingsOf } from '../../packages/node/src/join/join-options.ts';
 import { Pod } from './pod.ts';
 import { Volume } from './volume.ts';
 import { type Script, Violated, type World } from './world.ts';
+import type { Write } from './writer.ts';
 
 const POLL_MS = 10;
 
@@ -41,6 +42,10 @@ export class Service {
   mayFail = false;
   /** True while DNS fails. */
   isDnsDown = false;
+  /** False while copies of old volumes may serve, which hand out their tokens again. */
+  checksTokens = true;
+  /** The greatest fencing token so far, as a database remembers it. */
+  fence = 0;
   settings: Partial<Settings>;
   readonly #prefix: string;
   /** The fixed addresses, if `members` is a list. */
@@ -49,6 +54,8 @@ export class Service {
   readonly #dns: { readonly atMs: number; readonly addresses: readonly string[] }[] = [];
   readonly #lastAcknowledgedMs = new Map<Pod, number>();
   #podCount = 0;
+  /** The description of the first token that has fallen. */
+  #fall: string | undefined;
 
   constructor(world: World, prefix: string, hasList = world.knobs.hasList) {
     const { instances, votersMin } = world.knobs;
@@ -69,12 +76,10 @@ export class Service {
     // Every service has the same name and no secret, as staging and production often do.
     const defaults = settingsOf({ name: 'shop', dataDir: name, listen: address, members: this.#list ?? 'peers', insecurePeers: true });
     const pod = new Pod(this.world, {
-      ...{ name, volume, side, settings: { ...defaults, ...this.settings } },
+      ...{ name, volume, side, settings: { ...defaults, servesCoordinators: this.world.knobs.servesCoordinators, ...this.settings } },
       lookUp: () => this.#lookUp(),
-      onAcknowledged: (path, writer) => {
-        if (!this.copies.has(writer)) this.promised.add(path);
-        this.#lastAcknowledgedMs.set(writer, this.world.clock.now());
-      },
+      fence: () => this.fence,
+      onAcknowledged: (write, writer) => this.#onAcknowledged(write, writer),
       onExit: (exited) => this.#onExit(exited),
     });
     this.pods.push(pod);
@@ -137,6 +142,7 @@ export class Service {
     for (const endMs = this.world.clock.now() + ms; ; yield POLL_MS) {
       const [failed] = this.failed;
       if (failed !== undefined && !this.mayFail) throw new Violated('NoFailure', `${failed.name} fails: ${failed.failure?.message}`);
+      if (this.#fall !== undefined) throw new Violated('TokensRise', this.#fall);
       if (holds()) return true;
       if (this.world.clock.now() >= endMs) return false;
     }
@@ -168,6 +174,15 @@ export class Service {
   /** Updates DNS, whose answers lag behind. */
   publish(): void {
     this.#dns.push({ atMs: this.world.clock.now(), addresses: [...this.pods.map(({ address }) => address), ...this.foreignAddresses] });
+  }
+
+  #onAcknowledged({ path, token, fence }: Write, writer: Pod): void {
+    this.#lastAcknowledgedMs.set(writer, this.world.clock.now());
+    if (this.copies.has(writer)) return;
+    this.promised.add(path);
+    if (!this.checksTokens) return;
+    if (token <= fence || !Number.isSafeInteger(token)) this.#fall ??= `${writer.name} gets the token ${token} after ${fence}`;
+    this.fence = Math.max(this.fence, token);
   }
 
   #lookUp(): readonly string[] | Error {

@@ -20,6 +20,8 @@ export interface Knobs {
   /** The longest block of an event loop; 0 for none. */
   readonly blockMsMax: number;
   readonly reusesAddresses: boolean;
+  /** True for `openCoordinator({ join })`, and false for `joinEnsemble`, whose tokens are zxids. */
+  readonly servesCoordinators: boolean;
 }
 
 function drawKnobs(random: Random): Knobs {
@@ -35,6 +37,7 @@ function drawKnobs(random: Random): Knobs {
     // An instance that misses a whole call counts as stopped, which would be a second loss.
     blockMsMax: pick(random, [0, 0, 1_000, 0.9 * CALL_TIMEOUT_MS]),
     reusesAddresses: chance(random, 500),
+    servesCoordinators: chance(random, 700),
   };
 }
 

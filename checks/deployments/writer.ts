@@ -1,22 +1,33 @@
 /** The load of a pod: it creates one znode after another at its local server. */
 import type { Clock } from '@quorate/ports';
-import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
+import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage, type Zxid } from '@quorate/protocol';
 import type { ClientPort, Server } from '@quorate/server';
+import { decodeSpans, NO_SPANS, TOKENS_PATH, tokenOf } from '@quorate/server/internal';
 
 const WRITE_EVERY_MS = 400;
 const SESSION_TIMEOUT_MS = 10_000;
+
+export interface Write {
+  readonly path: string;
+  /** The fencing token that a lock would have if this write had taken it. */
+  readonly token: number;
+  /** The greatest token that the service had handed out when this write began. */
+  readonly fence: number;
+}
 
 interface WriterOptions {
   readonly name: string;
   readonly clock: Clock;
   server(): Server | undefined;
-  onAcknowledged(path: string): void;
+  fence(): number;
+  onAcknowledged(write: Write): void;
 }
 
 export class Writer {
   readonly #options: WriterOptions;
   #port: ClientPort | undefined;
   #count = 0;
+  #fence = 0;
   /** True if the session is open, and no write is in flight. */
   #isFree = false;
 
@@ -34,6 +45,7 @@ export class Writer {
     if (this.#port === undefined) return this.#connect();
     if (!this.#isFree) return;
     this.#isFree = false;
+    this.#fence = this.#options.fence();
     const xid = ++this.#count;
     const request = { type: OpCode.create, path: this.#path, data: null, acl: OPEN_ACL_UNSAFE, flags: CreateMode.PERSISTENT } as const;
     this.#port.receive({ kind: 'request', xid, request });
@@ -46,13 +58,20 @@ export class Writer {
       this.#port = undefined;
       this.#isFree = false;
     };
-    this.#port = server.accept({ send: (message) => this.#onMessage(message), close });
+    this.#port = server.accept({ send: (message) => this.#onMessage(message, server), close });
     const session = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: SESSION_TIMEOUT_MS };
     this.#port.receive({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session });
   }
 
-  #onMessage(message: ServerMessage): void {
+  #onMessage(message: ServerMessage, server: Server): void {
     this.#isFree = true;
-    if (message.kind === 'reply' && message.err === ErrorCode.OK) this.#options.onAcknowledged(this.#path);
+    if (message.kind !== 'reply' || message.err !== ErrorCode.OK) return;
+    this.#options.onAcknowledged({ path: this.#path, token: tokenAt(server, message.zxid), fence: this.#fence });
   }
+}
+
+/** Returns the token of a zxid, as a coordinator computes it. */
+function tokenAt({ tree }: Server, zxid: Zxid): number {
+  const node = tree.find(TOKENS_PATH);
+  return tokenOf(node === undefined ? NO_SPANS : decodeSpans(tree.data(node), tree.stat(node).mzxid), zxid);
 }

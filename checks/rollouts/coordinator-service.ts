@@ -91,8 +91,8 @@ export class CoordinatorService {
     const locks = holds.filter(({ name }) => name === 'lock');
     const pauseMs = Math.max(0, ...locks.slice(1).map(({ fromMs }, index) => fromMs - (locks[index]?.toMs ?? fromMs)));
     console.log(
-      `${title}: ${count('lock')} locks, ${count('leader')} terms, ${count('job')} runs, tokens ${holds[0]?.token} to ` +
-        `${locks.at(-1)?.token}; the lock was free for at most ${Math.round(pauseMs)} ms`,
+      `${title}: ${count('lock')} locks, ${count('leader')} terms, ${count('job')} runs; the tokens of the lock went from ${locks[0]?.token} to ` +
+        `${locks.at(-1)?.token}, and it was free for at most ${Math.round(pauseMs)} ms`,
     );
     this.#judgedMs = locks.at(-2)?.fromMs ?? nowMs();
   }

@@ -14,6 +14,11 @@ const stock = defineMachine({ name: 'stock', initial: () => ({ sold: 0 }), comma
 const coordinator = await openCoordinator(hosts, { sessionTimeoutMs: 30_000, logger: { info() {}, warn() {}, error() {} } });
 coordinator.job('nightly report', '0 3 1 1 *', () => {}, { timeZone: 'Europe/Berlin' });
 coordinator.job('exchange rates', '*/2 * * * * *', () => Promise.reject(new Error('the bank answers <b>503</b>')));
+await coordinator.value(
+  'banner',
+  { '~standard': { version: 1, vendor: 'shop', validate: (value) => ({ value }) } },
+  { initial: '<img src=x> sale' },
+);
 coordinator.lead('mailer', never);
 await (await coordinator.machine(stock)).submit('sell', undefined);
 void coordinator.locks.request('prices', { mode: 'shared' }, never);

@@ -1,9 +1,10 @@
 /**
  * `npm run check dashboard`: rebuilds the embedded page, and uses it in Chromium: mounted in
- * Express and in Fastify, on an admin port, and by `quorate ui` against Apache ZooKeeper.
+ * Express and in Fastify, on an admin port, and by `quorate ui` against Apache ZooKeeper. It also
+ * plays a rollout, a lost quorum and a missed night.
  *
  *     --build               only rebuilds the page
- *     --only LIST           some of express, fastify, admin and apache
+ *     --only LIST           some of express, fastify, admin, apache and incidents
  *     --screenshots FOLDER  also takes a screenshot of each view
  *     --chromium PATH       the browser; /usr/bin/chromium by default
  */
@@ -12,7 +13,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { openCoordinator } from '@quorate/service';
-import { type Browser, chromium } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
 import { startApache } from '../harness/apache.ts';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
@@ -22,6 +23,7 @@ import type { ServerProcess } from '../harness/server-process.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
 import { checkEndSession, checkHandOver, checkTreeChanges } from './changes.ts';
 import { ADMIN_COOKIE, byCommand, inExpress, inFastify } from './hosts.ts';
+import { checkMissedNight, checkRolloutAndLostQuorum } from './incidents.ts';
 import { PAGE_MODULE, pageModule } from './page-bundle.ts';
 import { openShop, type Shop } from './shop.ts';
 import { checkStrangers, FOREIGN_NAME } from './strangers.ts';
@@ -60,8 +62,8 @@ async function checkDashboard(folder: string): Promise<boolean> {
     bundle(new URL('./instance.ts', import.meta.url), { folder }),
   ]);
   try {
-    // Both spend most of their time waiting for the page's next poll.
-    await Promise.all([withOurServers, withApache].map((check) => check({ browser, folder, quorate, instance })));
+    // They spend most of their time waiting for the page's next poll.
+    await Promise.all([withOurServers, withApache, withIncidents].map((check) => check({ browser, folder, quorate, instance })));
   } finally {
     await browser.close();
   }
@@ -109,49 +111,28 @@ async function withApache({ browser, folder, quorate, instance }: Programs): Pro
   }
 }
 
-interface Way {
-  readonly name: string;
-  readonly url: string;
-  readonly shop: Shop;
-  /** The servers, if they are to be killed at the end. */
-  readonly servers?: readonly ServerProcess[];
+async function withIncidents({ browser, folder }: Programs): Promise<void> {
+  if (!isChosen('incidents')) return;
+  const program = await bundle(new URL('./on-call-instance.ts', import.meta.url), { folder });
+  for (const check of [checkRolloutAndLostQuorum, checkMissedNight])
+    await inPage(browser, 'incident', (page, shoot) => check({ visit: new Visit(page), program, folder, shoot }));
+  console.log('incidents: the page explains a rollout, a lost quorum and a missed night');
 }
 
-async function checkPage(browser: Browser, { name, url, shop, servers }: Way): Promise<void> {
+/** Opens a page for some work, which fails if the page has an error or breaks its own policy. */
+async function inPage(browser: Browser, name: string, work: (page: Page, shoot: Shoot) => Promise<void>): Promise<void> {
   const [username = '', password = ''] = SUPER_PROOF.split(':');
   const context = await browser.newContext({ viewport: { width: 1200, height: 720 }, httpCredentials: { username, password } });
   context.setDefaultTimeout(STEP_TIMEOUT_MS);
   const page = await context.newPage();
-  const visit = new Visit(page);
-  const shoot = async (view: string): Promise<void> => {
+  const shoot: Shoot = async (view) => {
     if (values.screenshots !== undefined) await page.screenshot({ path: join(values.screenshots, `${name}-${view}.png`), fullPage: true });
   };
   const faults: string[] = [];
-  let bytes = 0;
   page.on('pageerror', (error) => faults.push(String(error.stack)));
   page.on('console', (message) => /Content.Security.Policy|Trusted/i.test(message.text()) && faults.push(message.text()));
-  page.on('response', (response) => {
-    if (!response.url().startsWith(url)) faults.push(`a request has gone to ${response.url()}`);
-    if (response.request().resourceType() !== 'fetch') bytes += Number(response.headers()['content-length'] ?? 0);
-  });
   try {
-    const policy = (await page.goto(url))?.headers()['content-security-policy'] ?? '';
-    assert.match(policy, /^default-src 'none'(?:; [\w-]+ '(?:self|none|script)')+$/);
-    await checkViews(visit, shop, shoot);
-    assert.ok(bytes < PAGE_BYTES_MAX, `the page has ${bytes} bytes`);
-    console.log(`${name}: each view works, and the page has ${bytes} bytes`);
-    if (name === 'express' || name === 'fastify') {
-      assert.equal(await page.getByRole('button', { name: 'Edit…' }).count(), 0, 'a visitor may change nothing');
-      await context.addCookies([ADMIN_COOKIE]);
-    }
-    await checkTreeChanges(visit, shop, shoot);
-    await checkEndSession(visit, shop);
-    await checkHandOver(visit, name === 'apache' ? 'Apache ZooKeeper' : undefined);
-    await checkStrangers(context, url, shop);
-    console.log(`${name}: each change works, and strangers are refused`);
-    if (name === 'apache') await checkKeyboardAndPhone(visit, shoot);
-    if (servers !== undefined)
-      console.log(`${name}: the number changed ${await checkKills(visit, servers, shoot)} ms after a server was killed`);
+    await work(page, shoot);
     assert.deepEqual(faults, []);
   } catch (error) {
     console.error(`${name} has failed. The page says:\n${await page.locator('body').innerText()}\n${faults.join('\n')}`);
@@ -161,20 +142,63 @@ async function checkPage(browser: Browser, { name, url, shop, servers }: Way): P
   }
 }
 
+/** Takes a screenshot under a name. */
+type Shoot = (name: string) => Promise<void>;
+
+interface Way {
+  readonly name: string;
+  readonly url: string;
+  readonly shop: Shop;
+  /** The servers, if they are to be killed at the end. */
+  readonly servers?: readonly ServerProcess[];
+}
+
+function checkPage(browser: Browser, way: Way): Promise<void> {
+  return inPage(browser, way.name, (page, shoot) => checkWay(page, way, shoot));
+}
+
+async function checkWay(page: Page, { name, url, shop, servers }: Way, shoot: Shoot): Promise<void> {
+  const [context, visit] = [page.context(), new Visit(page)];
+  const faults: string[] = [];
+  let bytes = 0;
+  page.on('response', (response) => {
+    if (!response.url().startsWith(url)) faults.push(`a request has gone to ${response.url()}`);
+    if (response.request().resourceType() !== 'fetch') bytes += Number(response.headers()['content-length'] ?? 0);
+  });
+  const policy = (await page.goto(url))?.headers()['content-security-policy'] ?? '';
+  assert.match(policy, /^default-src 'none'(?:; [\w-]+ '(?:self|none|script)')+$/);
+  await checkViews(visit, shop, shoot);
+  assert.ok(bytes < PAGE_BYTES_MAX, `the page has ${bytes} bytes`);
+  console.log(`${name}: each view works, and the page has ${bytes} bytes`);
+  if (name === 'express' || name === 'fastify') {
+    assert.equal(await page.getByRole('button', { name: 'Edit…' }).count(), 0, 'a visitor may change nothing');
+    await context.addCookies([ADMIN_COOKIE]);
+  }
+  await checkTreeChanges(visit, shop, shoot);
+  await checkEndSession(visit, shop);
+  await checkHandOver(visit, name === 'apache' ? 'Apache ZooKeeper' : undefined);
+  await checkStrangers(context, url, shop);
+  console.log(`${name}: each change works, and strangers are refused`);
+  if (name === 'apache') await checkKeyboardAndPhone(visit, shoot);
+  if (servers !== undefined)
+    console.log(`${name}: the number changed ${await checkKills(visit, servers, shoot)} ms after a server was killed`);
+  assert.deepEqual(faults, []);
+}
+
 /** Kills a follower and then the leader. Returns the time that the page took to show the first. */
-async function checkKills(visit: Visit, servers: readonly ServerProcess[], shoot: (name: string) => Promise<void>): Promise<number> {
+async function checkKills(visit: Visit, servers: readonly ServerProcess[], shoot: Shoot): Promise<number> {
   const { page } = visit;
   await visit.view('Health');
   await page.getByRole('figure', { name: 'Writes per second' }).locator('canvas').waitFor();
   await shoot('health');
-  const sid = Number(/server (\d) leads/.exec(await (await visit.verdict(/^1more.*leads/)).innerText())?.[1]);
-  const [leader, follower] = [servers.find((server) => server.sid === sid), servers.find((server) => server.sid !== sid)];
+  const name = /(\S+) leads/.exec(await (await visit.verdict(/^1more.*leads/)).innerText())?.[1];
+  const [leader, follower] = [servers.find(({ address }) => address === name), servers.find(({ address }) => address !== name)];
   const killedAt = performance.now();
   await follower?.kill();
   await visit.verdict(/^0more servers may fail/);
   const tookMs = Math.round(performance.now() - killedAt);
-  await visit.sees(page.getByRole('list', { name: 'Warnings' }), `Server ${follower?.sid} is down. Start it.`);
-  await visit.sees(page.getByRole('list', { name: 'Events' }), `Server ${follower?.sid} stops following.`);
+  await visit.sees(page.getByRole('list', { name: 'Warnings' }), `${follower?.address} is down. Start it.`);
+  await visit.sees(page.getByRole('list', { name: 'Events' }), `${follower?.address} stops following.`);
   await shoot('degraded');
   await visit.view('Locks');
   await visit.row('invoices');
@@ -183,7 +207,7 @@ async function checkKills(visit: Visit, servers: readonly ServerProcess[], shoot
   await page.reload();
   await visit.row('invoices');
   await visit.view('Health');
-  await visit.verdict(new RegExp(`The ensemble is down.*Last seen at .* 2 of 3 voters up · server ${sid} leads`));
+  await visit.verdict(new RegExp(`The ensemble is down.*Last seen working at .* 2 of 3 voters up · ${name} leads`));
   await shoot('down');
   return tookMs;
 }

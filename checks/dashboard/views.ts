@@ -7,8 +7,10 @@ import type { Visit } from './visit.ts';
 /** @param shoot takes a screenshot under a name. */
 export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot: (name: string) => Promise<void>): Promise<void> {
   const { page } = visit;
-  await visit.verdict(/^1more server may fail3 of 3 voters up · server \d leads/);
-  await visit.sees(page.getByRole('list', { name: 'Events' }), /Server \d leads/);
+  await visit.verdict(/^1more server may fail3 of 3 voters up · .* leads/);
+  await visit.sees(page.getByRole('list', { name: 'Events' }), /\d leads, in epoch/);
+
+  await visit.sees(page.getByRole('list', { name: 'Warnings' }), 'The job "exchange rates" has failed', 'the bank answers <b>503</b>');
 
   // The first click.
   await visit.view('Locks');
@@ -40,6 +42,9 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.row('nightly report', '0 3 1 1 *', 'Europe/Berlin', 'never', /in \d/);
   await visit.row('exchange rates', /on shop-\d/, 'failed', 'the bank answers <b>503</b>');
   await shoot('jobs');
+  await visit.view('Values');
+  await visit.row('banner', '"<img src=x> sale"', 'version 1');
+  await shoot('values');
   await visit.view('Queues');
   await visit.row('/mail/outbox', '3 items');
   await visit.view('Machines');

@@ -6,6 +6,8 @@ import type { DiskSpace, JournalEvent, Sample } from '@quorate/server/internal';
 
 export interface Health {
   readonly atMs: number;
+  /** The name of the service whose instances are the servers. */
+  readonly service?: string | undefined;
   /** The number of further voters that may fail, whichever they are; null if no leader is seen. */
   readonly mayFail: number | null;
   readonly leader: number | null;
@@ -17,13 +19,23 @@ export interface Health {
   readonly lastKnown?: Health | undefined;
 }
 
-export type ServerState = 'leading' | 'following' | 'lagging' | 'looking' | 'down' | 'unknown';
+/**
+ * Only the instance of a service is `stopping` or has `left`: it has announced its end. One that is
+ * `down` has announced nothing.
+ */
+export type ServerState = 'leading' | 'following' | 'lagging' | 'looking' | 'stopping' | 'left' | 'down' | 'unknown';
 
 export interface ServerHealth {
   readonly sid: number;
+  /** Its host's name if that tells it from the others; else its address, or `Server 3`. */
+  readonly name: string;
   readonly address?: string | undefined;
+  /** True if this answer comes from its process, or from one that shares its directory. */
+  readonly isLocal: boolean;
   readonly votes: boolean;
   readonly state: ServerState;
+  /** The reason why it is down or cannot vote, if that is known. */
+  readonly problem?: string | undefined;
   /** The number of txns that it has not acknowledged. Only the leader knows it. */
   readonly behind?: number | undefined;
   /** The time that it took to catch up with the leader. */
@@ -35,6 +47,8 @@ export interface ServerHealth {
 export interface Warning {
   readonly text: string;
   readonly advice: string;
+  /** The path of the job that it concerns. */
+  readonly job?: string | undefined;
 }
 
 export interface History {
@@ -51,6 +65,7 @@ export interface Coordination {
   readonly locks: readonly Line[];
   readonly elections: readonly Line[];
   readonly jobs: readonly Job[];
+  readonly values: readonly Value[];
   readonly queues: readonly Queue[];
   readonly machines: readonly Machine[];
   readonly sessions: readonly Session[];
@@ -58,7 +73,7 @@ export interface Coordination {
   readonly gaps: readonly Gap[];
 }
 
-export type Topic = 'locks' | 'elections' | 'jobs' | 'queues' | 'machines' | 'sessions';
+export type Topic = 'locks' | 'elections' | 'jobs' | 'values' | 'queues' | 'machines' | 'sessions';
 
 export interface Gap {
   /** The list that it concerns; absent if it concerns all. */
@@ -97,15 +112,56 @@ export interface Job {
   readonly isOverdue: boolean;
   readonly skipped: number;
   readonly lastRun?: JobRun | undefined;
+  /** The last scheduled times, if they were skipped and no run has begun since. */
+  readonly missed?: Skip | undefined;
+  /** True if the run holds up the next time, or takes far longer than the last success. */
+  readonly isHanging: boolean;
+  /** The end of the last run that has succeeded, if the job's record names it. */
+  readonly succeededAtMs?: number | undefined;
+}
+
+export interface JobDetail extends Job {
+  /** The last runs and skipped times, the newest first. */
+  readonly history: readonly (JobRun | Skip)[];
+}
+
+/** Scheduled times in a row that did not run. */
+export interface Skip {
+  readonly outcome: 'skipped';
+  /** The first and the last of them. */
+  readonly scheduledAtMs: number;
+  readonly lastScheduledAtMs: number;
+  /** Their number. Counting stops at 10,000. */
+  readonly count: number;
+  /** A reason of `job.history()`, and the same in words. */
+  readonly reason: string;
+  readonly explanation: string;
+}
+
+/** A value of a coordinator. */
+export interface Value {
+  readonly name: string;
+  readonly path: string;
+  /** The beginning of its JSON; absent if the value is large. */
+  readonly text?: string | undefined;
+  readonly bytes: number;
+  /** The number of changes so far. */
+  readonly version: number;
+  readonly changedAtMs: number;
 }
 
 export interface JobRun {
   readonly outcome: string;
   readonly instance: string;
+  readonly scheduledAtMs: number;
   readonly startedAtMs: number;
   readonly endedAtMs?: number | undefined;
   readonly attempt: number;
   readonly error?: string | undefined;
+  /** The causes of the error, one in each line. */
+  readonly cause?: string | undefined;
+  /** Only a history has it. */
+  readonly stack?: string | undefined;
 }
 
 export interface Queue {

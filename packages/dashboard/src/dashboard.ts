@@ -87,6 +87,7 @@ export function openDashboard(
       if ((await allowChanges(request)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to make changes');
     },
     monitorFor: () => monitor,
+    mayInspect: () => true,
     inspectorFor: () => inspector,
     onError(err) {
       if (inspection.logger === undefined) process.emitWarning(err instanceof Error ? err : String(err));

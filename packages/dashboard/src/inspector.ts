@@ -2,11 +2,13 @@
 import { type Blueprint, type Client, unless } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
+import { unlessAborted } from '@quorate/recipes/internal';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
-import type { Coordination } from './answers.js';
+import type { Coordination, Warning } from './answers.js';
 import { ApiError } from './api-error.js';
 import { readCoordination } from './coordination/coordination.js';
-import { type Survey, survey } from './coordination/survey.js';
+import { readJobWarnings } from './coordination/job-warnings.js';
+import { pathsOf, type Survey, survey } from './coordination/survey.js';
 import { IDLE_MS } from './health/health-monitor.js';
 import { OwnSession, within } from './own-session.js';
 import { type Costed, Paced } from './paced.js';
@@ -20,6 +22,9 @@ const COORDINATION_REQUESTS_PER_SECOND = 35;
 
 const READ_MS_MAX = 10_000;
 
+/** The time for which the health waits for the jobs. */
+const WARNINGS_MS_MAX = 1_000;
+
 /** The number of times that a session is taken over. Its client may take it back meanwhile. */
 const END_ATTEMPTS_MAX = 5;
 
@@ -32,7 +37,9 @@ export class Inspector {
   readonly #outer: OwnSession;
   readonly #survey: Paced<Survey>;
   readonly #coordination: Paced<Coordination>;
+  readonly #jobWarnings: Paced<readonly Warning[]>;
   #lastKnown: Coordination | undefined;
+  #lastWarnings: readonly Warning[] = [];
   #tasks = 0;
   #idle: Timer | undefined;
 
@@ -47,6 +54,12 @@ export class Inspector {
     this.#coordination = new Paced(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
       const found = await this.#survey.get();
       return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
+    });
+    this.#jobWarnings = new Paced(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
+      const roots = root === undefined ? pathsOf(await this.#survey.get(), 'coordinator') : [root];
+      const read = await this.#costed((reader) => readJobWarnings(reader, roots));
+      this.#lastWarnings = read.value;
+      return read;
     });
   }
 
@@ -64,6 +77,15 @@ export class Inspector {
       if (known !== undefined) known.lastKnown = this.#lastKnown;
       throw known ?? error;
     }
+  }
+
+  /** Returns the warnings about jobs; the last known ones if the servers are slow or fail. */
+  async jobWarnings(): Promise<readonly Warning[]> {
+    const read = (signal: AbortSignal) => unlessAborted(this.#jobWarnings.get(), { signal });
+    await within({ clock: this.#clock }, WARNINGS_MS_MAX, read).catch((error) => {
+      if (ApiError.from(error) === undefined) throw error;
+    });
+    return this.#lastWarnings;
   }
 
   /** Runs reads, which must end within a few seconds. */
@@ -133,7 +155,7 @@ export class Inspector {
   }
 
   #forget(): void {
-    for (const cache of [this.#survey, this.#coordination, this.children]) cache.forget();
+    for (const cache of [this.#survey, this.#coordination, this.#jobWarnings, this.children]) cache.forget();
   }
 
   #costed<T>(work: (reader: Reader) => Promise<T>): Promise<Costed<T>> {

@@ -72,6 +72,7 @@ function withoutChroot(connector: Connector): Connector {
       return connector.servers;
     },
     sasl: connector.sasl,
+    outlook: connector.outlook,
     connect: connector.connect.bind(connector),
     indexOfMember: connector.indexOfMember?.bind(connector),
     subscribeToConfig: connector.subscribeToConfig?.bind(connector),

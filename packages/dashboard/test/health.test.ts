@@ -1,3 +1,4 @@
+import type { Presence } from '@quorate/server/internal';
 import { hasQuorum } from '@quorate/zab';
 import fc from 'fast-check';
 import { CreateMode, formatSessionId, type Zxid } from 'quorate';
@@ -5,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { Health } from '../src/answers.js';
 import { assess } from '../src/health/assess.js';
 import { mayFail } from '../src/health/may-fail.js';
-import type { Reading } from '../src/health/probe.js';
+import { type Reading, withOutlook } from '../src/health/probe.js';
 import { parseSrvr } from '../src/health/srvr.js';
 import { inVirtualTime } from './support/virtual.ts';
 
@@ -136,6 +137,47 @@ test.each<[string, Reading[], number, string, string?]>([
   const health = assess(readings, undefined);
   expect([health.mayFail, statesOf(health)]).toEqual([spare, states]);
   expect(health.warnings.map(({ text }) => text).join()).toEqual(warning === undefined ? '' : expect.stringContaining(warning));
+});
+
+/** Returns the reading of instance 2 of a service. Instance 4 has no vote. */
+function instance(states: readonly Presence['state'][], report: Parameters<typeof serving>[1] = {}): Reading {
+  const instances = Object.fromEntries(states.map((state, index) => [index + 1, { state, host: `shop-${index + 1}` }]));
+  return { ...serving(2, { service: 'shop', observers: states.length > 3 ? [4] : [], instances, ...report }), isLocal: true };
+}
+
+const UP = ['serving', 'serving'] as const;
+const TWO = { synchronized: [1, 2] };
+
+test.each<[string, Reading, number, string, RegExp]>([
+  ['a spare that only the leader sees', instance([...UP, 'serving', 'serving']), 1, 'leading following following following', /^$/],
+  ['a spare that has left', instance([...UP, 'serving', 'left']), 1, 'leading following following left', /^$/],
+  ['a spare that has failed', instance([...UP, 'serving', 'absent']), 1, 'leading following following down', /^shop-4 has failed.*no vote/],
+  ['a stopping voter', instance([...UP, 'stopping']), 0, 'leading following stopping', /shop-3 is stopping/],
+  ['a stopping leader', instance(['stopping', ...UP]), 0, 'stopping following following', /shop-1 is stopping/],
+  ['a voter that has left', instance([...UP, 'left'], TWO), 0, 'leading following left', /shop-3 has left/],
+  ['a voter that has failed', instance([...UP, 'absent'], TWO), 0, 'leading following down', /shop-3 has failed/],
+  ['a voter that is cut off', instance([...UP, 'waiting'], TWO), 0, 'leading following looking', /shop-3 runs, but/],
+])('in a service, %s', (_, reading, spare, states, warning) => {
+  const health = assess([reading], undefined);
+  const said = health.warnings.map(({ text, advice }) => `${text} ${advice}`).join(' ');
+  expect([health.service, health.mayFail, statesOf(health), said]).toEqual(['shop', spare, states, expect.stringMatching(warning)]);
+  expect(said).not.toMatch(/connect string|Start it|client port/);
+});
+
+test('a local server is down only if its process says so, and then with its reason', () => {
+  const { report } = instance(['absent', 'waiting', 'absent']);
+  const outlook = { service: 'shop', isRunning: true, problem: undefined, report: undefined };
+  for (const state of ['silent', 'unreachable'] as const)
+    expect(statesOf(assess([withOutlook({ sid: 2, state }, outlook)], report))).toBe('unknown looking unknown');
+  const stopped = { ...outlook, isRunning: false, problem: 'process 7 does not answer' };
+  const health = assess([withOutlook({ sid: 2, state: 'silent' }, stopped)], report);
+  expect([statesOf(health), health.warnings]).toMatchObject(['unknown down unknown', [{ advice: 'Process 7 does not answer.' }]]);
+});
+
+test('servers that share a host are named by their addresses', () => {
+  const instances = { 1: { state: 'serving', host: 'a' }, 2: { state: 'serving', host: 'a' }, 3: { state: 'serving', host: 'b' } } as const;
+  const { servers } = assess([serving(1, { instances, addresses: { 1: 'a:1', 3: 'b:1' } })], undefined);
+  expect(servers.map(({ name }) => name)).toEqual(['a:1', 'Server 2', 'b']);
 });
 
 test('srvr is read as ZooKeeper writes it, and other text is no answer', () => {

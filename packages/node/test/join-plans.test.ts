@@ -2,7 +2,7 @@ import { membersOf } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Entrant, planEntry, type Survey } from '../src/instance/entry-plan.js';
-import { costOfLoss } from '../src/instance/explanations.js';
+import { costOfLoss, whyUnadmitted } from '../src/instance/explanations.js';
 import {
   ABSENT_OBSERVERS_MAX,
   type Health,
@@ -208,4 +208,13 @@ test('a loss costs nothing only if a quorum remains', () => {
   const costOf = (voters: string, staying: string) => costOfLoss(foundingConfig([...voters], 5), { staying: [...staying], leaving: [] });
   expect([costOf('abc', 'abc'), costOf('abcde', 'abcd')]).toEqual([undefined, undefined]);
   expect(costOf('abc', 'ab')).toContain('only 2 of 3 voters run');
+});
+
+test('an instance that waits for its admission advises a recovery only if nobody serves', () => {
+  const kin = (epoch: number | undefined) => ({
+    ensemble: 'x',
+    process: { startedMs: 0, sequence: 1, committed: 0, server: { epoch, leads: false, votes: true, lastZxid: 0 } },
+  });
+  expect(whyUnadmitted('x', [kin(undefined), kin(3)])).not.toMatch(/recover|empty/);
+  expect(whyUnadmitted('x', [kin(undefined), { ...kin(3), ensemble: 'y' }])).toMatch(/quorate recover$/);
 });

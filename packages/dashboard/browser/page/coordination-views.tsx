@@ -1,11 +1,12 @@
-/** The views of locks, elections, jobs, queues, machines and sessions. */
+/** The views of locks, elections, jobs, values, queues, machines and sessions. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useContext, useLayoutEffect, useState } from 'preact/hooks';
-import type { Contender, Coordination, Job, Line, Machine, Queue, Replica, Session, Topic } from '../../src/answers.js';
+import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, Topic, Value } from '../../src/answers.js';
 import { get, post, usePoll } from './api.js';
 import { Change, Dialog } from './dialogs.js';
-import { Badge, PathLink, SessionLink, Shared, Table, type Tone, Trouble, When } from './parts.js';
-import { counted, duration, localTime } from './words.js';
+import { Jobs } from './job-views.js';
+import { Badge, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
+import { counted, duration, localTime, size } from './words.js';
 
 const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { readonly rows: Coordination[T] }): JSX.Element } } = {
   locks: { none: 'Nobody holds a lock.', show: ({ rows }) => <Lines rows={rows} words={['Lock', 'Holder', 'Held for', 'Waiting']} /> },
@@ -14,6 +15,7 @@ const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { re
     show: ({ rows }) => <Lines rows={rows} words={['Election', 'Leader', 'Leads for', 'Standing by']} />,
   },
   jobs: { none: 'No job is scheduled.', show: Jobs },
+  values: { none: 'No value is set.', show: Values },
   queues: { none: 'No queue was found.', show: Queues },
   machines: { none: 'No state machine was found.', show: Machines },
   sessions: { none: 'No session was found.', show: Sessions },
@@ -102,42 +104,15 @@ function Contenders({
   );
 }
 
-const OUTCOMES: Readonly<Record<string, Tone>> = { running: 'blue', succeeded: 'green', failed: 'red', interrupted: 'amber' };
-
-function Jobs({ rows }: { readonly rows: readonly Job[] }): JSX.Element {
-  const columns: Record<string, (job: Job) => ComponentChildren> = {
-    Job: ({ path, name }) => <PathLink path={path}>{name}</PathLink>,
-    Schedule: ({ schedule, timeZone }) => (
+function Values({ rows }: { readonly rows: readonly Value[] }): JSX.Element {
+  const columns: Record<string, (value: Value) => ComponentChildren> = {
+    Value: ({ path, name }) => <PathLink path={path}>{name}</PathLink>,
+    Content: ({ text, path }) =>
+      text === undefined ? <PathLink path={path}>too large for this list</PathLink> : <code class="wraps">{text}</code>,
+    Size: ({ bytes }) => size(bytes),
+    Changed: ({ changedAtMs, version }) => (
       <>
-        <code>{schedule}</code> <small>{timeZone}</small>
-      </>
-    ),
-    'Last run': ({ lastRun: run }) =>
-      run === undefined ? (
-        <span class="muted">never</span>
-      ) : (
-        <>
-          <When atMs={run.startedAtMs} /> on <bdi>{run.instance}</bdi>
-        </>
-      ),
-    Outcome: ({ lastRun: run, skipped }) => (
-      <>
-        {run && <Badge tone={OUTCOMES[run.outcome] ?? 'muted'}>{run.outcome}</Badge>}{' '}
-        <small>
-          {[
-            run?.endedAtMs && `after ${duration(run.endedAtMs - run.startedAtMs)}`,
-            run && run.attempt > 1 && `attempt ${run.attempt}`,
-            skipped > 0 && `${counted(skipped, 'time')} skipped`,
-          ]
-            .filter(Boolean)
-            .join(' · ')}
-        </small>
-        {run?.error !== undefined && <pre>{run.error}</pre>}
-      </>
-    ),
-    'Next run': ({ nextAtMs, isOverdue }) => (
-      <>
-        {nextAtMs !== undefined && <When atMs={nextAtMs} />} {isOverdue && <Badge tone="amber">overdue: no instance schedules it</Badge>}
+        <When atMs={changedAtMs} /> <small>version {version.toLocaleString()}</small>
       </>
     ),
   };

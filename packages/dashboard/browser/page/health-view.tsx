@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Health, ServerHealth, ServerState } from '../../src/answers.js';
 import { post } from './api.js';
 import { Change, Dialog } from './dialogs.js';
-import { Badge, type Tone, When } from './parts.js';
+import { Badge, JobLink, type Tone, When } from './parts.js';
 import { Plots } from './plots.js';
 import { counted, localTime, size } from './words.js';
 
@@ -11,7 +11,9 @@ const STATES: Record<ServerState, readonly [words: string, Tone]> = {
   leading: ['leader', 'blue'],
   following: ['follower', 'green'],
   lagging: ['lags', 'amber'],
-  looking: ['has no leader', 'amber'],
+  looking: ['runs, has no leader', 'amber'],
+  stopping: ['stopping', 'amber'],
+  left: ['left', 'muted'],
   down: ['down', 'red'],
   unknown: ['not seen', 'muted'],
 };
@@ -21,44 +23,48 @@ export function toneOf(mayFail: number | null): Tone {
 }
 
 export function HealthView({ health }: { readonly health: Health }): JSX.Element {
-  const { mayFail, servers, warnings, events, lastKnown } = health;
+  const { service, mayFail, servers, warnings, events, lastKnown } = health;
   return (
     <>
       <section class={`verdict ${toneOf(mayFail)}`} aria-label="Verdict">
         <strong>{mayFail ?? '✕'}</strong>
         <div>
-          <h2>{mayFail === null ? 'The ensemble is down, or out of reach' : `more ${mayFail === 1 ? 'server' : 'servers'} may fail`}</h2>
+          <h2>{headline(health)}</h2>
           <p class="muted">
             {mayFail !== null && summary(health)}
-            {lastKnown !== undefined && `Last seen at ${localTime(lastKnown.atMs)}: ${summary(lastKnown)}`}
+            {lastKnown !== undefined && `Last seen working at ${localTime(lastKnown.atMs)}. Then: ${summary(lastKnown)}`}
           </p>
         </div>
         {mayFail !== null && servers.length > 1 && (
           <Change label="Hand over…" dialog={(close) => <HandOver health={health} close={close} />} />
         )}
       </section>
-      <ul class="servers" aria-label="Servers">
-        {servers.map((server) => (
-          <ServerCard key={server.sid} server={server} />
-        ))}
-      </ul>
       {warnings.length > 0 && (
         <ul aria-label="Warnings">
-          {warnings.map(({ text, advice }) => (
-            <li key={text} class="notice amber">
-              <b>{text}</b> {advice}
+          {warnings.map(({ text, advice, job }) => (
+            <li key={text} class={`notice ${mayFail === null ? 'red' : 'amber'}`}>
+              <b>{text}</b> {advice} {job !== undefined && <JobLink path={job}>Show its history</JobLink>}
             </li>
           ))}
         </ul>
       )}
+      <ul class="servers" aria-label="Servers">
+        {servers
+          .toSorted(
+            (a, b) => Number(a.state === 'left') - Number(b.state === 'left') || a.name.localeCompare(b.name, 'en', { numeric: true }),
+          )
+          .map((server) => (
+            <ServerCard key={server.sid} server={server} isService={service !== undefined} />
+          ))}
+      </ul>
       <h2>The last hour</h2>
-      <Plots nowMs={health.atMs} />
+      <Plots nowMs={health.atMs} nameOf={(sid) => nameOf(sid, health)} />
       <h2>Recent events</h2>
       {events.length === 0 && <p class="muted">None was seen.</p>}
       <ul class="events" aria-label="Events">
         {events.map((event) => (
           <li key={JSON.stringify(event)}>
-            <When atMs={event.atMs} /> {eventText(event)}
+            <When atMs={event.atMs} /> {eventText(event, (sid) => nameOf(sid, health))}
           </li>
         ))}
       </ul>
@@ -66,24 +72,42 @@ export function HealthView({ health }: { readonly health: Health }): JSX.Element
   );
 }
 
-function summary({ servers, leader, znodes }: Health): string {
+function headline({ mayFail, servers }: Health): string {
+  if (mayFail !== null) return `more ${mayFail === 1 ? 'server' : 'servers'} may fail`;
+  return servers.some(({ state }) => state === 'looking')
+    ? 'The ensemble is down: it has no leader'
+    : 'The ensemble is down, or out of reach';
+}
+
+function nameOf(sid: number | null, { servers }: Health): string {
+  return servers.find((server) => server.sid === sid)?.name ?? `Server ${sid}`;
+}
+
+function summary(health: Health): string {
+  const { servers, leader, znodes } = health;
   const voters = servers.filter(({ votes }) => votes);
   const up = voters.filter(({ state }) => state === 'leading' || state === 'following');
   const parts = [
     `${up.length} of ${counted(voters.length, 'voter')} up`,
-    leader !== null && `server ${leader} leads`,
+    leader !== null && `${nameOf(leader, health)} leads`,
     znodes && counted(znodes, 'znode'),
   ];
   return parts.filter(Boolean).join(' · ');
 }
 
 function ServerCard({
-  server: { sid, address, votes, state, behind, syncMs, connections, disk },
+  server: { sid, name, address, isLocal, votes, state, problem, behind, syncMs, connections, disk },
+  isService,
 }: {
   readonly server: ServerHealth;
+  readonly isService: boolean;
 }): JSX.Element {
-  const [words, tone] = STATES[state];
+  const [usual, tone] = STATES[state];
+  const words = state === 'following' && !votes ? 'observer' : state === 'down' && isService ? 'failed' : usual;
+  const isGone = state === 'down' || state === 'left';
   const facts = [
+    state === 'left' && 'It was shut down in good order.',
+    problem && (state === 'down' && !isLocal ? `No reply: ${problem}` : problem),
     behind !== undefined && (behind === 0 ? 'up to date' : `${counted(behind, 'txn')} behind`),
     syncMs !== undefined && `syncs in ${syncMs.toFixed(syncMs < 10 ? 1 : 0)} ms`,
     typeof connections === 'number' && counted(connections, 'connection'),
@@ -91,14 +115,21 @@ function ServerCard({
   return (
     <li class={tone}>
       <h3>
-        Server {sid} <Badge tone={tone}>{state === 'following' && !votes ? 'observer' : words}</Badge>
+        <bdi>{name}</bdi> <Badge tone={tone}>{words}</Badge>
       </h3>
-      <p>{[address, votes ? 'votes' : 'has no vote'].filter(Boolean).join(' · ')}</p>
+      <p>
+        {[votes ? 'voter' : 'no vote', address !== name && address, name !== `Server ${sid}` && `sid ${sid}`].filter(Boolean).join(' · ')}
+      </p>
+      {isLocal && (
+        <p>
+          <b>This page comes from here.</b>
+        </p>
+      )}
       <p class="muted">{facts.filter(Boolean).join(' · ')}</p>
-      {disk !== undefined && (
+      {disk !== undefined && !isGone && (
         <p class="muted">
-          <meter aria-label="Used disk space" max={disk.total} value={disk.total - disk.free} /> {size(disk.free)} of {size(disk.total)}{' '}
-          free
+          <meter aria-label="Used disk space" max={disk.total} value={disk.total - disk.free} title={`of ${size(disk.total)}`} />{' '}
+          {size(disk.free)} of disk free
         </p>
       )}
     </li>
@@ -108,23 +139,26 @@ function ServerCard({
 function HandOver({ health, close }: { readonly health: Health; readonly close: () => void }): JSX.Element {
   return (
     <Dialog title="Hand over the leadership" verb="Hand over" act={() => post('hand-over', {})} onClose={close}>
-      <p>Server {health.leader} passes the leadership to a voter that is up to date. Clients keep their sessions and their connections.</p>
+      <p>
+        {nameOf(health.leader, health)} passes the leadership to a voter that is up to date. Clients keep their sessions and their
+        connections.
+      </p>
     </Dialog>
   );
 }
 
-function eventText(event: Health['events'][number]): string {
+function eventText(event: Health['events'][number], name: (sid: number) => string): string {
   switch (event.type) {
     case 'leader':
-      return `Server ${event.sid} leads, in epoch ${event.epoch}.`;
+      return `${name(event.sid)} leads, in epoch ${event.epoch}.`;
     case 'no-leader':
       return 'The leader is lost, and an election begins.';
     case 'members':
-      return `The members change. Voters: ${event.voters.join(', ')}. Observers: ${event.observers.join(', ') || 'none'}.`;
+      return `The members change. Voters: ${event.voters.map(name).join(', ')}. Observers: ${event.observers.map(name).join(', ') || 'none'}.`;
     case 'lost':
-      return `Server ${event.sid} stops following.`;
+      return `${name(event.sid)} stops following.`;
     case 'back':
-      return `Server ${event.sid} follows again.`;
+      return `${name(event.sid)} follows again.`;
     case 'expired':
       return `Session ${event.session} expires${event.ephemerals === 0 ? '' : `, with ${counted(event.ephemerals, 'ephemeral')}`}.`;
     default:

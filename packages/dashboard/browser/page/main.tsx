@@ -5,11 +5,12 @@ import type { Health } from '../../src/answers.js';
 import { get, usePoll } from './api.js';
 import { CoordinationView } from './coordination-views.js';
 import { HealthView, toneOf } from './health-view.js';
+import { JobView } from './job-views.js';
 import { Badge, linkTo, Shared, Trouble } from './parts.js';
 import { TreeView } from './tree-view.js';
 import { localTime } from './words.js';
 
-const VIEWS = ['health', 'locks', 'elections', 'jobs', 'queues', 'machines', 'sessions', 'tree'] as const;
+const VIEWS = ['health', 'locks', 'elections', 'jobs', 'values', 'queues', 'machines', 'sessions', 'tree'] as const;
 
 function Page(): JSX.Element {
   const [hash, setHash] = useState(location.hash);
@@ -24,12 +25,20 @@ function Page(): JSX.Element {
   const { data: health, error } = polled;
   const verdict = error ? 'no answer' : health && (health.mayFail === null ? 'down' : `${health.mayFail} may fail`);
   useEffect(() => {
-    document.title = [verdict, 'Quorate'].filter(Boolean).join(' · ');
-  }, [verdict]);
+    document.title = [verdict, health?.service, 'Quorate'].filter(Boolean).join(' · ');
+  }, [verdict, health?.service]);
   return (
     <Shared.Provider value={{ mayChange, nowMs: health?.atMs ?? Date.now() }}>
       <header>
-        <h1>Quorate</h1>
+        <h1>
+          {health?.service === undefined ? (
+            'Quorate'
+          ) : (
+            <>
+              <bdi>{health.service}</bdi> <small>Quorate</small>
+            </>
+          )}
+        </h1>
         <nav aria-label="Views">
           {VIEWS.map((each) => (
             <a key={each} href={linkTo(each)} aria-current={each === view ? 'page' : undefined}>
@@ -38,6 +47,11 @@ function Page(): JSX.Element {
           ))}
         </nav>
         <span role="status">{health && <Badge tone={error ? 'red' : toneOf(health.mayFail)}>{verdict}</Badge>}</span>
+        {health?.warnings.some(({ job }) => job) && (
+          <a href={linkTo('health')}>
+            <Badge tone="amber">jobs in trouble</Badge>
+          </a>
+        )}
         {!mayChange && <Badge tone="muted">read-only</Badge>}
       </header>
       <main class={error && 'stale'}>
@@ -52,6 +66,8 @@ function Page(): JSX.Element {
           health && <HealthView health={health} />
         ) : view === 'tree' ? (
           <TreeView path={query.get('path') ?? '/'} />
+        ) : view === 'jobs' && query.has('path') ? (
+          <JobView path={query.get('path') ?? ''} />
         ) : (
           <CoordinationView topic={view} find={query.get('find') ?? ''} />
         )}

@@ -19,6 +19,14 @@ export function PathLink({ path, children = path }: { readonly path: string; rea
   );
 }
 
+export function JobLink({ path, children }: { readonly path: string; readonly children: ComponentChildren }): JSX.Element {
+  return (
+    <a href={linkTo('jobs', { path })}>
+      <bdi>{children}</bdi>
+    </a>
+  );
+}
+
 export function SessionLink({ id, children }: { readonly id: string; readonly children?: ComponentChildren }): JSX.Element {
   return (
     <a href={linkTo('sessions', { find: id })}>

@@ -12,10 +12,10 @@ const SPAN_MS_MIN = 120_000;
 const HEIGHT = 150;
 const COLOURS = ['--blue', '--green', '--amber', '--violet', '--red', '--muted'];
 
-type Servers = History['servers'];
+type Servers = readonly (History['servers'][number] & { readonly name?: string })[];
 type Measure = 'requestsPerSecond' | 'writesPerSecond' | 'latencyMs';
 
-export function Plots({ nowMs }: { readonly nowMs: number }): JSX.Element {
+export function Plots({ nowMs, nameOf }: { readonly nowMs: number; readonly nameOf: (sid: number) => string }): JSX.Element {
   // While no server answers, the plots keep what they had.
   const read = async (last: Servers | undefined): Promise<Servers> => {
     const { servers } = await get<History>('history');
@@ -25,7 +25,7 @@ export function Plots({ nowMs }: { readonly nowMs: number }): JSX.Element {
   const servers = usePoll('history', SAMPLE_MS / 2, read).data?.filter(({ samples }) => samples.length > 0) ?? [];
   if (servers.length === 0) return <p class="muted">A point is added every ten seconds.</p>;
   const latency = [...new Set(servers.map((server) => server.latency))].join(' or ');
-  const shared = { servers, endMs: nowMs - (nowMs % SAMPLE_MS) };
+  const shared = { servers: servers.map((server) => ({ ...server, name: nameOf(server.sid) })), endMs: nowMs - (nowMs % SAMPLE_MS) };
   return (
     <div class="plots">
       <Plot title="Requests per second" measure="requestsPerSecond" {...shared} />
@@ -58,7 +58,7 @@ function Plot({ title, measure, servers, endMs }: PlotProps): JSX.Element {
       resizes.disconnect();
       made.destroy();
     };
-  }, [servers.map(({ sid }) => sid).join()]);
+  }, [servers.map(({ name }) => name).join()]);
   useLayoutEffect(() => plot.current?.setData(dataOf(servers, measure, endMs)), [endMs, ...servers.map(({ samples }) => samples)]);
   return (
     <figure aria-label={title}>
@@ -100,9 +100,9 @@ function optionsOf(element: HTMLElement, servers: Servers): uPlot.Options {
     ],
     series: [
       { label: 'at', value: (_, at) => (at === null ? '–' : clock(at, 'medium')) },
-      ...servers.map(({ sid }, index): uPlot.Series => {
+      ...servers.map(({ name = '' }, index): uPlot.Series => {
         const value = (_: uPlot, number: number | null): string => (number === null ? '–' : compact.format(number));
-        return { label: `S${sid}`, stroke: colour(COLOURS[index % COLOURS.length]), width: 1.5, points: { size: 3 }, value };
+        return { label: name, stroke: colour(COLOURS[index % COLOURS.length]), width: 1.5, points: { size: 3 }, value };
       }),
     ],
   };

@@ -25,6 +25,15 @@ export function localTime(atMs: number): string {
   return new Date(atMs).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 }
 
+/** Returns a time in the zone of a schedule, or in the browser's if that zone is unknown. */
+export function zonedTime(atMs: number, timeZone = 'UTC'): string {
+  try {
+    return new Date(atMs).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'long', timeZone });
+  } catch {
+    return localTime(atMs);
+  }
+}
+
 export function size(bytes: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   return power === 0 ? counted(bytes, 'byte') : `${(bytes / 1024 ** power).toFixed(1)} ${'KMGT'[power - 1]}iB`;

@@ -1,4 +1,4 @@
-/** Reads the locks, elections, jobs, queues and machines at the places where they were found. */
+/** Reads the locks, elections, jobs, values, queues and machines where they were found. */
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import type { SessionsReport } from '@quorate/server/internal';
@@ -7,15 +7,16 @@ import type { Reader } from '../reader.js';
 import { readJob } from './jobs.js';
 import { readLine } from './lines.js';
 import { readMachine } from './machines.js';
-import { decodeName, type Kind, parseMember, textIn } from './names.js';
+import { decodeName, parseMember, textIn } from './names.js';
 import { sessionsOf } from './sessions.js';
-import { BRANCHES_MAX, type Survey, VISITS_MAX } from './survey.js';
+import { BRANCHES_MAX, pathsOf, type Survey, VISITS_MAX } from './survey.js';
+import { readValue } from './values.js';
 
 /** The number of things of each kind that are read. */
 const THINGS_MAX = 200;
 
 /** The folders of a coordinator. Each kind of thing is named after its folder. */
-const FOLDERS = ['locks', 'leaders', 'jobs', 'machines'] as const;
+const FOLDERS = ['locks', 'leaders', 'jobs', 'values', 'machines'] as const;
 type Folder = (typeof FOLDERS)[number] | 'queues';
 
 export interface Leads {
@@ -42,17 +43,17 @@ export async function readCoordination(reader: Reader, leads: Leads): Promise<Co
   const machines: Machine[] = await readAll('machines', readMachine);
   const found = { locks, elections: elections.sort(byPath), jobs: jobs.sort(byPath), machines: machines.sort(byPath) };
   const queues = (await readAll('queues', readQueue)).sort(byPath);
+  const values = (await readAll('values', readValue)).sort(byPath);
   const { listed, survey } = leads;
   const owners = listed === undefined ? new Map([...survey.owners, ...(await runMarkers(reader, jobs))]) : new Map();
-  const sessions = sessionsOf({ ...found, queues }, listed?.sessions ?? [], owners);
-  return { atMs: reader.client.clock.wallNow(), ...found, queues, sessions, gaps: [...gaps, ...gapsOf(leads, reader)] };
+  const sessions = sessionsOf(found, listed?.sessions ?? [], owners);
+  return { atMs: reader.client.clock.wallNow(), ...found, values, queues, sessions, gaps: [...gaps, ...gapsOf(leads, reader)] };
 }
 
 /** Returns the names of the things by their paths. */
 async function findThings(reader: Reader, { survey, root, listed }: Leads, gaps: Gap[]): Promise<Record<Folder, Map<string, string>>> {
-  const things = { locks: new Map(), leaders: new Map(), jobs: new Map(), machines: new Map(), queues: new Map() };
-  const pathsOf = (wanted: Kind): string[] => [...survey.places].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
-  for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...pathsOf('coordinator')])) {
+  const things = { locks: new Map(), leaders: new Map(), jobs: new Map(), values: new Map(), machines: new Map(), queues: new Map() };
+  for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...pathsOf(survey, 'coordinator')])) {
     for (const folder of FOLDERS) {
       const path = joinPath(coordinator, folder);
       const { names = [], count = 0 } = (await reader.list(path)) ?? {};
@@ -63,10 +64,10 @@ async function findThings(reader: Reader, { survey, root, listed }: Leads, gaps:
   }
   // The ephemerals of the sessions lead to lines that the survey has not reached.
   const members = listed?.sessions.flatMap(({ ephemerals }) => ephemerals).filter((path) => parseMember(baseNameOf(path))) ?? [];
-  for (const path of [...pathsOf('line'), ...members.map(parentOf)])
+  for (const path of [...pathsOf(survey, 'line'), ...members.map(parentOf)])
     if (!things.locks.has(path) && !things.leaders.has(path)) things.locks.set(path, path);
-  for (const path of pathsOf('machine')) things.machines.set(path, path);
-  for (const path of pathsOf('queue')) things.queues.set(path, path);
+  for (const path of pathsOf(survey, 'machine')) things.machines.set(path, path);
+  for (const path of pathsOf(survey, 'queue')) things.queues.set(path, path);
   return things;
 }
 

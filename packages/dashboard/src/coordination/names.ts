@@ -58,10 +58,17 @@ export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
 /** The number of characters of a stored text that an answer has. */
 const TEXT_LENGTH_MAX = 1_000;
 
-export function textIn(value: unknown): string | undefined {
-  return typeof value === 'string' ? value.slice(0, TEXT_LENGTH_MAX) : undefined;
+export function textIn(value: unknown, lengthMax = TEXT_LENGTH_MAX): string | undefined {
+  return typeof value === 'string' ? value.slice(0, lengthMax) : undefined;
 }
 
 export function numberIn(value: unknown): number | undefined {
   return Number.isSafeInteger(value) ? (value as number) : undefined;
+}
+
+/** The greatest time that a `Date` can hold. */
+const TIME_MS_MAX = 8.64e15;
+
+export function timeIn(value: unknown): number | undefined {
+  return Math.abs(numberIn(value) ?? Infinity) <= TIME_MS_MAX ? (value as number) : undefined;
 }

@@ -14,7 +14,7 @@ interface Draft {
 
 /** @param owners the sessions of further ephemerals, by path. */
 export function sessionsOf(
-  { locks, elections, jobs, machines }: Omit<Coordination, 'atMs' | 'sessions' | 'gaps'>,
+  { locks, elections, jobs, machines }: Pick<Coordination, 'locks' | 'elections' | 'jobs' | 'machines'>,
   listed: SessionsReport['sessions'],
   owners: ReadonlyMap<string, string>,
 ): Session[] {

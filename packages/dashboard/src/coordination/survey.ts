@@ -46,9 +46,13 @@ export async function survey(reader: Reader): Promise<Survey> {
   return { places, owners, isComplete, wasRefused: reader.wasRefused };
 }
 
+export function pathsOf({ places }: Survey, wanted: Kind): string[] {
+  return [...places].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
+}
+
 /** Returns true if the reader of a kind of directory looks at this child itself. */
 function isExplained(kind: Kind | undefined, name: string): boolean {
-  if (kind === 'coordinator') return ['locks', 'leaders', 'jobs', 'values', 'machines'].includes(name);
+  if (kind === 'coordinator') return ['locks', 'leaders', 'jobs', 'job-history', 'values', 'machines'].includes(name);
   return kind !== undefined && (kind !== 'line' || kindOf([name]) === 'line');
 }
 

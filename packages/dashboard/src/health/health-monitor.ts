@@ -1,5 +1,6 @@
 /** Asks the servers while somebody looks, and remembers what they have said. */
 import type { Clock, Timer } from '@quorate/ports';
+import { pause } from '@quorate/recipes/internal';
 import { Journal, SAMPLE_MS, type ServerReport } from '@quorate/server/internal';
 import type { Health, History } from '../answers.js';
 import { assess, bestReport } from './assess.js';
@@ -11,6 +12,13 @@ const FRESH_MS = 200;
 /** The time that a round waits for slow servers, and that the first waits for connections. */
 const ROUND_MS_MAX = 200;
 const FIRST_ROUND_MS_MAX = 1_000;
+
+/**
+ * An instance of a service probes the others when it is asked. So if the last round is older than
+ * the first of these times, a round asks again after the second.
+ */
+const STALE_MS = 2_000;
+const GREETING_MS = 100;
 
 /** The time without a caller after which the sessions are closed. */
 export const IDLE_MS = 30_000;
@@ -41,7 +49,7 @@ export class HealthMonitor {
   health(): Promise<Health> {
     const nowMs = this.#clock.now();
     if (this.#round === undefined || nowMs - this.#round.atMs >= FRESH_MS)
-      this.#round = { atMs: nowMs, health: this.#ask(this.#round === undefined) };
+      this.#round = { atMs: nowMs, health: this.#ask(nowMs - (this.#round?.atMs ?? -Infinity)) };
     return this.#round.health;
   }
 
@@ -61,11 +69,20 @@ export class HealthMonitor {
     return this.#rest();
   }
 
-  async #ask(isFirst: boolean): Promise<Health> {
+  /** @param ageMs the age of the last round. */
+  async #ask(ageMs: number): Promise<Health> {
+    const isFirst = ageMs === Infinity;
     await this.#refresh(isFirst ? FIRST_ROUND_MS_MAX : ROUND_MS_MAX);
     // The first answers have named the other members.
     if (isFirst && this.#probes.all().some(({ reading }) => reading.state === 'unreachable' && !reading.problem))
       await this.#refresh(FIRST_ROUND_MS_MAX);
+    if (
+      ageMs > STALE_MS &&
+      this.#probes.all().some(({ reading }) => reading.state === 'serving' && reading.report?.service !== undefined)
+    ) {
+      await pause(this.#clock, GREETING_MS);
+      await this.#refresh(ROUND_MS_MAX);
+    }
     const readings = this.#probes.all().map(({ reading }) => reading);
     const atMs = this.#clock.wallNow();
     const verdict = assess(readings, this.#report);

@@ -1,5 +1,5 @@
 /** The port through which the monitor learns about one server. */
-import type { Sample, Server, ServerReport } from '@quorate/server/internal';
+import type { Outlook, Sample, Server, ServerReport } from '@quorate/server/internal';
 import type { History } from '../answers.js';
 
 /** The things that are known of a server at present. */
@@ -20,6 +20,10 @@ export interface Reading {
   readonly report?: ServerReport | undefined;
   /** True if the report is put together from ZooKeeper's `srvr`. */
   readonly isForeign?: boolean | undefined;
+  /** True if the server belongs to the process that serves the page. */
+  readonly isLocal?: boolean | undefined;
+  /** The knowledge of that process, if the server is that of `file:` or of a service. */
+  readonly outlook?: Outlook | undefined;
 }
 
 export interface Probe {
@@ -41,19 +45,40 @@ export interface Probes {
 /**
  * Returns the probe of a server in this process. It needs no session, and so no quorum.
  *
- * @param isPublic true to leave out addresses and the ids of sessions.
+ * @param isPublic true to leave out hosts, addresses and the ids of sessions.
  */
 export function localProbes({ sid, reporter }: Pick<Server, 'sid' | 'reporter'>, isPublic: boolean): Probes {
   const probe: Probe = {
     get reading(): Reading {
       const whole = reporter.status();
-      const report = isPublic ? { ...whole, addresses: {}, events: whole.events.filter(({ type }) => type !== 'expired') } : whole;
-      return { sid, state: report.leader === undefined ? 'looking' : 'serving', report };
+      const report = isPublic ? publicPartOf(whole) : whole;
+      return { sid, state: report.leader === undefined ? 'looking' : 'serving', report, isLocal: true };
     },
     async refresh() {},
     history: async () => ownHistory(reporter.history()),
   };
   return { all: () => [probe], sessions: [], async close() {} };
+}
+
+function publicPartOf(report: ServerReport): ServerReport {
+  const states = Object.entries(report.instances ?? {}).map(([sid, presence]) => [sid, presence && { state: presence.state }]);
+  return {
+    ...report,
+    addresses: {},
+    instances: Object.fromEntries(states),
+    events: report.events.filter(({ type }) => type !== 'expired'),
+  };
+}
+
+/** Completes the reading of a session by what the process knows of its own server. */
+export function withOutlook(seen: Reading, outlook: Outlook): Reading {
+  const { report, problem, isRunning } = outlook;
+  const known = { ...seen, sid: report?.sid ?? seen.sid, isLocal: true, outlook };
+  if (!isRunning) return { ...known, report: undefined, state: 'unreachable', problem };
+  if (seen.state === 'serving') return known;
+  // A server whose `sync` has no answer has lost its quorum, although it does not know that yet.
+  const state = report?.leader !== undefined && seen.state !== 'silent' ? 'serving' : 'looking';
+  return { ...known, report, state, problem: undefined };
 }
 
 export function ownHistory(samples: readonly Sample[]): Omit<History['servers'][number], 'sid'> {

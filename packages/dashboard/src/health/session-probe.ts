@@ -5,10 +5,10 @@
 import { type Blueprint, type Client, type Connector, unless } from '@quorate/client/internal';
 import { addressAt, askWord } from '@quorate/connect/internal';
 import { type EnsembleConfig, epochOf, hasSameItems, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
-import { HISTORY_PATH, Journal, reportOfConfig, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
+import { HISTORY_PATH, Journal, type Outlook, reportOfConfig, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
 import { OwnSession, within } from '../own-session.js';
 import { readVirtual } from '../virtual-znodes.js';
-import { ownHistory, type Probe, type Reading } from './probe.js';
+import { ownHistory, type Probe, type Reading, withOutlook } from './probe.js';
 import { parseSrvr, type Srvr } from './srvr.js';
 
 /** The time without an answer after which a server counts as silent. */
@@ -47,13 +47,8 @@ export class SessionProbe implements Probe {
   }
 
   get reading(): Reading {
-    const { connector, clock } = this.#blueprint;
-    const place = addressAt(connector, this.#index);
-    const known = { sid: this.sid, address: place && hostPort(place.host, place.port) };
-    if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
-    if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
-    const problem = this.#problem ?? this.#client?.disconnectReason?.message;
-    return { ...known, problem, state: this.#srvr?.answer === 'looking' ? 'looking' : 'unreachable' };
+    const outlook = this.#blueprint.connector.outlook?.() as Outlook | undefined;
+    return outlook === undefined ? this.#seen : withOutlook(this.#seen, outlook);
   }
 
   async refresh(): Promise<void> {
@@ -69,7 +64,7 @@ export class SessionProbe implements Probe {
       this.#answer = undefined;
       this.#problem = isZooKeeperError(error, 'CONNECTION_LOSS') ? undefined : (error as Error).message;
       // A frozen server loses its connection after a while, and stays silent.
-      if (this.#problem !== undefined || this.reading.state !== 'silent') this.#unansweredSinceMs = undefined;
+      if (this.#problem !== undefined || this.#seen.state !== 'silent') this.#unansweredSinceMs = undefined;
     } finally {
       this.#isAsking = false;
     }
@@ -78,9 +73,19 @@ export class SessionProbe implements Probe {
   async history(): ReturnType<Probe['history']> {
     const client = this.#client;
     if (this.#journal.samples.length > 0 || this.#answer?.isForeign) return { latency: 'sync', samples: this.#journal.samples };
-    if (client === undefined || this.reading.state !== 'serving') return undefined;
+    if (client === undefined || this.#seen.state !== 'serving') return undefined;
     const read = within(client, SILENT_MS, (signal) => readVirtual<Sample[]>(client, HISTORY_PATH, { ...ONCE, signal }));
     return read.then((samples) => samples && ownHistory(samples)).catch(() => undefined);
+  }
+
+  get #seen(): Reading {
+    const { connector, clock } = this.#blueprint;
+    const place = addressAt(connector, this.#index);
+    const known = { sid: this.sid, address: place && hostPort(place.host, place.port) };
+    if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
+    if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
+    const problem = this.#problem ?? this.#client?.disconnectReason?.message;
+    return { ...known, problem, state: this.#srvr?.answer === 'looking' ? 'looking' : 'unreachable' };
   }
 
   #currentClient(): Client {

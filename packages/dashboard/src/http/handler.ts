@@ -28,6 +28,8 @@ export interface Host {
   checkChange(request: AnyRequest): void | Promise<void>;
   /** Returns the monitor that says what the caller may know. */
   monitorFor(request: IncomingMessage): HealthMonitor;
+  /** Returns true if `inspectorFor` would not refuse the caller. */
+  mayInspect(request: IncomingMessage): boolean;
   /** Returns the inspector with the caller's rights. */
   inspectorFor(request: IncomingMessage): Inspector;
   onError(error: unknown): void;
@@ -94,6 +96,7 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal): Promi
     monitor: host.monitorFor(request),
     signal,
     inspector: () => host.inspectorFor(request),
+    mayInspect: () => host.mayInspect(request),
     mayChange: () => mayChange(host, given),
   };
   return json(200, await route(call));

@@ -1,7 +1,8 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
 import { pathFault } from '@quorate/protocol';
-import type { Coordination } from '../answers.js';
+import type { Coordination, Health, JobDetail } from '../answers.js';
 import { ApiError } from '../api-error.js';
+import { readJobDetail } from '../coordination/jobs.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportSubtree } from '../tree/export-subtree.js';
@@ -23,6 +24,8 @@ export interface Call {
   readonly signal: AbortSignal;
   /** @throws ApiError if the caller may not see the tree. */
   inspector(): Inspector;
+  /** Returns true if the caller may see the tree. */
+  mayInspect(): boolean;
   mayChange(): Promise<boolean>;
 }
 
@@ -31,9 +34,10 @@ type Route = (call: Call) => Promise<object>;
 /** The routes for GET. */
 export const reads = new Map<string, Route>([
   ['access', async (call) => ({ mayChange: await call.mayChange() })],
-  ['health', ({ monitor }) => monitor.health()],
+  ['health', health],
   ['history', ({ monitor }) => monitor.history()],
   ['coordination', coordination],
+  ['job', job],
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
   [
     'children',
@@ -68,6 +72,19 @@ export const changes = new Map<string, Route>([
         .then(() => ({})),
   ],
 ]);
+
+async function health({ monitor, inspector, mayInspect }: Call): Promise<Health> {
+  const found = await monitor.health();
+  if (found.mayFail === null || !mayInspect()) return found;
+  return { ...found, warnings: [...found.warnings, ...(await inspector().jobWarnings())] };
+}
+
+async function job(call: Call): Promise<JobDetail> {
+  const path = pathIn(call);
+  const found = await call.inspector().read((reader) => readJobDetail(reader, path));
+  if (found === undefined) throw new ApiError('NOT_FOUND', `there is no job at ${path}, or an ACL hides it`);
+  return found;
+}
 
 async function coordination({ inspector, monitor }: Call): Promise<Coordination> {
   const found = await inspector().coordination();

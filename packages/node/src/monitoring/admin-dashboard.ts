@@ -48,8 +48,11 @@ export function adminDashboard(view: ServerView): DashboardHandler {
     throw new ApiError('UNAUTHORIZED', caller === undefined ? LOG_IN : `${caller.reason}: ${LOG_IN}`, CHALLENGE);
   };
 
+  const mayInspect = (request: IncomingMessage): boolean => config.admin?.unrestricted === true || 'ids' in (callerOf(view, request) ?? {});
+
   return handlerOf({
-    monitorFor: (request) => (config.admin?.unrestricted === true || 'ids' in (callerOf(view, request) ?? {}) ? monitor : publicMonitor),
+    mayInspect,
+    monitorFor: (request) => (mayInspect(request) ? monitor : publicMonitor),
     checkRequest(request) {
       if ((config.admin?.unrestricted === true || isLoopback(request)) && !namesThisServer(request.headers, config))
         throw new ApiError('FORBIDDEN', FOREIGN_HOST);

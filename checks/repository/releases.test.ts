@@ -4,11 +4,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { connect } from '@quorate/node';
+import { connect, formatStore, startServer } from '@quorate/node';
+import { openCoordinator } from '@quorate/service';
 import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { contentOf } from './releases/content.ts';
-import { helpOf } from './releases/help.ts';
+import { helpOf, outputOf } from './releases/help.ts';
+import { anything, ENTRIES, ledger, quiet, SETTINGS, startLedger, ZNODES } from './releases/kept-coordination.ts';
 import { crash, KeptService, startServers } from './releases/kept-ensembles.ts';
 import { restoreStore } from './releases/shrunk-store.ts';
 
@@ -57,6 +59,24 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
       expect(member.members.map(({ votes }) => votes)).toEqual([true, true, true]);
     }
     await instances[0]?.client.create('/later');
+  });
+
+  test.each(kept('coordination'))('%s: values, jobs, machines, a backup and an export are read whole', async (kind) => {
+    const copy = restored(kind);
+    await using coordinator = await openCoordinator(`file:${join(copy, 'file')}`, { logger: quiet });
+    expect((await coordinator.value('settings/名前', anything)).current).toEqual(SETTINGS);
+    const lastRun = await coordinator.job('report', '0 0 29 2 *', () => {}).lastRun();
+    expect(lastRun).toMatchObject({ outcome: 'failed', error: expect.stringContaining('no paper') });
+    await using alone = await startLedger(join(copy, 'machine'));
+    for (const replica of [await coordinator.machine(ledger), alone]) expect(await replica.read(({ entries }) => entries)).toEqual(ENTRIES);
+
+    const dataDir = join(copy, 'restored');
+    await formatStore(dataDir, 'kept', join(copy, 'commands', 'backup'));
+    await using server = await startServer({ dataDir, client: { port: 0 } });
+    await using client = await connect(server.clientAddress as string);
+    await outputOf('import-tree', server.clientAddress as string, '/copy', join(copy, 'commands', 'export'));
+    for (const [path, data] of Object.entries(ZNODES))
+      for (const each of [path, path.replace('/shop', '/copy')]) expect(String((await client.getData(each)).data)).toBe(data);
   });
 
   test('programs print what they printed', () => {

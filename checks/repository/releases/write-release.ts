@@ -1,12 +1,12 @@
 /**
  * Records a release for the compatibility tests: the stores of a static and of a reconfigured
- * ensemble, the directories of a service, the programs in its documentation, and every exported
- * name.
+ * ensemble, the directories of a service, the data of a coordinator and of machines, the programs
+ * in its documentation, and every exported name.
  *
  *     node --import ./scripts/from-source.mjs \
  *       checks/repository/releases/write-release.ts 0.2.0
  *
- * Afterwards, rename each untyped program to `.mjs`, so that the compiler skips it, and run
+ * Afterwards, turn each program that the compiler rejects into JavaScript in an `.mjs`, and run
  * `npm run format`. Delete the programs that an earlier release has too.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,6 +20,7 @@ import { type Client, CREATOR_ALL_ACL, CreateMode } from 'quorate';
 import { exportedNames } from '../../../scripts/exported-names.ts';
 import { contentOf } from './content.ts';
 import { helpOf } from './help.ts';
+import { writeCoordination } from './kept-coordination.ts';
 import { crash, KeptService, SIDS, startServers } from './kept-ensembles.ts';
 import { shrinkStore } from './shrunk-store.ts';
 
@@ -32,6 +33,7 @@ rmSync(folder, { recursive: true, force: true });
 await writeStores('stores', { reconfigEnabled: false });
 await writeStores('reconfigured', { reconfigEnabled: true });
 await writeInstances();
+await saveCoordination();
 writePrograms();
 await writeNames();
 
@@ -82,6 +84,13 @@ async function writeInstances(): Promise<void> {
   save(place, 'instances', [2, 3, 4], content);
 }
 
+async function saveCoordination(): Promise<void> {
+  const place = mkdtempSync(join(tmpdir(), 'release-'));
+  await writeCoordination(place);
+  for (const name of readdirSync(place)) shrinkStore(join(place, name), join(folder, 'coordination', name));
+  rmSync(place, { recursive: true });
+}
+
 async function writeTree(client: Client): Promise<void> {
   await client.addAuth('digest', 'ann:secret');
   await client.create('/private', 'hidden', { acl: CREATOR_ALL_ACL });
@@ -126,8 +135,10 @@ function writePrograms(): void {
   const packages = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`);
   const recipes = readdirSync(join(root, 'packages/recipes/docs')).map((name) => `packages/recipes/docs/${name}`);
   mkdirSync(join(folder, 'programs'), { recursive: true });
-  const primitives = readdirSync(join(root, 'docs/primitives')).map((name) => `docs/primitives/${name}`);
-  for (const page of ['README.md', ...packages, ...recipes, ...primitives]) {
+  const guides = ['primitives', 'service', 'machines'].flatMap((part) =>
+    readdirSync(join(root, 'docs', part)).map((name) => `docs/${part}/${name}`),
+  );
+  for (const page of ['README.md', ...packages, ...recipes, ...guides]) {
     const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm);
     let number = 0;
     for (const [, code = ''] of blocks) {
@@ -170,7 +181,7 @@ async function writeNames(): Promise<void> {
   }
 
   const options: Record<string, string[]> = {};
-  for (const name of ['serve', 'format', 'shell', 'import', 'export', 'doctor', 'may-stop'])
-    options[name] = [...new Set((await helpOf(name)).match(/--[a-z][a-z-]+/g))].sort();
+  const commands = 'serve format shell ui import export export-tree import-tree doctor may-stop backup restore recover';
+  for (const name of commands.split(' ')) options[name] = [...new Set((await helpOf(name)).match(/--[a-z][a-z-]+/g))].sort();
   writeFileSync(join(folder, 'names/command-line.json'), `${JSON.stringify(options, undefined, 2)}\n`);
 }

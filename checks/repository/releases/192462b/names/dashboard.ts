@@ -1,0 +1,2 @@
+export type { DashboardHandler, DashboardOptions, DashboardSource } from '@quorate/dashboard';
+export { dashboard } from '@quorate/dashboard';

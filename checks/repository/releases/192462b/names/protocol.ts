@@ -1,0 +1,1 @@
+export type { SaslRequest } from '@quorate/protocol';

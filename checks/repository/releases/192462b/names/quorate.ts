@@ -1,0 +1,1 @@
+export type { AuthFailure, AuthScheme, Holder, SaslServerOptions, TimeoutReason } from 'quorate';

@@ -1,0 +1,1 @@
+export type { Holder, TimeoutReason } from '@quorate/recipes';

@@ -1,0 +1,1 @@
+export type { AuthFailure, AuthScheme, NoLeaderReasons, SaslServerOptions } from '@quorate/server';

@@ -1,0 +1,2 @@
+export type { Program, SpawnOptions, TestReplicas, TestReplicasOptions, VirtualReplicas } from '@quorate/testkit';
+export { testReplicas, virtualReplicas } from '@quorate/testkit';

@@ -1,0 +1,1 @@
+export type { FounderStanding, NoLeaderReasons, QuickRestart } from '@quorate/zab';

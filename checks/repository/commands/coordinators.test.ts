@@ -1,6 +1,7 @@
 /** The commands beside running coordinators. They follow the pages of the manual word for word. */
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Coordinator, openCoordinator, type Where } from '@quorate/service';
@@ -213,4 +214,20 @@ test('a damaged store of file: goes on as its page says', async () => {
   expect((await run(...dryRun.slice(0, -1))).code).toBe(0);
   await using coordinator = await openCoordinator(`file:${directory}`, OPTIONS);
   expect(await (await coordinator.value('count', anything)).get()).toBe(1);
+});
+
+test('the data of a store that is damaged while it runs is saved as the doctor says', async () => {
+  await using site = await fileSite();
+  const [[place = ''] = []] = site.places;
+  const [store, backup] = [join(place.slice('file:'.length), 'store'), join(newDirectory(), 'backup')];
+  const count = await (await site.start()).value('count', anything, { initial: 0 });
+  for (const n of [987_654_321, 2, 3]) await count.set(n);
+  await using segment = await open(join(store, 'segment-0000000001'), 'r+');
+  await segment.write('0', (await segment.readFile()).indexOf('987654321'));
+  expect(await run('doctor', place)).toEqual({ code: 1, text: expect.stringContaining(`Save it now: quorate backup ${place}`) });
+  expect(await run('backup', place, backup)).toEqual({ code: 0, text: expect.stringContaining('from the memory') });
+  await site.stop();
+  renameSync(store, `${store}.old`);
+  expect((await run('restore', backup, place)).code).toBe(0);
+  expect(await (await (await site.start()).value('count', anything)).get()).toBe(3);
 });

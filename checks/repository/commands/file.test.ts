@@ -35,6 +35,7 @@ function newRoot(): string {
 
 /** Makes a stopped directory whose znode `/flag` was set to `setting 0.` up to `setting 19.`. */
 async function stopped(directory = join(newRoot(), 'data')): Promise<string> {
+  mkdirSync(join(directory, 'local'), { recursive: true, mode: 0o700 });
   await using server = await start(directory);
   await using client = await Client.connect({ connector: inProcessConnector(() => server) });
   await client.create('/flag');
@@ -105,6 +106,21 @@ describe('a stopped directory', () => {
     writeFileSync(file, (await run('export-tree', directory, '/flag')).text);
     expect((await run('import-tree', directory, '/copy', file)).code).toBe(0);
     expect((await run('shell', directory, '--json', 'get', '/copy')).text).toContain('new');
+  });
+
+  test('serves commands that run at the same time', async () => {
+    const directory = await stopped();
+    expect(await Promise.all([1, 2, 3].map(async () => (await flagOf(directory)).split('\n').at(-2)))).toEqual(
+      Array(3).fill('setting 19.'),
+    );
+  });
+
+  test("is not taken for a service's if a server merely has its data in a folder named store", async () => {
+    const directory = await stopped();
+    chmodSync(join(directory, 'local'), 0o755);
+    expect((await run('doctor', join(directory, 'store'))).text).toContain('quorate serve --data');
+    for (const place of [directory, join(directory, 'store')]) expect(await flagOf(place)).toContain('read-only copy');
+    expect(statSync(join(directory, 'local')).mode & 0o777).toBe(0o755);
   });
 
   test('gets no file from root that its user cannot use', async () => {

@@ -11,7 +11,7 @@ import {
   writeBackup,
 } from '@quorate/node/internal';
 import { isZooKeeperError } from '@quorate/protocol';
-import { closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
+import { authOf, closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
 import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
@@ -42,7 +42,7 @@ export async function backup(args: readonly string[], io: Io): Promise<ExitCode>
   let zxid: string;
   if (place.kind === 'instance') zxid = await backupEnsemble(file, place.access);
   else if (place.kind === 'servers') zxid = await fromServers(await reach(place, values, io), file, io);
-  else zxid = await fromDirectory(await existingDirectory(place.directory), { file, logDirectory: values.logs }, io);
+  else zxid = await fromDirectory(await existingDirectory(place.directory), { file, logDirectory: values.logs, auth: authOf(values) }, io);
   io.stdout.write(`${file} has the data as of txn ${zxid}\n`);
   return ExitCode.OK;
 }
@@ -50,12 +50,21 @@ export async function backup(args: readonly string[], io: Io): Promise<ExitCode>
 interface DirectoryBackup {
   readonly file: string;
   readonly logDirectory: string | undefined;
+  readonly auth: string | undefined;
 }
 
-async function fromDirectory(place: DirectoryPlace, { file, logDirectory }: DirectoryBackup, io: Io): Promise<string> {
+async function fromDirectory(place: DirectoryPlace, { file, logDirectory, auth }: DirectoryBackup, io: Io): Promise<string> {
   const { kind, directory } = place;
   const isCurrent = kind === 'file' || (kind === 'instance' && (await hasCaughtUp(directory, io)));
-  const { database } = await readDirectory(place, { logDirectory });
+  const read = await readDirectory(place, { logDirectory }).catch((error: Error) => error);
+  if (read instanceof Error) {
+    if (!(await hasHost(directory))) throw read;
+    // A server reads its files only at the start, so it still has what they have lost.
+    io.stderr.write(`${read.message}\nthe backup is taken from the memory of the running server instead\n`);
+    await using reached = await toHost(directory);
+    return await fromServers({ ...reached, auth }, file, io);
+  }
+  const { database } = read;
   const zxid = await saveBackup(file, writeBackup(database.lastZxid, database.snapshot()), io.stop);
   if (!isCurrent) io.stderr.write(`this is what ${directory} has on disk. If its ensemble has other servers, they may have later writes\n`);
   return zxid;

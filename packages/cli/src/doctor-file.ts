@@ -19,11 +19,15 @@ export function fileAdvice(directory: string, examination: LiveExamination): str
   const { verdict, isInUse } = examination;
   const interrupted = interruptedCommand(directory);
   if (interrupted !== undefined) return interruptionAdvice(directory, interrupted);
+  if (isUnusable(examination) && isInUse)
+    return [
+      `The server has all data in memory, but could not start again. Save it now: quorate backup ${fileWord(directory)} BACKUP`,
+      'Then stop the service, and check the disk.',
+      restoreAdvice(directory),
+    ].join('\n');
   if (isUnusable(examination))
     return [
-      isInUse
-        ? 'The server still has all data in memory, but could not start again. Check the disk, and stop the service.'
-        : 'Check the disk.',
+      'Check the disk.',
       `To see what is lost, run: quorate recover ${fileWord(directory)} --dry-run`,
       damageAdvice(directory),
       restoreAdvice(directory),

@@ -88,7 +88,7 @@ async function directoryReport(
   return {
     isSound: examination.verdict !== 'DAMAGED' && !isDown,
     text: text(place, examination, { advice, health: shown, isDown }),
-    json: { ...plain(directory, examination, advice), place: kind, health },
+    json: { ...plain(directory, examination, advice), place: kind, health, ...(isDown && { verdict: 'NOT_SERVING' }) },
   };
 }
 

@@ -2,10 +2,10 @@
 import type { Client, ClientOptions, Connector } from '@quorate/client';
 import {
   connectBy,
-  type DirectoryPlace,
+  fileWord,
   followOutlook,
   hasHost,
-  hostAsGuest,
+  hasSocketFolder,
   hostOutlook,
   type InstanceAccess,
   instanceConnector,
@@ -19,11 +19,11 @@ import {
   tlsFiles,
 } from '@quorate/node/internal';
 import { isZooKeeperError } from '@quorate/protocol';
-import { asOwnerOf } from './as-owner.js';
 import { clientLogin } from './client-login.js';
-import { ACCESS_HELP, type AccessValues, accessOptions, existingDirectory, type GivenPlace } from './given-place.js';
+import { ACCESS_HELP, type AccessValues, accessOptions, existingDirectory, type GivenDirectory, type GivenPlace } from './given-place.js';
 import { type Io, UsageError } from './io.js';
 import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
+import { standIn } from './stand-in.js';
 
 /** The timeout for connecting, and for closing a session. */
 const CONNECT_TIMEOUT_MS = 10_000;
@@ -66,8 +66,8 @@ type Way = Omit<Reached, 'auth'>;
 
 /** @throws UsageError if an option is wrong; Error if an instance or a directory cannot be used. */
 export async function reach(place: GivenPlace, values: ReachValues, io: Io): Promise<Reached> {
-  const { auth = process.env.QUORATE_AUTH || undefined, jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-key': key } = values;
-  if (auth?.includes(':') === false) throw new UsageError('--auth and QUORATE_AUTH must be USER:PASSWORD');
+  const auth = authOf(values);
+  const { jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-key': key } = values;
   if (place.kind === 'servers') {
     const way = toServers(place.hosts, values);
     return { ...way, auth, isPrivileged: way.isPrivileged || auth !== undefined };
@@ -75,9 +75,14 @@ export async function reach(place: GivenPlace, values: ReachValues, io: Io): Pro
   if ([jaas, ca, cert, key].some((value) => value !== undefined))
     throw new UsageError('--jaas and the --tls options are for separate servers: an instance takes --key, --cert and --ca');
   return {
-    ...(await (place.kind === 'instance' ? toInstance(place.access) : toDirectory(await existingDirectory(place.directory), io))),
+    ...(await (place.kind === 'instance' ? toInstance(place.access) : toDirectory(place, io))),
     auth,
   };
+}
+
+export function authOf({ auth = process.env.QUORATE_AUTH || undefined }: ReachValues): string | undefined {
+  if (auth?.includes(':') === false) throw new UsageError('--auth and QUORATE_AUTH must be USER:PASSWORD');
+  return auth;
 }
 
 /** Opens a session, and logs in. */
@@ -85,9 +90,9 @@ export async function openSession(reached: Reached, io: Io, options: Omit<Client
   const { connector, auth, label, advice } = reached;
   const client = await connectBy(connector, { connectTimeoutMs: CONNECT_TIMEOUT_MS, ...options, signal: io.stop }).catch((error) => {
     if (io.stop.aborted) throw new Error(`no server of ${label} answers`);
-    throw isZooKeeperError(error, 'CONNECTION_LOSS')
-      ? new Error(`no server of ${label} answers: ${error.message}${advice ? `\n${advice}` : ''}`)
-      : error;
+    if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
+    const reason = connector.outlook?.().problem ?? error.message;
+    throw new Error(`no server of ${label} answers: ${reason}${advice === undefined ? '' : `\n${advice}`}`, { cause: error });
   });
   try {
     if (auth !== undefined) await client.addAuth('digest', auth, { signal: io.stop });
@@ -139,34 +144,22 @@ async function toInstance(access: InstanceAccess): Promise<Way> {
   return { connector, isPrivileged: true, label: access.address, [Symbol.asyncDispose]: async () => outlook[Symbol.dispose]() };
 }
 
-async function toDirectory(place: DirectoryPlace, io: Io): Promise<Way> {
+async function toDirectory({ directory: given, isFile }: GivenDirectory, io: Io): Promise<Way> {
+  const place = await existingDirectory(given);
   const { kind, directory } = place;
-  if ((kind === 'file' || kind === 'instance') && (await hasHost(directory))) return toHost(directory);
-  if (kind === 'file') return asGuest(directory, io);
+  // Without the folder of sockets, `store` could also be the data directory of a separate server.
+  if (kind === 'file' && (isFile || hasSocketFolder(directory))) return toFile(directory, io);
+  if (kind === 'instance' && (await hasHost(directory))) return toHost(directory);
   const copy = await serveCopy((await readDirectory(place)).database);
-  const way = kind === 'instance' ? 'the address and --name of a running instance' : 'the address of a running server';
+  const ways = { instance: 'the address and --name of a running instance', file: fileWord(directory) };
+  const way = kind === 'instance' || kind === 'file' ? ways[kind] : 'the address of a running server';
   io.stderr.write(`this is a read-only copy of what ${directory} has now. For the live data, or to write, give ${way}\n`);
   return { ...copy, isPrivileged: true, label: directory };
 }
 
-/** Runs the server of a stopped `file:` until the command ends, or the service starts. */
-async function asGuest(directory: string, io: Io): Promise<Way> {
-  const owner = asOwnerOf(directory);
-  const guest = await hostAsGuest(directory, io.stop).catch((error) => {
-    owner[Symbol.dispose]();
-    throw error;
-  });
-  const ended = Promise.resolve(guest?.ended).then((error) => {
-    owner[Symbol.dispose]();
-    if (error !== undefined) io.stderr.write(`the server of ${directory} has failed: ${error.message}\n`);
-  });
-  const way = await toHost(directory);
-  return {
-    ...way,
-    async [Symbol.asyncDispose]() {
-      await way[Symbol.asyncDispose]();
-      guest?.stop();
-      await ended;
-    },
-  };
+async function toFile(directory: string, io: Io): Promise<Way> {
+  const host = await standIn(directory, io);
+  const stop = async (): Promise<void> => await host[Symbol.asyncDispose]();
+  const way = await toHost(directory).catch((error) => stop().then(() => Promise.reject(error)));
+  return { ...way, [Symbol.asyncDispose]: () => way[Symbol.asyncDispose]().then(stop) };
 }

@@ -33,9 +33,15 @@ export type AccessValues = { readonly [Name in Exclude<keyof typeof accessOption
   readonly 'insecure-peers'?: boolean | undefined;
 };
 
+export interface GivenDirectory {
+  readonly kind: 'directory';
+  readonly directory: string;
+  /** True if the text began with `file:`. */
+  readonly isFile: boolean;
+}
+
 export type GivenPlace =
-  /** `isFile` is true if the text began with `file:`. */
-  | { readonly kind: 'directory'; readonly directory: string; readonly isFile: boolean }
+  | GivenDirectory
   | { readonly kind: 'instance'; readonly access: InstanceAccess }
   | { readonly kind: 'servers'; readonly hosts: string };
 
@@ -74,7 +80,8 @@ export async function existingDirectory(directory: string): Promise<DirectoryPla
 
 function isDirectory(text: string, bareName: PlaceRules['bareName']): boolean {
   if (/^[./~]/.test(text)) return true;
-  if (bareName === 'host') return text.endsWith('/') && !text.includes(':') ? existsSync(text) : existsSync(join(text, 'store'));
+  // A folder may be named after a host, so only that of a service takes the name from it.
+  if (bareName === 'host') return existsSync(text.endsWith('/') ? text : join(text, 'store'));
   return existsSync(text) || !/^[^/]*[:,]|^memory$/i.test(text);
 }
 

@@ -1,5 +1,5 @@
 /** Tells what a directory is for, by the names in it (docs/reference/data-formats.md). */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isApacheDirectory } from '../apache/directory.js';
 import { IDENTITY_FILE, OUTDATED_STORE, STORE } from '../join/instance-files.js';
@@ -31,17 +31,22 @@ export interface DirectoryPlace {
 /** @throws any error of the file system, unless the directory is merely missing. */
 export async function directoryPlace(given: string): Promise<DirectoryPlace> {
   const [name, parent] = [basename(resolve(given)), dirname(resolve(given))];
-  const isInService = [IDENTITY_FILE, SOCKETS].some((entry) => existsSync(join(parent, entry)));
-  const isStore = hasStore(given);
-  const directory = name === STORE && (isStore ? isInService : existsSync(join(parent, IDENTITY_FILE))) ? parent : given;
+  const isPart = name === STORE && !hasStore(join(given, STORE)) && (existsSync(join(parent, IDENTITY_FILE)) || hasSocketFolder(parent));
+  const directory = isPart ? parent : given;
   const service = { directory, storeDir: join(directory, STORE) };
   if (existsSync(join(directory, IDENTITY_FILE))) return { kind: 'instance', ...service };
-  if (isStore && directory === given) {
+  if (hasStore(directory)) {
     const isAside = name.startsWith(DAMAGED_STORE) || name.startsWith(OUTDATED_STORE);
     return { kind: isAside ? 'aside' : 'server', directory, storeDir: directory };
   }
   if (hasStore(service.storeDir) || interruptedCommand(directory) !== undefined) return { kind: 'file', ...service };
   return { kind: existsSync(directory) && (await isApacheDirectory(directory)) ? 'apache' : 'none', ...service };
+}
+
+/** Returns true if a directory has a coordinator's private folder, and not one like /var/local. */
+export function hasSocketFolder(directory: string): boolean {
+  const folder = join(directory, SOCKETS);
+  return existsSync(folder) && (statSync(folder).mode & 0o777) === 0o700;
 }
 
 export function hasStore(folder: string): boolean {

@@ -249,8 +249,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: PERSISTENT_NODE,
-        find: '        await watchpost.untilGone(this.path, { signal });\n        this.#setOwner(undefined);',
-        replace: '        await watchpost.untilGone(this.path, { signal });\n        await new Promise(() => {});',
+        find: '        await this.#untilLost(client, watchpost, { signal });\n        this.#setOwner(undefined);',
+        replace: '        await this.#untilLost(client, watchpost, { signal });\n        await new Promise(() => {});',
       },
     ],
   },
@@ -335,8 +335,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: RECEIPT,
-        find: "[{ op: 'setData', path, data: '', version: this.#version }, ...operations]",
-        replace: "[{ op: 'setData', path, data: '' }, ...operations]",
+        find: 'return version === before + 1;',
+        replace: 'return false;',
       },
     ],
   },
@@ -348,9 +348,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: RECEIPT,
-        find: 'await persevere(this.#client, attempt);',
-        replace:
-          'await attempt().catch((error) => {\n        if (error instanceof MultiError) throw error;\n      });\n      void persevere;',
+        find: 'return version === before + 1;',
+        replace: 'return true;',
       },
     ],
   },
@@ -437,9 +436,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a released item stays claimed',
     origin: 'this code',
     level: 'recipe ack-queue',
-    edits: [
-      { file: DELIVERY, find: "await this.#receipts.commit([{ op: 'delete', path: this.#claim }]);", replace: 'void isZooKeeperError;' },
-    ],
+    edits: [{ file: DELIVERY, find: 'await this.#deleteClaim([]);', replace: '' }],
     test: {
       file: 'packages/recipes/test/queues.test.ts',
       name: 'delivers an item again if it was released or its consumer is gone, and counts the deliveries',

@@ -52,7 +52,7 @@ export class AckQueue implements AsyncDisposable {
     this.#claimsPath = joinPath(path, 'claims');
     this.#receipts = new Receipts(client, path, CreateMode.CONTAINER, this.#options);
     this.#backlog = new Backlog(client, path, this.#receipts, this.#watchpost, options);
-    this.#shortlist = new Shortlist(client.random, {
+    this.#shortlist = new Shortlist(client, {
       isLasting: true,
       list: async (bounds) => (await this.#listFree(bounds)).free,
       isFree: (item, bounds) => this.#isFree(item, bounds),
@@ -118,20 +118,22 @@ export class AckQueue implements AsyncDisposable {
   }
 
   #tryTake(options: CallOptions): Promise<Delivery | undefined> {
-    return this.#shortlist.take((item) => this.#claimItem(item, options), options);
+    return this.#shortlist.take((item) => persevere(this.#client, () => this.#claimItem(item, options), options), options);
   }
 
+  /** @throws ZooKeeperError CONNECTION_LOSS if the item must be read again. */
   async #claimItem(item: Item, options: CallOptions): Promise<Delivery | undefined> {
     const claim = joinPath(this.#claimsPath, item.name);
     for (;;) {
       try {
         const { data, stat } = await persevere(this.#client, () => this.#client.getData(item.path, options), options);
+        const connection = this.#client.connectionSignal;
         options.signal?.throwIfAborted();
         const operation: Operation = { op: 'create', path: claim, mode: CreateMode.EPHEMERAL, ...this.#options };
         const attempt = await this.#countDelivery(item, data, stat, operation);
         await untilLeaseIsGood(this.#client);
         const [client, receipts] = [this.#client, this.#receipts];
-        return new Delivery({ client, receipts, item: item.path, claim, data, attempt });
+        return new Delivery({ client, receipts, item: item.path, created: stat, claim, connection, data, attempt });
       } catch (error) {
         if (isZooKeeperError(error, 'NO_NODE') && error.path === claim) {
           await makeZnode(this.#client, this.#claimsPath, CreateMode.CONTAINER, { ...this.#options, ...options });
@@ -154,8 +156,9 @@ export class AckQueue implements AsyncDisposable {
    */
   async #countDelivery({ path }: Item, data: Uint8Array, stat: Stat, claim: Operation): Promise<number> {
     const { version } = stat;
+    const connection = this.#client.connectionSignal;
     try {
-      await this.#receipts.commit([claim, { op: 'setData', path, data, version }]);
+      await this.#receipts.commit([claim, { op: 'setData', path, data, version }], connection);
       return deliveriesOf(stat) + 1;
     } catch (error) {
       if (!isZooKeeperError(error, 'BAD_ARGUMENTS')) throw error;
@@ -165,7 +168,7 @@ export class AckQueue implements AsyncDisposable {
         { op: 'create', path: child, ...this.#options },
         { op: 'delete', path: child },
       ];
-      await this.#receipts.commit([claim, ...count]);
+      await this.#receipts.commit([claim, ...count], connection);
       // No other client changes the item while it is claimed.
       return deliveriesOf((await persevere(this.#client, () => this.#client.exists(path))) ?? { version, cversion: stat.cversion + 2 });
     }

@@ -14,9 +14,10 @@
  * opens the round read the directory, unless the keeper dies.
  *
  * Invariant: the version of the directory changes when `ready` is created, and at no other time. So
- * a txn that checks this version acts in the round for which it was made.
+ * a txn that checks this version acts in the round for which it was made. Servers that have gone
+ * back use versions again, so on a later connection a round is known by its keeper too.
  */
-import { type CallOptions, type Client, MultiError, type Operation, type WatchOptions } from '@quorate/client';
+import { type CallOptions, type Client, MultiError, type Operation, type Watcher, type WatchOptions } from '@quorate/client';
 import { randomBelow } from '@quorate/ports';
 import {
   checkOptions,
@@ -34,6 +35,7 @@ import { inBackground } from './parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { firstOf } from './parts/first-of.js';
 import { Line, type Member, type Place } from './parts/line.js';
+import { onOneConnection } from './parts/one-connection.js';
 import type { ZnodeOptions } from './parts/parents.js';
 import { persevere, standAgain } from './parts/persevere.js';
 import { RecipeError } from './parts/recipe-error.js';
@@ -86,6 +88,13 @@ interface Round {
   readonly last: number;
 }
 
+/** The place and the round of a member, and the signal of the connection of its entry. */
+interface Inside {
+  readonly place: Place;
+  readonly round: Round;
+  readonly connection: AbortSignal;
+}
+
 /**
  * One member of a double barrier. After it has left, it may enter again, for another round.
  *
@@ -104,10 +113,8 @@ export class DoubleBarrier {
   readonly #options: ZnodeOptions;
   readonly #watchpost: Watchpost;
   #isInLine = false;
-  /**
-   * The place and the round of this member, from the end of `enter` to the beginning of `leave`.
-   */
-  #inside: { readonly place: Place; readonly round: Round } | undefined;
+  /** Defined from the end of `enter` to the beginning of `leave`. */
+  #inside: Inside | undefined;
 
   /**
    * @param path the directory of the barrier. It is created when it is needed.
@@ -149,11 +156,12 @@ export class DoubleBarrier {
     let place: Place | undefined;
     try {
       this.#inside = await beforeDeadline(this.#client, `waiting for the members of ${this.path}`, options, (bounds) => {
-        const stand = async (): Promise<{ place: Place; round: Round }> => {
+        const stand = async (): Promise<Inside> => {
           // The signal is left out: an aborted create could leave a place that nobody knows of, and
           // the others would count it.
           place = await this.#line.join('member', undefined);
-          return { place, round: await this.#untilOpen(place, bounds) };
+          const connection = this.#client.connectionSignal;
+          return { place, round: await this.#untilOpen(place, bounds), connection };
         };
         return standAgain(this.#client, stand, bounds);
       });
@@ -164,7 +172,7 @@ export class DoubleBarrier {
       const round = place && (await this.#withdraw(place));
       if (place === undefined || round === undefined) throw error;
       this.#isInLine = true;
-      this.#inside = { place, round };
+      this.#inside = { place, round, connection: this.#client.connectionSignal };
     }
   }
 
@@ -174,6 +182,7 @@ export class DoubleBarrier {
    *
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
    * @throws RecipeError CONFLICT if this member is not inside.
+   * @throws RecipeError LOST if the servers have gone back to a state without the round.
    * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED if the client ends.
    * @throws the signal's reason.
    */
@@ -181,9 +190,11 @@ export class DoubleBarrier {
     const inside = this.#inside;
     if (inside === undefined) throw new RecipeError('CONFLICT', `this member is not inside ${this.path}: enter() first`);
     this.#inside = undefined;
-    const { place, round } = inside;
+    const { place, round, connection } = inside;
     try {
       await beforeDeadline(this.#client, `waiting for the members of ${this.path} to leave`, options, async (bounds) => {
+        // The round cannot end while this member has its place.
+        if (connection.aborted && !isSameRound(await this.#readRound(bounds), round)) throw this.#lostError();
         if (round.keeper === place.path) return this.#leaveAsKeeper(round, place, bounds);
         await this.#line.leave(place);
         await this.#untilRoundEnds(round, bounds);
@@ -287,7 +298,10 @@ export class DoubleBarrier {
       const others = (await this.#membersOf(round, options)).filter(({ name }) => name !== place.name);
       const last = others.at(-1);
       if (last === undefined) break;
-      await this.#watchpost.untilGone(joinPath(this.path, last.name), options);
+      await firstOf(options, [
+        (bounds) => this.#watchpost.untilGone(joinPath(this.path, last.name), bounds),
+        (bounds) => this.#untilReadyGoes(round, bounds).then(() => Promise.reject(this.#lostError())),
+      ]);
     }
     const refusal = await this.#removeReady(round, [{ op: 'delete', path: place.path }]);
     if (refusal !== undefined) await this.#line.leave(place);
@@ -299,15 +313,23 @@ export class DoubleBarrier {
    */
   async #untilRoundEnds(round: Round, options: CallOptions): Promise<void> {
     for (let first = round.keeper; ; ) {
-      await firstOf(options, [
-        (bounds) => this.#watchpost.untilGone(this.#readyPath, bounds),
-        (bounds) => this.#watchpost.untilGone(first, bounds),
-      ]);
-      if ((await this.#readRound(options))?.version !== round.version) return;
+      await firstOf(options, [(bounds) => this.#untilReadyGoes(round, bounds), (bounds) => this.#watchpost.untilGone(first, bounds)]);
+      if (!isSameRound(await this.#readRound(options), round)) return;
       const next = (await this.#membersOf(round, options))[0];
       if (next === undefined) return void (await this.#removeReady(round, []));
       first = joinPath(this.path, next.name);
     }
+  }
+
+  /** Waits until `ready` is gone, or stands for another round. */
+  async #untilReadyGoes(round: Round, options: CallOptions): Promise<void> {
+    const read = (watch: Watcher): Promise<Round | undefined> => this.#readRound({ ...options, watch });
+    await this.#watchpost.until(this.#readyPath, read, (now) => !isSameRound(now, round), options);
+  }
+
+  #lostError(): RecipeError {
+    const cause = 'the servers have gone back to an earlier state, or somebody has removed it';
+    return new RecipeError('LOST', `${this.#readyPath} is gone before the members have left: ${cause}`);
   }
 
   async #membersOf(round: Round, options: CallOptions): Promise<Member<'member'>[]> {
@@ -322,7 +344,7 @@ export class DoubleBarrier {
     return (await persevere(this.#client, () => this.#client.exists(path, options), options)) !== undefined;
   }
 
-  async #readRound(options?: CallOptions): Promise<Round | undefined> {
+  async #readRound(options?: WatchOptions): Promise<Round | undefined> {
     try {
       const { data } = await persevere(this.#client, () => this.#client.getData(this.#readyPath, options), options);
       return JSON.parse(decodeUtf8(data)) as Round;
@@ -333,20 +355,23 @@ export class DoubleBarrier {
   }
 
   #removeReady(round: Round, operations: readonly Operation[]): Promise<string | undefined> {
-    return this.#tryMulti([
+    const all: Operation[] = [
       { op: 'check', path: this.path, version: round.version },
       ...operations,
       { op: 'delete', path: this.#readyPath },
-    ]);
+    ];
+    return onOneConnection(this.#client, async (bound) =>
+      isSameRound(await this.#readRound(bound), round) ? this.#tryMulti(all, bound) : 'NO_NODE',
+    );
   }
 
   /**
    * Performs a multi that may be repeated. Returns undefined if it was performed, or else the code
    * of the refusal. Its cause is a change by another client, or an earlier attempt of this call.
    */
-  async #tryMulti(operations: readonly Operation[]): Promise<'NO_NODE' | 'NODE_EXISTS' | 'BAD_VERSION' | undefined> {
+  async #tryMulti(operations: readonly Operation[], options?: CallOptions): Promise<'NO_NODE' | 'NODE_EXISTS' | 'BAD_VERSION' | undefined> {
     try {
-      await persevere(this.#client, () => this.#client.multi(operations));
+      await persevere(this.#client, () => this.#client.multi(operations, options), options);
       return undefined;
     } catch (error) {
       if (error instanceof MultiError && (error.code === 'NO_NODE' || error.code === 'NODE_EXISTS' || error.code === 'BAD_VERSION'))
@@ -354,4 +379,8 @@ export class DoubleBarrier {
       throw error;
     }
   }
+}
+
+function isSameRound(now: Round | undefined, { version, keeper }: Round): boolean {
+  return now?.version === version && now.keeper === keeper;
 }

@@ -13,6 +13,7 @@ import { type Hold, runHolding } from './parts/hold.js';
 import type { ZnodeOptions } from './parts/parents.js';
 import { standAgain } from './parts/persevere.js';
 import { RecipeError } from './parts/recipe-error.js';
+import { Watchpost } from './parts/watchpost.js';
 
 /** A partition that this member owns. */
 export interface OwnedPartition {
@@ -136,13 +137,15 @@ export class Partitioner {
     const unfollow = [follow(stop, signal), follow(stop, view.ended)];
     const tenures = new Set<Promise<void>>();
     let failure: { readonly error: unknown } | undefined;
+    const lose = (): void => stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
+    // The view may never show this member if its znode goes at once.
+    new Watchpost(this.#client).untilGone(joined.path, { signal: stop.signal }).then(lose, () => {});
     let isSeen = false;
     const settle = (): void => {
       const isMember = view.members.some((member) => member.joined === joined.fencingToken);
       // The view may never show this member if another one has taken its id at once.
       const isReplaced = view.members.some((member) => member.id === joined.id && member.joined > joined.fencingToken);
-      if (isReplaced || (isSeen && !isMember))
-        stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
+      if (isReplaced || (isSeen && !isMember)) lose();
       isSeen ||= isMember;
       const mine = new Set(isMember && !stop.signal.aborted ? this.#shareOf(view) : []);
       for (const [partition, claim] of this.#claims)

@@ -1,9 +1,10 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
-import { type CallOptions, type Client, type Data, isFinal } from '@quorate/client/internal';
-import { CreateMode, checkOptions, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
-import { ownData } from './parts/arguments.js';
+import { type CallOptions, type Client, type Data, isFinal, unless, type Watcher } from '@quorate/client/internal';
+import { CreateMode, checkOptions, hasSameItems, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
+import { bytesOf, ownData } from './parts/arguments.js';
 import { Background } from './parts/background.js';
 import { quietly } from './parts/clean-up.js';
+import { onOneConnection } from './parts/one-connection.js';
 import { withParents, type ZnodeOptions } from './parts/parents.js';
 import { persevere, retry } from './parts/persevere.js';
 import { Watchpost } from './parts/watchpost.js';
@@ -29,6 +30,8 @@ export class PersistentNode implements AsyncDisposable {
   #data: Data;
   /** The client whose session owns the znode; undefined while the znode does not exist. */
   #owner: Client | undefined;
+  /** The signal of the connection on which the znode was last known to be this object's. */
+  #ownedOn: AbortSignal | undefined;
   /** The client of the newest session. */
   #client: Client | undefined;
 
@@ -142,7 +145,7 @@ export class PersistentNode implements AsyncDisposable {
     try {
       for (;;) {
         await this.#createNode(client, watchpost, { signal });
-        await watchpost.untilGone(this.path, { signal });
+        await this.#untilLost(client, watchpost, { signal });
         this.#setOwner(undefined);
       }
     } finally {
@@ -159,6 +162,7 @@ export class PersistentNode implements AsyncDisposable {
         const create = (): Promise<unknown> =>
           persevere(client, () => client.create(this.path, data, { mode: CreateMode.EPHEMERAL, acl, ...options }), options);
         await withParents(client, parentOf(this.path), create, { ...this.#options, ...options });
+        this.#ownedOn = client.connectionSignal;
         return await this.#becomeOwner(client, data, options);
       } catch (error) {
         if (isZooKeeperError(error, 'NO_NODE')) continue;
@@ -168,6 +172,23 @@ export class PersistentNode implements AsyncDisposable {
       if (!(await this.#isOwn(client, options))) await watchpost.untilGone(this.path, options);
       else return this.#becomeOwner(client, undefined, options);
     }
+  }
+
+  /**
+   * Waits until the znode is gone. If the servers go back to an earlier state, another znode may be
+   * in its place, or it may have older data.
+   */
+  async #untilLost(client: Client, watchpost: Watchpost, options: CallOptions): Promise<void> {
+    let connection = client.connectionSignal;
+    const isLost = async (watch: Watcher): Promise<boolean> => {
+      const found = await unless('NO_NODE', client.getData(this.path, { ...options, watch }));
+      if (found?.stat.ephemeralOwner !== client.sessionId) return true;
+      const isReconnected = connection.aborted;
+      connection = client.connectionSignal;
+      if (isReconnected && !hasSameItems(found.data, bytesOf(this.#data))) await unless('NO_NODE', this.#writeData(client, options));
+      return false;
+    };
+    await watchpost.until(this.path, isLost, (lost) => lost, options);
   }
 
   /**
@@ -185,22 +206,26 @@ export class PersistentNode implements AsyncDisposable {
    * that stay. Returns the data that were written.
    */
   #writeData(client: Client, options?: CallOptions): Promise<Data> {
-    const write = async (): Promise<Data> => {
+    const write = async (bound: CallOptions): Promise<Data> => {
+      const isOwn = this.#ownedOn?.aborted === false || (await this.#isOwn(client, bound));
       const data = this.#data;
-      await client.setData(this.path, data, options);
+      // Otherwise the znode will be created again, with these data.
+      if (isOwn) await client.setData(this.path, data, bound);
       return data;
     };
-    return persevere(client, write, options);
+    return onOneConnection(client, write, options);
   }
 
   async #isOwn(client: Client, options?: CallOptions): Promise<boolean> {
     const stat = await persevere(client, () => client.exists(this.path, options), options);
-    return stat?.ephemeralOwner === client.sessionId;
+    const isOwn = stat?.ephemeralOwner === client.sessionId;
+    this.#ownedOn = isOwn ? client.connectionSignal : undefined;
+    return isOwn;
   }
 
   async #removeIfOwn(client: Client): Promise<void> {
     try {
-      if (await this.#isOwn(client)) await persevere(client, () => client.delete(this.path));
+      await onOneConnection(client, async (bound) => (await this.#isOwn(client, bound)) && client.delete(this.path, bound));
     } catch (error) {
       if (!isZooKeeperError(error, 'NO_NODE') && !isFinal(client.state)) throw error;
     }

@@ -74,6 +74,7 @@ export class TwoPhaseCommit {
    * Waits for the decision. If `closeAfterMs` has passed, it aborts the transaction.
    *
    * @throws the signal's reason.
+   * @throws RecipeError LOST if the servers have gone back, and lost the proposal or a vote.
    * @throws ZooKeeperError NO_NODE if `closeAfterMs` has passed and there is no proposal.
    */
   async outcome(options?: DecisionOptions): Promise<CommitChoice> {

@@ -74,6 +74,7 @@ export class Voting {
    * Waits for the decision, and forces one if `closeAfterMs` has passed.
    *
    * @throws the signal's reason.
+   * @throws RecipeError LOST if the servers have gone back, and lost the voting or a vote.
    * @throws ZooKeeperError NO_NODE if `closeAfterMs` has passed and the voting is not open.
    */
   async outcome(options?: DecisionOptions): Promise<VotingOutcome> {

@@ -1,11 +1,13 @@
 /** Starts one server in virtual time, for tests of recipes without faults. */
 import { type Client, Ensemble, SeededRandom, VirtualClock, ZooKeeperError } from 'quorate';
 import { afterEach, beforeEach } from 'vitest';
+import { RestorableStores } from '../../../checks/harness/restorable-stores.ts';
 
 /** The ensemble of the current test, and a client of it. */
 export interface Place {
   clock: VirtualClock;
   ensemble: Ensemble;
+  stores: RestorableStores;
   client: Client;
   /** Waits for a promise. The clock moves on whenever no task is left to run. */
   settled<T>(promise: Promise<T>): Promise<T>;
@@ -29,7 +31,9 @@ export function virtualEnsemble(): Place {
   } as Place;
   beforeEach(async () => {
     place.clock = new VirtualClock();
-    place.ensemble = await place.settled(Ensemble.start({ servers: 1, clock: place.clock, random: new SeededRandom(1) }));
+    place.stores = new RestorableStores(place.clock);
+    const { clock, stores } = place;
+    place.ensemble = await place.settled(Ensemble.start({ servers: 1, clock, storage: stores.storage, random: new SeededRandom(1) }));
     place.client = await place.settled(place.ensemble.connect());
   });
   afterEach(() => place.ensemble.close());

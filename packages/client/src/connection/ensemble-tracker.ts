@@ -77,7 +77,9 @@ export class EnsembleTracker {
   }
 
   #onConfig(config: EnsembleConfig): void {
-    if (config.version <= (this.#config?.version ?? 0)) return;
+    const known = this.#config?.version ?? 0;
+    // A read is never outdated. It shows a lower version if the servers have gone back.
+    if (config.version === known || (config.version < known && this.#watch === undefined)) return;
     this.#config = config;
     this.#members = [...new Set(membersOf(config).flatMap((sid) => this.#options.connector.indexOfMember?.(sid, config) ?? []))];
     this.#updateRotation();

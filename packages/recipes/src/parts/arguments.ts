@@ -1,7 +1,7 @@
 /** Checks of the arguments that only recipes take. */
 
 import type { Data } from '@quorate/client';
-import { refuse } from '@quorate/protocol/internal';
+import { encodeUtf8, refuse } from '@quorate/protocol/internal';
 
 /** @throws TypeError for anything but the name of one component of a path. */
 export function checkComponent(name: string, value: string): void {
@@ -20,4 +20,8 @@ export function ownData(name: string, data: Data): Data {
   // The second test accepts bytes from another realm, such as a worker or a test runner.
   if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
   refuse(name, 'a string or a Uint8Array', data);
+}
+
+export function bytesOf(data: Data): Uint8Array {
+  return typeof data === 'string' ? encodeUtf8(data) : data;
 }

@@ -28,7 +28,10 @@ export interface QueueOptions extends ZnodeOptions {
   readonly itemsMax?: number | undefined;
 }
 
-/** An item of a queue. Its name is never used again, because the directory stays and counts on. */
+/**
+ * An item of a queue. The directory stays and counts on, so only servers that have gone back use
+ * its name again.
+ */
 export interface Item {
   readonly name: string;
   readonly path: string;

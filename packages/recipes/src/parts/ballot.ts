@@ -7,7 +7,7 @@
  * the znode `decision`, which wakes the clients that wait. Invariant: a tally with a decision is
  * never changed again.
  */
-import type { CallOptions, Client, Data, Operation } from '@quorate/client';
+import { type CallOptions, type Client, type Data, type Operation, unless, type Watcher } from '@quorate/client/internal';
 import {
   type Acl,
   checkOneOf,
@@ -20,7 +20,8 @@ import {
   joinPath,
   validatePath,
 } from '@quorate/protocol/internal';
-import { ownData } from './arguments.js';
+import { withSignals } from './aborts.js';
+import { bytesOf, ownData } from './arguments.js';
 import { beforeDeadline } from './deadline.js';
 import { withParents, type ZnodeOptions } from './parents.js';
 import { catchUp, persevere, readNewest } from './persevere.js';
@@ -78,6 +79,11 @@ export class Ballot {
   readonly #rule: BallotRule;
   readonly #acl: readonly Acl[] | undefined;
   readonly #watchpost: Watchpost;
+  /**
+   * The tally after the last call that has opened the ballot or voted, and the signal of its
+   * connection. Undefined once the decision was returned, or the tally was found to be lost.
+   */
+  #left: { readonly tally: Tally; readonly connection: AbortSignal } | undefined;
 
   constructor(client: Client, path: string, rule: BallotRule, options: ZnodeOptions) {
     validatePath(path);
@@ -116,6 +122,7 @@ export class Ballot {
       if (JSON.stringify(other.voters) !== JSON.stringify(tally.voters) || !hasSameItems(otherSubject, bytesOf(own)))
         throw new RecipeError('CONFLICT', `${this.path} is open already, for other voters or on another subject`);
     }
+    this.#left = { tally, connection: this.#client.connectionSignal };
   }
 
   /** Waits until the ballot is open, and returns its subject. */
@@ -153,20 +160,27 @@ export class Ballot {
     }, options);
   }
 
-  /** Waits for the decision, and forces one if `closeAfterMs` has passed. */
+  /**
+   * Waits for the decision, and forces one if `closeAfterMs` has passed.
+   *
+   * @throws RecipeError LOST if the servers have lost the ballot or a vote that this object knew.
+   */
   async decision(options: DecisionOptions = {}): Promise<Tally & { readonly decision: Decision }> {
     checkOptions('outcome', options, ['signal', 'closeAfterMs']);
     const { signal, closeAfterMs } = options;
     try {
       await beforeDeadline(this.#client, `waiting for a decision at ${this.path}`, { signal, timeoutMs: closeAfterMs }, (bounds) =>
-        this.#untilExists(this.#decisionPath, bounds),
+        this.#untilDecided(bounds),
       );
     } catch (error) {
       if (!isRecipeError(error, 'TIMEOUT') || signal?.aborted) throw error;
       await this.#decideNow({ signal });
     }
     const { tally } = await this.read({ signal });
-    return tally as Tally & { readonly decision: Decision };
+    const { decision } = tally;
+    if (decision === undefined) throw this.#lostError();
+    this.#left = undefined;
+    return { ...tally, decision };
   }
 
   /**
@@ -194,10 +208,15 @@ export class Ballot {
   async #changeTally(next: (tally: Tally) => Tally | undefined, options: CallOptions | undefined): Promise<void> {
     for (;;) {
       const { tally, version } = await this.read(options);
+      // The version identifies the tally only on this connection (one-connection.ts).
+      const connection = this.#client.connectionSignal;
       const changed = next(tally);
-      if (changed === undefined) return;
       try {
-        await this.#client.multi(this.#operationsFor(changed, version), options);
+        if (changed !== undefined)
+          await withSignals([options?.signal, connection], (signal) =>
+            this.#client.multi(this.#operationsFor(changed, version), { ...options, signal }),
+          );
+        this.#left = { tally: changed ?? tally, connection };
         return;
       } catch (error) {
         // Another client was faster, or the outcome is unknown. The next read shows what is left to
@@ -212,6 +231,29 @@ export class Ballot {
     const change: Operation = { op: 'setData', path: this.#tallyPath, data: JSON.stringify(tally), version };
     if (tally.decision === undefined) return [change];
     return [change, { op: 'create', path: this.#decisionPath, acl: this.#acl }];
+  }
+
+  async #untilDecided(options: CallOptions): Promise<void> {
+    const read = async (watch: Watcher): Promise<boolean> => {
+      if ((await this.#client.exists(this.#decisionPath, { ...options, watch })) !== undefined) return true;
+      if (this.#left?.connection.aborted === true) await this.#checkKept(this.#left.tally, options);
+      return false;
+    };
+    await this.#watchpost.until(this.#decisionPath, read, (isDecided) => isDecided, options);
+  }
+
+  /** Throws if the ballot lacks a vote of an earlier tally. Nobody would cast that vote again. */
+  async #checkKept(earlier: Tally, options: CallOptions): Promise<void> {
+    const now = await unless('NO_NODE', this.read(options));
+    const voted = new Set(now?.tally.votes.map(([voter]) => voter));
+    if (now !== undefined && earlier.votes.every(([voter]) => voted.has(voter))) return;
+    this.#left = undefined;
+    throw this.#lostError();
+  }
+
+  #lostError(): RecipeError {
+    const cause = 'the servers have gone back to an earlier state, or somebody has removed its znodes';
+    return new RecipeError('LOST', `${this.path} has lost its proposal or votes, because ${cause}: propose and vote again`);
   }
 
   async #untilExists(path: string, options: CallOptions | undefined): Promise<void> {
@@ -258,8 +300,4 @@ function choiceBytesMax({ voters }: Tally): number {
 
 function jsonBytes(value: unknown): number {
   return encodeUtf8(JSON.stringify(value)).length;
-}
-
-function bytesOf(data: Data): Uint8Array {
-  return typeof data === 'string' ? encodeUtf8(data) : data;
 }

@@ -1,8 +1,8 @@
 /**
  * A znode whose data several clients change. Each change is made exactly once, and none is lost.
  */
-import type { CallOptions, Client, Data, Operation } from '@quorate/client';
-import { CreateMode, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
+import { type CallOptions, type Client, type Data, isTransient, type Operation } from '@quorate/client/internal';
+import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
 import { unlessAborted } from './aborts.js';
 import { follow } from './deadline.js';
 import type { ZnodeOptions } from './parents.js';
@@ -28,6 +28,11 @@ export interface Change {
 /** Returns the change to make, or undefined to make none. */
 export type Changer = (content: Content) => Change | undefined | Promise<Change | undefined>;
 
+/** A content, and the signal of the connection on which it was read. */
+export interface Reading extends Content {
+  readonly connection: AbortSignal;
+}
+
 const NOTHING: Content = { data: new Uint8Array(0), version: 0 };
 
 /** The reason by which a loop is aborted when its caller has left it. */
@@ -37,7 +42,7 @@ const LEFT = Symbol('left');
  * One znode, which the first change creates and nothing removes. The receipts of the clients that
  * change it are its children.
  *
- * Invariant: a change is only written over the version from which it was computed.
+ * Invariant: a change is only written over the content from which it was computed.
  */
 export class Cell {
   readonly path: string;
@@ -57,7 +62,7 @@ export class Cell {
   }
 
   /** Returns the content with every change that was made before the call. */
-  async read(options?: CallOptions): Promise<Content> {
+  async read(options?: CallOptions): Promise<Reading> {
     await this.#catchUp(options);
     return this.#readFromServer(options);
   }
@@ -142,18 +147,31 @@ export class Cell {
         content = await this.read(options);
         change = await unlessAborted(ask(), options);
       }
-      const { version } = content;
-      if (change === undefined) return version;
-      try {
-        const { data, alongside = [] } = change;
-        await this.#receipt.commit([{ op: 'setData', path: this.path, data, version }, ...alongside]);
-        return version + 1;
-      } catch (error) {
-        if (!isZooKeeperError(error, 'BAD_VERSION')) throw error;
-      }
+      if (change === undefined) return content.version;
+      if (await this.#write(change, content, options)) return content.version + 1;
       await pause(this.#client.clock, backOffMs(this.#client.random, attempt), options);
       content = await this.#readFromServer(options);
     }
+  }
+
+  /**
+   * Writes a change over a content. Returns false if the cell has another content. On a later
+   * connection the version does not tell that, so the content is read again (one-connection.ts).
+   */
+  async #write({ data, alongside = [] }: Change, content: Reading, options: CallOptions | undefined): Promise<boolean> {
+    const { version } = content;
+    for (let now = content, attempt = 0; now.version === version && hasSameItems(now.data, content.data); attempt++) {
+      try {
+        await this.#receipt.commit([{ op: 'setData', path: this.path, data, version }, ...alongside], now.connection);
+        return true;
+      } catch (error) {
+        if (isZooKeeperError(error, 'BAD_VERSION')) return false;
+        if (!isTransient(error)) throw error;
+      }
+      await pause(this.#client.clock, backOffMs(this.#client.random, attempt), options);
+      now = await this.#readFromServer(options);
+    }
+    return false;
   }
 
   #catchUp(options: CallOptions | undefined): Promise<void> {
@@ -161,8 +179,9 @@ export class Cell {
   }
 
   /** Returns the content that the server knows. The server may lag behind. */
-  async #readFromServer(options: CallOptions | undefined): Promise<Content> {
-    return (await persevere(this.#client, () => this.#readIfThere(options), options)) ?? NOTHING;
+  async #readFromServer(options: CallOptions | undefined): Promise<Reading> {
+    const content = await persevere(this.#client, () => this.#readIfThere(options), options);
+    return { ...(content ?? NOTHING), connection: this.#client.connectionSignal };
   }
 
   async #readIfThere(options: CallOptions | undefined): Promise<Content | undefined> {

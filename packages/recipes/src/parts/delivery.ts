@@ -1,17 +1,22 @@
 /** An item of an `AckQueue` that one consumer has. */
 import { type Client, MultiError, type Operation } from '@quorate/client';
-import { isZooKeeperError } from '@quorate/protocol';
+import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { quietly } from './clean-up.js';
 import { boundController, follow } from './deadline.js';
+import { onOneConnection } from './one-connection.js';
+import { persevere } from './persevere.js';
 import type { Receipts } from './receipts.js';
-import { RecipeError } from './recipe-error.js';
+import { isRecipeError, RecipeError } from './recipe-error.js';
 
 /** The parts of a delivery. */
 interface DeliveryOptions {
   readonly client: Client;
   readonly receipts: Receipts;
   readonly item: string;
+  readonly created: Pick<Stat, 'czxid' | 'ctime'>;
   readonly claim: string;
+  /** The signal of the connection on which the item was claimed. */
+  readonly connection: AbortSignal;
   readonly data: Uint8Array;
   readonly attempt: number;
 }
@@ -35,25 +40,37 @@ export class Delivery implements AsyncDisposable {
   readonly attempt: number;
   readonly #client: Client;
   readonly #receipts: Receipts;
+  readonly #created: DeliveryOptions['created'];
   readonly #claim: string;
+  /** The signal of the connection on which the claim was last known to be this delivery's. */
+  #connection: AbortSignal;
+  /** The number of calls that are deleting the claim. */
+  #endings = 0;
   readonly #controller = boundController();
   readonly #unfollow: () => void;
   #state: 'HELD' | 'ACKNOWLEDGED' | 'RELEASED' = 'HELD';
 
   /** @internal */
-  constructor({ client, receipts, item, claim, data, attempt }: DeliveryOptions) {
+  constructor({ client, receipts, item, created, claim, connection, data, attempt }: DeliveryOptions) {
     this.data = data;
     this.id = item;
     this.attempt = attempt;
     this.#client = client;
     this.#receipts = receipts;
     this.#claim = claim;
-    this.#unfollow = follow(this.#controller, client.leaseSignal);
+    this.#created = created;
+    this.#connection = connection;
+    const stops = [follow(this.#controller, client.leaseSignal), client.onState(() => this.#lookIfReconnected())];
+    this.#unfollow = () => {
+      for (const stop of stops) stop();
+    };
+    this.#lookIfReconnected();
   }
 
   /**
    * A signal that aborts when the item may be delivered to somebody else: the session may be about
-   * to end, or `release` was called. Reading this property makes the client check the clock.
+   * to end, the servers have lost the claim, or `release` was called. Reading this property makes
+   * the client check the clock.
    */
   get signal(): AbortSignal {
     // Reading the lease signal makes the client check for expiry.
@@ -67,7 +84,7 @@ export class Delivery implements AsyncDisposable {
    * @param operations further operations of the same txn, such as to store a result. They are
    * performed once, however often the item was delivered.
    * @throws RecipeError CONFLICT if the item was acknowledged or released before.
-   * @throws RecipeError LOST if somebody has removed the claim or the item.
+   * @throws RecipeError LOST if the claim or the item is gone.
    * @throws MultiError if an operation is refused: nothing was done, and this client still has the
    * item.
    * @throws ZooKeeperError SESSION_EXPIRED: the outcome is unknown.
@@ -75,10 +92,10 @@ export class Delivery implements AsyncDisposable {
   async ack(operations: readonly Operation[] = []): Promise<void> {
     if (this.#state !== 'HELD') throw new RecipeError('CONFLICT', `${this.id} is ${this.#state} already`);
     try {
-      await this.#receipts.commit([{ op: 'delete', path: this.#claim }, { op: 'delete', path: this.id }, ...operations]);
+      await this.#deleteClaim([{ op: 'delete', path: this.id }, ...operations]);
     } catch (error) {
       if (error instanceof MultiError && error.code === 'NO_NODE' && (error.path === this.#claim || error.path === this.id))
-        throw new RecipeError('LOST', `the claim to ${this.id} is gone, so it may be with another consumer`, { cause: error });
+        throw this.#lostError({ cause: error });
       throw error;
     }
     this.#state = 'ACKNOWLEDGED';
@@ -97,9 +114,9 @@ export class Delivery implements AsyncDisposable {
     try {
       // The txn must be performed exactly once: a second one might delete the claim of the next
       // consumer.
-      await this.#receipts.commit([{ op: 'delete', path: this.#claim }]);
+      await this.#deleteClaim([]);
     } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
+      if (!isRecipeError(error, 'LOST') && !isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
     }
   }
 
@@ -109,5 +126,48 @@ export class Delivery implements AsyncDisposable {
    */
   async [Symbol.asyncDispose](): Promise<void> {
     await quietly(this.#client, this.release());
+  }
+
+  async #deleteClaim(alongside: readonly Operation[]): Promise<void> {
+    const attempt = async (): Promise<void> => {
+      if (this.#connection.aborted && !(await this.#confirmClaim())) throw this.#lostError();
+      await this.#receipts.commit([{ op: 'delete', path: this.#claim }, ...alongside], this.#connection);
+    };
+    this.#endings++;
+    try {
+      await persevere(this.#client, attempt);
+    } finally {
+      this.#endings--;
+    }
+  }
+
+  /** Aborts the signal if a new connection does not have the claim. */
+  #lookIfReconnected(): void {
+    if (!this.#connection.aborted || this.#client.state !== 'CONNECTED') return;
+    this.#confirmClaim().then(
+      (isOwn) => {
+        if (!isOwn && this.#endings === 0 && this.#state === 'HELD') this.#controller.abort(this.#lostError());
+      },
+      // The lease tells of the end of the session.
+      () => {},
+    );
+  }
+
+  /**
+   * Returns true if this session has the claim, and the item is the delivered one. Servers that
+   * have gone back may have given both names to others.
+   */
+  async #confirmClaim(): Promise<boolean> {
+    const client = this.#client;
+    return onOneConnection(client, async (bound) => {
+      const [claim, item] = await Promise.all([client.exists(this.#claim, bound), client.exists(this.id, bound)]);
+      const isOwn = claim?.ephemeralOwner === client.sessionId && item?.czxid === this.#created.czxid && item.ctime === this.#created.ctime;
+      if (isOwn) this.#connection = client.connectionSignal;
+      return isOwn;
+    });
+  }
+
+  #lostError(options?: { readonly cause: unknown }): RecipeError {
+    return new RecipeError('LOST', `the claim to ${this.id} is gone, so it may be with another consumer`, options);
   }
 }

@@ -3,18 +3,21 @@
  *
  * If the connection is lost during a multi, the client does not know whether the multi was
  * performed, and repeating it might perform it twice. So each multi first writes the receipt, an
- * ephemeral znode of this client, at the version that the receipt must have by now. Such a multi
- * can be repeated until it is answered: if it was performed before, the receipt has a later
- * version, and the server refuses the repetition as a whole.
+ * ephemeral znode of this client, at the version that the receipt must have by now. After a lost
+ * answer, the client writes the receipt twice at that same version. Only one of these two txns can
+ * succeed, and the version of the receipt tells which: it has grown by one, or by two.
+ *
+ * Any other version proves nothing but that the servers have gone back to an earlier state. The
+ * client then takes a new receipt.
  *
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
-import { type Client, MultiError, type Operation } from '@quorate/client';
+import { type Client, isTransient, MultiError, type Operation } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
-import { briefly } from './clean-up.js';
+import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
-import { persevere } from './persevere.js';
+import { persevere, retry } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
 
 export class Receipt {
@@ -47,12 +50,16 @@ export class Receipt {
    * The call cannot be aborted, because then nobody would know whether the operations were
    * performed. It ends with the session at the latest.
    *
+   * @param basis the signal of the connection whose reads the operations rely on, if they do. They
+   * are sent on no other (one-connection.ts).
    * @throws MultiError if an operation is refused: nothing was done.
+   * @throws ZooKeeperError CONNECTION_LOSS or THROTTLED_OP, only with `basis`: nothing was done.
    * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED: the outcome is unknown.
-   * @throws RecipeError LOST if somebody removed the receipt meanwhile: the outcome is unknown.
+   * @throws RecipeError LOST if the receipt has gone meanwhile: the outcome is unknown.
    */
-  commit(operations: readonly Operation[]): Promise<void> {
-    const commit = this.#previous.then(() => this.#commitNext(operations));
+  commit(operations: readonly Operation[], basis?: AbortSignal): Promise<void> {
+    const attempt = (): Promise<void> => this.#attempt(operations, basis);
+    const commit = this.#previous.then(basis === undefined ? () => persevere(this.#client, attempt) : attempt);
     this.#previous = commit.catch(() => {});
     return commit;
   }
@@ -76,28 +83,53 @@ export class Receipt {
     }
   }
 
-  async #commitNext(operations: readonly Operation[]): Promise<void> {
+  /** Sends a txn once. If the connection is lost, it throws only if the txn was not performed. */
+  async #attempt(operations: readonly Operation[], basis: AbortSignal | undefined): Promise<void> {
     const path = await this.#ensureReceipt();
-    const all: readonly Operation[] = [{ op: 'setData', path, data: '', version: this.#version }, ...operations];
-    let attempts = 0;
-    const attempt = (): Promise<unknown> => {
-      attempts++;
-      return this.#client.multi(all);
-    };
+    basis?.throwIfAborted();
     try {
-      await persevere(this.#client, attempt);
+      await this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis });
       this.#version++;
     } catch (error) {
+      if (isTransient(error) && (await this.#wasPerformed(path))) return;
       if (!(error instanceof MultiError) || error.index !== 0) throw error;
-      if (error.code === 'BAD_VERSION') {
-        this.#version++;
-      } else {
-        this.#path = undefined;
-        if (attempts === 1) return this.#commitNext(operations);
-        const message = `somebody has removed ${path}, which would have told whether a txn was performed before the connection was lost`;
-        throw new RecipeError('LOST', message, { cause: error });
-      }
+      if (error.code === 'BAD_VERSION') this.#discard(path);
+      else if (error.code === 'NO_NODE') this.#path = undefined;
+      else throw error;
+      return this.#attempt(operations, basis);
     }
+  }
+
+  /** Returns true if the unanswered txn was performed. If it was not, it never will be. */
+  async #wasPerformed(path: string): Promise<boolean> {
+    const client = this.#client;
+    const before = this.#version;
+    const fence = async (): Promise<number | undefined> => {
+      try {
+        await client.multi([stamp(path, before), stamp(path, before + 1)]);
+        return before + 2;
+      } catch (error) {
+        if (!isZooKeeperError(error, 'BAD_VERSION') && !isZooKeeperError(error, 'NO_NODE')) throw error;
+        return (await client.exists(path))?.version;
+      }
+    };
+    const version = await retry(client, fence, (error) => isTransient(error, 'NOT_READ_ONLY'), undefined);
+    if (version === undefined) {
+      this.#path = undefined;
+      const what = `${path} would have told whether a txn was performed before the connection was lost`;
+      throw new RecipeError('LOST', `${what}, but somebody has removed it, or the servers have gone back to an earlier state`);
+    }
+    if (version === before + 1 || version === before + 2) this.#version = version;
+    else this.#discard(path);
+    return version === before + 1;
+  }
+
+  /** Gives up a receipt whose version is not the one that this client has left. */
+  #discard(path: string): void {
+    this.#path = undefined;
+    const message = `the servers have gone back to an earlier state, and have lost changes that this client made at ${this.#directory}`;
+    this.#client.logger?.warn({ path: this.#directory }, message);
+    inBackground(this.#client, this.#deleteReceipt(path));
   }
 
   async #ensureReceipt(): Promise<string> {
@@ -119,4 +151,8 @@ export class Receipt {
     this.#version = 0;
     return created.path;
   }
+}
+
+function stamp(path: string, version: number): Operation {
+  return { op: 'setData', path, data: '', version };
 }

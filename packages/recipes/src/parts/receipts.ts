@@ -25,10 +25,10 @@ export class Receipts {
    * Performs operations as `Receipt.commit` does, but waits for earlier calls only if there are
    * many.
    */
-  async commit(operations: readonly Operation[]): Promise<void> {
+  async commit(operations: readonly Operation[], basis?: AbortSignal): Promise<void> {
     const receipt = await this.#takeReceipt();
     try {
-      await receipt.commit(operations);
+      await receipt.commit(operations, basis);
     } finally {
       const next = this.#waiting.shift();
       if (next !== undefined) next(receipt);

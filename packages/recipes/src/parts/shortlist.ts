@@ -1,6 +1,6 @@
 /** The choice of the item that a taker of a queue tries to get. */
-import type { CallOptions } from '@quorate/client';
-import { type Random, randomBelow } from '@quorate/ports';
+import type { CallOptions, Client } from '@quorate/client';
+import { randomBelow } from '@quorate/ports';
 import { unlessAborted } from './aborts.js';
 import type { Item } from './backlog.js';
 
@@ -35,17 +35,19 @@ interface ItemSource {
  * consumers do not all compete for one.
  */
 export class Shortlist {
-  readonly #random: Random;
+  readonly #client: Client;
   readonly #source: ItemSource;
   /** The items in queue order. An item that is tried is removed. */
   #items: Item[] = [];
+  /** The signal of the connection of the listing. On the next, earlier items may exist again. */
+  #connection: AbortSignal | undefined;
   /** The names of the items that calls of this object are trying to get. */
   readonly #tried = new Set<string>();
   /** The listing that is under way. It resolves to the number of items that it has found. */
   #listing: Promise<number> | undefined;
 
-  constructor(random: Random, source: ItemSource) {
-    this.#random = random;
+  constructor(client: Client, source: ItemSource) {
+    this.#client = client;
     this.#source = source;
   }
 
@@ -57,6 +59,7 @@ export class Shortlist {
    */
   async take<T>(attempt: (item: Item) => Promise<T | undefined>, options: CallOptions): Promise<T | undefined> {
     for (let losses = 0; ; losses++) {
+      if (this.#connection?.aborted === true) this.#items = [];
       if (!this.#source.isLasting) this.#setItems(await this.#source.list(options));
       // A listing that is under way may lack an item that was put before this call. And other calls
       // may take all items of a listing. Only a new listing without items shows that there is none.
@@ -64,7 +67,7 @@ export class Shortlist {
         if ((await unlessAborted(this.#list(), options)) === 0 && isNew) break;
       const spread = Math.min(this.#items.length, losses <= LOSSES_BY_CHANCE ? 1 : 4 * (losses - LOSSES_BY_CHANCE));
       if (spread === 0) return undefined;
-      const [item] = this.#items.splice(randomBelow(this.#random, spread), 1) as [Item];
+      const [item] = this.#items.splice(randomBelow(this.#client.random, spread), 1) as [Item];
       this.#tried.add(item.name);
       try {
         const got = await attempt(item);
@@ -93,6 +96,7 @@ export class Shortlist {
 
   /** Returns the number of candidates. */
   #setItems(items: readonly Item[]): number {
+    this.#connection = this.#client.connectionSignal;
     this.#items = items.filter(({ name }) => !this.#tried.has(name)).slice(0, TRIED_MAX);
     return this.#items.length;
   }

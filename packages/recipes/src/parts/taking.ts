@@ -33,7 +33,7 @@ export class Taking implements Source<Uint8Array> {
     this.#client = client;
     this.#backlog = backlog;
     this.#rule = rule;
-    this.#shortlist = new Shortlist(client.random, {
+    this.#shortlist = new Shortlist(client, {
       isLasting: !rule.ranked,
       list: (bounds) => this.#listReady(bounds),
       isFree: (item, bounds) => backlog.has(item, bounds),
@@ -42,11 +42,12 @@ export class Taking implements Source<Uint8Array> {
   }
 
   tryTake(options: CallOptions): Promise<Uint8Array | undefined> {
-    return this.#shortlist.take(async (item) => {
+    const takeItem = async (item: Item): Promise<Uint8Array | undefined> => {
       const data = await this.#readData(item, options);
       options.signal?.throwIfAborted();
       return data !== undefined && (await this.#removeItem(item)) ? data : undefined;
-    }, options);
+    };
+    return this.#shortlist.take((item) => persevere(this.#client, () => takeItem(item), options), options);
   }
 
   async untilWork(options: CallOptions): Promise<void> {
@@ -72,10 +73,14 @@ export class Taking implements Source<Uint8Array> {
     }
   }
 
-  /** Removes an item. Returns false if another taker was faster. */
+  /**
+   * Removes the item that was just read. Returns false if another taker was faster.
+   *
+   * @throws ZooKeeperError CONNECTION_LOSS if the item must be read again.
+   */
   async #removeItem({ path }: Item): Promise<boolean> {
     try {
-      await this.#receipts.commit([{ op: 'delete', path }]);
+      await this.#receipts.commit([{ op: 'delete', path }], this.#client.connectionSignal);
       return true;
     } catch (error) {
       if (error instanceof MultiError && error.code === 'NO_NODE') return false;

@@ -1,6 +1,9 @@
 /**
  * Waiting for changes of znodes. Each wait has a watcher of its own, and removes it at its end. So
  * a caller that stops waiting leaves nothing behind, in the client or on the server.
+ *
+ * A new connection counts as a change. The servers may have gone back to an earlier state before
+ * it, and no watch fires for what that has undone.
  */
 import { type CallOptions, type Client, isFinal, type WatchEvent, type Watcher } from '@quorate/client/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
@@ -87,13 +90,14 @@ export class Watchpost {
 
 /** A caller that waits for a change. */
 class Waiter {
-  readonly changed: Promise<WatchEvent>;
+  /** Resolves to the event, or to undefined at a new connection. */
+  readonly changed: Promise<WatchEvent | undefined>;
   readonly watcher: Watcher;
   /** Removes the watcher and the listeners. */
   readonly leave: () => void;
 
   constructor(client: Client, path: string, signal: AbortSignal | undefined) {
-    let wake!: Watcher;
+    let wake!: (event?: WatchEvent) => void;
     let fail!: (reason: unknown) => void;
     this.changed = new Promise((resolve, reject) => {
       wake = resolve;
@@ -108,6 +112,7 @@ class Waiter {
     signal?.addEventListener('abort', abort, { once: true });
     const unsubscribe = client.onState((state) => {
       if (isFinal(state)) fail(endedError(client, path));
+      else if (state !== 'CONNECTING') wake();
     });
     this.leave = () => {
       signal?.removeEventListener('abort', abort);

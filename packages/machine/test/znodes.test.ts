@@ -1,6 +1,7 @@
 /** Tests of replicas whose log is in znodes, on three servers in virtual time. */
-import { type Client, CREATOR_ALL_ACL, Ensemble, SeededRandom, VirtualClock } from 'quorate';
+import { Client, CREATOR_ALL_ACL, Ensemble, SeededRandom, VirtualClock } from 'quorate';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { RestorableStores } from '../../../checks/harness/restorable-stores.ts';
 import { defineMachine, type MachineReplica, openMachine } from '../src/index.js';
 import { bank, ONE } from './support/bank.js';
 import { settled } from './support/virtual-time.js';
@@ -22,11 +23,13 @@ type Shelf = Awaited<ReturnType<typeof openShelf>>;
 
 let clock: VirtualClock;
 let ensemble: Ensemble;
+let stores: RestorableStores;
 let client: Client;
 
 beforeEach(async () => {
   clock = new VirtualClock();
-  ensemble = await settled(clock, Ensemble.start({ servers: 3, clock, random: new SeededRandom(1) }));
+  stores = new RestorableStores(clock);
+  ensemble = await settled(clock, Ensemble.start({ servers: 3, clock, storage: stores.storage, random: new SeededRandom(1) }));
   client = await settled(clock, ensemble.connect());
 });
 afterEach(() => ensemble.close());
@@ -302,6 +305,36 @@ describe('znodes that others have touched', () => {
       source.open();
       expect(await away.ended).toMatchObject({ code: 'FAILED', message: expect.stringMatching(/another history/) });
     }),
+  );
+
+  it.each([
+    ['longer', 1, {}],
+    ['shorter', 0, {}],
+    ['in another segment', 1, { segmentBytes: 1 }],
+  ])('stop a replica whose session survives a restore, if the log is then %s', (_, deposits, options) =>
+    virtually(async () => {
+      const connector = ensemble.connector();
+      let isAway = false;
+      const own = await Client.connect({
+        clock,
+        connector: { servers: 3, connect: (index, handler) => connector.connect(isAway ? 9 : index, handler) },
+      });
+      const quiet = { ...options, compareEveryMs: 60_000 };
+      const replica = await openMachine(own, '/bank', bank, quiet);
+      await sleep(100);
+      const copy = await stores.copy();
+      await replica.submit('deposit', ONE);
+      await sleep(100);
+      isAway = true;
+      await stores.putBack(ensemble, copy);
+      const fresh = await ensemble.connect();
+      if (deposits > 0) await (await openMachine(fresh, '/bank', bank, quiet)).submit('deposit', { ...ONE, amount: 7 });
+      await sleep(100);
+      isAway = false;
+      expect(await replica.ended).toMatchObject({ code: 'FAILED', message: expect.stringMatching(/another history|shorter/) });
+      expect(own.state).toBe('CONNECTED');
+      await own.close();
+    })(),
   );
 
   it.each([

@@ -4,7 +4,7 @@ import { concatBytes, joinPath } from '@quorate/protocol/internal';
 import { versionOfSnapshot } from '../core/snapshot-format.js';
 import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
 import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';
-import { type Access, childrenOf, inGeneration, isOutdated, ONCE } from './requests.js';
+import { type Access, childrenOf, inGeneration, isOutdated } from './requests.js';
 
 /** The size at which a znode takes no further part of a snapshot. */
 const PIECE_BYTES = 448 * 1024;
@@ -27,7 +27,7 @@ export interface Draft {
  * @throws any other error of a request, or the error that has stopped the replica.
  */
 export async function compact(access: Access, head: Head, draft: Draft): Promise<void> {
-  const { client, layout, acl } = access;
+  const { client, layout, acl, once } = access;
   try {
     // An earlier attempt may have ended before it could clean up.
     await trim(access, head);
@@ -39,7 +39,7 @@ export async function compact(access: Access, head: Head, draft: Draft): Promise
       ...[layout.segment(id, generation), ...pieces].map((path) => ({ op: 'check', path }) as const),
       { op: 'create', path: layout.segment(id, generation + 1), acl },
     ];
-    await client.multi(publication, ONCE);
+    await client.multi(publication, once);
     await trim(access, { id, generation: generation + 1, snapshot });
   } catch (error) {
     if (!isOutdated(error)) throw error;
@@ -48,11 +48,15 @@ export async function compact(access: Access, head: Head, draft: Draft): Promise
   }
 }
 
-async function writePieces({ client, layout, acl, signal }: Access, head: Head, { name, entries, parts }: Draft): Promise<StoredSnapshot> {
+async function writePieces(
+  { client, layout, acl, signal, once }: Access,
+  head: Head,
+  { name, entries, parts }: Draft,
+): Promise<StoredSnapshot> {
   let [pieces, bytes, version] = [0, 0, 0];
   for (let data = nextPiece(parts); data.length > 0; data = nextPiece(parts)) {
     if (pieces === 0) version = versionOfSnapshot(data);
-    await client.multi([inGeneration(layout, head.generation), { op: 'create', path: layout.piece(name, pieces++), data, acl }], ONCE);
+    await client.multi([inGeneration(layout, head.generation), { op: 'create', path: layout.piece(name, pieces++), data, acl }], once);
     signal.throwIfAborted();
     bytes += data.length;
   }
@@ -73,19 +77,19 @@ function nextPiece(parts: Iterator<Uint8Array>): Uint8Array {
 
 /** Deletes the obsolete znodes, unless another replica is doing that. */
 async function trim(access: Access, head: Head): Promise<void> {
-  const { client, layout, replica } = access;
+  const { layout, replica } = access;
   // A writer has registered before its first piece, so the replicas are listed last.
   const [segments, pieces, replicas] = await Promise.all([
-    childrenOf(client, layout.log),
-    childrenOf(client, layout.snapshots),
-    childrenOf(client, layout.replicas),
+    childrenOf(access, layout.log),
+    childrenOf(access, layout.snapshots),
+    childrenOf(access, layout.replicas),
   ]);
   const writers = replicas.filter((name) => name !== replica);
   try {
     await deleteChildren(access, head, layout.snapshots, obsoletePieces(head, pieces, writers));
     for (const name of obsoleteSegments(head, segments)) {
       const segment = joinPath(layout.log, name);
-      await deleteChildren(access, head, segment, await childrenOf(client, segment));
+      await deleteChildren(access, head, segment, await childrenOf(access, segment));
       await deleteChildren(access, head, layout.log, [name]);
     }
   } catch (error) {
@@ -93,10 +97,15 @@ async function trim(access: Access, head: Head): Promise<void> {
   }
 }
 
-async function deleteChildren({ client, layout, signal }: Access, head: Head, parent: string, names: readonly string[]): Promise<void> {
+async function deleteChildren(
+  { client, layout, signal, once }: Access,
+  head: Head,
+  parent: string,
+  names: readonly string[],
+): Promise<void> {
   for (let at = 0; at < names.length; at += DELETES_MAX) {
     signal.throwIfAborted();
     const deletes = names.slice(at, at + DELETES_MAX).map((name) => ({ op: 'delete', path: joinPath(parent, name) }) as const);
-    await client.multi([inGeneration(layout, head.generation), ...deletes], ONCE);
+    await client.multi([inGeneration(layout, head.generation), ...deletes], once);
   }
 }

@@ -2,14 +2,13 @@
  * Reads a log from its znodes, and gives each entry to the machine once and in order. It keeps its
  * position from one session to the next.
  */
-import type { Client } from '@quorate/client';
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { pause } from '@quorate/recipes';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { entriesOf, type Head, type Position, type StoredSnapshot } from '../core/znode-layout.js';
 import { mustRestore, weightOf } from '../core/znode-rules.js';
-import { type Access, ONCE } from './requests.js';
+import type { Access } from './requests.js';
 
 /** The number of znodes that are asked for at once. */
 const READS_MAX = 32;
@@ -24,6 +23,9 @@ interface Znode {
   readonly stat: Stat;
 }
 
+/** The txn that has created a znode. Servers that have gone back may use its zxid again. */
+type Creation = Pick<Stat, 'czxid' | 'ctime'>;
+
 export class LogReader {
   readonly #handler: LogHandler;
   /** Undefined until the log has been found. */
@@ -32,6 +34,8 @@ export class LogReader {
   #known = 0;
   /** The last entry that was delivered, unless a snapshot has followed. */
   #last: { readonly position: Position; readonly stat: Stat } | undefined;
+  /** The txn that began the open segment, as of `head`. */
+  #opening: Creation | undefined;
   /** The head as it was last read. */
   head: Head | undefined;
   /** The weight of the entries that were read from the current segment. */
@@ -78,7 +82,7 @@ export class LogReader {
       }
       this.#position ??= BEGINNING;
       const { segment, entry } = this.#position;
-      if (segment > head.generation || (entries ?? entry) < entry) throw damage(access, 'the log is shorter than it was');
+      if ((entries ?? entry) < entry) throw damage(access, 'the log is shorter than it was');
       this.#known = Math.max(this.#known, entries ?? 0);
       missing = entries === undefined ? access.layout.segment(head.id, segment) : await this.readKnown(access);
       if (missing !== undefined) continue;
@@ -92,13 +96,14 @@ export class LogReader {
    *
    * @returns the path of an entry that has gone; undefined if all were read.
    */
-  async readKnown({ client, layout, signal }: Access): Promise<string | undefined> {
+  async readKnown(access: Access): Promise<string | undefined> {
+    const { client, layout, signal } = access;
     const { id } = this.head as Head;
     for (const end = this.#known; this.position.entry < end; ) {
       while (this.#handler.backlogBytes > BACKLOG_BYTES_MAX) await pause(client.clock, 1, { signal });
       const { segment, entry } = this.position;
       const paths = nextOf(entry, end).map((number) => layout.entry(id, { segment, entry: number }));
-      for (const [at, read] of readAll(client, paths).entries()) {
+      for (const [at, read] of readAll(access, paths).entries()) {
         const znode = await read;
         signal.throwIfAborted();
         if (znode === undefined) return paths[at];
@@ -109,29 +114,41 @@ export class LogReader {
   }
 
   /**
-   * Checks that the log still has the last entry that was delivered. Servers that were restored
-   * from a backup may have another history.
+   * Checks that the log still has the last entry that was delivered, and the segment that was open.
+   * On each new connection, the servers may have been restored from a backup, and have another
+   * history. If these znodes are missing, `catchUp` finds out why.
    *
    * @throws MachineError if it has not.
    */
   async checkHistory(access: Access): Promise<void> {
-    if (this.#last === undefined) return;
-    const { position, stat } = this.#last;
-    const now = await access.client.exists(access.layout.entry((this.head as Head).id, position), ONCE);
-    if (now !== undefined && (now.czxid !== stat.czxid || now.ctime !== stat.ctime)) throw damage(access, 'the log has another history');
+    const { client, layout, once } = access;
+    const { head, position } = this;
+    // Entries that were only announced may be lost without harm.
+    this.#known = position.entry;
+    if (head === undefined) return;
+    const check = async (path: string, then: Creation): Promise<void> => {
+      const now = await client.exists(path, once);
+      if (now !== undefined && (now.czxid !== then.czxid || now.ctime !== then.ctime)) throw damage(access, 'the log has another history');
+    };
+    await Promise.all([
+      check(layout.segment(head.id, head.generation), this.#opening as Creation),
+      this.#last && check(layout.entry(head.id, this.#last.position), this.#last.stat),
+    ]);
   }
 
   /** Reads the head, and then the number of entries in the current segment. */
   async #look(access: Access): Promise<{ readonly head: Head; readonly entries: number | undefined }> {
-    const { client, layout, signal } = access;
+    const { layout, signal } = access;
     const known = this.head;
     const paths = known === undefined ? [layout.head] : [layout.head, layout.segment(known.id, this.position.segment)];
-    const [znode, segment] = await Promise.all(readAll(client, paths));
+    const [znode, segment] = await Promise.all(readAll(access, paths));
     signal.throwIfAborted();
     if (znode === undefined) throw damage(access, `${layout.head} is missing`);
     const head = layout.decodeHead(znode.data, znode.stat);
     if (known !== undefined && head.id !== known.id) throw damage(access, 'the machine was deleted and created again');
+    if (known !== undefined && head.generation < known.generation) throw damage(access, 'the log is shorter than it was');
     this.head = head;
+    this.#opening = { czxid: znode.stat.mzxid, ctime: znode.stat.mtime };
     return known === undefined ? this.#look(access) : { head, entries: segment && entriesOf(segment.stat) };
   }
 
@@ -140,7 +157,7 @@ export class LogReader {
     const pieces: Uint8Array[] = [];
     while (pieces.length < snapshot.pieces) {
       const paths = nextOf(pieces.length, snapshot.pieces).map((index) => access.layout.piece(snapshot.name, index));
-      const znodes = await Promise.all(readAll(access.client, paths));
+      const znodes = await Promise.all(readAll(access, paths));
       access.signal.throwIfAborted();
       for (const [at, znode] of znodes.entries()) {
         if (znode === undefined) return paths[at];
@@ -174,9 +191,9 @@ function nextOf(first: number, end: number): number[] {
 }
 
 /** Sends a read for each path, in order. A caller may abandon the promises. */
-function readAll(client: Client, paths: readonly string[]): Promise<Znode | undefined>[] {
+function readAll({ client, once }: Access, paths: readonly string[]): Promise<Znode | undefined>[] {
   return paths.map((path) => {
-    const read = client.getData(path, ONCE).catch((error) => {
+    const read = client.getData(path, once).catch((error) => {
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
       return undefined;
     });

@@ -12,7 +12,7 @@ import { isSegmentFull, isSnapshotDue } from '../core/znode-rules.js';
 import { compact } from './compaction.js';
 import type { LogReader } from './log-reader.js';
 import { ProgressReport } from './progress-report.js';
-import { type Access, childrenOf, inGeneration, isOutdated, mayPass, ONCE } from './requests.js';
+import { type Access, childrenOf, inGeneration, isOutdated, mayPass, onceOn } from './requests.js';
 
 /** The pause after a request has failed, in milliseconds. */
 const RETRY_MS = 100;
@@ -33,12 +33,13 @@ export interface Lasting {
 }
 
 export class LogSession {
-  readonly #access: Access;
+  #access: Access;
   readonly #lasting: Lasting;
   readonly #reader: LogReader;
   readonly #handler: LogHandler;
   readonly #progress: ProgressReport;
   #watch: PersistentWatch | undefined;
+  /** True once the history was checked on this connection, and the watch is set. */
   #hasJoined = false;
   /** The segment for which the machine was last told `onConnected`; undefined while it is not. */
   #connectedIn: number | undefined;
@@ -92,7 +93,7 @@ export class LogSession {
 
   /** Appends to the segment that is being read. If that has ended, the machine repeats. */
   append(data: Uint8Array): void {
-    const { client, layout, acl } = this.#access;
+    const { client, layout, acl, once } = this.#access;
     if (!this.#reader.isInOpenSegment || this.#isFull || this.#unansweredBytes > UNANSWERED_BYTES_MAX) return;
     const { id, generation } = this.#reader.head as Head;
     const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
@@ -104,7 +105,7 @@ export class LogSession {
       this.#mustLook = true;
       this.#wake();
     };
-    client.multi([inGeneration(layout, generation), create], ONCE).then(() => settle(), settle);
+    client.multi([inGeneration(layout, generation), create], once).then(() => settle(), settle);
   }
 
   sync(tag: number): void {
@@ -122,6 +123,10 @@ export class LogSession {
   }
 
   async #work(): Promise<void> {
+    if (this.#access.once.signal?.aborted === true) {
+      this.#access = { ...this.#access, once: onceOn(this.#access.client) };
+      this.#hasJoined = false;
+    }
     const [access, reader] = [this.#access, this.#reader];
     if (!this.#hasJoined) await this.#join();
     if (this.#mustList) await this.#listReplicas();
@@ -147,30 +152,30 @@ export class LogSession {
    * of Apache ZooKeeper may answer it (ZOOKEEPER-1675).
    */
   async #barrier(): Promise<void> {
-    const { client, layout } = this.#access;
-    await unless('NO_NODE', client.multi([{ op: 'check', path: layout.head }], ONCE));
+    const { client, layout, once } = this.#access;
+    await unless('NO_NODE', client.multi([{ op: 'check', path: layout.head }], once));
   }
 
   async #join(): Promise<void> {
-    const { client, layout } = this.#access;
+    const { client, layout, once } = this.#access;
     await this.#barrier();
     if (this.#reader.head === undefined) await this.#found();
     await this.#reader.checkHistory(this.#access);
-    this.#watch ??= await client.addWatch(layout.root, { ...ONCE, recursive: true, watch: (event) => this.#onEvent(event) });
+    this.#watch ??= await client.addWatch(layout.root, { ...once, recursive: true, watch: (event) => this.#onEvent(event) });
     this.#hasJoined = true;
   }
 
   /** Creates the znodes of the machine, unless they exist. */
   async #found(): Promise<void> {
-    const { client, layout, acl } = this.#access;
-    const isFounded = (): Promise<unknown> => client.getData(layout.head, ONCE).then(({ data, stat }) => layout.decodeHead(data, stat));
+    const { client, layout, acl, once } = this.#access;
+    const isFounded = (): Promise<unknown> => client.getData(layout.head, once).then(({ data, stat }) => layout.decodeHead(data, stat));
     if ((await unless('NO_NODE', isFounded())) !== undefined) return;
-    await client.ensurePath(layout.root, { ...ONCE, acl });
+    await client.ensurePath(layout.root, { ...once, acl });
     const id = client.sessionId.toString(16).replace('-', '') + client.random.uint32().toString(16);
     const directories = [layout.log, layout.segment(id, 0), layout.snapshots, layout.replicas];
     const head: Operation = { op: 'create', path: layout.head, data: encodeHead(id), acl };
     try {
-      await client.multi([head, ...directories.map((path) => ({ op: 'create', path, acl }) as const)], ONCE);
+      await client.multi([head, ...directories.map((path) => ({ op: 'create', path, acl }) as const)], once);
     } catch (error) {
       if (!(error instanceof MultiError) || error.index > 0 || error.code !== 'NODE_EXISTS') throw error;
     }
@@ -178,12 +183,12 @@ export class LogSession {
 
   /** Reads the names of the replicas, and registers this one if it is missing. */
   async #listReplicas(): Promise<void> {
-    const { client, layout, acl, replica } = this.#access;
+    const { client, layout, acl, replica, once } = this.#access;
     this.#mustList = false;
-    const names = await childrenOf(client, layout.replicas);
+    const names = await childrenOf(this.#access, layout.replicas);
     // The znode of an earlier session stays until that has expired, and is then created again.
     if (!names.includes(replica)) {
-      const create = client.create(joinPath(layout.replicas, replica), undefined, { ...ONCE, mode: CreateMode.EPHEMERAL, acl });
+      const create = client.create(joinPath(layout.replicas, replica), undefined, { ...once, mode: CreateMode.EPHEMERAL, acl });
       // If the machine was deleted, the reader says so.
       await unless('NO_NODE', unless('NODE_EXISTS', create));
       names.push(replica);
@@ -196,7 +201,7 @@ export class LogSession {
   /** Tells the machine to send, and to repeat what an earlier connection or segment has lost. */
   #announce(): void {
     const { segment } = this.#reader.position;
-    if (this.#connectedIn === segment || this.#access.client.state !== 'CONNECTED') return;
+    if (this.#connectedIn === segment || this.#access.once.signal?.aborted === true) return;
     this.#connectedIn = segment;
     this.#handler.onConnected();
   }

@@ -6,7 +6,7 @@ import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
 import type { LogHandler } from '../core/ordered-log.js';
 import type { LogReader } from './log-reader.js';
-import { type Access, ONCE } from './requests.js';
+import { type Access, onceOn } from './requests.js';
 
 /** The time between two reports of a busy replica. */
 const REPORT_MS = 1_000;
@@ -55,6 +55,6 @@ export class ProgressReport {
     if (report === this.#reported || signal.aborted || client.state !== 'CONNECTED') return;
     this.#reported = report;
     // Whatever makes this fail is reported by the requests that matter.
-    client.setData(joinPath(layout.replicas, replica), report, ONCE).catch(() => this.forget());
+    client.setData(joinPath(layout.replicas, replica), report, onceOn(client)).catch(() => this.forget());
   }
 }

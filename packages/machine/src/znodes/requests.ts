@@ -3,7 +3,7 @@ import { type CallOptions, type Client, isTransient, type Operation } from '@quo
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import type { ZnodeLayout } from '../core/znode-layout.js';
 
-/** The way of one replica to its znodes, for as long as one session lasts. */
+/** The way of one replica to its znodes, during one connection of a session. */
 export interface Access {
   readonly client: Client;
   readonly layout: ZnodeLayout;
@@ -13,10 +13,18 @@ export interface Access {
   readonly segmentBytes: number;
   /** A signal that aborts when the replica stops, or the session has ended. */
   readonly signal: AbortSignal;
+  /** The options of each call, from `onceOn`. */
+  readonly once: CallOptions;
 }
 
-/** The options of each call. A repetition by the client would change the order of the requests. */
-export const ONCE: CallOptions = { retry: false };
+/**
+ * Returns the options of calls that are sent once, on the current connection. A repetition by the
+ * client would change the order of the requests. And the next connection may lead to servers that
+ * have gone back, where the same generations and entries belong to another history.
+ */
+export function onceOn(client: Client): CallOptions {
+  return { retry: false, signal: client.connectionSignal };
+}
 
 /** Returns true if a later attempt may succeed, in this session or the next. */
 export function mayPass(error: unknown): boolean {
@@ -34,9 +42,9 @@ export function inGeneration({ head }: ZnodeLayout, generation: number): Operati
 }
 
 /** Returns the names of the children of a znode; none if it does not exist. */
-export async function childrenOf(client: Client, path: string): Promise<string[]> {
+export async function childrenOf({ client, once }: Access, path: string): Promise<string[]> {
   try {
-    return (await client.getChildren(path, ONCE)).children;
+    return (await client.getChildren(path, once)).children;
   } catch (error) {
     if (isZooKeeperError(error, 'NO_NODE')) return [];
     throw error;

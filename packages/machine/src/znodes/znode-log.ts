@@ -9,6 +9,7 @@ import { ZnodeLayout } from '../core/znode-layout.js';
 import type { ClosableLog } from '../machine-replica.js';
 import { LogReader } from './log-reader.js';
 import { type Lasting, LogSession } from './log-session.js';
+import { onceOn } from './requests.js';
 
 /**
  * Returns the client that the application uses now. It is called again after that client has ended.
@@ -107,7 +108,10 @@ export class ZnodeLog implements ClosableLog {
     this.#closing.signal.addEventListener('abort', end);
     if (isFinal(client.state) || this.#closing.signal.aborted) end();
     allowManyListeners(ending.signal);
-    this.#session = new LogSession({ client, layout: new ZnodeLayout(path), acl, replica, segmentBytes, signal: ending.signal }, lasting);
+    this.#session = new LogSession(
+      { client, layout: new ZnodeLayout(path), acl, replica, segmentBytes, signal: ending.signal, once: onceOn(client) },
+      lasting,
+    );
     await this.#session.run();
     this.#session = this.#refusal = undefined;
     this.#closing.signal.removeEventListener('abort', end);

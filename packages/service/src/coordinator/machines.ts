@@ -2,7 +2,7 @@
 import type { Client } from '@quorate/client';
 import { type Machine, type MachineOptions, type MachineReplica, openMachine } from '@quorate/machine';
 import { checkOption, joinPath } from '@quorate/protocol/internal';
-import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
+import { RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
 import { type AbortOptions, checkOptions } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';
@@ -39,7 +39,10 @@ export class Machines {
     this.#closing.signal.throwIfAborted();
     this.#context.sessions.ended.throwIfAborted();
     const opened = this.#replicas.get(machine) ?? this.#start(machine, limits);
-    return (await unlessAborted(opened, { signal })) as MachineReplica<State, C>;
+    return (await withSignals([signal, this.#closing.signal], (either) => unlessAborted(opened, { signal: either }))) as MachineReplica<
+      State,
+      C
+    >;
   }
 
   /** Closes every replica. Never rejects. */

@@ -1,8 +1,17 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
-import { type Client, EventStream, type StandardSchema } from '@quorate/client/internal';
+import { type CallOptions, type Client, EventStream, type StandardSchema, unless } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { checkFunction, joinPath, type Zxid } from '@quorate/protocol/internal';
-import { isRecipeError, pause, RecipeError, SharedValue, type VersionedValue, withSignals } from '@quorate/recipes/internal';
+import { checkFunction, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol/internal';
+import {
+  decodeValue,
+  isRecipeError,
+  onOneConnection,
+  pause,
+  RecipeError,
+  SharedValue,
+  type VersionedValue,
+  withSignals,
+} from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';
@@ -12,6 +21,17 @@ const PAUSE_MS = 5_000;
 
 /** The version of a missing value, and of a copy whose znode was deleted. */
 const NO_VERSION = -1;
+
+/** A value as a server has shown or stored it. */
+interface Copy<T> extends VersionedValue<T> {
+  /** The stored JSON. */
+  readonly text: string;
+  /**
+   * The signal of the connection to that server. The store may go back between two connections, so
+   * versions order only the copies of one.
+   */
+  readonly connection: AbortSignal | undefined;
+}
 
 /** The argument of an update: the value, or the stored input if the schema transforms. */
 type Previous<T, Input> = [Exclude<T, undefined>] extends [Input] ? T : Input | Extract<T, undefined>;
@@ -29,7 +49,7 @@ export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
    * Replaces the value.
    *
    * @throws RecipeError INVALID_DATA, or the signal's reason: nothing was done.
-   * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the outcome is unknown.
+   * @throws ZooKeeperError SESSION_EXPIRED, RecipeError LOST or DISPOSED: the outcome is unknown.
    */
   set(value: Input, options?: AbortOptions): Promise<void>;
   /**
@@ -60,7 +80,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   readonly #shared = new WeakMap<Client, SharedValue<T, Input>>();
   readonly #changes = new EventStream<T>();
   readonly #listeners = new Set<(value: T) => void>();
-  #copy: VersionedValue<T> = { value: undefined as T, version: NO_VERSION };
+  #copy: Copy<T> = { value: undefined as T, version: NO_VERSION, text: '', connection: undefined };
   #czxid: Zxid | undefined;
 
   constructor(context: Context, parts: ValueParts<T, Input>) {
@@ -72,7 +92,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   /** Reads the value, and begins to follow it. */
   async open(): Promise<this> {
     const { initial } = this.#parts;
-    if (initial !== undefined) await this.#outputOf(initial);
+    if (initial !== undefined) await this.#check(initial);
     await this.get();
     this.#context.telemetry.detached(() => void this.#follow());
     return this;
@@ -84,29 +104,29 @@ export class LiveValue<T, Input> implements Value<T, Input> {
 
   async get(options?: AbortOptions): Promise<T> {
     const { sessions, telemetry } = this.#context;
-    const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, signal), either);
+    const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, { signal }), either);
     await telemetry.observe('value.get', this.#parts.name, () => withSignals([signalOf('get', options), this.#closing.signal], read));
     return this.current;
   }
 
   async set(input: Input, options?: AbortOptions): Promise<void> {
     await this.#write('value.set', signalOf('set', options), async (shared, signal) => {
-      const value = await this.#outputOf(input);
-      return { value, version: await shared.set(input, { signal }) };
+      const checked = await this.#check(input);
+      return { ...checked, version: await shared.set(input, { signal }) };
     });
   }
 
   async update(change: (value: Previous<T, Input>) => Input | Promise<Input>, options?: AbortOptions): Promise<T> {
     checkFunction('the first argument of update', change);
     return this.#write('value.update', signalOf('update', options), async (shared, signal) => {
-      let value!: T;
+      let checked!: Pick<Copy<T>, 'value' | 'text'>;
       const next = async (previous: unknown): Promise<Input> => {
         const input = await change((previous === undefined ? this.#parts.initial : previous) as Previous<T, Input>);
-        value = await this.#outputOf(input);
+        checked = await this.#check(input);
         return input;
       };
       const { version } = await shared.update(next, { signal });
-      return { value, version };
+      return { ...checked, version };
     });
   }
 
@@ -142,16 +162,23 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const { signal } = this.#closing;
     const report = (err: unknown): void =>
       logger.error({ err, value: name }, `the value ${quoted(name)} cannot be read, and stays as it was`);
-    const followSession = async (client: Client, either: AbortSignal): Promise<void> => {
-      for await (const stat of client.watchExists(this.#path, { signal: either })) {
-        if (this.#czxid !== undefined && this.#czxid !== stat?.czxid) this.#copy = { ...this.#copy, version: NO_VERSION };
+    const followConnection = async (client: Client, bound: CallOptions): Promise<void> => {
+      for await (const stat of client.watchExists(this.#path, bound)) {
+        const isAnew = this.#czxid !== undefined && this.#czxid !== stat?.czxid && this.#copy.connection?.aborted === false;
+        if (isAnew) this.#copy = { ...this.#copy, version: NO_VERSION };
         this.#czxid = stat?.czxid;
-        await this.#read(client, either).catch((error) => (isRecipeError(error, 'INVALID_DATA') ? report(error) : Promise.reject(error)));
+        await this.#read(client, bound).catch((error) => (isRecipeError(error, 'INVALID_DATA') ? report(error) : Promise.reject(error)));
       }
     };
+    // Each connection begins with a read, because the store may have lost a write of this instance.
+    const followWhileConnected = (client: Client, either: AbortSignal): Promise<void> =>
+      unless(
+        'CONNECTION_LOSS',
+        withSignals([either, client.connectionSignal], (signal) => followConnection(client, { signal })),
+      );
     while (!signal.aborted && !sessions.ended.aborted) {
       try {
-        await sessions.run(followSession, signal);
+        await sessions.run(followWhileConnected, signal);
       } catch (error) {
         if (signal.aborted || sessions.ended.aborted) break;
         report(error);
@@ -162,56 +189,85 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   }
 
   /** Brings the local copy up to date. If there is no value, it writes the initial one. */
-  async #read(client: Client, signal: AbortSignal): Promise<void> {
+  #read(client: Client, options: CallOptions): Promise<void> {
     const { initial } = this.#parts;
-    const shared = this.#sharedOf(client);
-    const before = this.#copy;
-    let found = await shared.get({ signal });
-    if (found === undefined && initial !== undefined) {
-      await shared.compareAndSet(0, initial, { signal });
-      found = await shared.get({ signal });
-      if (found === undefined) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
-    }
-    found ??= { value: undefined as T, version: NO_VERSION };
-    // The read shows every earlier change, so a lower version means that the znode was deleted.
-    const isAnew =
-      this.#copy === before && (found.version < before.version || (before.version === NO_VERSION && found.value !== before.value));
-    if (isAnew) this.#take(found);
-    else this.#learn(found);
+    const read = async (bound: CallOptions): Promise<void> => {
+      const before = this.#copy;
+      let found = await this.#fetch(client, bound);
+      if (found.version === NO_VERSION && initial !== undefined) {
+        await this.#sharedOf(client).compareAndSet(0, initial, bound);
+        found = await this.#fetch(client, bound);
+        if (found.version === NO_VERSION) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
+      }
+      // A slow schema may have outlasted the connection.
+      bound.signal?.throwIfAborted();
+      // The read shows every earlier change, so a lower version means that the znode was deleted.
+      if (this.#copy === before) this.#take(found);
+      else this.#learn(found);
+    };
+    return onOneConnection(client, read, options);
+  }
+
+  async #fetch(client: Client, options: CallOptions): Promise<Copy<T>> {
+    const connection = client.connectionSignal;
+    await client.sync(this.#path, options);
+    const found = await unless('NO_NODE', client.getData(this.#path, options));
+    if (found === undefined || found.data.length === 0) return { value: undefined as T, version: NO_VERSION, text: '', connection };
+    const value = await decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>);
+    return { value, version: found.stat.version, text: String(found.data), connection };
   }
 
   #write(
     activity: 'value.set' | 'value.update',
     callersSignal: AbortSignal | undefined,
-    write: (shared: SharedValue<T, Input>, signal: AbortSignal) => Promise<VersionedValue<T>>,
+    write: (shared: SharedValue<T, Input>, signal: AbortSignal) => Promise<Omit<Copy<T>, 'connection'>>,
   ): Promise<T> {
     const { sessions, telemetry } = this.#context;
-    return telemetry.observe(activity, this.#parts.name, () =>
-      withSignals([callersSignal, this.#closing.signal], async (signal) => {
-        const written = await write(this.#sharedOf(await sessions.connected(signal)), signal);
-        this.#learn(written);
+    const work = async (signal: AbortSignal): Promise<T> => {
+      const client = await sessions.connected(signal);
+      try {
+        const written = await write(this.#sharedOf(client), signal);
+        this.#learn({ ...written, connection: client.connectionSignal });
         return written.value;
-      }),
-    );
+      } catch (error) {
+        // It is the coordinator that has ended the session.
+        if (isZooKeeperError(error, 'SESSION_EXPIRED') && client.state !== 'EXPIRED') sessions.ended.throwIfAborted();
+        throw error;
+      }
+    };
+    return telemetry.observe(activity, this.#parts.name, () => withSignals([callersSignal, this.#closing.signal, sessions.ended], work));
   }
 
-  #learn(found: VersionedValue<T>): void {
-    if (found.version > this.#copy.version) this.#take(found);
+  #learn(found: Copy<T>): void {
+    const isOfLaterConnection = found.connection !== this.#copy.connection && found.connection?.aborted === false;
+    if (isOfLaterConnection || found.version > this.#copy.version) this.#take(found);
   }
 
-  #take(found: VersionedValue<T>): void {
+  #take(found: Copy<T>): void {
+    const before = this.#copy;
+    if (found.version === before.version && found.text === before.text) {
+      if (found.connection !== before.connection) this.#copy = { ...before, connection: found.connection };
+      return;
+    }
+    if (found.connection !== before.connection && found.version <= before.version) this.#warnOfLoss();
     this.#copy = found;
     this.#changes.push(found.value);
     for (const listener of [...this.#listeners]) listener(found.value);
   }
 
-  /** Returns what every instance will read if an input is stored. JSON may change the input. */
-  async #outputOf(input: Input): Promise<T> {
+  #warnOfLoss(): void {
+    const { name } = this.#parts;
+    const message = `the value ${quoted(name)} has lost changes: the store has gone back, or somebody has deleted ${this.#path}`;
+    this.#context.logger.warn({ value: name }, message);
+  }
+
+  /** Returns the JSON of an input, and what every instance will read. JSON may change it. */
+  async #check(input: Input): Promise<Pick<Copy<T>, 'value' | 'text'>> {
     const { name, schema } = this.#parts;
     const text = JSON.stringify(input);
     if (text === undefined) throw new TypeError(`the value ${quoted(name)} must have a form in JSON, and ${typeof input} has none`);
     const result = await schema['~standard'].validate(JSON.parse(text));
-    if (result.issues === undefined) return result.value;
+    if (result.issues === undefined) return { value: result.value, text };
     const issues = result.issues.map(({ message, path = [] }) =>
       [...path.map((step) => String(typeof step === 'object' ? step.key : step)), message].join(': '),
     );

@@ -4,6 +4,7 @@ import type { Mutant, Section } from '../harness/mutant.ts';
 import { ACCESS_MUTANTS } from './access-mutants.ts';
 import { DOCUMENT_MUTANTS } from './document-mutants.ts';
 import { ELECTION_MUTANTS } from './election-mutants.ts';
+import { GONE_BACK_MUTANTS } from './gone-back-mutants.ts';
 import { LOG_MUTANTS } from './log-mutants.ts';
 import { MENDING_MUTANTS } from './mending-mutants.ts';
 import { MODE_MUTANTS } from './mode-mutants.ts';
@@ -20,6 +21,7 @@ export const SECTIONS: readonly Section[] = [
   { name: 'F. Lost stores, epochs without elections, hand-over, bulk and frames', mutants: [...SUCCESSION_MUTANTS, ...MENDING_MUTANTS] },
   { name: 'G. Reconfiguration', mutants: RECONFIG_MUTANTS },
   { name: 'H. Recipes', mutants: RECIPE_MUTANTS },
+  { name: 'I. A store that goes back', mutants: GONE_BACK_MUTANTS },
 ];
 
 export const MUTANTS: readonly Mutant[] = SECTIONS.flatMap(({ mutants }) => mutants);

@@ -24,6 +24,11 @@ describe.each(['zab', 'client'] as const)('through %s', (through) => {
     expect(violation?.focus?.map((index) => events[index]?.text)).toContainEqual(expect.stringContaining('submits add('));
   });
 
+  test('a store that goes back is refused, because it breaks the rules of every machine', async () => {
+    const run = replay([{ atMs: 700, type: 'replaceStore' }], { machine: counter, commands, through });
+    await expect(run).rejects.toThrow(/replaceStore loses commands.*in play instead/);
+  });
+
   test('a correct machine passes a lost disk, and the same run comes out twice', async () => {
     const schedule: FaultSchedule = [{ atMs: 700, type: 'loseDisk', server: 'leader', forMs: 100 }];
     const options = { machine: counter, commands, through, runMs: 1_000 };

@@ -1,4 +1,5 @@
 import { framed, type Transport } from '@quorate/zab';
+import fc from 'fast-check';
 import { CreateMode, Lock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { runs as defaultRuns } from '../../../checks/harness/runs.ts';
@@ -276,4 +277,38 @@ describe('mistakes in a test', () => {
 test('a printed schedule keeps any name of a program', () => {
   const schedule: FaultSchedule = [{ atMs: 0.5, type: 'disconnect', program: `\\'"\n` }];
   expect(new Function(`return ${formatSchedule(schedule)}`)()).toEqual(schedule);
+});
+
+describe('a store that goes back', () => {
+  /** Returns what is left of an early and a late znode, and the time that the stage reports. */
+  async function leftAfter(fault: Fault): Promise<{ names: string[]; wentBackAtMs: number | undefined }> {
+    const left = { names: [] as string[], wentBackAtMs: undefined as number | undefined };
+    const play = async (stage: Stage): Promise<void> => {
+      await stage.spawn('writer', async ({ client, pause, finishSignal }) => {
+        for (const name of ['early', 'late']) await client.create(`/${name}`).then(() => pause(600));
+        await pause(10_000, finishSignal);
+      });
+      await stage.spawn('reader', async ({ client }) => {
+        left.names = (await client.getChildren('/')).children.sort();
+      });
+      left.wentBackAtMs = stage.wentBackAtMs;
+    };
+    await replay([fault], { play });
+    return left;
+  }
+
+  test('keeps what its copy has, and nothing if it is replaced', async () => {
+    expect(await leftAfter({ atMs: 2_000, type: 'restoreStore', backMs: 1_400, forMs: 100 })).toEqual({
+      names: ['early', 'zookeeper'],
+      wentBackAtMs: 2_000,
+    });
+    expect(await leftAfter({ atMs: 2_000, type: 'replaceStore', forMs: 100 })).toEqual({ names: ['zookeeper'], wentBackAtMs: 2_000 });
+  });
+
+  test('is drawn only on request', () => {
+    const typesOf = (goesBack?: boolean): string[] =>
+      fc.sample(faultSchedules({ goesBack }), { seed: 1, numRuns: 100 }).flatMap((faults) => faults.map(({ type }) => type));
+    expect(typesOf(true)).toEqual(expect.arrayContaining(['restoreStore', 'replaceStore']));
+    expect(typesOf().filter((type) => type.endsWith('Store'))).toEqual([]);
+  });
 });

@@ -2,7 +2,7 @@ import { checkBoolean, checkOption, checkWhole } from '@quorate/protocol/interna
 import * as fc from 'fast-check';
 import { checkFaultType } from '../faults/check-schedule.js';
 import { RUN_MS, SERVERS, SERVERS_MAX } from '../faults/run-schedule.js';
-import type { Fault, FaultSchedule, ServerTarget } from '../faults/schedule.js';
+import { type Fault, type FaultSchedule, losesWrites, type ServerTarget } from '../faults/schedule.js';
 
 export interface FaultSchedulesOptions {
   /** The number of servers that faults may name; 3 if absent. */
@@ -13,7 +13,9 @@ export interface FaultSchedulesOptions {
   readonly withinMs?: number | undefined;
   /** True to draw `loseDisk` too, without naming it in `only`; false if absent. */
   readonly losesDisks?: boolean | undefined;
-  /** The types of faults to draw; all if absent. */
+  /** True to draw `restoreStore` and `replaceStore` too, in the same way; false if absent. */
+  readonly goesBack?: boolean | undefined;
+  /** The types of faults to draw; all others if absent. */
   readonly only?: readonly Fault['type'][] | undefined;
   /** The types of faults to leave out. */
   readonly except?: readonly Fault['type'][] | undefined;
@@ -25,17 +27,18 @@ export interface FaultSchedulesOptions {
  * @throws TypeError for an invalid option.
  */
 export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrary<FaultSchedule> {
-  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, only, except = [], ...rest } = options;
+  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, goesBack = false, only, except = [], ...rest } = options;
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined)
-    throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, losesDisks, only and except`);
+    throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, losesDisks, goesBack, only and except`);
   checkWhole('servers', servers, 1, SERVERS_MAX);
   checkWhole('faultsMax', faultsMax, 1, 1000);
   checkWhole('withinMs', withinMs, 0, 1e9);
   checkBoolean('losesDisks', losesDisks);
+  checkBoolean('goesBack', goesBack);
   for (const type of [...(only ?? []), ...except]) checkFaultType(type, 'each item of only and except');
   const fields = fieldsByType(servers);
-  const all = (Object.keys(fields) as Fault['type'][]).filter((type) => losesDisks || type !== 'loseDisk');
+  const all = (Object.keys(fields) as Fault['type'][]).filter((type) => (losesWrites(type) ? goesBack : losesDisks || type !== 'loseDisk'));
   const types = (only ?? all).filter((type) => !except.includes(type));
   checkOption(types.length > 0, 'the number of fault types that only and except leave', '1 or more', 0);
   const faults = types.map((type) => ({
@@ -51,7 +54,7 @@ export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrar
 }
 
 /** The faults that leave a program with outdated beliefs are drawn more often than the others. */
-const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, loseDisk: 2, pauseProgram: 4, isolateProgram: 4 };
+const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, loseDisk: 2, restoreStore: 4, pauseProgram: 4, isolateProgram: 4 };
 
 type Fields<F> = { readonly [K in Exclude<keyof F, 'atMs' | 'type'>]: fc.Arbitrary<F[K]> };
 
@@ -64,6 +67,8 @@ function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fi
   const program = fc.nat(59);
   // Half of the faults are shorter than a session timeout, and half outlast it.
   const forMs = fc.oneof(fc.integer({ min: 1, max: 2_000 }), fc.integer({ min: 2_000, max: 5_000 }));
+  // Most sessions survive a store that is only briefly away.
+  const mostlyBrief = fc.oneof({ weight: 3, arbitrary: fc.integer({ min: 1, max: 500 }) }, forMs);
   return {
     crash: { server, forMs },
     restart: { server },
@@ -73,6 +78,8 @@ function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fi
     slowDisk: { server, factor: fc.constantFrom(10, 100, 1000), forMs },
     fullDisk: { server, forMs },
     loseDisk: { server, forMs },
+    restoreStore: { backMs: mostlyBrief, forMs: mostlyBrief },
+    replaceStore: { forMs: mostlyBrief },
     heal: {},
     crashProgram: { program },
     pauseProgram: { program, forMs },

@@ -11,6 +11,8 @@ const FIELDS = {
   slowDisk: ['server', 'factor', 'forMs?'],
   fullDisk: ['server', 'forMs?'],
   loseDisk: ['server', 'forMs?'],
+  restoreStore: ['backMs', 'forMs?'],
+  replaceStore: ['forMs?'],
   heal: [],
   crashProgram: ['program'],
   pauseProgram: ['program', 'forMs'],
@@ -56,6 +58,7 @@ function rulesFor(servers: number): Record<Field, Rule> {
   const time: Rule = ['0 or more milliseconds', (value) => isAtLeast(0, value)];
   return {
     atMs: time,
+    backMs: time,
     forMs: time,
     'forMs?': [time[0], (value) => value === undefined || isAtLeast(0, value)],
     server,

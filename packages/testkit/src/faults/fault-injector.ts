@@ -1,9 +1,10 @@
 /** Applies a schedule to a simulated world. */
-import { unreachable } from '@quorate/protocol/internal';
+import { assert, unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import type { PartRunner } from '../scenario/part-runner.js';
 import type { FaultSource, ScenarioSimulator } from '../scenario/scenario-simulator.js';
 import { bothWays, type Hosts, pairs } from '../weather/scene.js';
+import type { EarlierContent } from '../world/server-disk.js';
 import type { Fault, FaultSchedule, ProgramFault, ServerFault, ServerTarget } from './schedule.js';
 
 /** A fault of the ensemble that is ready to begin. */
@@ -21,6 +22,8 @@ export class FaultInjector implements FaultSource {
   readonly #outages = new Set<() => void>();
   /** The function that ends the outage of each crashed server. */
   readonly #crashed = new Map<Sid, () => void>();
+  /** The copies of all disks, in the order of the sids, by the fault that will put them back. */
+  readonly #copies = new Map<ServerFault, readonly EarlierContent[]>();
   #hasEnded = false;
 
   constructor(schedule: FaultSchedule, world: ScenarioSimulator) {
@@ -29,6 +32,7 @@ export class FaultInjector implements FaultSource {
   }
 
   start(): void {
+    for (const fault of this.schedule) this.#planCopy(fault);
     for (const [index, fault] of this.schedule.entries()) {
       this.#world.clock.setTimer(fault.atMs, () => {
         if (this.#hasEnded) return;
@@ -44,6 +48,18 @@ export class FaultInjector implements FaultSource {
   end(): void {
     this.#hasEnded = true;
     this.#heal();
+  }
+
+  #planCopy(fault: Fault): void {
+    const { clock, ensemble } = this.#world;
+    const copy = (own: ServerFault): void =>
+      void this.#copies.set(
+        own,
+        ensemble.sids.map((sid) => ensemble.disk(sid).remember()),
+      );
+    // No server has written anything yet.
+    if (fault.type === 'replaceStore') copy(fault);
+    if (fault.type === 'restoreStore') clock.setTimer(Math.max(0, fault.atMs - fault.backMs), () => copy(fault));
   }
 
   #heal(): void {
@@ -63,6 +79,7 @@ export class FaultInjector implements FaultSource {
   injectIntoEnsemble(fault: ServerFault): void {
     if (fault.type === 'heal') return this.#heal();
     if (fault.type === 'partition') return this.#partition(fault);
+    if (fault.type === 'restoreStore' || fault.type === 'replaceStore') return this.#putBack(fault);
     if (fault.type === 'cut') return this.#cutOneWay(fault);
     const sid = this.#findServer(fault.server);
     if (sid === undefined) return;
@@ -105,6 +122,16 @@ export class FaultInjector implements FaultSource {
     if (!ensemble.isQuorum((other) => other !== sid && ensemble.disk(other).counts)) return;
     trace.noteText(`** the disk of S${sid} is lost`);
     ensemble.disk(sid).wipe();
+  }
+
+  #putBack(fault: ServerFault & { type: 'restoreStore' | 'replaceStore' }): void {
+    const { clock, ensemble, stage, trace } = this.#world;
+    const copies = this.#copies.get(fault);
+    assert(copies !== undefined, 'only a schedule makes the store go back');
+    for (const sid of ensemble.sids) this.#crash(sid, fault.forMs);
+    trace.noteText(`** the store ${fault.type === 'replaceStore' ? 'is replaced by an empty one' : `goes back by ${fault.backMs} ms`}`);
+    ensemble.putBack(copies);
+    stage.wentBackAtMs = clock.now();
   }
 
   #pause(sid: Sid, forMs: number | undefined): void {

@@ -34,6 +34,13 @@ export type ServerFault =
    * others with their data would be no quorum.
    */
   | { readonly type: 'loseDisk'; readonly server: ServerTarget; readonly forMs?: number }
+  /**
+   * All servers crash, and restart after `forMs` with their disks as they were `backMs` earlier.
+   * A session that those have may survive.
+   */
+  | { readonly type: 'restoreStore'; readonly backMs: number; readonly forMs?: number }
+  /** All servers crash, and restart after `forMs` as a new ensemble without data or sessions. */
+  | { readonly type: 'replaceStore'; readonly forMs?: number }
   /** All faults of the ensemble end. */
   | { readonly type: 'heal' };
 
@@ -59,6 +66,11 @@ export type ProgramFault =
   | { readonly type: 'loseReply'; readonly program: ProgramTarget }
   /** The leader ends the sessions of the process at once, without waiting for their timeout. */
   | { readonly type: 'expireSession'; readonly program: ProgramTarget };
+
+/** Returns true for a type of fault that undoes writes which the ensemble has acknowledged. */
+export function losesWrites(type: Fault['type']): boolean {
+  return type === 'restoreStore' || type === 'replaceStore';
+}
 
 /** Returns a schedule as a JavaScript array literal, with one fault on each line. */
 export function formatSchedule(schedule: FaultSchedule): string {

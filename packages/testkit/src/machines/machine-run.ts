@@ -2,7 +2,7 @@
 import { checkSchedule } from '../faults/check-schedule.js';
 import { FaultInjector } from '../faults/fault-injector.js';
 import { type FaultRun, finishRun, SERVERS, steadyKnobs } from '../faults/run-schedule.js';
-import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
+import { type FaultSchedule, formatReplay, losesWrites } from '../faults/schedule.js';
 import type { RunEvent } from '../picture/run-record.js';
 import { ScenarioSimulator } from '../scenario/scenario-simulator.js';
 import { formatCalls, type MachineCall } from './machine-calls.js';
@@ -27,6 +27,9 @@ export async function runMachine(
   options: MachineFaultOptions,
 ): Promise<MachineRun> {
   checkSchedule(schedule, options.servers ?? SERVERS);
+  const { type } = schedule.find((fault) => losesWrites(fault.type)) ?? {};
+  if (type !== undefined)
+    throw new TypeError(`${type} loses commands, which the rules of a machine forbid: open the machine in play instead`);
   const knobs = steadyKnobs(schedule, options);
   const world = new ScenarioSimulator({
     knobs: { ...knobs, runMs: calls.reduce((ms, { atMs }) => Math.max(ms, atMs), knobs.runMs) },

@@ -44,6 +44,7 @@ export class ScenarioRun implements Stage {
   #isOver = false;
   readonly #seen = new Map<string, number>();
   readonly #rules: { readonly rule: string; readonly check: () => unknown }[] = [];
+  wentBackAtMs: number | undefined;
   interruption: Interruption | undefined;
   /** True if processes get some messages only a few promise turns apart. */
   batchesMessages = false;

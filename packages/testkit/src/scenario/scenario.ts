@@ -68,6 +68,11 @@ export interface Stage {
    * some for longer.
    */
   readonly sessionTimeoutMs: number;
+  /**
+   * The time of the last fault `restoreStore` or `replaceStore`; undefined if there was none. What
+   * calls did before it may be lost.
+   */
+  readonly wentBackAtMs?: number | undefined;
   /** Returns the time of the world in milliseconds. It goes on while a process stands still. */
   now(): number;
   /**

@@ -13,7 +13,9 @@ import type { Sometimes } from './sometimes.js';
 
 export class EnsembleRecorder implements EnsembleObserver {
   readonly #trace: Trace;
-  readonly #checker: ZabChecker;
+  /** Undefined once the store has gone back. The properties of Zab speak of one history. */
+  #checker: ZabChecker | undefined;
+  readonly #witness: ZabChecker['witness'];
   readonly #sometimes: Sometimes;
   readonly #changes: ChangeCoverage;
   readonly #verdict: Verdict;
@@ -34,6 +36,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   }) {
     this.#trace = options.trace;
     this.#checker = options.checker;
+    this.#witness = options.checker.witness;
     this.#sometimes = options.sometimes;
     this.#changes = new ChangeCoverage(options.checker.witness, options.sometimes);
     this.#verdict = options.verdict;
@@ -43,7 +46,7 @@ export class EnsembleRecorder implements EnsembleObserver {
 
   onInput(sid: Sid, input: Input): void {
     this.#trace.onInput(sid, input);
-    this.#checker.onInput(sid, input);
+    this.#checker?.onInput(sid, input);
     if (input.type !== 'leaderMessage') return;
     const { type } = input.message;
     if (type === 'NEWLEADER') this.#synchronizing.add(sid);
@@ -55,7 +58,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     this.#trace.onEffect(sid, effect);
     this.#noteEffect(sid, effect);
     this.#changes.onEffect(sid, effect);
-    this.#checker.onEffect(sid, effect);
+    this.#checker?.onEffect(sid, effect);
     this.#onEffect(sid, effect);
   }
 
@@ -68,7 +71,7 @@ export class EnsembleRecorder implements EnsembleObserver {
       else if (type === 'SNAP') this.#sometimes.note('SNAP sent');
     } else if (effect.type === 'status') {
       this.#synchronizing.delete(sid);
-      const view = this.#checker.witness.server(sid);
+      const view = this.#witness.server(sid);
       const { state, serving, epoch } = effect.status;
       if (view.leads && state !== 'LEADING' && view.ordered !== view.delivered)
         this.#sometimes.note('leader lost with proposals that were not delivered');
@@ -78,17 +81,21 @@ export class EnsembleRecorder implements EnsembleObserver {
   }
 
   onStart(sid: Sid, config: Config): void {
-    this.#checker.onStart(sid, config);
+    this.#checker?.onStart(sid, config);
   }
 
   onDown(sid: Sid): void {
     this.#changes.onDown(sid);
-    const view = this.#checker.witness.server(sid);
+    const view = this.#witness.server(sid);
     if (view.leads && view.ordered !== view.delivered) this.#sometimes.note('leader lost with proposals that were not delivered');
     this.#synchronizing.delete(sid);
     this.#trace.note(sid, sid, () => 'is down');
     this.#trace.recorder?.onDown(sid);
-    this.#checker.onDown(sid);
+    this.#checker?.onDown(sid);
+  }
+
+  onGoingBack(): void {
+    this.#checker = undefined;
   }
 
   onFailure(sid: Sid, error: Error): void {
@@ -123,16 +130,16 @@ export class EnsembleRecorder implements EnsembleObserver {
     if (order.type === 'truncate') this.#sometimes.note('history cut on disk');
     else if (order.type === 'installSnapshot') this.#sometimes.note('snapshot of the leader installed on disk');
     this.#trace.recorder?.onFlushed(sid, order);
-    this.#checker.onFlushed(sid, order);
+    this.#checker?.onFlushed(sid, order);
   }
 
   onSnapshotSaved(sid: Sid, snapshot: Snapshot): void {
     this.#sometimes.note('own snapshot saved');
-    this.#checker.onSnapshotSaved(sid, snapshot);
+    this.#checker?.onSnapshotSaved(sid, snapshot);
   }
 
   onStoreLost(sid: Sid, image: StoredImage): void {
-    this.#checker.onStoreLost(sid, image);
+    this.#checker?.onStoreLost(sid, image);
   }
 
   onRecovered(sid: Sid, image: StoredImage): void {
@@ -144,7 +151,7 @@ export class EnsembleRecorder implements EnsembleObserver {
         `has read its disk: acceptedEpoch ${acceptedEpoch}, currentEpoch ${currentEpoch}${mark === undefined ? ', not marked' : ''}${damage === undefined ? '' : `, ${damage}`}`,
     );
     this.#trace.recorder?.onRecovered(sid, image);
-    this.#checker.onRecovered(sid, image);
+    this.#checker?.onRecovered(sid, image);
   }
 
   onPowerLost(

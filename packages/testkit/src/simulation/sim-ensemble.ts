@@ -17,7 +17,7 @@ import {
 } from '@quorate/zab/internal';
 import { LogDisk } from '../world/log-disk.js';
 import { between, type RandomStreams } from '../world/random-streams.js';
-import type { ServerDisk } from '../world/server-disk.js';
+import type { EarlierContent, ServerDisk } from '../world/server-disk.js';
 import { simFramedTransport } from '../world/sim-byte-transport.js';
 import { type DiskObserver, SimDisk, type SimDiskOptions } from '../world/sim-disk.js';
 import type { SimNetwork } from '../world/sim-network.js';
@@ -65,6 +65,8 @@ export interface EnsembleObserver extends DiskObserver {
   onEffect(sid: Sid, effect: Effect): void;
   /** Called when a server has crashed or stopped. */
   onDown(sid: Sid): void;
+  /** Called before all disks are put back to earlier copies. */
+  onGoingBack?(): void;
   /** Called when a server stops because of an error. */
   onFailure(sid: Sid, error: Error): void;
   /** Called when a byte channel breaks its contract. */
@@ -187,6 +189,12 @@ export class SimEnsemble<M extends Machine> {
     const seat = this.#seats.get(sid) as Seat<M>;
     seat.disk.wipe();
     seat.config = { ...this.config, version: 0 };
+  }
+
+  /** Puts back a copy of every disk. All servers must be down. */
+  putBack(copies: readonly EarlierContent[]): void {
+    this.#options.observer.onGoingBack?.();
+    for (const copy of copies) copy.restore();
   }
 
   /** Runs a task when this server next applies a configuration, as an `onConfig` callback would. */

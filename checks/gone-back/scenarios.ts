@@ -1,0 +1,42 @@
+/** The scenarios in which the store goes back, and their schedules. */
+import type { Scenario, Violation } from '@quorate/testkit';
+import { type FaultSchedule, faultSchedules, replay, ViolationError } from '@quorate/testkit/fast-check';
+import * as fc from 'fast-check';
+import { coordinatorScenario } from './coordinator-scenario.ts';
+import { decisionScenarios } from './decision-scenarios.ts';
+import { holdingScenarios } from './holding-scenarios.ts';
+import { machineScenario } from './machine-scenario.ts';
+import { queueScenarios } from './queue-scenarios.ts';
+import { valueScenarios } from './value-scenarios.ts';
+
+export const goneBackScenarios: readonly Scenario[] = [
+  coordinatorScenario,
+  machineScenario,
+  ...valueScenarios,
+  ...queueScenarios,
+  ...holdingScenarios,
+  ...decisionScenarios,
+];
+
+/** Schedules in which the store goes back once or twice, among a few other faults. */
+export const goneBackSchedules: fc.Arbitrary<FaultSchedule> = fc
+  .tuple(
+    faultSchedules({ only: ['restoreStore', 'replaceStore'], faultsMax: 2, withinMs: 3_000 }).filter(({ length }) => length > 0),
+    faultSchedules({ faultsMax: 4, withinMs: 3_000 }),
+  )
+  .map((schedules) => schedules.flat().sort((a, b) => a.atMs - b.atMs));
+
+/** The time at which the programs finish, unless their faults last longer, in milliseconds. */
+export const RUN_MS = 3_000;
+
+/** Runs a scenario under the schedule of one seed, without shrinking it. */
+export async function violationWithSeed({ play }: Scenario, seed: number): Promise<Violation | undefined> {
+  const [schedule = []] = fc.sample(fc.noBias(goneBackSchedules), { seed, numRuns: 1 });
+  try {
+    await replay(schedule, { play, runMs: RUN_MS });
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ViolationError)) throw error;
+    return error.run.violation;
+  }
+}

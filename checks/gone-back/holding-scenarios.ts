@@ -4,7 +4,20 @@
  */
 import { type Client, unless } from '@quorate/client/internal';
 import { oneIn, randomBelow } from '@quorate/ports';
-import { type Hold, LeaderLatch, Lease, Lock, Membership, Partitioner, PersistentNode, ReadWriteLock, Semaphore } from '@quorate/recipes';
+import {
+  Discovery,
+  type Hold,
+  LeaderLatch,
+  LeaderSelector,
+  Lease,
+  Lock,
+  Membership,
+  MultiLock,
+  Partitioner,
+  PersistentNode,
+  ReadWriteLock,
+  Semaphore,
+} from '@quorate/recipes';
 import { type Actor, type Held, Holders, type Scenario, type Stage } from '@quorate/testkit';
 import { confirm, expectView, isRejection, repeat, workThenJudge } from './effects.ts';
 
@@ -70,6 +83,56 @@ function latch(stage: Stage): Promise<void> {
   return workThenJudge(stage, async (actor) => {
     await using own = new LeaderLatch(actor.client, '/election').start();
     await repeat(actor, async () => releaseChecked(actor, await own.leadership()));
+  });
+}
+
+function selector(stage: Stage): Promise<void> {
+  return workThenJudge(stage, (actor) =>
+    repeat(actor, async () => {
+      await using own = new LeaderSelector(
+        actor.client,
+        '/election',
+        (term) => actor.pause(randomBelow(actor.random, HOLD_MS_MAX), term.signal),
+        { requeue: false },
+      ).start();
+      await own.ended();
+    }),
+  );
+}
+
+function multiLock(stage: Stage): Promise<void> {
+  const latest = new LatestHolders(stage);
+  const work = (actor: Actor): Promise<void> => {
+    const both = new MultiLock(['/p', '/q'].map((path) => new Lock(actor.client, path)));
+    return repeat(actor, async () => {
+      const holders = latest.current;
+      await using held = await both.acquire();
+      const [first] = held.holds as [Hold];
+      await keep(actor, holders, first);
+      for (const hold of held.holds) await releaseChecked(actor, hold);
+    });
+  };
+  return workThenJudge(stage, work).then(() => latest.current.judgeExclusion());
+}
+
+function discovery(stage: Stage): Promise<void> {
+  return workThenJudge(stage, async (actor) => {
+    const services = new Discovery(actor.client, '/services');
+    await using view = await services.view('mail');
+    await repeat(actor, async () => {
+      const instance = await services.register('mail', { id: actor.id, data: stage.now() });
+      await actor.pause(randomBelow(actor.random, HOLD_MS_MAX));
+      await releaseChecked(actor, instance);
+    });
+    await expectView(
+      stage,
+      actor,
+      () => view.instances,
+      async () => {
+        await using fresh = await services.view('mail');
+        return fresh.instances;
+      },
+    );
   });
 }
 
@@ -163,7 +226,10 @@ export const holdingScenarios: readonly Scenario[] = [
     },
   }),
   contest('semaphore', { permits: 2, open: (client) => async () => [await new Semaphore(client, '/permits', { permits: 2 }).acquire()] }),
+  { name: 'multi-lock', play: multiLock },
   { name: 'latch', play: latch },
+  { name: 'selector', play: selector },
+  { name: 'discovery', play: discovery },
   { name: 'membership', play: membership },
   { name: 'persistent-node', play: persistentNode },
   { name: 'partitioner', play: partitioner },

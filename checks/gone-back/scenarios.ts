@@ -18,22 +18,23 @@ export const goneBackScenarios: readonly Scenario[] = [
   ...decisionScenarios,
 ];
 
-/** Schedules in which the store goes back once or twice, among a few other faults. */
-export const goneBackSchedules: fc.Arbitrary<FaultSchedule> = fc
-  .tuple(
-    faultSchedules({ only: ['restoreStore', 'replaceStore'], faultsMax: 2, withinMs: 3_000 }).filter(({ length }) => length > 0),
-    faultSchedules({ faultsMax: 4, withinMs: 3_000 }),
-  )
-  .map((schedules) => schedules.flat().sort((a, b) => a.atMs - b.atMs));
+/** Returns schedules in which the store goes back once or twice, among a few other faults. */
+export function goneBackSchedules(servers: number): fc.Arbitrary<FaultSchedule> {
+  const losses = faultSchedules({ only: ['restoreStore', 'replaceStore'], faultsMax: 2, withinMs: RUN_MS }).filter(
+    ({ length }) => length > 0,
+  );
+  const others = faultSchedules({ servers, faultsMax: 4, withinMs: RUN_MS });
+  return fc.tuple(losses, others).map((schedules) => schedules.flat().sort((a, b) => a.atMs - b.atMs));
+}
 
 /** The time at which the programs finish, unless their faults last longer, in milliseconds. */
 export const RUN_MS = 3_000;
 
-/** Runs a scenario under the schedule of one seed, without shrinking it. */
+/** Runs a scenario on one server under the schedule of one seed, without shrinking it. */
 export async function violationWithSeed({ play }: Scenario, seed: number): Promise<Violation | undefined> {
-  const [schedule = []] = fc.sample(fc.noBias(goneBackSchedules), { seed, numRuns: 1 });
+  const [schedule = []] = fc.sample(fc.noBias(goneBackSchedules(1)), { seed, numRuns: 1 });
   try {
-    await replay(schedule, { play, runMs: RUN_MS });
+    await replay(schedule, { play, servers: 1, runMs: RUN_MS });
     return undefined;
   } catch (error) {
     if (!(error instanceof ViolationError)) throw error;

@@ -126,7 +126,8 @@ function barrier(stage: Stage): Promise<void> {
 function views(stage: Stage): Promise<void> {
   return workThenJudge(stage, async (actor) => {
     const { client, random } = actor;
-    const cache = await SubtreeCache.open(client, '/tree');
+    // If the session ends meanwhile, the error of the sync makes the program start over.
+    const cache = await SubtreeCache.open(client, '/tree').finally(() => client.sync('/'));
     const [data, names] = [lastOf(client.watchData('/tree/0')), lastOf(client.watchChildren('/tree'))];
     await repeat(actor, async () => {
       const path = `/tree/${randomBelow(random, 4)}`;

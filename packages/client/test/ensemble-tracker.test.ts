@@ -49,6 +49,15 @@ test.each([
   expect(attempts(3)).toEqual([0, 0, 0]);
 });
 
+test('the members of a lower version count, because the servers may have gone back', () => {
+  const { first, publish, attempts } = connected();
+  publish(1, 2);
+  publish(1, 3);
+  first.event('nodeDataChanged', CONFIG_PATH, 3);
+  first.reply(3, znode(formatConfig({ version: 1, voters: [1, 2] })));
+  expect(new Set(attempts(4))).toEqual(new Set([0, 1]));
+});
+
 test('followEnsemble: false reads nothing', () => {
   expect(connected({ followEnsemble: false }).first.requests).toEqual([]);
   expect(() => connected({ followEnsemble: false, rebalance: true })).toThrow('rebalance needs followEnsemble');

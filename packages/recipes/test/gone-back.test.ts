@@ -161,15 +161,20 @@ it.each([0, 1])('a lock that was released and exists again ends its session at o
 
 it(
   'a session goes on with an ephemeral that another client has made in it',
-  virtually(async (client) => {
+  virtually(async () => {
+    const connector = place.ensemble.connector();
+    let turn = 'owner';
+    // Out of its turn, a client asks for a server that does not exist.
+    const connectAs = (name: string, session?: Client['session']): Promise<Client> => {
+      const connect: typeof connector.connect = (_, handler) => connector.connect(turn === name ? 0 : 1, handler);
+      return Client.connect({ connector: { servers: 1, connect }, clock: place.clock, session });
+    };
+    const client = await connectAs('owner');
     const options = { mode: CreateMode.EPHEMERAL };
     await client.delete((await client.create('/mine', '', options)).path);
-    const connector = place.ensemble.connector();
-    let connections = 0;
-    // The heir reaches the server only once, so the client takes the session back for good.
-    const connect: typeof connector.connect = (index, handler) => connector.connect(index + connections++, handler);
-    const heir = await Client.connect({ connector: { servers: 1, connect }, clock: place.clock, session: client.session });
-    await heir.create('/mine', '', options);
+    turn = 'heir';
+    await (await connectAs('heir', client.session)).create('/mine', '', options);
+    turn = 'owner';
     for (let round = 0; round < 2; round++) {
       await client.create(`/later-${round}`, '', options);
       await putBack(await place.stores.copy());

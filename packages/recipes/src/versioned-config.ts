@@ -46,7 +46,8 @@ export interface ConfigVersion {
 /**
  * A configuration, kept as JSON in one znode, with its versions below it in `history`. Each version
  * is published exactly once, by one txn. The version numbers only grow, even if an earlier version
- * is published again. No client sees an older version after a newer one.
+ * is published again. No client sees an older version after a newer one, unless the servers go
+ * back to an earlier state.
  *
  * A caller publishes inputs of the schema, and reads its outputs, `T`.
  *

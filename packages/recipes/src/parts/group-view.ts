@@ -36,7 +36,7 @@ const PREFIX = /^_c_[0-9a-f]{32}-/;
  * The members of a group. One recursive watch keeps them up to date, so a change costs each view
  * one event and one read.
  *
- * Invariant: what is read later is newer, so `members` never goes back.
+ * Invariant: what is read later is newer, so `members` goes back only if the servers do.
  */
 export class GroupView implements AsyncDisposable {
   readonly path: string;

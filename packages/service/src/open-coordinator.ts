@@ -36,7 +36,7 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly closeTimeoutMs?: number | undefined;
   /**
    * The longest time for which an exit without `close` waits, so that the member hands over and the
-   * holds pass on. It applies to `file:` and `join`. The default is 5,000, and 0 switches it off.
+   * holds pass on. It applies to `file:` and `join`. The default is 8,000, and 0 switches it off.
    */
   readonly exitTimeoutMs?: number | undefined;
   /** The least fencing token from the next start of the server on, for `file:` and `join`. */

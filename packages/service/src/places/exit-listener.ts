@@ -9,10 +9,13 @@
  */
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import { awaitStage, Stage, uptimeMs } from './exit-stage.js';
-import { GOODBYE_MS, type ToThread } from './thread/messages.js';
+import type { ToThread } from './thread/messages.js';
 
-/** The default of `exitTimeoutMs`. It is half of the time that Docker gives a container. */
-export const EXIT_TIMEOUT_MS = 5_000;
+/** The default of `exitTimeoutMs`. Docker kills a container 10 s after SIGTERM. */
+export const EXIT_TIMEOUT_MS = 8_000;
+
+/** The longest time for which the holds wait for the hand-over. A member may wait for an heir. */
+export const RETIREMENT_MS = 2_000;
 
 /** The property that identifies our listener, even that of another copy of this package. */
 const DEPARTURES = Symbol.for('quorate.departures');
@@ -52,20 +55,19 @@ export function leaveOnExit(leaver: Leaver): () => void {
 }
 
 function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: Leaver): Departure {
-  let untilMs = 0;
+  let beganMs = 0;
   return {
     retire() {
-      untilMs = uptimeMs() + timeoutMs;
+      beganMs = uptimeMs();
       tell({ type: 'exiting' });
     },
-    // A member that waits for an heir must leave time for the sessions.
-    awaitRetired: () => void awaitStage(stage, Stage.RETIRED, untilMs - Math.min(GOODBYE_MS, timeoutMs / 2)),
+    awaitRetired: () => void awaitStage(stage, Stage.RETIRED, beganMs + Math.min(RETIREMENT_MS, timeoutMs / 2)),
     leave(freesHolds) {
       if (freesHolds) abortUser();
       tell({ type: 'exit', sessions: freesHolds ? sessions() : [] });
     },
     awaitLeft() {
-      if (awaitStage(stage, Stage.ABSENT, untilMs)) return;
+      if (awaitStage(stage, Stage.ABSENT, beganMs + timeoutMs)) return;
       log.warn({ timeoutMs }, `the process exits after ${timeoutMs} ms (exitTimeoutMs), although its server has not finished stopping`);
     },
   };

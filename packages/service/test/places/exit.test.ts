@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type JoinOptions, joinEnsemble } from '@quorate/node';
 import type { Client } from 'quorate';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { until } from '../../../../checks/harness/until.ts';
 import { openCoordinator } from '../../src/open-coordinator.js';
 import type { Plan } from '../support/exiting-service.js';
 
@@ -19,31 +20,34 @@ vi.mock('../../src/places/thread-code.js', async () => {
 });
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
-const PATIENCE = { timeout: 60_000 };
 const OPTIONS = { sessionTimeoutMs: 600_000, exitTimeoutMs: 60_000 };
 const ABORTED = 'aborted: the process exits';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-exit-'));
 const newDirectory = (): string => mkdtempSync(join(folder, 'data-'));
+const cleanUps: (() => unknown)[] = [];
 let program: string;
 beforeAll(async () => {
   program = await bundle(new URL('../support/exiting-service.ts', import.meta.url), { folder });
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(async () => {
+  await Promise.all(cleanUps.map((cleanUp) => cleanUp()));
+  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+});
 
 function start(plan: Plan) {
   const argument = JSON.stringify({ ...plan, options: { ...OPTIONS, ...plan.options } });
   const child = spawn(process.execPath, [program, argument], { stdio: ['ignore', 'pipe', 'ignore'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
+  cleanUps.push(() => child.kill('SIGKILL'));
   let output = '';
   child.stdout.on('data', (chunk) => (output += chunk));
   const ended = once(child, 'close').then(([code]) => ({ code, lines: output.split('\n').slice(0, -1) }));
-  return { child, ended, holds: () => expect.poll(() => output, PATIENCE).toContain('holds') };
+  return { child, ended, holds: () => until('the service holds its locks', () => output.includes('holds')) };
 }
 
 async function open(where: string) {
-  const coordinator = await openCoordinator(where);
-  onTestFinished(() => coordinator.close());
+  const coordinator = await openCoordinator(where, OPTIONS);
+  cleanUps.push(() => coordinator.close());
   return { isFree: () => coordinator.locks.request('lock-0', { ifAvailable: true }, (lock) => lock !== null) };
 }
 
@@ -55,7 +59,7 @@ async function memberOptions(count: number, more: Partial<JoinOptions> = {}): Pr
 
 async function joined(options: JoinOptions) {
   const result = await joinEnsemble({ ...options, handleSigterm: false, leaveTimeoutMs: 1 });
-  onTestFinished(() => result.member.close());
+  cleanUps.push(() => result.member.close());
   return result;
 }
 
@@ -65,42 +69,6 @@ async function heldLocks(client: Client): Promise<readonly string[]> {
   const holders = await Promise.all(children.map((name) => client.getChildren(`/quorate/locks/${name}`).catch(() => undefined)));
   return children.filter((_, index) => (holders[index]?.children.length ?? 0) > 0);
 }
-
-test.each<[Plan['ending'], string, number, Partial<Plan>?]>([
-  ['process.exit()', 'host', 7],
-  ['an uncaught exception', 'guest', 1],
-  ['an unhandled rejection', 'host', 1],
-  ['an exit during close()', 'guest', 7],
-  ['process.exit()', 'host in a worker', 7, { isInWorker: true }],
-])('%s in a %s of file: frees its lock, and keeps the status %i', async (ending, role, code, more) => {
-  const where = `file:${newDirectory()}`;
-  const host = role === 'guest' ? await open(where) : undefined;
-  expect(await start({ wheres: [where], ending, ...more }).ended).toEqual({ code, lines: [ABORTED] });
-  expect(await (host ?? (await open(where))).isFree()).toBe(true);
-});
-
-test('a guest whose host has died takes over, to end its session', async () => {
-  const where = `file:${newDirectory()}`;
-  const host = start({ wheres: [where], ending: 'an exit at SIGTERM', options: { root: '/other' } });
-  await host.holds();
-  const guest = start({ wheres: [where], ending: 'an exit at SIGTERM' });
-  await guest.holds();
-  host.child.kill('SIGKILL');
-  guest.child.kill('SIGTERM');
-  await guest.ended;
-  expect(await (await open(where)).isFree()).toBe(true);
-});
-
-test.each<[string, Partial<Plan>, string[], boolean]>([
-  ['a later listener runs first', { ending: 'an exit with a listener of its own' }, ['listener: held', ABORTED], true],
-  ['a listener that follows keeps the lock', { ending: 'an exit with a listener of the last moment' }, ['listener: held'], false],
-  ['exitTimeoutMs: 0 keeps the lock', { options: { exitTimeoutMs: 0 } }, [], false],
-])('%s', async (_, plan, lines, isFree) => {
-  const where = `file:${newDirectory()}`;
-  const host = await open(where);
-  expect(await start({ wheres: [where], ending: 'process.exit()', ...plan }).ended).toEqual({ code: 7, lines });
-  expect(await host.isFree()).toBe(isFree);
-});
 
 test('the coordinators of a process share one listener, which goes with the last of them', async () => {
   const counts = (): number[] => ['exit', 'newListener'].map((event) => process.listenerCount(event));
@@ -114,7 +82,43 @@ test('the coordinators of a process share one listener, which goes with the last
   await expect(openCoordinator(where, { exitTimeoutMs: Number.POSITIVE_INFINITY })).rejects.toThrow(/exitTimeoutMs/);
 });
 
-test('two of three voters exit in one process, and the third goes on without their locks', async () => {
+test.concurrent.each<[Plan['ending'], string, number, Partial<Plan>?]>([
+  ['process.exit()', 'host', 7],
+  ['an uncaught exception', 'guest', 1],
+  ['an unhandled rejection', 'host', 1],
+  ['an exit during close()', 'guest', 7],
+  ['process.exit()', 'host in a worker', 7, { isInWorker: true }],
+])('%s in a %s of file: frees its lock, and keeps the status %i', async (ending, role, code, more) => {
+  const where = `file:${newDirectory()}`;
+  const host = role === 'guest' ? await open(where) : undefined;
+  expect(await start({ wheres: [where], ending, ...more }).ended).toEqual({ code, lines: [ABORTED] });
+  expect(await (host ?? (await open(where))).isFree()).toBe(true);
+});
+
+test.concurrent('a guest whose host has died takes over, to end its session', async () => {
+  const where = `file:${newDirectory()}`;
+  const host = start({ wheres: [where], ending: 'an exit at SIGTERM', options: { root: '/other' } });
+  await host.holds();
+  const guest = start({ wheres: [where], ending: 'an exit at SIGTERM' });
+  await guest.holds();
+  host.child.kill('SIGKILL');
+  guest.child.kill('SIGTERM');
+  await guest.ended;
+  expect(await (await open(where)).isFree()).toBe(true);
+});
+
+test.concurrent.each<[string, Partial<Plan>, string[], boolean]>([
+  ['a later listener runs first', { ending: 'an exit with a listener of its own' }, ['listener: held', ABORTED], true],
+  ['a listener that follows keeps the lock', { ending: 'an exit with a listener of the last moment' }, ['listener: held'], false],
+  ['exitTimeoutMs: 0 keeps the lock', { options: { exitTimeoutMs: 0 } }, [], false],
+])('%s', async (_, plan, lines, isFree) => {
+  const where = `file:${newDirectory()}`;
+  const host = await open(where);
+  expect(await start({ wheres: [where], ending: 'process.exit()', ...plan }).ended).toEqual({ code: 7, lines });
+  expect(await host.isFree()).toBe(isFree);
+});
+
+test.concurrent('two of three voters exit in one process, and the third goes on without their locks', async () => {
   const [staying, ...leaving] = await memberOptions(3);
   const service = start({ wheres: leaving.map((join) => ({ join })), ending: 'an exit at SIGTERM' });
   const { client, member } = await joined(staying as JoinOptions);
@@ -136,21 +140,21 @@ async function startNeeded(plan: Omit<Plan, 'wheres'>) {
   return service;
 }
 
-test('an exit gives up after exitTimeoutMs, and says so', async () => {
+test.concurrent('an exit gives up after exitTimeoutMs, and says so', async () => {
   const { child, ended } = await startNeeded({ ending: 'an exit at SIGTERM', options: { exitTimeoutMs: 300 } });
   child.kill('SIGTERM');
   const gaveUp = expect.stringMatching(/exits after 300 ms/);
   expect(await ended).toEqual({ code: 7, lines: ['holds', ABORTED, ABORTED, gaveUp, gaveUp] });
 });
 
-test('a second Ctrl-C does not wait for the hand-over', async () => {
+test.concurrent('a second Ctrl-C does not wait for the hand-over', async () => {
   const { child, ended } = await startNeeded({ ending: 'the default action of a signal', options: { closeTimeoutMs: 600_000 } });
   const presses = setInterval(() => child.kill('SIGINT'), 100);
-  onTestFinished(() => clearInterval(presses));
+  child.on('exit', () => clearInterval(presses));
   expect(await ended).toEqual({ code: 130, lines: ['holds'] });
 });
 
-test('an exit during the opening waits for nobody', async () => {
+test.concurrent('an exit during the opening waits for nobody', async () => {
   const [join] = await memberOptions(3);
   expect(await start({ wheres: [{ join: join as JoinOptions }], ending: 'an exit during the opening' }).ended).toEqual({
     code: 7,

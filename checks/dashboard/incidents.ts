@@ -117,7 +117,7 @@ export async function checkMissedNight({ visit, program, folder, shoot }: Scene)
   await visit.row('skipped', 'no instance was up');
   const failure = await visit.row('failed', 'on shop-1', 'sent to <b>finance</b>', 'caused by Error: connect ECONNREFUSED');
   await failure.getByText('Stack').click();
-  await visit.sees(failure, 'at sendReport');
+  await visit.sees(failure, /at \S*sendReport/);
   await shoot('missed-night-history');
   await visit.view('Jobs');
   await visit.row('nightly report', 'missed', 'succeeded');

@@ -33,7 +33,7 @@ import { Visit } from './visit.ts';
 const { values } = parseArgs({
   options: {
     build: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'express,fastify,admin,apache' },
+    only: { type: 'string', default: 'express,fastify,admin,apache,incidents' },
     screenshots: { type: 'string' },
     chromium: { type: 'string', default: '/usr/bin/chromium' },
   },

@@ -20,6 +20,8 @@ export interface Telemetry {
   /** Runs background work, which belongs to no activity of the caller. */
   detached<T>(work: () => T): T;
   skipped(job: string, times: number): void;
+  /** Reports the end of a job's last success, in any instance. */
+  succeeded(job: string, atMs: number): void;
   /** Reports that this instance stands (0), has begun to lead (1), or has stopped (-1). */
   leading(name: string, change: -1 | 0 | 1): void;
 }

@@ -25,6 +25,7 @@ export class Metrics {
   readonly #holds: Histogram;
   readonly #jobs: Histogram;
   readonly #skipped: Counter;
+  readonly #successes: Gauge;
   readonly #leaders: Gauge;
 
   constructor(registry: Registry, source: Source) {
@@ -40,6 +41,10 @@ export class Metrics {
     this.#jobs = this.#histogram('quorate_job_run_seconds', 'Duration of the runs of a job in this instance', ['name', 'outcome']);
     const labelNames = ['name'];
     this.#skipped = this.#metric('quorate_job_skipped_total', (it) => new Counter({ ...it, labelNames, help: 'Skipped times of a job' }));
+    this.#successes = this.#metric(
+      'quorate_job_last_success_timestamp_seconds',
+      (it) => new Gauge({ ...it, labelNames, help: 'End of the last successful run of a job, in any instance' }),
+    );
     this.#leaders = this.#metric('quorate_leader', (it) => new Gauge({ ...it, labelNames, help: '1 while this instance leads' }));
   }
 
@@ -52,6 +57,10 @@ export class Metrics {
 
   skipped(name: string, times: number): void {
     this.#skipped.inc({ name }, times);
+  }
+
+  succeeded(name: string, atMs: number): void {
+    this.#successes.set({ name }, atMs / 1_000);
   }
 
   leading(name: string, change: number): void {

@@ -22,6 +22,7 @@ export function telemetryOf(sessions: Sessions, metrics: () => Metrics | undefin
     observe: (activity, name, work) => (metrics() === undefined ? tracing.observe(activity, name, work) : measure(activity, name, work)),
     detached: (work) => tracing.detached(work),
     skipped: (job, times) => metrics()?.skipped(job, times),
+    succeeded: (job, atMs) => metrics()?.succeeded(job, atMs),
     leading: (name, change) => metrics()?.leading(name, change),
     close: () => {
       tracing.close();

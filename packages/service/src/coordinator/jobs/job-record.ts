@@ -4,6 +4,7 @@
  */
 import { RecipeError } from '@quorate/recipes';
 import type { Instance } from '../context.js';
+import type { Failure } from './failure.js';
 
 /**
  * - `running`: the task has not ended.
@@ -12,13 +13,35 @@ import type { Instance } from '../context.js';
  */
 export type JobOutcome = 'running' | 'succeeded' | 'failed' | 'interrupted';
 
-export interface RunRecord extends Instance {
+/**
+ * - `overlap`: the run before had not ended.
+ * - `down`: the instance that has skipped the times had not started, and no other one took them.
+ * - `outage`: that instance had no connection.
+ * - `late`: that instance was stalled, or its clock has jumped.
+ * - `unknown`: release 0.3.0 has skipped them.
+ */
+export type SkipReason = 'overlap' | 'down' | 'outage' | 'late' | 'unknown';
+
+/** Scheduled times in a row that were skipped for one reason. */
+export interface SkipRecord {
+  readonly firstMs: number;
+  readonly lastMs: number;
+  readonly count: number;
+  readonly reason: SkipReason;
+  readonly cause?: string | undefined;
+}
+
+export interface Success {
+  readonly endedAtMs: number;
+  readonly tookMs: number;
+}
+
+export interface RunRecord extends Instance, Failure {
   readonly scheduledAtMs: number;
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly attempt: number;
   readonly outcome: JobOutcome;
-  readonly error?: string;
 }
 
 export interface JobRecord {
@@ -32,6 +55,10 @@ export interface JobRecord {
   readonly schedule?: string | undefined;
   readonly timeZone?: string | undefined;
   readonly nextMs?: number | undefined;
+  /** The times that the last step has skipped. Release 0.3.0 drops this field and the next. */
+  readonly skips?: readonly SkipRecord[] | undefined;
+  /** The last run that has succeeded; null if none has. */
+  readonly success?: Success | null | undefined;
 }
 
 const FORMAT = 1;
@@ -53,17 +80,36 @@ export function decodeRecord(path: string, text: string, isRunning: boolean): Jo
   }
   if (record?.format !== FORMAT || !hasNumbers(record))
     throw new RecipeError('INVALID_DATA', `${path} is not the record of a job in format ${FORMAT}: upgrade Quorate, or delete the znode`);
-  const { throughMs, skipped, run, schedule, timeZone } = record;
+  const { throughMs, skipped, run, schedule, timeZone, skips, success } = record;
   return {
     throughMs,
     skipped,
     schedule,
     timeZone,
+    skips: Array.isArray(skips) ? skips.filter(isSkip) : undefined,
+    success: success === null ? null : successIn(success),
     run: run?.outcome === 'running' && !isRunning ? { ...run, outcome: 'interrupted' } : run,
   };
 }
 
 function hasNumbers({ throughMs, skipped, run }: JobRecord): boolean {
-  const ofRun = run === undefined ? [] : [run?.scheduledAtMs, run?.startedAtMs, run?.attempt];
-  return [throughMs, skipped, ...ofRun].every(Number.isSafeInteger);
+  return [throughMs, skipped].every(Number.isSafeInteger) && (run === undefined || isRun(run));
+}
+
+export function isRun(run: RunRecord | null): boolean {
+  return [run?.scheduledAtMs, run?.startedAtMs, run?.attempt].every(Number.isSafeInteger);
+}
+
+export function isSkip(skip: SkipRecord | null): boolean {
+  return [skip?.firstMs, skip?.lastMs, skip?.count].every(Number.isSafeInteger);
+}
+
+export function successIn(value: unknown): Success | undefined {
+  const { endedAtMs, tookMs } = Object(value) as Success;
+  return [endedAtMs, tookMs].every(Number.isSafeInteger) ? { endedAtMs, tookMs } : undefined;
+}
+
+export function successOf(run: RunRecord | undefined): Success | undefined {
+  if (run?.outcome !== 'succeeded' || run.endedAtMs === undefined) return undefined;
+  return { endedAtMs: run.endedAtMs, tookMs: run.endedAtMs - run.startedAtMs };
 }

@@ -11,12 +11,13 @@
  * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
 import { type Client, isTransient, unless } from '@quorate/client/internal';
-import { type Acl, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
+import { type Acl, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import { onOneConnection, RecipeError, Watchpost } from '@quorate/recipes/internal';
 import { decodeRecord, encodeRecord, type JobRecord } from './job-record.js';
 
 export interface StoredJob {
   readonly record: JobRecord;
+  readonly stat: Stat;
   readonly version: number;
   readonly isRunning: boolean;
   /** The signal of the connection on which the record was read. */
@@ -44,7 +45,7 @@ export class JobStore {
     if (found === undefined) return undefined;
     const isRunning = found.stat.numChildren > 0;
     const record = decodeRecord(this.path, String(found.data), isRunning);
-    return { record, version: found.stat.version, isRunning, connection: client.connectionSignal };
+    return { record, stat: found.stat, version: found.stat.version, isRunning, connection: client.connectionSignal };
   }
 
   /** Creates the record, unless another instance has. */

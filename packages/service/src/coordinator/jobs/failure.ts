@@ -1,0 +1,74 @@
+/** Turns whatever a task has thrown into text of a bounded size. It never throws itself. */
+import { encodeUtf8 } from '@quorate/protocol/internal';
+
+/** The limits in bytes of JSON. Every instance reads them again and again with the record. */
+const ERROR_BYTES_MAX = 1_000;
+const CAUSE_BYTES_MAX = 1_000;
+const STACK_BYTES_MAX = 2_000;
+
+/** The limits on the causes, which may form a cycle, and on the characters of each. */
+const CAUSES_MAX = 5;
+const CAUSE_LENGTH_MAX = 300;
+
+export interface Failure {
+  readonly error?: string | undefined;
+  /** The causes of the error, one in each line. */
+  readonly cause?: string | undefined;
+  /** The frames of its stack. */
+  readonly stack?: string | undefined;
+}
+
+export function failureOf(thrown: unknown): Failure {
+  const causes = causesOf(thrown).map((cause) => textOf(cause).slice(0, CAUSE_LENGTH_MAX).replace(/\s+/g, ' '));
+  const stack = fieldOf(thrown, 'stack');
+  // The stack begins with the message, which may be long enough to push out every frame.
+  const frames = typeof stack === 'string' ? stack.slice(stack.indexOf('\n    at ') + 1) : '';
+  return {
+    error: clipped(textOf(thrown), ERROR_BYTES_MAX),
+    cause: clipped(causes.join('\n'), CAUSE_BYTES_MAX) || undefined,
+    stack: clipped(frames, STACK_BYTES_MAX) || undefined,
+  };
+}
+
+export function textOf(thrown: unknown): string {
+  try {
+    const text = String(thrown);
+    const message = fieldOf(thrown, 'message');
+    if (text !== '[object Object]') return text;
+    return typeof message === 'string' ? message : JSON.stringify(thrown).slice(0, ERROR_BYTES_MAX);
+  } catch {
+    return 'a value that has no text';
+  }
+}
+
+/** Returns the size of a value as JSON. */
+export function jsonBytes(value: unknown): number {
+  return encodeUtf8(JSON.stringify(value)).length;
+}
+
+/** Follows `cause`, and the `errors` of an AggregateError, the nearest first. */
+function causesOf(thrown: unknown): unknown[] {
+  const found = new Set([thrown]);
+  for (const error of found) {
+    const errors = fieldOf(error, 'errors');
+    const parts = Array.from({ length: CAUSES_MAX }, (_, index) => (typeof errors === 'object' ? fieldOf(errors, index) : undefined));
+    for (const cause of [fieldOf(error, 'cause'), ...parts]) if (cause !== undefined && found.size <= CAUSES_MAX) found.add(cause);
+  }
+  return [...found].slice(1);
+}
+
+function fieldOf(value: unknown, key: string | number): unknown {
+  try {
+    return Reflect.get(Object(value), key);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the beginning of a text that fits. JSON needs up to six bytes for a character. */
+export function clipped(text: string, bytesMax: number): string {
+  let kept = text.slice(0, bytesMax);
+  for (let excess = jsonBytes(kept) - bytesMax; excess > 0; excess = jsonBytes(kept) - bytesMax)
+    kept = kept.slice(0, -Math.ceil(excess / 6));
+  return kept;
+}

@@ -1,0 +1,97 @@
+/**
+ * One instance's part in keeping the history of a job.
+ *
+ * The history has a znode of its own: release 0.3.0 drops unknown fields of the record, and takes
+ * any child of it for a run. Only the instance that has taken a step reads and writes the history,
+ * afterwards. The others step in if that instance has died, or runs that release.
+ */
+import { type Client, isTransient, unless } from '@quorate/client/internal';
+import { isZooKeeperError, joinPath } from '@quorate/protocol';
+import { isRecipeError } from '@quorate/recipes';
+import type { Context } from '../context.js';
+import { quoted, znodeName } from '../names.js';
+import { type Birth, decodeHistory, encodeHistory, type History, merged } from './job-history.js';
+import type { Schedule } from './job-plan.js';
+import { type JobRecord, type Success, successOf } from './job-record.js';
+import type { StoredJob } from './job-store.js';
+
+/** The number of times that a write is tried while other instances are faster. */
+const WRITES_MAX = 10;
+
+export class HistoryKeeper {
+  readonly #context: Context;
+  readonly #name: string;
+  readonly #schedule: Schedule;
+  #success: Success | undefined;
+  /** The state of the record for which this instance has last stepped in. */
+  #adopted: string | undefined;
+  #hasWarned = false;
+
+  constructor(context: Context, name: string, schedule: Schedule) {
+    this.#context = context;
+    this.#name = name;
+    this.#schedule = schedule;
+  }
+
+  /** Keeps a record that nobody else will keep. Returns the record with the last success. */
+  async observe(client: Client, { record, stat, isRunning }: StoredJob, signal: AbortSignal): Promise<JobRecord> {
+    const { run, success } = record;
+    const isOrphan = success === undefined || (run?.outcome === 'interrupted' && run.endedAtMs === undefined);
+    const state = `${stat.mzxid} ${isRunning}`;
+    if (isOrphan && state !== this.#adopted) {
+      const history = await this.keep(client, stat, [record], signal);
+      this.#success = history?.success ?? this.#success;
+      this.#adopted = state;
+    }
+    return this.withSuccess(record);
+  }
+
+  /** Returns a record with the last success, and reports that to the metrics. */
+  withSuccess(record: JobRecord): JobRecord {
+    this.#success = successOf(record.run) ?? record.success ?? this.#success;
+    if (this.#success !== undefined) this.#context.telemetry.succeeded(this.#name, this.#success.endedAtMs);
+    return { ...record, success: this.#success ?? null };
+  }
+
+  /** Returns the history, with the latest step of a record. */
+  async read(client: Client, { record, stat }: StoredJob, signal: AbortSignal): Promise<History> {
+    const found = await unless('NO_NODE', client.getData(this.#path, { signal }));
+    return merged(decodeHistory(this.#path, String(found?.data ?? ''), stat), record, this.#schedule);
+  }
+
+  /** Adds records to the history. If the servers refuse that, the job goes on without. */
+  async keep(client: Client, birth: Birth, records: readonly JobRecord[], signal: AbortSignal): Promise<History | undefined> {
+    try {
+      for (let attempt = 1; ; attempt++) {
+        const history = await this.#tryToKeep(client, birth, records, signal);
+        if (history !== undefined || attempt === WRITES_MAX) return history;
+      }
+    } catch (err) {
+      const isRefusal = isZooKeeperError(err) ? !isTransient(err, 'SESSION_EXPIRED') : isRecipeError(err, 'INVALID_DATA');
+      if (!isRefusal) throw err;
+      if (!this.#hasWarned)
+        this.#context.logger.warn({ err, job: this.#name }, `the history of the job ${quoted(this.#name)} cannot be kept`);
+      this.#hasWarned = true;
+      return undefined;
+    }
+  }
+
+  get #path(): string {
+    return joinPath(joinPath(this.#context.root, 'job-history'), znodeName(this.#name));
+  }
+
+  /** Returns undefined if another instance was faster. */
+  async #tryToKeep(client: Client, birth: Birth, records: readonly JobRecord[], signal: AbortSignal): Promise<History | undefined> {
+    const path = this.#path;
+    const found = await unless('NO_NODE', client.getData(path, { signal }));
+    const before = String(found?.data ?? '');
+    const history = records.reduce((sum, record) => merged(sum, record, this.#schedule), decodeHistory(path, before, birth));
+    const text = encodeHistory(history);
+    if (text === before || history.runs.length + history.skips.length === 0) return history;
+    const written =
+      found === undefined
+        ? unless('NODE_EXISTS', client.create(path, text, { parents: true, acl: this.#context.acl, signal }))
+        : unless('NO_NODE', unless('BAD_VERSION', client.setData(path, text, { version: found.stat.version, signal })));
+    return (await written) && history;
+  }
+}

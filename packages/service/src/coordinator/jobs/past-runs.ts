@@ -1,0 +1,51 @@
+/** The past of a job, as the application sees it. */
+import { dateOf } from '../../dates.js';
+import type { Instance } from '../context.js';
+import type { History } from './job-history.js';
+import type { JobOutcome, RunRecord, SkipReason, SkipRecord } from './job-record.js';
+
+/** A run of a job, in any instance. */
+export interface PastRun {
+  readonly outcome: JobOutcome;
+  readonly scheduledAt: Date;
+  readonly startedAt: Date;
+  /** The end of the task; undefined while it runs, or if its instance has died. */
+  readonly endedAt: Date | undefined;
+  readonly instance: Instance;
+  readonly attempt: number;
+  /** The error of the task, as text. */
+  readonly error: string | undefined;
+  /** The causes of the error, one in each line; or the reason why the run was interrupted. */
+  readonly cause: string | undefined;
+  /** The frames of the error's stack. */
+  readonly stack: string | undefined;
+}
+
+/** Scheduled times in a row that did not run, for one reason. */
+export interface SkippedTimes {
+  readonly outcome: 'skipped';
+  /** The first of the times, and the last. */
+  readonly scheduledAt: Date;
+  readonly lastScheduledAt: Date;
+  /** Their number. Counting stops at 10,000. */
+  readonly count: number;
+  readonly reason: SkipReason;
+  /** The cause of an outage. */
+  readonly cause: string | undefined;
+}
+
+/** Returns the entries of a history and the run that is going on, the newest first. */
+export function entriesOf({ runs, skips }: History, last: RunRecord | undefined): (PastRun | SkippedTimes)[] {
+  const entries = [...skips.map(skippedTimesOf), ...[...runs, ...(last?.outcome === 'running' ? [last] : [])].map(pastRunOf)];
+  return entries.sort((a, b) => a.scheduledAt.getTime() - b.scheduledAt.getTime()).reverse();
+}
+
+export function pastRunOf({ outcome, scheduledAtMs, startedAtMs, endedAtMs, host, pid, attempt, error, cause, stack }: RunRecord): PastRun {
+  const times = { scheduledAt: dateOf(scheduledAtMs), startedAt: dateOf(startedAtMs) };
+  const endedAt = endedAtMs === undefined ? undefined : dateOf(endedAtMs);
+  return { outcome, ...times, endedAt, instance: { host, pid }, attempt, error, cause, stack };
+}
+
+function skippedTimesOf({ firstMs, lastMs, count, reason, cause }: SkipRecord): SkippedTimes {
+  return { outcome: 'skipped', scheduledAt: dateOf(firstMs), lastScheduledAt: dateOf(lastMs), count, reason, cause };
+}

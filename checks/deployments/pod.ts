@@ -6,7 +6,7 @@ import type { ByteChannel } from '@quorate/zab';
 import type { Host, LocalServer, LocalServerOptions, Settings, SocketHandler } from '../../packages/node/src/instance/host.ts';
 import { randomId } from '../../packages/node/src/instance/identity.ts';
 import { Instance } from '../../packages/node/src/instance/instance.ts';
-import { EXIT_TIMEOUT_MS, RETIREMENT_MS } from '../../packages/service/src/places/exit-listener.ts';
+import { EXIT_TIMEOUT_MS, STEP_SHARE } from '../../packages/service/src/places/exit-listener.ts';
 import { HostClock, SimProcess } from '../../packages/testkit/src/world/sim-process.ts';
 import type { Station } from './network.ts';
 import type { Volume } from './volume.ts';
@@ -96,7 +96,7 @@ export class Pod implements Station {
   exit(): void {
     this.#world.note(this.name, 'process.exit()', 'fault');
     this.process.enter(() => {
-      const impatience = this.process.setTimer(RETIREMENT_MS, () => this.#close());
+      const impatience = this.process.setTimer(EXIT_TIMEOUT_MS * STEP_SHARE, () => this.#close());
       this.process.setTimer(EXIT_TIMEOUT_MS, () => this.kill());
       this.instance.retire(() => {
         impatience.cancel();

@@ -14,8 +14,11 @@ import type { ToThread } from './thread/messages.js';
 /** The default of `exitTimeoutMs`. Docker kills a container 10 s after SIGTERM. */
 export const EXIT_TIMEOUT_MS = 8_000;
 
-/** The longest time for which the holds wait for the hand-over. A member may wait for an heir. */
-export const RETIREMENT_MS = 2_000;
+/**
+ * The part of that time for which the holds wait for the hand-over, and again for a server. A
+ * member may be waiting for an heir, or have no leader.
+ */
+export const STEP_SHARE = 1 / 4;
 
 /** The property that identifies our listener, even that of another copy of this package. */
 const DEPARTURES = Symbol.for('quorate.departures');
@@ -55,16 +58,17 @@ export function leaveOnExit(leaver: Leaver): () => void {
 }
 
 function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: Leaver): Departure {
+  const stepMs = Math.ceil(timeoutMs * STEP_SHARE);
   let beganMs = 0;
   return {
     retire() {
       beganMs = uptimeMs();
       tell({ type: 'exiting' });
     },
-    awaitRetired: () => void awaitStage(stage, Stage.RETIRED, beganMs + Math.min(RETIREMENT_MS, timeoutMs / 2)),
+    awaitRetired: () => void awaitStage(stage, Stage.RETIRED, beganMs + stepMs),
     leave(freesHolds) {
       if (freesHolds) abortUser();
-      tell({ type: 'exit', sessions: freesHolds ? sessions() : [] });
+      tell({ type: 'exit', sessions: freesHolds ? sessions() : [], withinMs: stepMs });
     },
     awaitLeft() {
       if (awaitStage(stage, Stage.ABSENT, beganMs + timeoutMs)) return;

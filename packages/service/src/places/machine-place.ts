@@ -9,7 +9,6 @@ import { type ExitOptions, leaveOnExit } from './exit-listener.js';
 import { newStage } from './exit-stage.js';
 import { type SplitJoin, splitJoin } from './portable-join.js';
 import { ServerThread } from './server-thread.js';
-import { GOODBYE_MS } from './thread/messages.js';
 import { code } from './thread-code.js';
 
 /** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
@@ -17,6 +16,9 @@ const FILE_SESSION_TIMEOUT_MS = 5_000;
 
 /** The time between two looks for renewed certificates. */
 const RENEWAL_CHECK_MS = 1_000;
+
+/** The longest wait for the end of the sessions if a signal ends the process. */
+const GOODBYE_MS = 2_000;
 
 interface OpenOptions {
   readonly logger?: ClientLogger | undefined;

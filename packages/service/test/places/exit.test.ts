@@ -20,7 +20,7 @@ vi.mock('../../src/places/thread-code.js', async () => {
 });
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
-const OPTIONS = { sessionTimeoutMs: 600_000, exitTimeoutMs: 60_000 };
+const OPTIONS = { sessionTimeoutMs: 600_000, exitTimeoutMs: 120_000 };
 const ABORTED = 'aborted: the process exits';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-exit-'));

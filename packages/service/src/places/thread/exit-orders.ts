@@ -3,7 +3,7 @@ import { Client, type SessionIdentity } from '@quorate/client';
 import { localConnector } from '@quorate/node/internal';
 import { Stage, setStage } from '../exit-stage.js';
 import type { Candidate } from './candidate.js';
-import { GOODBYE_MS, type ThreadData, type ToThread } from './messages.js';
+import type { ThreadData, ToThread } from './messages.js';
 
 /** Runs a candidate to its end, and keeps the stage up to date for an exit. */
 export async function runUntilExit(
@@ -19,7 +19,7 @@ export async function runUntilExit(
   listen((message) => {
     if (message.type === 'exiting') void candidate.retire().then(() => hasEnded || setStage(stage, Stage.RETIRED));
     // The candidate goes on meanwhile, because it must take over if the host has exited too.
-    if (message.type === 'exit') void closeSessions(directory, message.sessions).then(() => candidate.close());
+    if (message.type === 'exit') void closeSessions(directory, message).then(() => candidate.close());
   });
   // A blocked service would not hear that this thread has died.
   process.on('exit', end);
@@ -29,8 +29,8 @@ export async function runUntilExit(
 }
 
 /** Takes the sessions over from the service's thread, and ends them. If that fails, they expire. */
-async function closeSessions(directory: string, sessions: readonly SessionIdentity[]): Promise<void> {
-  const signal = AbortSignal.timeout(GOODBYE_MS);
+async function closeSessions(directory: string, { sessions, withinMs }: Extract<ToThread, { type: 'exit' }>): Promise<void> {
+  const signal = AbortSignal.timeout(withinMs);
   await Promise.allSettled(sessions.map((session) => closeSession(directory, session, signal)));
 }
 

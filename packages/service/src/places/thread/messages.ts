@@ -4,9 +4,6 @@ import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
 import type { Status } from './host-view.js';
 
-/** The longest wait for the end of the sessions if the process is about to end. */
-export const GOODBYE_MS = 2_000;
-
 /** The data with which a thread starts. */
 export interface ThreadData {
   /** The absolute path of the directory that the processes share. */
@@ -32,7 +29,7 @@ export type ToThread =
   | { readonly type: 'retire' | 'close' }
   /** The two steps of an exit without `close`: the hand-over, and the end. */
   | { readonly type: 'exiting' }
-  | { readonly type: 'exit'; readonly sessions: readonly SessionIdentity[] }
+  | { readonly type: 'exit'; readonly sessions: readonly SessionIdentity[]; readonly withinMs: number }
   | { readonly type: 'resolved'; readonly result: readonly string[] | Error }
   /** `index` refers to `PortableJoin.renewable`. */
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
-import { formatStore, type JoinOptions, startServer } from '@quorate/node';
+import { formatStore, type JoinOptions, localConnector, startServer } from '@quorate/node/internal';
+import { TOKENS_PATH } from '@quorate/server/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator, type Where } from '../../src/index.js';
@@ -86,6 +87,24 @@ describe('the tokens of file:', () => {
       await guest.locks.request('b', () => {});
     });
     expectRising([...tokens, await (waiting as Promise<number>), await tokenOf(guest)]);
+  });
+
+  test('go on for a request whose span the servers have forgotten', async () => {
+    const directory = newDirectory();
+    const [holder, waiter] = [await open(`file:${directory}`), await open(`file:${directory}`)];
+    await using operator = await Client.connect({ connector: localConnector(directory), sessionTimeoutMs: 30_000 });
+    const tokens: Promise<number>[] = [];
+    await holder.locks.request('a', async ({ fencingToken }) => {
+      tokens.push(Promise.resolve(fencingToken), tokenOf(waiter));
+      await expect.poll(async () => (await holder.locks.query()).pending, { timeout: 60_000 }).toHaveLength(1);
+      const since = (await operator.setData('/quorate', '')).mzxid;
+      await operator
+        .transaction()
+        .delete(TOKENS_PATH)
+        .create(TOKENS_PATH, JSON.stringify({ format: 1, since, spans: [] }))
+        .commit();
+    });
+    expectRising(await Promise.all(tokens));
   });
 
   test('are raised by minFencingToken, which is needed once', async () => {

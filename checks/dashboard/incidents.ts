@@ -100,7 +100,8 @@ export async function checkMissedNight({ visit, program, folder, shoot }: Scene)
   using instances = new Instances(program);
   const { page } = visit;
   const setup = { host: 'shop-1', where: `file:${join(folder, 'nightly')}` };
-  const missedMs = new Date(Date.now() - DAY_MS).setUTCHours(3, 0, 0, 0);
+  // The nights lie ahead, because the server keeps the real time for its events.
+  const missedMs = new Date(Date.now() + 4 * DAY_MS).setUTCHours(3, 0, 0, 0);
   for (const daysBefore of [3, 2, 1]) {
     const night = await instances.start({ ...setup, nowMs: missedMs - daysBefore * DAY_MS - 100, fails: daysBefore === 2 });
     await night.close();
@@ -116,9 +117,9 @@ export async function checkMissedNight({ visit, program, folder, shoot }: Scene)
   await page.getByRole('link', { name: 'Show its history' }).click();
   await visit.row('skipped', 'no instance was up');
   const failure = await visit.row('failed', 'on shop-1', 'sent to <b>finance</b>', 'caused by Error: connect ECONNREFUSED');
-  await failure.getByText('Stack').click();
-  await visit.sees(failure, /at \S*sendReport/);
   await shoot('missed-night-history');
+  await failure.getByText('Stack').click();
+  await failure.getByText(/at \S*sendReport/).waitFor();
   await visit.view('Jobs');
   await visit.row('nightly report', 'missed', 'succeeded');
   await shoot('missed-night-jobs');

@@ -24,10 +24,11 @@ export function toneOf(mayFail: number | null): Tone {
 
 export function HealthView({ health }: { readonly health: Health }): JSX.Element {
   const { service, mayFail, servers, warnings, events, lastKnown } = health;
+  const hasJobTrouble = warnings.some(({ job }) => job);
   return (
     <>
-      <section class={`verdict ${toneOf(mayFail)}`} aria-label="Verdict">
-        <strong>{mayFail ?? '✕'}</strong>
+      <section class={`verdict ${isAlone(health) && !hasJobTrouble ? 'green' : toneOf(mayFail)}`} aria-label="Verdict">
+        <strong>{isAlone(health) ? (hasJobTrouble ? '!' : '✓') : (mayFail ?? '✕')}</strong>
         <div>
           <h2>{headline(health)}</h2>
           <p class="muted">
@@ -42,7 +43,7 @@ export function HealthView({ health }: { readonly health: Health }): JSX.Element
       {warnings.length > 0 && (
         <ul aria-label="Warnings">
           {warnings.map(({ text, advice, job }) => (
-            <li key={text} class={`notice ${mayFail === null ? 'red' : 'amber'}`}>
+            <li key={text} class={`notice ${mayFail === null || job !== undefined ? 'red' : 'amber'}`}>
               <b>{text}</b> {advice} {job !== undefined && <JobLink path={job}>Show its history</JobLink>}
             </li>
           ))}
@@ -72,7 +73,14 @@ export function HealthView({ health }: { readonly health: Health }): JSX.Element
   );
 }
 
-function headline({ mayFail, servers }: Health): string {
+/** Returns true if one server is all that was asked for, as with `file:`, and it serves. */
+function isAlone({ service, mayFail, servers }: Health): boolean {
+  return service === undefined && mayFail !== null && servers.length === 1;
+}
+
+function headline(health: Health): string {
+  const { mayFail, servers, warnings } = health;
+  if (isAlone(health)) return `The only server is up${warnings.some(({ job }) => job) ? ', but a job is in trouble' : ''}`;
   if (mayFail !== null) return `more ${mayFail === 1 ? 'server' : 'servers'} may fail`;
   return servers.some(({ state }) => state === 'looking')
     ? 'The ensemble is down: it has no leader'

@@ -1,4 +1,4 @@
-/** Section I: a store that goes back. The level names a scenario of `check gone-back`. */
+/** Section I: a store that goes back. The level of each mutant names its scenario. */
 import type { Mutant } from '../harness/mutant.ts';
 
 const ORIGIN = 'Quorate 0.3.0';
@@ -34,6 +34,16 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
     level: 'gone-back lock',
     edits: [{ file: 'packages/client/src/session-holder.ts', find: 'auditsEphemerals: true', replace: 'auditsEphemerals: false' }],
     expects: 'Progress',
+  },
+  {
+    id: 'ephemeral-suspected',
+    title: 'an ephemeral whose create was not answered counts as one that has come back',
+    origin: 'this code',
+    level: 'recipe lock',
+    edits: [
+      { file: 'packages/client/src/machine/ephemeral-audit.ts', find: ' && reply.response.stat.czxid <= this.#knownUpTo', replace: '' },
+    ],
+    expects: 'NoFalseAlarm',
   },
   {
     id: 'loop-trusts-watch',
@@ -75,5 +85,9 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
         replace: 'once: onceOn(this.#access.client) };',
       },
     ],
+    test: {
+      file: 'packages/machine/test/znodes.test.ts',
+      name: 'stop a replica whose session survives a restore, if the log is then longer',
+    },
   },
 ];

@@ -12,5 +12,6 @@ export * from './index.js';
 export { Call } from './machine/call.js';
 export { ClientMachine } from './machine/client-machine.js';
 export { isFinal } from './machine/client-state.js';
+export { GoneBackError } from './machine/ephemeral-audit.js';
 export type { Blueprint } from './session-holder.js';
 export { EventStream } from './watches/event-stream.js';

@@ -51,7 +51,7 @@ import { CALL_BYTES_MAX, CALLS_MAX, type ClientMachineOptions } from './client-m
 import { ClientSession } from './client-session.js';
 import type { ClientState, FinalState } from './client-state.js';
 import { CloseCall } from './close-call.js';
-import { EphemeralAudit } from './ephemeral-audit.js';
+import { EphemeralAudit, GoneBackError } from './ephemeral-audit.js';
 import { Heartbeat } from './heartbeat.js';
 import { Login, type LoginFault } from './login.js';
 import { nextXid } from './xid.js';
@@ -690,8 +690,7 @@ export class ClientMachine {
   /** Ends the session, which is the only sure way to be rid of what it has given up before. */
   #onGoneBack(path: string): void {
     this.#connection?.send({ kind: 'request', xid: nextXid(this.#xid), request: { type: OpCode.closeSession } });
-    const fact = `the servers have gone back to an earlier state, in which it has the deleted ephemeral ${path}`;
-    this.#enterFinalState('EXPIRED', new Error(`the session was ended, because ${fact}`));
+    this.#enterFinalState('EXPIRED', new GoneBackError(path));
   }
 
   /** @param reason why the session has ended, if it has not timed out. */

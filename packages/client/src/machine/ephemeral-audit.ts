@@ -28,6 +28,13 @@ import { Call } from './call.js';
 /** The number of ephemerals that are remembered. A session that has more is not audited. */
 const KNOWN_MAX = 100_000;
 
+/** The reason why a client has ended its session after an audit. */
+export class GoneBackError extends Error {
+  constructor(path: string) {
+    super(`the session was ended, because the servers have gone back to an earlier state, in which it has the deleted ephemeral ${path}`);
+  }
+}
+
 export interface EphemeralAuditOptions {
   /** Sends a call on the current connection. */
   readonly send: (call: Call) => void;

@@ -6,7 +6,7 @@ import { boundController, follow } from './deadline.js';
 import { onOneConnection } from './one-connection.js';
 import { persevere } from './persevere.js';
 import type { Receipts } from './receipts.js';
-import { isRecipeError, RecipeError } from './recipe-error.js';
+import { RecipeError } from './recipe-error.js';
 
 /** The parts of a delivery. */
 interface DeliveryOptions {
@@ -44,7 +44,7 @@ export class Delivery implements AsyncDisposable {
   readonly #claim: string;
   /** The signal of the connection on which the claim was last known to be this delivery's. */
   #connection: AbortSignal;
-  /** The number of calls that are deleting the claim. */
+  /** The number of calls that are deleting the claim. A missing claim may be their work. */
   #endings = 0;
   readonly #controller = boundController();
   readonly #unfollow: () => void;
@@ -92,7 +92,7 @@ export class Delivery implements AsyncDisposable {
   async ack(operations: readonly Operation[] = []): Promise<void> {
     if (this.#state !== 'HELD') throw new RecipeError('CONFLICT', `${this.id} is ${this.#state} already`);
     try {
-      await this.#deleteClaim([{ op: 'delete', path: this.id }, ...operations]);
+      if (!(await this.#deleteClaim([{ op: 'delete', path: this.id }, ...operations]))) throw this.#lostError();
     } catch (error) {
       if (error instanceof MultiError && error.code === 'NO_NODE' && (error.path === this.#claim || error.path === this.id))
         throw this.#lostError({ cause: error });
@@ -116,7 +116,7 @@ export class Delivery implements AsyncDisposable {
       // consumer.
       await this.#deleteClaim([]);
     } catch (error) {
-      if (!isRecipeError(error, 'LOST') && !isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
+      if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
     }
   }
 
@@ -128,14 +128,19 @@ export class Delivery implements AsyncDisposable {
     await quietly(this.#client, this.release());
   }
 
-  async #deleteClaim(alongside: readonly Operation[]): Promise<void> {
-    const attempt = async (): Promise<void> => {
-      if (this.#connection.aborted && !(await this.#confirmClaim())) throw this.#lostError();
+  /** Returns false if the claim is no longer that of this delivery. Then nothing was done. */
+  async #deleteClaim(alongside: readonly Operation[]): Promise<boolean> {
+    const attempt = async (): Promise<boolean> => {
+      if (this.#connection.aborted && !(await this.#confirmClaim())) {
+        this.#controller.abort(this.#lostError());
+        return false;
+      }
       await this.#receipts.commit([{ op: 'delete', path: this.#claim }, ...alongside], this.#connection);
+      return true;
     };
     this.#endings++;
     try {
-      await persevere(this.#client, attempt);
+      return await persevere(this.#client, attempt);
     } finally {
       this.#endings--;
     }

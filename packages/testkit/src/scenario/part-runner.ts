@@ -1,5 +1,5 @@
 /** One part of a scenario, which runs in one process after another until it returns. */
-import { Client, isFinal } from '@quorate/client/internal';
+import { Client, GoneBackError, isFinal } from '@quorate/client/internal';
 import type { Random, Timer } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
 import { millis } from '../world/random-streams.js';
@@ -252,6 +252,12 @@ export class PartRunner {
       ...this.options.client,
     });
     this.#clients.push(client);
+    // A program would only start over, as after any expiry.
+    client.onState(() => {
+      const { disconnectReason: reason } = client;
+      if (reason instanceof GoneBackError && this.#run.wentBackAtMs === undefined)
+        this.#run.fail('NoFalseAlarm', `${id}: ${reason.message}`);
+    });
     await client.connected();
     return client;
   }

@@ -307,6 +307,22 @@ describe('znodes that others have touched', () => {
     }),
   );
 
+  it(
+    'stop a replica whose last entry is lost, although its name is used again while the replica looks',
+    virtually(async () => {
+      const source = gate();
+      const away = await openMachine(source.current, '/bank', bank);
+      await sleep(100);
+      source.expire();
+      const entry = `/bank/log/${(await childrenOf('/bank/log'))[0]}/entry-0000000000`;
+      // The segment counts the deleted entry, as it would count one that has just taken its name.
+      await client.delete(entry);
+      source.open();
+      await sleep(1_000);
+      expect(await failure(balanceAt(away))).toMatchObject({ code: 'FAILED', message: expect.stringMatching(/shorter/) });
+    }),
+  );
+
   it.each([
     ['longer', 1, {}],
     ['shorter', 0, {}],

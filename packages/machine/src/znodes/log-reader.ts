@@ -116,24 +116,29 @@ export class LogReader {
   /**
    * Checks that the log still has the last entry that was delivered, and the segment that was open.
    * On each new connection, the servers may have been restored from a backup, and have another
-   * history. If these znodes are missing, `catchUp` finds out why.
+   * history.
    *
    * @throws MachineError if it has not.
    */
   async checkHistory(access: Access): Promise<void> {
     const { client, layout, once } = access;
     const { head, position } = this;
+    const last = this.#last;
     // Entries that were only announced may be lost without harm.
     this.#known = position.entry;
     if (head === undefined) return;
-    const check = async (path: string, then: Creation): Promise<void> => {
-      const now = await client.exists(path, once);
-      if (now !== undefined && (now.czxid !== then.czxid || now.ctime !== then.ctime)) throw damage(access, 'the log has another history');
-    };
-    await Promise.all([
-      check(layout.segment(head.id, head.generation), this.#opening as Creation),
-      this.#last && check(layout.entry(head.id, this.#last.position), this.#last.stat),
-    ]);
+    const landmarks = [{ segment: head.generation, path: layout.segment(head.id, head.generation), creation: this.#opening as Creation }];
+    if (last !== undefined)
+      landmarks.push({ segment: last.position.segment, path: layout.entry(head.id, last.position), creation: last.stat });
+    const stats = await Promise.all(landmarks.map(({ path }) => client.exists(path, once)));
+    const { generation } = (await this.#look(access)).head;
+    for (const [at, { segment, creation }] of landmarks.entries()) {
+      const now = stats[at];
+      // Only the last two segments are kept. A missing name there may soon be given to other data.
+      if (now === undefined && segment >= generation - 1) throw damage(access, 'the log is shorter than it was');
+      if (now !== undefined && (now.czxid !== creation.czxid || now.ctime !== creation.ctime))
+        throw damage(access, 'the log has another history');
+    }
   }
 
   /** Reads the head, and then the number of entries in the current segment. */

@@ -6,6 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Coordinator, openCoordinator, type Where } from '@quorate/service';
 import { afterAll, describe, expect, test, vi } from 'vitest';
+import { lockStopped } from '../../../packages/node/src/places/host-lock.ts';
+import { installStore } from '../../../packages/node/src/places/next-store.ts';
+import { readBackup } from '../../../packages/node/src/store/backup-file.ts';
 import { freePorts } from '../../harness/free-ports.ts';
 import { fetched } from '../../harness/http.ts';
 import { Command, run, Trio } from './command.ts';
@@ -230,4 +233,23 @@ test('the data of a store that is damaged while it runs is saved as the doctor s
   renameSync(store, `${store}.old`);
   expect((await run('restore', backup, place)).code).toBe(0);
   expect(await (await (await site.start()).value('count', anything)).get()).toBe(3);
+});
+
+test('a service that starts during a restore waits for it', async () => {
+  await using site = await fileSite();
+  const [[place = ''] = []] = site.places;
+  const backup = join(newDirectory(), 'backup');
+  await (await site.start()).value('count', anything, { initial: 7 });
+  await run('backup', place, backup);
+  await site.stop();
+  site.loseDirectories();
+  const directory = place.slice('file:'.length);
+  const lock = await lockStopped(directory);
+  const errors: string[] = [];
+  const opening = openCoordinator(place, { logger: { ...OPTIONS.logger, error: (_, line) => void errors.push(line) } });
+  await expect.poll(() => errors.join(), PATIENCE).toContain('does not answer');
+  await installStore(directory, readBackup(backup), { command: 'restore', async makeWay() {} });
+  await lock[Symbol.asyncDispose]();
+  await using coordinator = await opening;
+  expect(await (await coordinator.value('count', anything)).get()).toBe(7);
 });

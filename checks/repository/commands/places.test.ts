@@ -10,7 +10,8 @@ import { readStore } from '../../../packages/node/src/store/read-store.ts';
 import { databaseOf } from '../../../packages/node/src/store/stored-database.ts';
 import { Service } from '../../../packages/node/test/support/service.ts';
 import { Authority } from '../../harness/certificates.ts';
-import { run } from './command.ts';
+import { fetched } from '../../harness/http.ts';
+import { Command, run } from './command.ts';
 
 function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-places-'));
@@ -62,6 +63,12 @@ describe('an instance', () => {
       expect(await run('recover', place)).toEqual({ code: 2, text: expect.stringContaining('recover HOST:PORT') });
       expect((await run('restore', file, place)).code).toBe(2);
     }
+    const ui = new Command('ui', directory);
+    onTestFinished(async () => void (await ui.stop()));
+    const [url] = await ui.says(/http:\S+/);
+    expect((await fetched(`${url}api/health`)).text).toMatch(/"leader":null.*read-only copy/);
+    expect((await fetched(`${url}api/znode?path=/data`)).status).toBe(200);
+    expect((await fetched(`${new URL(url).origin}/api/znode?path=/data`)).status).toBe(403);
     expect(store()).toEqual(before);
     expect(await inBackup(file, 'get', '/data')).toBe('kept\n');
   });

@@ -153,8 +153,11 @@ async function toDirectory({ directory: given, isFile }: GivenDirectory, io: Io)
   const copy = await serveCopy((await readDirectory(place)).database);
   const ways = { instance: 'the address and --name of a running instance', file: fileWord(directory) };
   const way = kind === 'instance' || kind === 'file' ? ways[kind] : 'the address of a running server';
-  io.stderr.write(`this is a read-only copy of what ${directory} has now. For the live data, or to write, give ${way}\n`);
-  return { ...copy, isPrivileged: true, label: directory };
+  const problem = `this is a read-only copy of what ${directory} has now. For the live data, or to write, give ${way}`;
+  io.stderr.write(`${problem}\n`);
+  // The health of the copy's own server must not pass for that of the place.
+  const outlook = (): Outlook => ({ service: undefined, isRunning: false, problem, report: undefined });
+  return { ...copy, connector: { ...copy.connector, outlook }, isPrivileged: true, label: directory };
 }
 
 async function toFile(directory: string, io: Io): Promise<Way> {

@@ -23,7 +23,8 @@ import { Client, inProcessConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { silent } from '../../../packages/node/src/monitoring/server-log.ts';
 import { completed, recovered, withStore } from '../../../packages/node/src/server-parts.ts';
-import { run } from './command.ts';
+import { fetched } from '../../harness/http.ts';
+import { Command, run } from './command.ts';
 
 const start = (directory: string) => startFileServer(directory, silent, new AbortController().signal);
 
@@ -108,11 +109,15 @@ describe('a stopped directory', () => {
     expect((await run('shell', directory, '--json', 'get', '/copy')).text).toContain('new');
   });
 
-  test('serves commands that run at the same time', async () => {
+  test('is served by the second of two commands when the first ends', async () => {
     const directory = await stopped();
-    expect(await Promise.all([1, 2, 3].map(async () => (await flagOf(directory)).split('\n').at(-2)))).toEqual(
-      Array(3).fill('setting 19.'),
-    );
+    const first = new Command('ui', directory);
+    await first.says(/http:/);
+    const second = new Command('ui', directory);
+    onTestFinished(async () => void (await second.stop()));
+    const [url] = await second.says(/http:\S+/);
+    await first.stop();
+    await expect.poll(async () => (await fetched(`${url}api/znode?path=/flag`)).status, { timeout: 60_000 }).toBe(200);
   });
 
   test("is not taken for a service's if a server merely has its data in a folder named store", async () => {

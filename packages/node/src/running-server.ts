@@ -56,6 +56,8 @@ export interface RunningStatus {
 
 const TICK_TIME_MS = 2_000;
 
+const BEGIN_ANEW = 'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create';
+
 /** The parts that `startServer` needs before it can create the server. */
 export interface EarlyParts {
   readonly timings?: ServerTimings | undefined;
@@ -64,6 +66,8 @@ export interface EarlyParts {
   readonly watch?: ((server: Server) => void) | undefined;
   /** Returns what the server's reports add; by default its own disk. */
   readonly surroundings?: () => Surroundings;
+  /** The step to take if the only voter has lost its store; by default that of a separate server. */
+  readonly adviceIfLost?: string;
   readonly tokens?: TokenPolicy;
 }
 
@@ -77,6 +81,7 @@ export class RunningServer {
   readonly #timings: ServerTimings | undefined;
   readonly #store: ServerStore;
   readonly #founding: FoundingOptions;
+  readonly #adviceIfLost: string;
   readonly #server: Server;
   readonly #view: ServerView;
   readonly #waiting = new Set<() => void>();
@@ -100,7 +105,11 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(config: ServerConfig, transport: Transport, { timings, store, watch, surroundings, tokens }: EarlyParts = {}) {
+  constructor(
+    config: ServerConfig,
+    transport: Transport,
+    { timings, store, watch, surroundings, adviceIfLost = BEGIN_ANEW, tokens }: EarlyParts = {},
+  ) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
     this.#config = config;
@@ -109,6 +118,7 @@ export class RunningServer {
       this.#resolveEnded = resolve;
     });
     this.#timings = timings;
+    this.#adviceIfLost = adviceIfLost;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
     this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens });
@@ -427,8 +437,7 @@ export class RunningServer {
     const { dataDir = 'the store' } = this.#config;
     this.#onFailure(
       new Error(
-        `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ` +
-          'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create',
+        `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ${this.#adviceIfLost}`,
       ),
     );
   }

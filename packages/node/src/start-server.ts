@@ -32,7 +32,7 @@ export function startServer(config: ServerConfig | OwnTransportConfig): Promise<
 /** Starts a server like `startServer`, and shows its core to `watcher`. */
 export async function startWatchedServer(
   given: ServerConfig | OwnTransportConfig,
-  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'tokens'>,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens'>,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
   if (config.dataDir !== undefined) await checkImported(config.dataDir);

@@ -16,6 +16,8 @@ import type { JoinSettings } from './join-options.js';
 
 const SESSION_TIMEOUT_TICKS_MAX = 120;
 
+const RESTORE = 'This instance was the only voter: if its data is lost for good, go on from a backup by quorate restore';
+
 interface HostParts {
   readonly files: InstanceFiles;
   readonly log: Host['log'];
@@ -111,7 +113,7 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      { watch, tokens, surroundings: this.#surroundings },
+      { watch, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
     );
     this.running = running;
     void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));

@@ -118,6 +118,8 @@ export class LeaderSelector implements AsyncDisposable {
 
   /** Runs the task as the leader. The place in line is given up only when the task has ended. */
   async #runTask(held: Hold): Promise<void> {
+    // The selector may have been closed in the moment in which it came to lead.
+    if (this.#background.signal.aborted) return;
     const ending = new AbortController();
     const unfollow = [follow(ending, held.signal), follow(ending, this.#background.signal)];
     const { path, fencingToken } = held;

@@ -102,7 +102,7 @@ export class PersistentNode implements AsyncDisposable {
       await this.#writeData(owner, options);
     } catch (error) {
       // The znode will be created again, with these data.
-      if (!isZooKeeperError(error, 'NO_NODE') && !isFinal(owner.state)) throw error;
+      if (!isFinal(owner.state)) throw error;
     }
   }
 
@@ -185,7 +185,7 @@ export class PersistentNode implements AsyncDisposable {
       if (found?.stat.ephemeralOwner !== client.sessionId) return true;
       const isReconnected = connection.aborted;
       connection = client.connectionSignal;
-      if (isReconnected && !hasSameItems(found.data, bytesOf(this.#data))) await unless('NO_NODE', this.#writeData(client, options));
+      if (isReconnected && !hasSameItems(found.data, bytesOf(this.#data))) await this.#writeData(client, options);
       return false;
     };
     await watchpost.until(this.path, isLost, (lost) => lost, options);
@@ -209,8 +209,8 @@ export class PersistentNode implements AsyncDisposable {
     const write = async (bound: CallOptions): Promise<Data> => {
       const isOwn = this.#ownedOn?.aborted === false || (await this.#isOwn(client, bound));
       const data = this.#data;
-      // Otherwise the znode will be created again, with these data.
-      if (isOwn) await client.setData(this.path, data, bound);
+      // A znode that is gone will be created again, with these data.
+      if (isOwn) await unless('NO_NODE', client.setData(this.path, data, bound));
       return data;
     };
     return onOneConnection(client, write, options);

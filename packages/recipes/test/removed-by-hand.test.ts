@@ -2,10 +2,10 @@
  * Somebody deletes the znodes of clients that wait. They stand in line again, and nobody waits for
  * ever.
  */
-import { CreateMode } from '@quorate/protocol';
+import { CreateMode, ZooKeeperError } from '@quorate/protocol';
 import type { Client } from 'quorate';
-import { beforeEach, expect, it } from 'vitest';
-import { DoubleBarrier, LeaderLatch, LeaderSelector, Partitioner, Queue } from '../src/index.js';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { DoubleBarrier, LeaderLatch, LeaderSelector, Partitioner, PersistentNode, pause, Queue } from '../src/index.js';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
 const place = virtualEnsemble();
@@ -109,3 +109,14 @@ async function blockPartition(): Promise<string> {
   for (const path of ['/p', '/p/partitions', '/p/partitions/1']) await place.client.create(path);
   return (await place.client.create('/p/partitions/1/lock-', '', { mode: CreateMode.EPHEMERAL_SEQUENTIAL })).path;
 }
+
+it('a persistent node comes back if it is removed just after its create, whose answer was lost', async () => {
+  const [client] = clients as [Client];
+  const [create, exists] = [client.create.bind(client), client.exists.bind(client)];
+  const lost = new ZooKeeperError('CONNECTION_LOSS', 'the answer was lost');
+  vi.spyOn(client, 'create').mockImplementationOnce((...args) => create(...args).then(() => Promise.reject(lost)));
+  vi.spyOn(client, 'exists').mockImplementationOnce((...args) => exists(...args).finally(() => place.client.delete('/node')));
+  const node = new PersistentNode(client, '/node', 'mine').start();
+  await place.settled(node.created().then(() => pause(place.clock, 100)));
+  expect(String((await place.settled(client.getData('/node'))).data)).toBe('mine');
+});

@@ -32,6 +32,8 @@ async function playPersistentNode(stage: Stage): Promise<void> {
     if (found !== data) stage.fail('KeptWithItsData', `${PATH} has ${found} in the end, and must have ${data}`);
     await node.close();
     await new PersistentNode(actor.client, PATH).start().close();
+    // If a connection was lost, the removal goes on in the background, or waits for the expiry.
+    if ((await readOrNothing(stage, actor.client)) !== undefined) await pause(stage.sessionTimeoutMs * 2);
     if ((await readOrNothing(stage, actor.client)) !== undefined) stage.fail('NothingLeft', `${PATH} is there after close`);
   });
   const removing = stage.spawn('remover', async ({ client, random, finishSignal, pause }) => {

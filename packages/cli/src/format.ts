@@ -11,10 +11,10 @@ reachable and none has ever belonged to an ensemble. Formatting a member's repla
 harmless, because the server copies the data of the others. A store that already has this name is
 left unchanged, so a script may format at every start.
 
-With --restore the ensemble starts from a backup of any place, as quorate backup writes it. First stop
-the servers and clients of the old ensemble. Then restore the file on at least one voter. If each
-zoo.cfg names only its own server, start the voter with the lowest sid first, and the others with
---join.
+With --restore the ensemble starts from a backup of any place (quorate backup, or GET
+/commands/snapshot on an admin port with --admin-unrestricted). First stop the servers and clients
+of the old ensemble. Then restore the file on at least one voter. If each zoo.cfg names only its own
+server, start the voter with the lowest sid first, and the others with --join.
 `;
 
 export const formatOptions = { data: { type: 'string' }, name: { type: 'string' }, restore: { type: 'string' } } as const;

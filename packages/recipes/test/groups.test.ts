@@ -1,11 +1,11 @@
 /**
- * Guarantees of groups, services, partitioners and double barriers that can be tested without
+ * Guarantees of groups, services, partitioners, selectors and double barriers that need no
  * faults.
  */
 import { CreateMode } from '@quorate/protocol';
 import type { Client } from 'quorate';
-import { describe, expect, it } from 'vitest';
-import { byKey, Discovery, DoubleBarrier, leastLoaded, Membership, Partitioner, type RecipeError } from '../src/index.js';
+import { describe, expect, it, vi } from 'vitest';
+import { byKey, Discovery, DoubleBarrier, LeaderSelector, leastLoaded, Membership, Partitioner, type RecipeError } from '../src/index.js';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
 const place = virtualEnsemble();
@@ -192,4 +192,19 @@ describe('a double barrier', () => {
     await place.settled(Promise.all(barriers.map((barrier) => barrier.leave())));
     expect(reads).toBeLessThan(6);
   });
+});
+
+it('a selector begins no task after it was closed', async () => {
+  const { client, settled } = place;
+  const task = vi.fn(async () => {});
+  const selector = new LeaderSelector(client, '/closing', task);
+  const getChildren = client.getChildren.bind(client);
+  // The listing has its answer, so the abort no longer ends the wait for the lead.
+  vi.spyOn(client, 'getChildren').mockImplementation(async (...args) => {
+    const listing = await getChildren(...args);
+    void selector.close();
+    return listing;
+  });
+  await settled(selector.start().ended());
+  expect(task).not.toHaveBeenCalled();
 });

@@ -260,18 +260,3 @@ it('a MultiLock lists its fencing tokens in the order of the paths', async () =>
   const stats = await settled(Promise.all(holds.map(({ path }) => client.exists(path))));
   expect(fencingTokens).toEqual(stats.map((stat) => stat?.czxid));
 });
-
-it('a selector begins no task after it was closed', async () => {
-  const { client, settled } = place;
-  const task = vi.fn(async () => {});
-  const selector = new LeaderSelector(client, '/closing', task);
-  const getChildren = client.getChildren.bind(client);
-  // The listing has its answer, so the abort no longer ends the wait for the lead.
-  vi.spyOn(client, 'getChildren').mockImplementation(async (...args) => {
-    const listing = await getChildren(...args);
-    void selector.close();
-    return listing;
-  });
-  await settled(selector.start().ended());
-  expect(task).not.toHaveBeenCalled();
-});

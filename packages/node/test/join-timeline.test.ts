@@ -1,6 +1,10 @@
 import { makeZxid } from '@quorate/protocol';
+import type { Server } from '@quorate/server';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Greeting } from '../src/instance/greeting.js';
+import type { Host } from '../src/instance/host.js';
+import { Lineage } from '../src/instance/lineage.js';
 import { forkOf, TERMS_MAX, type Timeline, withTerms } from '../src/instance/timeline.js';
 
 /** Epochs, each with the number of failed epochs before it, and the number of its txns. */
@@ -73,4 +77,20 @@ test('only the latest terms are kept', () => {
   const kept = withTerms(all.slice(0, 5), all.slice(3));
   expect(kept).toEqual(all.slice(2));
   expect(withTerms(kept, all)).toBe(kept);
+});
+
+test("a follower takes its leader's term even after that epoch has ended, and nobody else's", () => {
+  const [first, second] = continued(
+    START,
+    [1, 2].map((txns) => ({ skipped: 0, txns })),
+    1,
+  ) as [Timeline, Timeline];
+  const greeting = (id: string, { terms }: Timeline) => ({ id, ensemble: 'e', terms }) as Greeting;
+  const lineage = new Lineage({ name: 'shop', id: 'follower', ensemble: 'e', terms: first.terms }, {} as Host);
+  const server = { status: { serving: true, state: 'FOLLOWING', epoch: 2 }, lastZxid: second.committed } as Server;
+  lineage.observe(server, greeting('leader', first));
+  lineage.hear(greeting('other', second));
+  expect(lineage.terms).toEqual(first.terms);
+  lineage.hear(greeting('leader', second));
+  expect(lineage.terms).toEqual(second.terms);
 });

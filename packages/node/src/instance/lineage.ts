@@ -23,6 +23,8 @@ export class Lineage implements Timeline {
   committed = 0;
   readonly #host: Host;
   readonly #ensemble: string | undefined;
+  /** The last leader under which the server has served without knowing its term. */
+  #followed: { readonly id: string; readonly epoch: number } | undefined;
 
   constructor({ ensemble, terms = [] }: Identity, host: Host) {
     this.#ensemble = ensemble;
@@ -43,11 +45,20 @@ export class Lineage implements Timeline {
       const { clock, random } = this.#host;
       const term = { epoch, base: lastZxid, wallMs: clock.wallNow(), nonce: random.uint32(), isWarm: this.committed > 0 };
       this.terms = withTerms(this.terms, [term]);
-    } else if (lastEpochOf(this.terms) < epoch && leader?.terms !== undefined && lastEpochOf(leader.terms) === epoch) {
-      if (forkOf(this, timelineOf(leader)) === undefined) this.terms = withTerms(this.terms, leader.terms);
+    } else if (lastEpochOf(this.terms) < epoch && leader !== undefined) {
+      this.#followed = { id: leader.id, epoch };
+      this.hear(leader);
     }
     // A txn of a term that is not recorded yet could put the blame for a fork on the wrong side.
     if (epochOf(lastZxid) <= lastEpochOf(this.terms)) this.committed = lastZxid;
+  }
+
+  /** Takes the term of the followed leader, which may arrive after its epoch has ended. */
+  hear(other: Greeting): void {
+    const { id, ensemble, terms = [] } = other;
+    const epoch = lastEpochOf(terms);
+    if (id !== this.#followed?.id || epoch !== this.#followed.epoch || ensemble !== this.#ensemble) return;
+    if (lastEpochOf(this.terms) < epoch && forkOf(this, timelineOf(other)) === undefined) this.terms = withTerms(this.terms, terms);
   }
 
   /** Returns why this instance must give way to another one, if it must. */

@@ -224,15 +224,20 @@ export class Membership {
     else member.close(done);
   };
 
-  /** Keeps the timeline up to date. A new term may prove that this store is outdated. */
+  /** Keeps the timeline up to date. */
   #onStatus(server: Server): void {
     const lineage = this.#lineage;
-    const { terms } = lineage;
     const leader = this.member?.leader;
-    lineage.observe(server, leader);
-    if (lineage.terms !== terms) for (const other of this.directory.kin) this.#dismiss(lineage.dismissalBy(other));
+    this.#extendTimeline(() => lineage.observe(server, leader));
     const { serving, epoch } = server.status;
     if (serving && leader?.process !== undefined && lastEpochOf(lineage.terms) < epoch) this.directory.probeInstance(leader.id);
+  }
+
+  /** Runs a change of the timeline. A new term may prove that this store is outdated. */
+  #extendTimeline(extend: () => void): void {
+    const { terms } = this.#lineage;
+    extend();
+    if (this.#lineage.terms !== terms) for (const other of this.directory.kin) this.#dismiss(this.#lineage.dismissalBy(other));
   }
 
   /** Returns an instance that has served in a later epoch of the same history. */
@@ -285,6 +290,7 @@ export class Membership {
     const { host, settings, onFailure } = this.#options;
     const own = this.identity;
     if (id === own.id && address === settings.listen) return false;
+    this.#extendTimeline(() => this.#lineage.hear(other));
     this.#dismiss(this.#lineage.dismissalBy(other));
     if (this.#lineage.outdates(other)) return false;
     if (id === own.id) {

@@ -1,7 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { connectBy, readJaas } from '@quorate/connect/internal';
-export type { Outlook, ServerReport } from '@quorate/server/internal';
+export type { DiskSpace, Outlook, ServerReport } from '@quorate/server/internal';
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
 export { listenUnix } from './clients/listen-unix.js';
@@ -34,3 +34,4 @@ export { readBackup, writeBackup } from './store/backup-file.js';
 export { examineDirectory, type LiveExamination } from './store/data-directory.js';
 export { LockedDirectory } from './store/locked-directory.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';
+export { Volume } from './store/volume.js';

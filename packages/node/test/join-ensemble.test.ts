@@ -80,6 +80,13 @@ describe.concurrent('scaling', () => {
 });
 
 describe.concurrent('an instance returns', () => {
+  test('without the only store, and is advised no option of a separate server', async () => {
+    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
+    await service.stop(1);
+    rmSync(join(service.dataDir(1), 'store'), { recursive: true });
+    await expect(service.start([1])).rejects.toThrow(/says more\. This instance was the only voter: .* quorate restore$/);
+  });
+
   test('by itself if it is removed while it runs, and keeps its client', async () => {
     await using service = await founded([1], { founders: 1 });
     await service.start([2]);

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openDashboard } from '@quorate/dashboard/internal';
 import { joinEnsemble } from '@quorate/node';
-import { Client, type Connector } from 'quorate';
+import { Client, type Connector, RecipeError } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { Sessions } from '../src/coordinator/sessions.js';
 import { openCoordinator } from '../src/index.js';
+import { diskWatch } from '../src/places/thread/disk-watch.js';
 import { afterFailure, STARTING } from '../src/places/thread/host-view.js';
 import { World } from './support/world.js';
 
@@ -95,6 +97,23 @@ test("a client gives the problem of its local server instead of the connection's
   world.ensemble.crash(1);
   const failure = await world.failure(Client.connect({ connector, clock: world.clock, chroot: '/shop' }));
   expect(failure).toMatchObject({ code: 'CONNECTION_LOSS', message: expect.stringMatching(/ms: disk full$/) });
+});
+
+test.each([
+  [0, 2 ** 30, /^the disk of \/data is full: .*; no server can be reached/],
+  [2 ** 25, 2 ** 30, /^the disk of \/data is nearly full/],
+  [2 ** 25, 2 ** 26, /^no server can be reached/],
+  [0, 0, /^no server can be reached/],
+])('a disk with %i of %i bytes free is named only if it is short, and there is trouble', async (free, total, reason) => {
+  const world = await World.start();
+  const suspicion = diskWatch('/data', { space: () => ({ free, total }) })();
+  const sessions = await world.settled(Sessions.open({ connect: () => world.ensemble.connect(), suspicion, async close() {} }, {}));
+  await world.pass(100);
+  expect(sessions.problem).toBeUndefined();
+  world.ensemble.crash(1);
+  await world.pass(100);
+  expect(sessions.problem).toMatch(reason);
+  await world.settled(sessions.close(new RecipeError('DISPOSED', 'the test is over')));
 });
 
 test('a failure stays the reason while the server starts again, and hides no later one', () => {

@@ -7,8 +7,16 @@ import { idOf } from './roster.js';
 /** The free space below which a disk counts as full. */
 const FULL_BELOW_BYTES = 2 ** 20;
 
+/** The number of silent addresses that are named. */
+const SILENT_MAX = 4;
+
 /** Explains why a server does not serve, with the address and the trouble of each voter. */
-export function whyNoLeader({ sid: own, status }: Server, config: Config, directory: Directory, isFounded: boolean): string {
+export function whyNoLeader(
+  { sid: own, status, noLeaderReasons }: Server,
+  config: Config,
+  directory: Directory,
+  isFounded: boolean,
+): string {
   if (status.leader !== undefined && status.leader !== own) return `copying the data from ${nameOf(status.leader, config, directory)}`;
   if (status.leader === own) return 'this instance leads, and waits for a quorum to synchronize';
   const troubles = config.voters.flatMap((sid) => {
@@ -16,7 +24,9 @@ export function whyNoLeader({ sid: own, status }: Server, config: Config, direct
     const name = sid === own ? `this instance, voter ${sid},` : nameOf(sid, config, directory);
     if (sid !== own && !directory.isPresent(id)) return `${name} ${whyAbsent(id, directory)}`;
     const votes = sid === own ? status.votes : directory.greetingOf(id)?.process?.server?.votes;
-    return votes === false ? `${name} has a new, lost or damaged store` : [];
+    // A server has no vote, and seeks no leader, until it has read its store.
+    const doubt = sid === own && noLeaderReasons !== undefined ? '' : ', or is still reading it';
+    return votes === false ? `${name} has a new, lost or damaged store${doubt}` : [];
   });
   if (!isFounded) return ['the first election needs all founders', ...troubles].join('; ');
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
@@ -29,7 +39,13 @@ function whyAbsent(id: string, directory: Directory): string {
   const { phase = 'RUNNING', process } = directory.greetingOf(id) ?? {};
   const { free = Infinity, total = 0 } = process?.disk ?? {};
   const notes = [phase !== 'RUNNING' && 'it was shut down', total > 0 && free < FULL_BELOW_BYTES && 'its disk was full'];
-  return `does not reply (${[directory.absenceOf(id), ...notes].filter(Boolean).join(', ')})`;
+  return `does not reply (${[absenceOf(id, directory), ...notes].filter(Boolean).join(', ')})`;
+}
+
+/** Says why an instance is not present. One that was never met may be at any silent address. */
+export function absenceOf(id: string, directory: Directory): string {
+  const silent = directory.greetingOf(id) === undefined ? directory.survey.missing.slice(0, SILENT_MAX) : [];
+  return silent.length === 0 ? directory.absenceOf(id) : `it may be at ${silent.join(' or ')}`;
 }
 
 /** Explains why an instance has no sid yet. It advises a recovery only if nobody serves. */

@@ -1,6 +1,7 @@
 /** Tells people what has become of each member. It affects no decision. */
 import type { Presence } from '@quorate/server/internal';
 import type { Directory } from './directory.js';
+import { absenceOf } from './explanations.js';
 import type { Settled } from './greeting.js';
 
 /**
@@ -15,11 +16,11 @@ export function presenceOf(id: string, directory: Directory, settled: Settled | 
   const isLeaving = greeting === undefined ? settled?.leaving.includes(id) === true : greeting.phase !== 'RUNNING';
   if (!directory.isPresent(id)) {
     if (isLeaving) return { state: 'left', host };
-    return greeting === undefined && isStaying ? { state: 'serving' } : { state: 'absent', host, problem: directory.absenceOf(id) };
+    return greeting === undefined && isStaying ? { state: 'serving' } : { state: 'absent', host, problem: absenceOf(id, directory) };
   }
   if (isLeaving) return { state: 'stopping', host };
   const serves = greeting?.process === undefined ? isStaying : server?.epoch !== undefined;
   return { state: serves ? 'serving' : 'waiting', host, problem: server?.votes === false ? NO_VOTE : undefined };
 }
 
-const NO_VOTE = 'its store is new, lost or damaged';
+const NO_VOTE = 'its store is new, lost or damaged, or is still being read';

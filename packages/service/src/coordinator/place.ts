@@ -22,6 +22,8 @@ export interface Place {
   readonly hasTokenSpans?: boolean;
   /** True if its servers run apart from the service, and may have lost their data unnoticed. */
   readonly hasSeparateServers?: boolean;
+  /** A likely cause of any trouble, such as a full disk, which is no trouble by itself. */
+  readonly suspicion?: string | undefined;
   /** Stops whatever the place has started. The caller has closed its clients. Never rejects. */
   close(): Promise<void>;
 }

@@ -23,7 +23,7 @@ export class Sessions {
     this.#place = place;
     this.#outages = new Outages({
       clock: first.clock,
-      cause: () => this.#whyDisconnected,
+      cause: () => this.#withSuspicion(this.#whyDisconnected),
       onLasting: (cause) => {
         // A refusal has a line of its own.
         if (this.#refusal === undefined) logger?.warn({}, `the coordinator is not ready: ${cause}`);
@@ -69,8 +69,9 @@ export class Sessions {
   /** The deepest known reason why this instance is not ready; undefined if it is. */
   get problem(): string | undefined {
     if (this.ended.aborted) return this.ended.reason.message;
-    if (!this.isConnected) return this.#whyDisconnected;
-    return this.#place.problem ?? (this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined);
+    if (!this.isConnected) return this.#withSuspicion(this.#whyDisconnected);
+    const problem = this.#place.problem ?? (this.#client.leaseSignal.aborted ? 'the leader of the ensemble does not answer' : undefined);
+    return problem && this.#withSuspicion(problem);
   }
 
   get lastOutage(): Outage | undefined {
@@ -79,7 +80,7 @@ export class Sessions {
 
   /** Throws an error again. The bare reason of a signal gets the problem as its `cause`. */
   readonly explain = (error: unknown): never => {
-    const { problem } = this;
+    const problem = this.problem ?? this.#place.suspicion;
     throw explainAbort(error, problem === undefined ? undefined : new Error(problem));
   };
 
@@ -137,6 +138,11 @@ export class Sessions {
     // If the servers do not confirm it, the session expires.
     await this.#client.close({ signal: impatience.signal }).catch(() => {});
     timer.cancel();
+  }
+
+  #withSuspicion(problem: string): string {
+    const { suspicion } = this.#place;
+    return suspicion === undefined ? problem : `${suspicion}; ${problem}`;
   }
 
   get #whyDisconnected(): string {

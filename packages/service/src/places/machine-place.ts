@@ -99,6 +99,10 @@ class MachinePlace implements Place {
     return this.#thread.problem;
   }
 
+  get suspicion(): string | undefined {
+    return this.#thread.suspicion;
+  }
+
   async connect({ sessionTimeoutMs, logger, signal }: SessionOptions): Promise<Client> {
     const defaults = this.#join === undefined ? { sessionTimeoutMs: FILE_SESSION_TIMEOUT_MS } : this.#join.client;
     const client = await Client.connect({

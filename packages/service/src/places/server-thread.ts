@@ -3,8 +3,8 @@ import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import type { Outlook } from '@quorate/node/internal';
 import { Stage, setStage } from './exit-stage.js';
-import { STARTING, type Status } from './thread/host-view.js';
-import type { FromThread, ThreadData, ToThread } from './thread/messages.js';
+import { STARTING } from './thread/host-view.js';
+import type { FromThread, ThreadData, ThreadStatus, ToThread } from './thread/messages.js';
 
 const RESTART_PAUSE_MS = 500;
 
@@ -22,7 +22,7 @@ export class ServerThread {
   /** Resolves when a server first serves. Rejects if one fails before that. */
   readonly opened: Promise<void>;
   readonly #options: ServerThreadOptions;
-  #status: Status = { isServing: false, problem: STARTING };
+  #status: ThreadStatus = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
   #worker: Worker | undefined;
   #restart: NodeJS.Timeout | undefined;
@@ -40,6 +40,10 @@ export class ServerThread {
 
   get problem(): string | undefined {
     return this.#status.problem;
+  }
+
+  get suspicion(): string | undefined {
+    return this.#status.suspicion;
   }
 
   get outlook(): Outlook {

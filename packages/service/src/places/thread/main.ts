@@ -1,13 +1,14 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import type { EnsembleMember, JoinOptions, Logger } from '@quorate/node';
+import { type EnsembleMember, type JoinOptions, type Logger, Volume } from '@quorate/node/internal';
 import { Candidate } from './candidate.js';
+import { diskWatch } from './disk-watch.js';
 import { runUntilExit } from './exit-orders.js';
 import type { Status } from './host-view.js';
 import { hostMember } from './hosted-member.js';
 import { hostServer } from './hosted-server.js';
-import type { FromThread, PortableJoin, ThreadData, ToThread } from './messages.js';
+import type { FromThread, PortableJoin, ThreadData, ThreadStatus, ToThread } from './messages.js';
 
 /** The limit on log lines that wait for a blocked service. Further lines are dropped. */
 const UNREAD_LINES_MAX = 10_000;
@@ -59,12 +60,14 @@ function explain(status: Status): Status {
 
 /** Returns a function that posts a status if it is news. A report alone is news only at times. */
 function statusPoster(): (status: Status) => void {
-  let last: Status | undefined;
+  const suspect = diskWatch(directory, new Volume(directory));
+  let last: ThreadStatus | undefined;
   let postedAtMs = 0;
   return ({ isServing, problem, report }) => {
+    const suspicion = suspect();
     const hasNewReport = report !== undefined && performance.now() - postedAtMs >= REPORT_POST_MS;
-    if (isServing === last?.isServing && problem === last.problem && !hasNewReport) return;
-    last = { isServing, problem, report };
+    if (isServing === last?.isServing && problem === last.problem && suspicion === last.suspicion && !hasNewReport) return;
+    last = { isServing, problem, report, suspicion };
     postedAtMs = performance.now();
     post({ type: 'status', ...last });
   };

@@ -34,8 +34,13 @@ export type ToThread =
   /** `index` refers to `PortableJoin.renewable`. */
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };
 
+export interface ThreadStatus extends Status {
+  /** A likely cause of any trouble, which is no trouble by itself. */
+  readonly suspicion?: string | undefined;
+}
+
 export type FromThread =
-  | ({ readonly type: 'status' } & Status)
+  | ({ readonly type: 'status' } & ThreadStatus)
   | { readonly type: 'log'; readonly level: keyof ClientLogger; readonly fields: object; readonly message: string }
   /** The server could not start or has failed. A cloned error lacks its `code` and `name`. */
   | { readonly type: 'failed'; readonly error: Error; readonly properties: object }

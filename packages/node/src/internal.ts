@@ -32,6 +32,6 @@ export { listenAt } from './sockets/listen-port.js';
 export { listenOwned, type OwnSocket } from './sockets/own-socket.js';
 export { readBackup, writeBackup } from './store/backup-file.js';
 export { examineDirectory, type LiveExamination } from './store/data-directory.js';
-export { LockedDirectory } from './store/locked-directory.js';
+export type { LockedDirectory } from './store/locked-directory.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';
 export { Volume } from './store/volume.js';

@@ -2,11 +2,10 @@
  * Runs the server of `file:` for a command while the service is stopped. It gives way as soon as a
  * process of the service stands by, so no service depends on a terminal. Sessions survive that.
  */
-import { once } from 'node:events';
-import { rmSync } from 'node:fs';
-import { createServer, type Server, type Socket } from 'node:net';
+import { createServer, type Socket } from 'node:net';
 import { listenUnix } from '../clients/listen-unix.js';
 import { silent } from '../monitoring/server-log.js';
+import { listenOwned } from '../sockets/own-socket.js';
 import { startFileServer } from './file-server.js';
 import { type HostLock, takeHostLock } from './host-lock.js';
 import { screeningPlainUsers } from './plain-users.js';
@@ -36,8 +35,6 @@ export async function hostAsGuest(directory: string, signal: AbortSignal): Promi
 async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
   await using held = lock;
   const { clients, reports, guest } = held.sockets;
-  // A host that was killed has left its sockets behind.
-  for (const path of [clients, reports, guest]) rmSync(path, { force: true });
   await using server = await startFileServer(directory, silent, signal);
   // A service of 0.3.0 would take other fencing tokens. It is served once it is the host itself.
   await using _listener = await listenUnix(
@@ -45,16 +42,21 @@ async function serve(directory: string, lock: HostLock, signal: AbortSignal, onO
     clients,
   );
   await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
-  await using door = await listen(reports, (socket) => socket.destroy());
-  return await new Promise((end) => {
-    door.once('connection', () => end(undefined));
-    void server.ended.then(end);
-    onOpen(() => end(undefined));
+  let end!: (error?: Error) => void;
+  const ended = new Promise<Error | undefined>((resolve) => (end = resolve));
+  await using _door = await listen(reports, (socket) => {
+    socket.destroy();
+    end();
   });
+  void server.ended.then(end);
+  onOpen(() => end());
+  return await ended;
 }
 
-async function listen(path: string, onSocket: (socket: Socket) => void): Promise<Server> {
-  const server = createServer((socket) => onSocket(socket.on('error', () => {})));
-  await once(server.on('error', () => {}).listen({ path, exclusive: true }), 'listening');
-  return server;
+async function listen(path: string, onSocket: (socket: Socket) => void): Promise<AsyncDisposable> {
+  const own = await listenOwned(
+    createServer((socket) => onSocket(socket.on('error', () => {}))),
+    path,
+  );
+  return { [Symbol.asyncDispose]: () => own.close() };
 }

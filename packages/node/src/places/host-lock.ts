@@ -4,9 +4,8 @@
  */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DiskError } from '@quorate/ports';
-import { FileDisk } from '../store/file-disk.js';
 import { isLocked } from '../store/lock-probe.js';
+import type { LockedDirectory } from '../store/locked-directory.js';
 import { SOCKETS, SocketDirectory } from './socket-directory.js';
 
 /** The attempts to get the lock. Two racers may both back off, and a failing host soon lets go. */
@@ -29,16 +28,13 @@ export function hasHost(directory: string): Promise<boolean> {
 export async function takeHostLock(directory: string): Promise<HostLock | undefined> {
   for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
     const sockets = new SocketDirectory(directory);
-    const disk = FileDisk.open(sockets.path);
-    const release = async (): Promise<void> => {
-      disk.close();
-      await disk.released;
-      sockets.close();
-    };
-    const refusal = await new Promise<DiskError | undefined>((resolve) => disk.lock(resolve));
-    if (refusal === undefined) return { sockets, [Symbol.asyncDispose]: release };
-    await release();
-    if (refusal.code !== 'LOCKED') throw refusal;
+    let lock: LockedDirectory | undefined;
+    try {
+      lock = await sockets.lock();
+    } finally {
+      if (lock === undefined) sockets.close();
+    }
+    if (lock !== undefined) return { sockets, [Symbol.asyncDispose]: () => lock.release().then(() => sockets.close()) };
     await sleep(Math.random() * PAUSE_MS_MAX);
   }
   return undefined;

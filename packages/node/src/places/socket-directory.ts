@@ -1,6 +1,7 @@
 /** The folder in which the processes of a machine meet. Only their user can enter it. */
-import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { LockedDirectory } from '../store/locked-directory.js';
 
 /** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
 const PATH_BYTES_MAX = 90;
@@ -40,6 +41,23 @@ export class SocketDirectory {
     this.clients = join(short, 'clients');
     this.reports = join(short, 'reports');
     this.guest = join(short, 'guest');
+  }
+
+  /**
+   * Makes this process the host, and removes the sockets that a killed host has left behind.
+   * Returns undefined if another process has the lock.
+   */
+  async lock(): Promise<LockedDirectory | undefined> {
+    let lock: LockedDirectory | undefined;
+    try {
+      lock = await LockedDirectory.open(this.path);
+      for (const path of [this.clients, this.reports, this.guest]) rmSync(path, { force: true });
+      return lock;
+    } catch (error) {
+      await lock?.release();
+      if ((error as NodeJS.ErrnoException).code === 'LOCKED') return undefined;
+      throw error;
+    }
   }
 
   close(): void {

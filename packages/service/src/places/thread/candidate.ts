@@ -5,12 +5,11 @@
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
  * the lock from a living host, so there are never two servers on one store.
  */
-import { rmSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  LockedDirectory,
+  type LockedDirectory,
   type Logger,
   listenOwned,
   listenUnix,
@@ -84,7 +83,7 @@ export class Candidate {
   }
 
   async #takeTurn(sockets: SocketDirectory): Promise<void> {
-    const lock = await LockedDirectory.open(sockets.path).catch((error) => (error.code === 'LOCKED' ? undefined : Promise.reject(error)));
+    const lock = await sockets.lock();
     if (lock === undefined) return this.#standBy(sockets);
     this.#isHost = true;
     try {
@@ -136,8 +135,6 @@ export class Candidate {
   async #host(sockets: SocketDirectory, lock: LockedDirectory): Promise<void> {
     const { directory, purpose, log, start } = this.#options;
     const { signal } = this.#closing;
-    // A host that was killed has left its sockets behind.
-    for (const path of [sockets.clients, sockets.reports]) rmSync(path, { force: true });
     const others = new Set<Socket>();
     let listener: AsyncDisposable | undefined;
     let reports: OwnSocket | undefined;

@@ -323,6 +323,32 @@ describe('znodes that others have touched', () => {
     }),
   );
 
+  it(
+    'let a replica go on from the snapshot of another history, if it was away for too long to tell',
+    virtually(async () => {
+      const source = gate();
+      const options = { segmentBytes: 1, timeoutMs: 5_000 };
+      await (await openMachine(client, '/bank', bank, options)).submit('deposit', ONE);
+      const copy = await stores.copy();
+      // The next replica of each history gets the same number for its commands.
+      const away = await openMachine(source.current, '/bank', bank, options);
+      await away.submit('deposit', ONE);
+      const lostGeneration = (await generation('/bank')) as number;
+      source.expire();
+      await sleep(1_000);
+      await stores.putBack(ensemble, copy);
+      client = await ensemble.connect();
+      const other = await openMachine(client, '/bank', bank, options);
+      let deposits = 1;
+      for (; ((await generation('/bank')) as number) < lostGeneration + 4; deposits++) await other.submit('deposit', ONE);
+      await sleep(100);
+      source.open();
+      await balanceAt(away);
+      await away.submit('deposit', ONE);
+      expect(await balanceAt(other)).toBe(deposits + 1);
+    }),
+  );
+
   it.each([
     ['longer', 1, {}],
     ['shorter', 0, {}],

@@ -79,9 +79,8 @@ export class Sender {
       return;
     }
     const session = sessions.get(this.#session);
-    // The snapshot of a log that has gone back may lack answered commands, or the whole session.
-    const isWhole = session?.nonce === this.#nonce && session.answered + session.outcomes.length >= outbox.answered;
-    if (isWhole) return outbox.settle(session);
+    // In the snapshot of a log that has gone back, the number may be that of another replica.
+    if (session?.nonce === this.#nonce) return outbox.settle(session);
     const message = 'this replica was cut off for so long that the outcome of its command is forgotten';
     outbox.renumber(hasSkipped ? new MachineError('OUTCOME_LOST', message) : undefined);
     this.#session = this.#gapAt = 0;

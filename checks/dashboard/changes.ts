@@ -66,10 +66,10 @@ export async function checkEndSession(visit: Visit, { hosts, client }: Shop): Pr
 /** @param refusal the reason why it cannot work here. */
 export async function checkHandOver(visit: Visit, refusal?: string): Promise<void> {
   await visit.view('Health');
-  const leader = /(\S+) leads/.exec(await (await visit.verdict(/ leads/)).innerText())?.[1];
+  const leader = /· (.+) leads/.exec(await (await visit.verdict(/ leads/)).innerText())?.[1];
   await visit.press('Hand over…');
   await visit.press('Hand over');
-  if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1more.*· (?!${leader} )\\S+ leads`)));
+  if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1more.*· (?!${leader} ).+ leads`)));
   await visit.sees(visit.dialog.getByRole('alert'), refusal);
   await visit.press('Close');
 }

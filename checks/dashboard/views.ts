@@ -10,7 +10,6 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.verdict(/^1more server may fail3 of 3 voters up · .* leads/);
   await visit.sees(page.getByRole('list', { name: 'Events' }), /\d leads, in epoch/);
 
-  await visit.sees(page.getByRole('list', { name: 'Warnings' }), 'The job "exchange rates" has failed', 'the bank answers <b>503</b>');
 
   // The first click.
   await visit.view('Locks');
@@ -42,6 +41,9 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.row('nightly report', '0 3 1 1 *', 'Europe/Berlin', 'never', /in \d/);
   await visit.row('exchange rates', /on shop-\d/, 'failed', 'the bank answers <b>503</b>');
   await shoot('jobs');
+  // On the admin port, the first page has this only after the login.
+  await visit.view('Health');
+  await visit.sees(page.getByRole('list', { name: 'Warnings' }), 'The job "exchange rates" has failed', 'the bank answers <b>503</b>');
   await visit.view('Values');
   await visit.row('banner', '"<img src=x> sale"', 'version 1');
   await shoot('values');

@@ -11,7 +11,7 @@ import { aborted, boundController, follow } from './parts/deadline.js';
 import type { GroupView } from './parts/group-view.js';
 import { type Hold, runHolding } from './parts/hold.js';
 import type { ZnodeOptions } from './parts/parents.js';
-import { standAgain } from './parts/persevere.js';
+import { catchUp, standAgain } from './parts/persevere.js';
 import { RecipeError } from './parts/recipe-error.js';
 import { Watchpost } from './parts/watchpost.js';
 
@@ -139,7 +139,7 @@ export class Partitioner {
     let failure: { readonly error: unknown } | undefined;
     const lose = (): void => stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
     // The view may never show this member if its znode goes at once.
-    new Watchpost(this.#client).untilGone(joined.path, { signal: stop.signal }).then(lose, () => {});
+    this.#untilRemoved(joined, { signal: stop.signal }).then(lose, () => {});
     let isSeen = false;
     const settle = (): void => {
       const isMember = view.members.some((member) => member.joined === joined.fencingToken);
@@ -174,6 +174,12 @@ export class Partitioner {
     await Promise.all(tenures);
     for (const end of unfollow) end();
     throw failure === undefined ? stop.signal.reason : failure.error;
+  }
+
+  /** Waits until the znode of this member is gone, and rejects if its session has ended. */
+  async #untilRemoved({ path }: Joined, options: CallOptions): Promise<void> {
+    await new Watchpost(this.#client).untilGone(path, options);
+    await catchUp(this.#client, path, options);
   }
 
   #shareOf(view: GroupView): readonly string[] {

@@ -1,4 +1,4 @@
-/** One instance of a shop that serves its dashboard. It closes when it is told to, after SIGTERM. */
+/** One instance of a shop that serves its dashboard. After SIGTERM it waits to be closed. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { syncBuiltinESMExports } from 'node:module';

@@ -87,7 +87,8 @@ export function openDashboard(
       if ((await allowChanges(request)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to make changes');
     },
     monitorFor: () => monitor,
-    mayInspect: () => true,
+    // A request that began before the close must open no session after it.
+    mayInspect: () => closed === undefined,
     inspectorFor: () => inspector,
     onError(err) {
       if (inspection.logger === undefined) process.emitWarning(err instanceof Error ? err : String(err));

@@ -4,10 +4,11 @@ import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
 import { unlessAborted } from '@quorate/recipes/internal';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
-import type { Coordination, Warning } from './answers.js';
+import type { Coordination, JobDetail, Warning } from './answers.js';
 import { ApiError } from './api-error.js';
 import { readCoordination } from './coordination/coordination.js';
 import { readJobWarnings } from './coordination/job-warnings.js';
+import { readJobDetail } from './coordination/jobs.js';
 import { pathsOf, type Survey, survey } from './coordination/survey.js';
 import { IDLE_MS } from './health/health-monitor.js';
 import { OwnSession, within } from './own-session.js';
@@ -16,9 +17,10 @@ import { Reader } from './reader.js';
 import { ChildLists } from './tree/children.js';
 import { readVirtual } from './virtual-znodes.js';
 
-/** The rates that the search of the tree and the reading of its findings may cause. */
+/** The rates that the search of the tree, its findings and the warnings about jobs may cause. */
 const SURVEY_REQUESTS_PER_SECOND = 15;
 const COORDINATION_REQUESTS_PER_SECOND = 35;
+const JOB_REQUESTS_PER_SECOND = 10;
 
 const READ_MS_MAX = 10_000;
 
@@ -55,7 +57,7 @@ export class Inspector {
       const found = await this.#survey.get();
       return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
     });
-    this.#jobWarnings = new Paced(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
+    this.#jobWarnings = new Paced(clock, JOB_REQUESTS_PER_SECOND, async () => {
       const roots = root === undefined ? pathsOf(await this.#survey.get(), 'coordinator') : [root];
       const read = await this.#costed((reader) => readJobWarnings(reader, roots));
       this.#lastWarnings = read.value;
@@ -77,6 +79,12 @@ export class Inspector {
       if (known !== undefined) known.lastKnown = this.#lastKnown;
       throw known ?? error;
     }
+  }
+
+  async job(path: string): Promise<JobDetail> {
+    const found = await this.read((reader) => readJobDetail(reader, path));
+    if (found === undefined) throw new ApiError('NOT_FOUND', `there is no job at ${path}, or an ACL hides it`);
+    return found;
   }
 
   /** Returns the warnings about jobs; the last known ones if the servers are slow or fail. */

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { Health } from '../src/answers.js';
 import { assess } from '../src/health/assess.js';
 import { mayFail } from '../src/health/may-fail.js';
-import { type Reading, withOutlook } from '../src/health/probe.js';
+import { localProbes, type Reading, withOutlook } from '../src/health/probe.js';
 import { parseSrvr } from '../src/health/srvr.js';
 import { inVirtualTime } from './support/virtual.ts';
 
@@ -172,6 +172,18 @@ test('a local server is down only if its process says so, and then with its reas
   const stopped = { ...outlook, isRunning: false, problem: 'process 7 does not answer' };
   const health = assess([withOutlook({ sid: 2, state: 'silent' }, stopped)], report);
   expect([statesOf(health), health.warnings]).toMatchObject(['unknown down unknown', [{ advice: 'Process 7 does not answer.' }]]);
+});
+
+test('the open health has the states of the instances, and none of their hosts or addresses', () => {
+  const { report } = instance(UP, { instances: { 3: { state: 'absent', host: 'canary', problem: 'it may be at canary' } }, ...TWO });
+  const server = { sid: 2, reporter: { status: () => report } } as Parameters<typeof localProbes>[0];
+  const health = assess(
+    localProbes(server, true)
+      .all()
+      .map(({ reading }) => reading),
+    undefined,
+  );
+  expect([statesOf(health), JSON.stringify(health)]).toEqual(['leading following down', expect.not.stringContaining('canary')]);
 });
 
 test('servers that share a host are named by their addresses', () => {

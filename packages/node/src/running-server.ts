@@ -66,7 +66,7 @@ export interface EarlyParts {
   readonly watch?: ((server: Server) => void) | undefined;
   /** Returns what the server's reports add; by default its own disk. */
   readonly surroundings?: () => Surroundings;
-  /** The step to take if the only voter has lost its store; by default that of a separate server. */
+  /** The advice if the only voter has lost its store; by default that for a separate server. */
   readonly adviceIfLost?: string;
   readonly tokens?: TokenPolicy;
 }

@@ -39,6 +39,16 @@ test('health is open, and the tree needs an administrator, whose ACLs apply', as
   expect((await call('set', posting(SET, basic(SUPER_PROOF)))).text).toContain('--admin-allow-changes');
 });
 
+test('only an administrator gets the warnings about jobs, which have their errors', async () => {
+  const { server, call } = await started({});
+  await using client = await connect(server.clientAddress as string);
+  await client.addAuth('digest', SUPER_PROOF);
+  for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(`/shop/${folder}`);
+  await client.create('/shop/jobs/j', JSON.stringify({ run: { startedAtMs: 0, outcome: 'failed', error: 'canary' } }));
+  await expect.poll(async () => (await call('health', { headers: basic(SUPER_PROOF) })).text, { timeout: 20_000 }).toContain('canary');
+  expect(await call('health')).toMatchObject({ status: 200, text: expect.not.stringContaining('canary') });
+});
+
 test('a change needs the option and an administrator', async () => {
   const { call } = await started({ allowChanges: true });
   expect((await call('set', posting(SET))).status).toBe(401);

@@ -4,6 +4,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openDashboard } from '@quorate/dashboard/internal';
 import { expect, onTestFinished, test } from 'vitest';
+import { z } from 'zod';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { type Coordinator, openCoordinator } from '../src/index.js';
 import { START_MS, World } from './support/world.ts';
@@ -58,6 +59,21 @@ test('a job has its schedule, its last and next run, and is overdue if nobody sc
   doomed.expire();
   expect(await look(1_000)).toMatchObject({ isOverdue: false, lastRun: { outcome: 'interrupted' } });
   expect(await look(120_000)).toMatchObject({ isOverdue: true });
+});
+
+test('a value has its JSON unless it is large, and one that was never set is left out', async () => {
+  const world = await World.start();
+  const { coordinator } = await world.join();
+  for (const [name, initial] of [
+    ['a/b', 'on'],
+    ['large', 'x'.repeat(20_000)],
+  ] as const)
+    await world.settled(coordinator.value(name, z.string(), { initial }));
+  await world.settled(world.operator.create('/quorate/values/unset'));
+  expect((await world.settled(partsOf(coordinator).inspector.coordination())).values).toMatchObject([
+    { name: 'a/b', text: '"on"', version: 1 },
+    { name: 'large', text: undefined, bytes: 20_002 },
+  ]);
 });
 
 test('instances with different schedules do not fight over the record', async () => {

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { Registry } from 'prom-client';
 import { CreateMode, READ_ACL_UNSAFE } from 'quorate';
 import { expect, test, vi } from 'vitest';
-import { readJobDetail } from '../../dashboard/src/coordination/jobs.js';
 import { failureOf, jsonBytes } from '../src/coordinator/jobs/failure.js';
 import { ENTRIES_MAX, HISTORY_BYTES_MAX } from '../src/coordinator/jobs/job-history.js';
 import { nextStep } from '../src/coordinator/jobs/job-plan.js';
@@ -61,8 +60,8 @@ test('the history has the runs of all instances, their errors, and the times bet
     stack: expect.stringMatching(/^ +at .*print/),
   };
   expect((await world.settled(job.history())).at(-1)).toMatchObject({ ...failure, instance: { pid: process.pid } });
-  const shown = await world.settled(inspectorOf(member).read((reader) => readJobDetail(reader, RECORD)));
-  expect(shown?.history).toMatchObject([{ outcome: 'running' }, { reason: 'overlap', count: 2 }, { outcome: 'succeeded' }, failure]);
+  const shown = await world.settled(inspectorOf(member).job(RECORD));
+  expect(shown.history).toMatchObject([{ outcome: 'running' }, { reason: 'overlap', count: 2 }, { outcome: 'succeeded' }, failure]);
 });
 
 test('times are skipped because the service was down, or because of an outage, whose cause is kept', async () => {
@@ -138,7 +137,7 @@ test('every instance has the time of the last success, and only the one that has
   await start(registries[2]);
   await world.pass(100);
   expect(await Promise.all(registries.map(lastSuccessIn))).toEqual([2, 2, 2]);
-  expect(reads.flat().filter(([path]) => path === HISTORY)).toHaveLength(Math.floor((world.nowMs - START_MS) / 1_000));
+  expect(reads.flat().filter(([path]) => path === HISTORY)).toHaveLength(4);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** What the probe, the errors, the log and the dashboard say while a service is down. */
+/** The words of the probe, the errors, the log and the dashboard while a service is down. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

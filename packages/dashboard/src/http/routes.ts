@@ -1,8 +1,7 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
 import { pathFault } from '@quorate/protocol';
-import type { Coordination, Health, JobDetail } from '../answers.js';
+import type { Coordination, Health } from '../answers.js';
 import { ApiError } from '../api-error.js';
-import { readJobDetail } from '../coordination/jobs.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportSubtree } from '../tree/export-subtree.js';
@@ -37,7 +36,7 @@ export const reads = new Map<string, Route>([
   ['health', health],
   ['history', ({ monitor }) => monitor.history()],
   ['coordination', coordination],
-  ['job', job],
+  ['job', (call) => call.inspector().job(pathIn(call))],
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
   [
     'children',
@@ -77,13 +76,6 @@ async function health({ monitor, inspector, mayInspect }: Call): Promise<Health>
   const found = await monitor.health();
   if (found.mayFail === null || !mayInspect()) return found;
   return { ...found, warnings: [...found.warnings, ...(await inspector().jobWarnings())] };
-}
-
-async function job(call: Call): Promise<JobDetail> {
-  const path = pathIn(call);
-  const found = await call.inspector().read((reader) => readJobDetail(reader, path));
-  if (found === undefined) throw new ApiError('NOT_FOUND', `there is no job at ${path}, or an ACL hides it`);
-  return found;
 }
 
 async function coordination({ inspector, monitor }: Call): Promise<Coordination> {

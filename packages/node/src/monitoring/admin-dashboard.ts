@@ -51,7 +51,7 @@ export function adminDashboard(view: ServerView): DashboardHandler {
   const mayInspect = (request: IncomingMessage): boolean => config.admin?.unrestricted === true || 'ids' in (callerOf(view, request) ?? {});
 
   return handlerOf({
-    mayInspect,
+    mayInspect: (request) => !isClosed && mayInspect(request),
     monitorFor: (request) => (mayInspect(request) ? monitor : publicMonitor),
     checkRequest(request) {
       if ((config.admin?.unrestricted === true || isLoopback(request)) && !namesThisServer(request.headers, config))

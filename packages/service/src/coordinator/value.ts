@@ -232,7 +232,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       } catch (error) {
         // It is the coordinator that has ended the session.
         if (isZooKeeperError(error, 'SESSION_EXPIRED') && client.state !== 'EXPIRED') sessions.ended.throwIfAborted();
-        throw error;
+        return sessions.explain(error);
       }
     };
     return telemetry.observe(activity, this.#parts.name, () => withSignals([callersSignal, this.#closing.signal, sessions.ended], work));

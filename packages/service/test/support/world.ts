@@ -1,6 +1,6 @@
 /** An ensemble in virtual time, and coordinators that use it. */
 import { type Client, type ClientOptions, Client as Clients, type Clock, Ensemble, SeededRandom, VirtualClock } from 'quorate';
-import { onTestFinished } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { RestorableStores, type StoreCopy } from '../../../../checks/harness/restorable-stores.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
 
@@ -64,7 +64,10 @@ export class World {
       client = await Clients.connect({ ...settings, ...given });
       return client;
     };
-    const coordinator = await this.settled(openCoordinator({ connect }, { logger: { info() {}, warn: note, error: note }, ...options }));
+    const opening = openCoordinator({ connect }, { logger: { info() {}, warn: note, error: note }, ...options });
+    // The metrics load in real time, during which the clock must stand still.
+    if (options.registry !== undefined) await vi.dynamicImportSettled();
+    const coordinator = await this.settled(opening);
     const member = { coordinator, log, client: () => client, expire: () => void this.ensemble.expireSession(client) };
     this.#members.push(member);
     return member;

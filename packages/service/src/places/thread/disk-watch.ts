@@ -8,7 +8,7 @@ const LOOK_MS = 1_000;
 const FREE_SHARE_MIN = 0.1;
 const FREE_BYTES_MIN = 64 * 2 ** 20;
 
-/** Returns a function that says if the disk of a directory is nearly full. It may be called often. */
+/** Returns a function that says if the disk of a directory is nearly full. */
 export function diskWatch(directory: string, volume: { space(): DiskSpace | undefined }): () => string | undefined {
   let lookedAtMs = Number.NEGATIVE_INFINITY;
   let finding: string | undefined;

@@ -1,17 +1,29 @@
 /** The member of `{ join }`. */
 import { type EnsembleMember, type JoinOptions, joinWatched, type Logger } from '@quorate/node/internal';
+import type { Status } from './host-view.js';
 import type { Hosted } from './hosted.js';
 
-/** @param watch receives the member as soon as it has started. */
-export async function hostMember(
-  options: JoinOptions,
-  log: Logger,
-  signal: AbortSignal,
-  watch: (member: EnsembleMember) => void,
-): Promise<Hosted> {
+/** The member of a thread, from its start to its end. It is known long before it is ready. */
+export class MemberWatch {
+  #member: EnsembleMember | undefined;
+
+  readonly follow = (member: EnsembleMember): void => {
+    this.#member = member;
+    void member.ended.then(() => {
+      if (this.#member === member) this.#member = undefined;
+    });
+  };
+
+  explain(status: Status): Status {
+    const { problem = status.problem, report } = this.#member?.outlook ?? {};
+    return { ...status, problem, report };
+  }
+}
+
+export async function hostMember(options: JoinOptions, log: Logger, signal: AbortSignal, watch: MemberWatch): Promise<Hosted> {
   // Any program may come through a client port.
   const servesCoordinators = !(options.server?.client || options.server?.secureClient || options.server?.webSocket);
-  const { client, member } = await joinWatched({ ...options, servesCoordinators, log, signal, handleSigterm: false }, watch);
+  const { client, member } = await joinWatched({ ...options, servesCoordinators, log, signal, handleSigterm: false }, watch.follow);
   void client.close().catch(() => {});
   return {
     ended: member.ended,

@@ -1,12 +1,12 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import { type EnsembleMember, type JoinOptions, type Logger, Volume } from '@quorate/node/internal';
+import { type JoinOptions, type Logger, Volume } from '@quorate/node/internal';
 import { Candidate } from './candidate.js';
 import { diskWatch } from './disk-watch.js';
 import { runUntilExit } from './exit-orders.js';
 import type { Status } from './host-view.js';
-import { hostMember } from './hosted-member.js';
+import { hostMember, MemberWatch } from './hosted-member.js';
 import { hostServer } from './hosted-server.js';
 import type { FromThread, PortableJoin, ThreadData, ThreadStatus, ToThread } from './messages.js';
 
@@ -26,8 +26,7 @@ const listen = (listener: (message: ToThread) => void): void => void port.on('me
 
 const log = forwardingLogger();
 const options = join && restored(join);
-/** The member of this thread, from its start to its end. */
-let member: EnsembleMember | undefined;
+const watch = new MemberWatch();
 const candidate = new Candidate({
   directory,
   purpose: options === undefined ? 'file:' : `the member of "${options.name}" at ${options.listen}`,
@@ -36,7 +35,7 @@ const candidate = new Candidate({
     options === undefined
       ? hostServer(directory, log, signal, minFencingToken)
       : hostMember({ ...options, server: { minFencingToken, ...options.server } }, log, signal, watch),
-  explain,
+  explain: (status) => watch.explain(status),
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
 });
@@ -45,18 +44,6 @@ listen(({ type }) => {
   if (type === 'close') candidate.close();
 });
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
-
-function watch(started: EnsembleMember): void {
-  member = started;
-  void started.ended.then(() => {
-    if (member === started) member = undefined;
-  });
-}
-
-function explain(status: Status): Status {
-  const { problem = status.problem, report } = member?.outlook ?? {};
-  return { ...status, problem, report };
-}
 
 /** Returns a function that posts a status if it is news. A report alone is news only at times. */
 function statusPoster(): (status: Status) => void {

@@ -79,7 +79,8 @@ export const DISASTERS = {
     yield millis(random, 3_000, 10_000);
     service.promised.clear();
     for (const path of kept) service.promised.add(path);
-    const answer = yield* service.recover(pick(random, survivors));
+    // The laggard has started last, and is the worst one to ask.
+    const answer = yield* service.recover(chance(random, 500) ? (survivors.at(-1) as Pod) : pick(random, survivors));
     if (answer.heir === undefined) throw new Violated('Recovery', `quorate recover is refused: ${answer.refusal}`);
     yield* service.joined(...fresh);
     yield* service.verify();

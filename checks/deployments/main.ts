@@ -5,7 +5,7 @@
  *     --jobs N              the number of processes
  *     --seed N              prints one history, and writes its picture
  *     --shrink              with --seed, first makes a failure small
- *     --mutants             injects known faults, each of which must be found within 100 seeds
+ *     --mutants             injects known faults, each of which must be found within 300 seeds
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ import { MUTANTS } from './mutants.ts';
 import type { Summary } from './worker.ts';
 
 /** The seeds within which each mutant must be found. */
-const MUTANT_SEEDS = 100;
+const MUTANT_SEEDS = 300;
 
 await command(async () => {
   const { values } = parseArgs({

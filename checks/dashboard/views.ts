@@ -10,7 +10,6 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.verdict(/^1more server may fail3 of 3 voters up · .* leads/);
   await visit.sees(page.getByRole('list', { name: 'Events' }), /\d leads, in epoch/);
 
-
   // The first click.
   await visit.view('Locks');
   assert.equal(

@@ -90,3 +90,18 @@ test('one name and schema give one object, whose close leaves no watch', async (
   expect(await world.failure(value.get())).toMatchObject({ code: 'DISPOSED' });
   expect(await open()).not.toBe(value);
 });
+
+test('a change whose session expires says what a user of a coordinator can do, and that works', async () => {
+  const world = await World.start();
+  const { coordinator, expire } = await world.join();
+  const value = await world.settled(coordinator.value('flags', schema, { initial }));
+  const slowly = async ({ limit }: typeof initial): Promise<typeof initial> => {
+    expire();
+    await world.sleep(1_000);
+    return { limit: limit + 1 };
+  };
+  const message = expect.stringMatching(/"flags" may or may not have been changed.*read the value before you try again$/);
+  expect(await world.failure(value.update(slowly))).toMatchObject({ code: 'SESSION_EXPIRED', message });
+  expect(await world.settled(value.get())).toEqual(initial);
+  expect(await world.settled(value.update(({ limit }) => ({ limit: limit + 1 })))).toEqual({ limit: 1 });
+});

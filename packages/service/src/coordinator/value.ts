@@ -1,7 +1,7 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
 import { type CallOptions, type Client, EventStream, type StandardSchema, unless } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { checkFunction, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol/internal';
+import { checkFunction, isZooKeeperError, joinPath, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import {
   decodeValue,
   isRecipeError,
@@ -230,12 +230,22 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         this.#learn({ ...written, connection: client.connectionSignal });
         return written.value;
       } catch (error) {
+        if (!isZooKeeperError(error, 'SESSION_EXPIRED')) return sessions.explain(error);
+        if (client.state === 'EXPIRED') throw this.#expiry(error);
         // It is the coordinator that has ended the session.
-        if (isZooKeeperError(error, 'SESSION_EXPIRED') && client.state !== 'EXPIRED') sessions.ended.throwIfAborted();
-        return sessions.explain(error);
+        sessions.ended.throwIfAborted();
+        throw error;
       }
     };
     return telemetry.observe(activity, this.#parts.name, () => withSignals([callersSignal, this.#closing.signal, sessions.ended], work));
+  }
+
+  /** Replaces the client's error, which advises a new client, and does not know why it has ended. */
+  #expiry(cause: ZooKeeperError): ZooKeeperError {
+    const { problem } = this.#context.sessions;
+    const fact = `the value ${quoted(this.#parts.name)} may or may not have been changed, because the session has expired`;
+    const message = `${fact}${problem === undefined ? '' : ` (${problem})`}. The coordinator goes on: read the value before you try again`;
+    return new ZooKeeperError('SESSION_EXPIRED', message, { path: this.#path, operation: cause.operation, cause });
   }
 
   #learn(found: Copy<T>): void {

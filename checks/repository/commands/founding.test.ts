@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { connect } from '@quorate/node';
+import { Lock } from '@quorate/recipes';
 import { expect, test } from 'vitest';
 import { Trio } from './command.ts';
 
@@ -15,6 +16,12 @@ async function create(address: string, path: string): Promise<void> {
   const client = await connect(address);
   await client.create(path, 'kept');
   await client.close();
+}
+
+/** Returns the fencing token of a lock. */
+async function tokenAt(address: string): Promise<number> {
+  await using client = await connect(address);
+  return await new Lock(client, '/lock').run(({ fencingToken }) => fencingToken);
 }
 
 /** Returns the data of a znode; undefined if it is not there. */
@@ -60,6 +67,9 @@ test('a member continues alone only with --abandon-voters, and the others rejoin
   await trio.serve();
   await create(trio.clientAddress(1), '/orders');
   await trio.stop(1, 2, 3);
+  await Promise.all([1, 3].map((sid) => trio.start(sid).says(/serving as/)));
+  const lostToken = await tokenAt(trio.clientAddress(1));
+  await trio.stop(1, 3);
 
   const refusing = trio.start(2, [], [2]);
   expect(await refusing.code).toBe(1);
@@ -68,6 +78,7 @@ test('a member continues alone only with --abandon-voters, and the others rejoin
   );
   await trio.start(2, ['--abandon-voters'], [2]).says(/serving as standalone/);
   expect(await read(trio.clientAddress(2), '/orders')).toBe('kept');
+  expect(await tokenAt(trio.clientAddress(2))).toBeGreaterThan(lostToken + 2 ** 32);
   await trio.stop(2);
 
   trio.start(1);
@@ -77,6 +88,17 @@ test('a member continues alone only with --abandon-voters, and the others rejoin
   for (const sid of [1, 3]) trio.empty(sid);
   await Promise.all([going, trio.start(1), trio.start(3)].map((server) => server.says(/serving as/)));
   expect(await read(trio.clientAddress(3), '/orders')).toBe('kept');
+});
+
+test('--min-fencing-token raises the tokens, and the store keeps that', async () => {
+  await using trio = await Trio.make();
+  for (const args of [['--min-fencing-token', '3000000000000000'], []]) {
+    await trio.start(1, args, []).says(/serving as standalone/);
+    expect(await tokenAt(trio.clientAddress(1))).toBeGreaterThan(3e15);
+    await trio.stop(1);
+  }
+  const refusing = trio.start(1, ['--min-fencing-token', '9000000000000000'], []);
+  expect(await refusing.code).toBe(2);
 });
 
 test('with db.autocreate=false an empty directory founds an ensemble only if it has the file initialize', async () => {

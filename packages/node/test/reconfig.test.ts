@@ -242,6 +242,7 @@ describe('a store with a recorded configuration', () => {
     await ensemble.stopAll();
     const after = await examine();
     expect(after?.voters).toEqual([2]);
+    expect(after?.currentEpoch).toBeGreaterThan((before?.currentEpoch as number) + 256);
     expect(after?.ensembleId).not.toBe(before?.ensembleId);
   });
 

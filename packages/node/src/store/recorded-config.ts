@@ -35,6 +35,14 @@ export async function imageAtStart(storage: Storage, image: StoredImage, config:
     await checkAbandoned(recorded, config, log);
     return await leaveEnsemble(storage, image);
   }
+  // Zab itself abandons the voters of a static ensemble, which only the mark names.
+  if (
+    abandonVoters &&
+    recorded.length === 0 &&
+    image.damage === undefined &&
+    image.mark?.voters?.some((sid) => !voters.includes(sid)) === true
+  )
+    return await skipLostEpochs(storage, image);
   if (obstacle === undefined) return image;
   throw new Error(`${dataDir} ${obstacle}. Only if the others are lost for ever, go on without them by abandonVoters, or --abandon-voters`);
 }
@@ -60,6 +68,13 @@ async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<Stor
   await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
   await completed((done) => storage.installSnapshot(snapshot, [], done));
   return { ...image, mark, acceptedEpoch, snapshot, runs: [] };
+}
+
+/** Passes the epochs that the abandoned voters may have had, so that no zxid is used again. */
+async function skipLostEpochs(storage: Storage, image: StoredImage): Promise<StoredImage> {
+  const acceptedEpoch = epochAfterLoss(databaseOf(image).tree, image.acceptedEpoch, realClock.wallNow());
+  await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
+  return { ...image, acceptedEpoch };
 }
 
 /** Returns the image of a founder's store that has the readable data of a member's store. */

@@ -16,6 +16,16 @@ import { bundleWithKerberos } from './secured-server.ts';
 const REALM = 'KAZOOTEST.ORG';
 const SUITE_MS_MAX = 180_000;
 
+/**
+ * A plugin of pytest that lets `start` return to its checks before the login begins. kazoo reports
+ * CONNECTED first. If a refusal then comes before the test's thread runs, `start` raises a timeout.
+ */
+const LATE_LOGIN = `import time
+from kazoo.protocol.connection import ConnectionHandler
+login = ConnectionHandler._authenticate_with_sasl
+ConnectionHandler._authenticate_with_sasl = lambda *args: time.sleep(0.25) or login(*args)
+`;
+
 export const kazooSuite: Part = ({ folder, scene }) =>
   scene("kazoo's 6 tests of DIGEST-MD5 and GSSAPI pass", async () => runSuite(await bundleWithKerberos(folder)));
 
@@ -26,6 +36,7 @@ async function runSuite(program: string): Promise<void> {
     kdc.keytab('client', 'client');
     const serve = `exec '${process.execPath}' '${program}' serve "$file" --host 127.0.0.1`;
     writeFileSync(join(kdc.folder, 'java'), `#!/bin/sh\nfor file; do :; done\nJVMFLAGS="$*" ${serve}\n`, { mode: 0o755 });
+    writeFileSync(join(kdc.folder, 'late_login.py'), LATE_LOGIN);
     const env = {
       ...process.env,
       ...kdc.env,
@@ -37,7 +48,7 @@ async function runSuite(program: string): Promise<void> {
       ZOOKEEPER_CLUSTER_SIZE: '1',
       ZOOKEEPER_PORT_OFFSET: String((await freePorts(1))[0]),
     };
-    const args = ['-B', '-m', 'pytest', '-q', '-p', 'no:cacheprovider', '--pyargs', 'kazoo.tests.test_sasl'];
+    const args = ['-B', '-m', 'pytest', '-q', '-p', 'no:cacheprovider', '-p', 'late_login', '--pyargs', 'kazoo.tests.test_sasl'];
     const { stdout } = await promisify(execFile)('/usr/bin/python3', args, { env, cwd: kdc.folder, timeout: SUITE_MS_MAX }).catch(
       (error: Error & { stdout: string }) => assert.fail(`${error.message}\n${error.stdout}`),
     );

@@ -1,4 +1,4 @@
-/** What people do to the directory of a store while it is in use. */
+/** The things that people do to the directory of a store while it is in use. */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -35,9 +35,16 @@ export function clockToken(wallMs: number): number {
  */
 export function epochAfterLoss(tree: DataTree, epoch: number, wallMs: number): number {
   const ageMs = Math.min(Math.max(0, wallMs - lastChangeMs(tree)), AGE_MS_MAX);
-  const gap = RESTORE_EPOCHS_MIN + Math.ceil(EPOCHS_PER_ROOT_SECOND * Math.sqrt(ageMs / 1_000));
+  const gap = RESTORE_EPOCHS_MIN + rootAbove(EPOCHS_PER_ROOT_SECOND * EPOCHS_PER_ROOT_SECOND * (ageMs / 1_000));
   const wanted = Math.max(epoch, epochOf(clockToken(wallMs) as Zxid)) + gap;
   return Math.max(epoch, Math.min(wanted, EPOCH_MAX - SPARE_EPOCHS));
+}
+
+/** Returns the square root, rounded up. `Math.sqrt` may differ between engines. */
+function rootAbove(square: number): number {
+  let root = 0;
+  while (root * root < square) root++;
+  return root;
 }
 
 function lastChangeMs(tree: DataTree): number {

@@ -6,7 +6,7 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
 }
 
 const DISK = 'packages/node/src/store/file-disk.ts';
-const FLUSH = `this.#flush((error) => callback(error ?? this.#owner.lostLock(), undefined))`;
+const FLUSH = `this.#flush((error) => callback(error ?? this.#owner.lostPlace(), undefined))`;
 const RECOVERY = 'packages/log/src/recovery.ts';
 
 /** Bugs that only `--trace` can find, because the page cache survives a killed process. */

@@ -118,6 +118,25 @@ describe('a FileDisk', () => {
       await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
   });
 
+  test('notices a change after a quiet time, too', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    const file = await call<DiskFile>((done) => disk.create('a', done));
+    await call((done) => file.write(0, Uint8Array.of(1), done));
+    for (const untilMs = performance.now() + 100; performance.now() < untilMs; ) await call((done) => file.flush(done));
+    rmSync(join(directory, 'a'));
+    await expect(call((done) => file.flush(done))).rejects.toThrow('a was removed or overwritten');
+  });
+
+  test('goes on after it has removed a file that it was just opening', async () => {
+    const disk = await locked(newDirectory());
+    for (let round = 0; round < 20; round++) {
+      (await call<DiskFile>((done) => disk.create('a', done))).close();
+      await Promise.allSettled([call((done) => disk.open('a', done)), call((done) => disk.remove('a', done))]);
+    }
+    await expect(call((done) => disk.flushDirectory(done))).resolves.toBeUndefined();
+  });
+
   test('goes on after a backup program has read, linked or touched its files', async () => {
     const directory = newDirectory();
     const disk = await locked(directory);

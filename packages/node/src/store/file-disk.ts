@@ -4,8 +4,9 @@ import { join, resolve } from 'node:path';
 import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, realClock } from '@quorate/ports';
 import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
+import { DirectoryGuard } from './directory-guard.js';
 import { isLockName } from './directory-lock.js';
-import { diskError, tampered } from './disk-errors.js';
+import { diskError } from './disk-errors.js';
 import { LockedDirectory } from './locked-directory.js';
 import { Volume } from './volume.js';
 import { type OpenFile, WrittenFiles } from './written-files.js';
@@ -39,8 +40,7 @@ export class FileDisk implements Disk {
   readonly #volume: Volume;
   #locked: LockedDirectory | undefined;
   readonly #written = new WrittenFiles();
-  /** The change by somebody else after which this disk refuses every change of its own. */
-  #tampering: DiskError | undefined;
+  #guard: DirectoryGuard | undefined;
   readonly #open = new Set<File>();
   /** The number of calls in progress. A closed disk releases its lock when this reaches zero. */
   #outstanding = 0;
@@ -83,6 +83,7 @@ export class FileDisk implements Disk {
 
   async #acquireLock(): Promise<void> {
     this.#locked = await LockedDirectory.open(this.#directory);
+    this.#guard = new DirectoryGuard(this.#locked, this.#written);
     if (!fs.existsSync(join(this.#anchor, DATA_FILE))) await this.#locked.syncParents();
   }
 
@@ -98,7 +99,9 @@ export class FileDisk implements Disk {
   }
 
   create(name: string, done: Answered<DiskFile>): void {
-    this.#call<DiskFile>(name, done, (callback) => this.#change(callback, () => this.#openFile(name, 'wx+', callback)));
+    this.#call<DiskFile>(name, done, (callback) =>
+      unless(this.#guard?.checkContents(), callback, () => this.#openFile(name, 'wx+', callback)),
+    );
   }
 
   open(name: string, done: Answered<DiskFile>): void {
@@ -125,10 +128,10 @@ export class FileDisk implements Disk {
     const opened: OpenFile = { path: join(this.#directory, name), descriptor, dev, ino };
     const file = new File(descriptor, {
       call: (done, begin) => this.#call(name, done, begin),
-      change: (callback, begin) => this.#change(callback, begin),
+      change: (callback, begin) => unless(this.#guard?.checkBeforeWrite(), callback, begin),
       onWriting: () => this.#written.forget(opened.path),
       onWritten: (offset, bytes) => this.#written.note(opened, offset, bytes),
-      lostLock: () => this.#lostLock(),
+      lostPlace: () => this.#lostPlace(),
       // Another call, such as the flush of a snapshot, could keep the device busy for a long time.
       budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),
       isClosed: () => this.#closed,
@@ -144,7 +147,7 @@ export class FileDisk implements Disk {
 
   remove(name: string, done: Finished): void {
     this.#call<undefined>(name, done as Answered<undefined>, (callback) =>
-      this.#change(callback, () => {
+      unless(this.#guard?.checkContents(), callback, () => {
         this.#written.remove(join(this.#directory, name));
         fs.unlink(join(this.#anchor, name), (error) => callback(error, undefined));
       }),
@@ -153,7 +156,7 @@ export class FileDisk implements Disk {
 
   flushDirectory(done: Finished): void {
     this.#call<undefined>(undefined, done as Answered<undefined>, (callback) =>
-      fs.fsync(this.#locked?.descriptor as number, (error) => callback(error ?? this.#lostLock(), undefined)),
+      fs.fsync(this.#locked?.descriptor as number, (error) => callback(error ?? this.#lostPlace(), undefined)),
     );
   }
 
@@ -179,18 +182,9 @@ export class FileDisk implements Disk {
     return this.#locked?.anchor ?? this.#directory;
   }
 
-  /** Begins a change, unless it could damage what somebody else has put into the directory. */
-  #change(callback: Callback<never>, begin: () => void): void {
-    const changed = this.#lostLock() === null ? this.#written.findChanged() : undefined;
-    if (changed !== undefined) this.#tampering = tampered(`${changed} was removed or overwritten`);
-    if (this.#tampering === undefined) begin();
-    else process.nextTick(callback, this.#tampering, undefined);
-  }
-
-  /** Returns an error if another process may have the directory. A flush then proves nothing. */
-  #lostLock(): DiskError | null {
-    this.#tampering ??= this.#locked?.loss();
-    return this.#tampering ?? null;
+  /** Returns an error if the next start would not find this store. A flush then proves nothing. */
+  #lostPlace(): DiskError | null {
+    return this.#guard?.checkEntries() ?? null;
   }
 
   /**
@@ -212,13 +206,19 @@ export class FileDisk implements Disk {
 
 type Callback<T> = (error: Error | null, result: T | undefined) => void;
 
+/** Begins a change, unless it could damage what somebody else has put into the directory. */
+function unless(tampering: DiskError | undefined, callback: Callback<never>, begin: () => void): void {
+  if (tampering === undefined) begin();
+  else process.nextTick(callback, tampering, undefined);
+}
+
 interface FileOwner {
   call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void;
   /** Calls `begin` if the file may be changed, and else passes the error to `callback`. */
   change(callback: Callback<never>, begin: () => void): void;
   onWriting(): void;
   onWritten(offset: number, bytes: Uint8Array): void;
-  lostLock(): DiskError | null;
+  lostPlace(): DiskError | null;
   /** Returns the budget for the current call, or undefined if it must not block. */
   budget(): BlockingBudget | undefined;
   /** Returns true if the disk is closed, so that results are no longer needed. */
@@ -329,7 +329,7 @@ class File implements DiskFile {
 
   flush(done: Finished): void {
     this.#call<undefined>(done as Answered<undefined>, (callback) =>
-      this.#flush((error) => callback(error ?? this.#owner.lostLock(), undefined)),
+      this.#flush((error) => callback(error ?? this.#owner.lostPlace(), undefined)),
     );
   }
 

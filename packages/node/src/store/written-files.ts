@@ -16,14 +16,14 @@ export interface OpenFile extends Pick<Stats, 'dev' | 'ino'> {
 }
 
 export class WrittenFiles {
-  /** The open files that the store has not removed. */
-  readonly #files = new Set<OpenFile>();
+  /** The open files that the store has not removed, each with true if it has written to it. */
+  readonly #files = new Map<OpenFile, boolean>();
   /** The start of the last write, by the paths of the files that are not being written. */
   readonly #samples = new Map<string, { readonly file: OpenFile; readonly offset: number; readonly bytes: Uint8Array }>();
   readonly #found = Buffer.alloc(SAMPLE_BYTES);
 
   open(file: OpenFile): void {
-    this.#files.add(file);
+    this.#files.set(file, false);
   }
 
   close(file: OpenFile): void {
@@ -32,7 +32,7 @@ export class WrittenFiles {
   }
 
   remove(path: string): void {
-    for (const file of this.#files) if (file.path === path) this.close(file);
+    for (const file of this.#files.keys()) if (file.path === path) this.close(file);
   }
 
   /** Stops watching a file while the store itself writes to it. */
@@ -41,13 +41,20 @@ export class WrittenFiles {
   }
 
   note(file: OpenFile, offset: number, bytes: Uint8Array): void {
-    if (this.#files.has(file)) this.#samples.set(file.path, { file, offset, bytes: new Uint8Array(bytes.subarray(0, SAMPLE_BYTES)) });
+    if (!this.#files.has(file)) return;
+    this.#files.set(file, true);
+    this.#samples.set(file.path, { file, offset, bytes: new Uint8Array(bytes.subarray(0, SAMPLE_BYTES)) });
+  }
+
+  /** Returns a path that has lost its written file. The store may remove what it only reads. */
+  findMoved(): string | undefined {
+    for (const [file, isWritten] of this.#files) if (isWritten && !isSameFile(file.path, file)) return file.path;
+    return undefined;
   }
 
   /** Returns the path of a file that no longer has what was last written to it. */
-  findChanged(): string | undefined {
-    for (const { file, offset, bytes } of this.#samples.values())
-      if (!isSameFile(file.path, file) || !this.#has(file, offset, bytes)) return file.path;
+  findOverwritten(): string | undefined {
+    for (const { file, offset, bytes } of this.#samples.values()) if (!this.#has(file, offset, bytes)) return file.path;
     return undefined;
   }
 

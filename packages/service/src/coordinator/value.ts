@@ -240,7 +240,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     return telemetry.observe(activity, this.#parts.name, () => withSignals([callersSignal, this.#closing.signal, sessions.ended], work));
   }
 
-  /** Replaces the client's error, which advises a new client, and does not know why it has ended. */
+  /** Replaces the client's error, which advises a new client and lacks the deepest cause. */
   #expiry(cause: ZooKeeperError): ZooKeeperError {
     const { problem } = this.#context.sessions;
     const fact = `the value ${quoted(this.#parts.name)} may or may not have been changed, because the session has expired`;

@@ -1,0 +1,77 @@
+/**
+ * Notices that somebody else has changed the directory of a store
+ * (docs/decisions/what-a-store-can-tell.md). It runs for each write, so it makes few system calls.
+ */
+import { type Stats, statSync } from 'node:fs';
+import type { DiskError } from '@quorate/ports';
+import { tampered } from './disk-errors.js';
+import type { LockedDirectory } from './locked-directory.js';
+import type { WrittenFiles } from './written-files.js';
+
+/** The time for which a look at the contents is trusted. No copy of a store is made faster. */
+const TRUST_MS = 1;
+
+/** The longest time in which two changes get one ctime: with fractions of a second, and without. */
+const GRAIN_MS = { fine: 20, coarse: 2_000 };
+
+export class DirectoryGuard {
+  readonly #directory: LockedDirectory;
+  readonly #written: WrittenFiles;
+  /** The first change that was found. Every later look reports it. */
+  #tampering: DiskError | undefined;
+  #readAtMs = Number.NEGATIVE_INFINITY;
+  #seen: Stats | undefined;
+  /** The time after which a further change of an entry must give another ctime. */
+  #distinctFromMs = 0;
+  /** True if the entries were found intact after that time. */
+  #isSettled = false;
+
+  constructor(directory: LockedDirectory, written: WrittenFiles) {
+    this.#directory = directory;
+    this.#written = written;
+  }
+
+  /** Returns an error if the directory, its lock or a written file is no longer in its place. */
+  checkEntries(): DiskError | undefined {
+    if (this.#tampering === undefined && this.#mayHaveChanged())
+      this.#tampering = this.#directory.loss() ?? changeOf(this.#written.findMoved());
+    return this.#tampering;
+  }
+
+  /** Checks the entries, and that no written file was overwritten in its place. */
+  checkContents(): DiskError | undefined {
+    this.#readAtMs = performance.now();
+    this.#tampering = this.checkEntries() ?? changeOf(this.#written.findOverwritten());
+    return this.#tampering;
+  }
+
+  /** Checks the contents, unless that has only just been done. */
+  checkBeforeWrite(): DiskError | undefined {
+    return performance.now() - this.#readAtMs < TRUST_MS ? this.#tampering : this.checkContents();
+  }
+
+  #mayHaveChanged(): boolean {
+    const nowMs = performance.now();
+    const [before, found] = [this.#seen, statOf(this.#directory.path)];
+    if (found === undefined || found.ctimeMs !== before?.ctimeMs || found.ino !== before.ino) {
+      this.#seen = found;
+      this.#distinctFromMs = performance.now() + GRAIN_MS[(found?.ctimeMs ?? 0) % 1_000 === 0 ? 'coarse' : 'fine'];
+      this.#isSettled = false;
+    }
+    if (this.#isSettled) return false;
+    this.#isSettled = nowMs > this.#distinctFromMs;
+    return true;
+  }
+}
+
+function changeOf(path: string | undefined): DiskError | undefined {
+  return path === undefined ? undefined : tampered(`${path} was removed or overwritten`);
+}
+
+function statOf(path: string): Stats | undefined {
+  try {
+    return statSync(path);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,8 +1,8 @@
 /** The load of a pod: it creates one znode after another at its local server. */
 import type { Clock } from '@quorate/ports';
-import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage, type Zxid } from '@quorate/protocol';
+import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
 import type { ClientPort, Server } from '@quorate/server';
-import { decodeSpans, NO_SPANS, TOKENS_PATH, tokenOf } from '@quorate/server/internal';
+import { spansIn, tokenOf } from '@quorate/server/internal';
 
 const WRITE_EVERY_MS = 400;
 const SESSION_TIMEOUT_MS = 10_000;
@@ -66,12 +66,6 @@ export class Writer {
   #onMessage(message: ServerMessage, server: Server): void {
     this.#isFree = true;
     if (message.kind !== 'reply' || message.err !== ErrorCode.OK) return;
-    this.#options.onAcknowledged({ path: this.#path, token: tokenAt(server, message.zxid), fence: this.#fence });
+    this.#options.onAcknowledged({ path: this.#path, token: tokenOf(spansIn(server.tree), message.zxid), fence: this.#fence });
   }
-}
-
-/** Returns the token of a zxid, as a coordinator computes it. */
-function tokenAt({ tree }: Server, zxid: Zxid): number {
-  const node = tree.find(TOKENS_PATH);
-  return tokenOf(node === undefined ? NO_SPANS : decodeSpans(tree.data(node), tree.stat(node).mzxid), zxid);
 }

@@ -11,7 +11,7 @@ export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
 export { serverMessageBytes } from './connections/message-bytes.js';
 export { epochAfterLoss } from './fencing/first-epoch.js';
-export { lastTokenIn, type TokenPolicy } from './fencing/token-keeper.js';
+export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
 export * from './index.js';
 export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
+import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
 import type { Logger } from '../monitoring/server-log.js';
 import type { RunningServer } from '../running-server.js';
 import { startWatchedServer } from '../start-server.js';
@@ -27,11 +28,11 @@ export async function startFileServer(
   signal: AbortSignal,
   { minFencingToken, hasPlainUsers = () => false }: FileTokens = {},
 ): Promise<RunningServer> {
-  if (existsSync(join(directory, 'instance.json')))
+  if (existsSync(join(directory, IDENTITY_FILE)))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
   const interrupted = interruptedCommand(directory);
   if (interrupted !== undefined) throw new Error(interruptionAdvice(directory, interrupted));
-  const dataDir = join(directory, 'store');
+  const dataDir = join(directory, STORE);
   // The data is as private as the socket, even in a directory that other users can enter.
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   let hasServed = false;

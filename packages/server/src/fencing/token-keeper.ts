@@ -55,7 +55,7 @@ export function lastTokenIn(tree: DataTree): number {
   return tokenOf(spansIn(tree), tree.lastZxid);
 }
 
-function spansIn(tree: DataTree): TokenSpans {
+export function spansIn(tree: DataTree): TokenSpans {
   const node = tree.find(TOKENS_PATH);
   return node === undefined ? NO_SPANS : decodeSpans(tree.data(node), tree.stat(node).mzxid);
 }

@@ -71,8 +71,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HOLD,
-        find: 'this.#unfollow = follow(this.#controller, safe());',
-        replace: 'this.#unfollow = follow(this.#controller, undefined);',
+        find: 'deriveSignal(...safe)',
+        replace: 'deriveSignal()',
       },
     ],
     expects: 'Exclusion',
@@ -183,7 +183,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEASE,
-        find: '      this.release().catch(() => {});\n',
+        find: '    this.release().catch(() => {});\n',
         replace: '      inner.release().catch(() => {});\n',
       },
       {

@@ -9,6 +9,7 @@ export { explainAbort, LoginError, messagesOf } from './connection/failure-reaso
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
 export * from './index.js';
+export { checkedController } from './lease/checked-signal.js';
 export { Call } from './machine/call.js';
 export { ClientMachine } from './machine/client-machine.js';
 export { isFinal } from './machine/client-state.js';

@@ -168,7 +168,7 @@ export abstract class SessionHolder {
    * answered for too long: two thirds of the session timeout after the client has sent the last
    * request that a leader has answered. Its reason is a ZooKeeperError CONNECTION_LOSS or
    * SESSION_EXPIRED. If the process stalled or the machine slept, the signal aborts before any
-   * call resolves.
+   * call resolves, and as soon as `aborted`, `reason` or `throwIfAborted` is used.
    *
    * An aborted signal stays aborted. Read this property again for the next signal, which is good
    * once a leader has answered.

@@ -3,7 +3,7 @@
 import type { CallOptions, Client } from '@quorate/client';
 import { checkFunction, checkOptions } from '@quorate/protocol/internal';
 import { Background } from './parts/background.js';
-import { follow } from './parts/deadline.js';
+import { deriveSignal } from './parts/derived-signal.js';
 import { type CandidateOptions, Electorate } from './parts/electorate.js';
 import { Hold, runHolding } from './parts/hold.js';
 import { isUpgrading, type UpgradeOptions } from './parts/rolling-upgrade.js';
@@ -120,16 +120,9 @@ export class LeaderSelector implements AsyncDisposable {
   async #runTask(held: Hold): Promise<void> {
     // The selector may have been closed in the moment in which it came to lead.
     if (this.#background.signal.aborted) return;
-    const ending = new AbortController();
-    const unfollow = [follow(ending, held.signal), follow(ending, this.#background.signal)];
+    const ending = deriveSignal(held.signal, this.#background.signal);
     const { path, fencingToken } = held;
-    const term = new Hold({
-      client: this.#client,
-      path,
-      fencingToken,
-      safe: () => (held.signal.aborted ? held.signal : ending.signal),
-      giveUp: () => held.release(),
-    });
+    const term = new Hold({ client: this.#client, path, fencingToken, safe: [ending.signal, held.signal], giveUp: () => held.release() });
     try {
       await this.#task(term);
     } catch (error) {
@@ -139,7 +132,7 @@ export class LeaderSelector implements AsyncDisposable {
       if (!this.#isAsked) void Promise.reject(error);
       throw error;
     } finally {
-      for (const stop of unfollow) stop();
+      ending.unfollow();
     }
   }
 }

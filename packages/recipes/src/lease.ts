@@ -1,10 +1,9 @@
 /** A lock that is held for a limited time. */
 
-import type { Client } from '@quorate/client';
+import { type Client, checkedController } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { checkMs } from '@quorate/protocol/internal';
 import { Lock, type LockOptions } from './lock.js';
-import { follow } from './parts/deadline.js';
 import { Hold, runHolding } from './parts/hold.js';
 import type { AcquireOptions } from './parts/line-lock.js';
 import { RecipeError } from './parts/recipe-error.js';
@@ -82,20 +81,24 @@ export class LeaseHold extends Hold {
   /** @internal */
   constructor(client: Client, inner: Hold, durationMs: number) {
     const { path, fencingToken, signal } = inner;
-    const timeOver = new AbortController();
+    // `super` reads the signal, before the fields of this class exist.
+    let check = (): void => {};
+    const timeOver = checkedController(() => check());
     super({
       ...{ client, path, fencingToken },
-      safe: () => (inner.signal.aborted ? inner.signal : timeOver.signal),
+      safe: [signal, timeOver.signal],
       giveUp: () => {
         this.#timer?.cancel();
         return inner.release();
       },
     });
-    follow(timeOver, signal);
     this.#client = client;
     this.#durationMs = durationMs;
     this.#timeOver = timeOver;
     this.#restartTimer();
+    check = () => {
+      if (client.clock.now() >= this.#endsAtMs) this.#expire();
+    };
   }
 
   /** The time that is left, in milliseconds; 0 if the lease is over. */
@@ -116,9 +119,11 @@ export class LeaseHold extends Hold {
   #restartTimer(): void {
     this.#timer?.cancel();
     this.#endsAtMs = this.#client.clock.now() + this.#durationMs;
-    this.#timer = this.#client.clock.setTimer(this.#durationMs, () => {
-      this.#timeOver.abort(new RecipeError('TIMEOUT', `the ${this.#durationMs} ms of the lease of ${this.path} are over`));
-      this.release().catch(() => {});
-    });
+    this.#timer = this.#client.clock.setTimer(this.#durationMs, () => this.#expire());
+  }
+
+  #expire(): void {
+    this.#timeOver.abort(new RecipeError('TIMEOUT', `the ${this.#durationMs} ms of the lease of ${this.path} are over`));
+    this.release().catch(() => {});
   }
 }

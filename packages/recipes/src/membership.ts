@@ -98,7 +98,7 @@ export class Joined extends Hold {
 
   /** @internal */
   constructor({ client, watchpost, id, path, stat }: JoinedOptions) {
-    super({ client, path, fencingToken: stat.czxid, safe: () => client.leaseSignal, watchpost, giveUp: () => leave(client, path) });
+    super({ client, path, fencingToken: stat.czxid, safe: [client.leaseSignal], watchpost, giveUp: () => leave(client, path) });
     this.id = id;
     this.#client = client;
   }

@@ -2,7 +2,8 @@
 import type { CallOptions, Client } from '@quorate/client';
 import type { Zxid } from '@quorate/protocol';
 import { briefly, quietly } from './parts/clean-up.js';
-import { beforeDeadline, boundController, follow, type WaitOptions } from './parts/deadline.js';
+import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
+import { deriveSignal } from './parts/derived-signal.js';
 import { type Hold, runHolding } from './parts/hold.js';
 import { LineLock } from './parts/line-lock.js';
 import type { FindHolders } from './parts/timeout-inquiry.js';
@@ -89,19 +90,18 @@ export class MultiHold implements AsyncDisposable {
   /** The hold of each lock, in the order of their paths. */
   readonly holds: readonly Hold[];
   readonly #client: Client;
-  readonly #controller = boundController();
+  readonly #signal: AbortSignal;
 
   /** @internal */
   constructor(client: Client, holds: readonly Hold[]) {
     this.#client = client;
     this.holds = holds;
-    for (const { signal } of holds) follow(this.#controller, signal);
+    this.#signal = deriveSignal(...holds.map(({ signal }) => signal)).signal;
   }
 
   /** A signal that aborts as soon as one of the holds is no longer safe, with its reason. */
   get signal(): AbortSignal {
-    const aborted = this.holds.find(({ signal }) => signal.aborted)?.signal;
-    return aborted ?? this.#controller.signal;
+    return this.#signal;
   }
 
   /** The fencing token of each lock, in the order of `holds`. */

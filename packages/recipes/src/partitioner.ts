@@ -7,7 +7,8 @@ import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '
 import { Lock } from './lock.js';
 import { type Joined, Membership } from './membership.js';
 import { divide } from './parts/consistent-hash.js';
-import { aborted, boundController, follow } from './parts/deadline.js';
+import { aborted, follow } from './parts/deadline.js';
+import { deriveSignal } from './parts/derived-signal.js';
 import type { GroupView } from './parts/group-view.js';
 import { type Hold, runHolding } from './parts/hold.js';
 import type { ZnodeOptions } from './parts/parents.js';
@@ -213,27 +214,18 @@ export class Partitioner {
     // The partition may have gone to another member while this one waited for the lock.
     if (held.signal.aborted || claim.aborted) return;
     const { fencingToken } = held;
-    const controller = boundController();
-    const unfollow = [follow(controller, held.signal), follow(controller, claim)];
-    const owned: OwnedPartition = {
-      partition,
-      fencingToken,
-      get signal() {
-        // Reading the signal makes the hold check the clock.
-        void held.signal;
-        return controller.signal;
-      },
-    };
+    const { signal, unfollow } = deriveSignal(held.signal, claim);
+    const owned: OwnedPartition = { partition, fencingToken, signal };
     this.#owned.set(partition, owned);
     this.#changes.push({ type: 'ACQUIRED', partition, fencingToken });
     try {
       await this.#options.work(owned);
-      await aborted(controller.signal);
+      await aborted(signal);
     } catch (error) {
       // After the signal has aborted, an error is a normal exit of the work.
-      if (!owned.signal.aborted) throw error;
+      if (!signal.aborted) throw error;
     } finally {
-      for (const end of unfollow) end();
+      unfollow();
       this.#owned.delete(partition);
       this.#changes.push({ type: 'LOST', partition, fencingToken });
     }

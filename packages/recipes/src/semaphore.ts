@@ -137,7 +137,7 @@ export class Semaphore {
       client: this.#client,
       path,
       fencingToken: czxid,
-      safe: () => this.#client.leaseSignal,
+      safe: [this.#client.leaseSignal],
       watchpost: this.#watchpost,
       giveUp,
     });

@@ -4,19 +4,21 @@
  */
 import { allowManyListeners } from '@quorate/ports/internal';
 import { ZooKeeperError } from '@quorate/protocol';
+import { checkedController } from './checked-signal.js';
 
 export class LeaseSignal {
   readonly #keep: () => boolean;
-  #controller = newController();
+  #controller: AbortController;
 
   /** @param keep returns true if the lease is good, and keeps it renewed from the first call on. */
   constructor(keep: () => boolean) {
     this.#keep = keep;
+    this.#controller = newController(keep);
   }
 
   /** The signal of the current lease. It has aborted if the lease is over. */
   get current(): AbortSignal {
-    if (this.#keep() && this.#controller.signal.aborted) this.#controller = newController();
+    if (this.#keep() && this.#controller.signal.aborted) this.#controller = newController(this.#keep);
     return this.#controller.signal;
   }
 
@@ -26,8 +28,8 @@ export class LeaseSignal {
 }
 
 /** Returns a controller whose signal may have many listeners: each hold of the session is one. */
-function newController(): AbortController {
-  const controller = new AbortController();
+function newController(check: () => void): AbortController {
+  const controller = checkedController(check);
   allowManyListeners(controller.signal);
   return controller;
 }

@@ -14,8 +14,11 @@ const listenersBySignal = new WeakMap<AbortSignal, Listeners>();
  * function that removes the listener.
  */
 export function onAbort(signal: AbortSignal | undefined, listener: (reason: unknown) => void): () => void {
-  if (signal?.aborted === true) listener(signal.reason);
-  if (signal === undefined || signal.aborted) return () => {};
+  if (signal === undefined) return () => {};
+  if (signal.aborted) {
+    listener(signal.reason);
+    return () => {};
+  }
   const { all, callAll } = listenersOf(signal);
   const call = (): void => listener(signal.reason);
   if (all.size === 0) signal.addEventListener('abort', callAll);

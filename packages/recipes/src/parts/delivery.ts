@@ -2,7 +2,7 @@
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { quietly } from './clean-up.js';
-import { boundController, follow } from './deadline.js';
+import { type DerivedSignal, deriveSignal } from './derived-signal.js';
 import { onOneConnection } from './one-connection.js';
 import { persevere } from './persevere.js';
 import type { Receipts } from './receipts.js';
@@ -46,7 +46,7 @@ export class Delivery implements AsyncDisposable {
   #connection: AbortSignal;
   /** The number of calls that are deleting the claim. A missing claim may be their work. */
   #endings = 0;
-  readonly #controller = boundController();
+  readonly #controller: DerivedSignal;
   readonly #unfollow: () => void;
   #state: 'HELD' | 'ACKNOWLEDGED' | 'RELEASED' = 'HELD';
 
@@ -60,7 +60,8 @@ export class Delivery implements AsyncDisposable {
     this.#claim = claim;
     this.#created = created;
     this.#connection = connection;
-    const stops = [follow(this.#controller, client.leaseSignal), client.onState(() => this.#lookIfReconnected())];
+    this.#controller = deriveSignal(client.leaseSignal);
+    const stops = [this.#controller.unfollow, client.onState(() => this.#lookIfReconnected())];
     this.#unfollow = () => {
       for (const stop of stops) stop();
     };
@@ -69,12 +70,9 @@ export class Delivery implements AsyncDisposable {
 
   /**
    * A signal that aborts when the item may be delivered to somebody else: the session may be about
-   * to end, the servers have lost the claim, or `release` was called. Reading this property makes
-   * the client check the clock.
+   * to end, the servers have lost the claim, or `release` was called.
    */
   get signal(): AbortSignal {
-    // Reading the lease signal makes the client check for expiry.
-    void this.#client.leaseSignal;
     return this.#controller.signal;
   }
 

@@ -3,7 +3,7 @@ import type { CallOptions, Client } from '@quorate/client';
 import { checkFunction, type Zxid } from '@quorate/protocol/internal';
 import { unlessAborted } from './aborts.js';
 import { briefly, inBackground, quietly } from './clean-up.js';
-import { boundController, follow } from './deadline.js';
+import { type DerivedSignal, deriveSignal } from './derived-signal.js';
 import { backOffMs, pause, persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
 import type { Watchpost } from './watchpost.js';
@@ -26,12 +26,10 @@ export class Hold implements AsyncDisposable {
   /** The znode that stands for the hold. */
   readonly path: string;
   readonly #client: Client | undefined;
-  readonly #controller = boundController();
+  readonly #controller: DerivedSignal;
   /** Ends the watch on the znode. */
   readonly #watching = new AbortController();
-  readonly #safe: () => AbortSignal;
   readonly #giveUp: () => Promise<void>;
-  readonly #unfollow: () => void;
   #released: Promise<void> | undefined;
 
   /** @internal */
@@ -40,9 +38,8 @@ export class Hold implements AsyncDisposable {
     this.#client = client;
     this.path = path;
     this.fencingToken = fencingToken;
-    this.#safe = safe;
     this.#giveUp = giveUp;
-    this.#unfollow = follow(this.#controller, safe());
+    this.#controller = deriveSignal(...safe);
     watchpost?.untilGone(path, { signal: this.#watching.signal }).then(
       () => {
         if (this.#released === undefined) this.#controller.abort(new RecipeError('LOST', `${path} was removed by somebody else`));
@@ -61,13 +58,10 @@ export class Hold implements AsyncDisposable {
    * - a RecipeError LOST if somebody has removed the znode,
    * - a RecipeError RELEASED if `release` was called.
    *
-   * After a process stalled, the signal is aborted before any call of the library resolves.
-   * Timers of the application may run before that. They must read `held.signal.aborted`, which
-   * checks the clock. A signal that was taken from the hold earlier does not look at it.
+   * After a process stalled, the signal is aborted before any call of the library resolves, and as
+   * soon as `aborted`, `reason` or `throwIfAborted` is used.
    */
   get signal(): AbortSignal {
-    // Reading the signal makes the client check the lease for expiry.
-    this.#safe();
     return this.#controller.signal;
   }
 
@@ -81,7 +75,7 @@ export class Hold implements AsyncDisposable {
    */
   async release(options?: CallOptions): Promise<void> {
     if (this.#released === undefined) {
-      this.#unfollow();
+      this.#controller.unfollow();
       const reason = new RecipeError('RELEASED', `${this.path} was released`);
       this.#controller.abort(reason);
       // The deletion fires the watch, so ending the watch earlier would only cost a request.
@@ -109,12 +103,11 @@ export interface HoldOptions {
   readonly path: string;
   readonly fencingToken: Zxid;
   /**
-   * Returns the signal that aborts when the hold is no longer safe. The hold follows the signal
-   * of the first call, which must come after a reply that showed the znode. Each later call makes
-   * it check the clock.
+   * The signals that abort when the hold is no longer safe. The signal of a lease must be taken
+   * after a reply that showed the znode.
    */
-  readonly safe: () => AbortSignal;
-  /** Notices that the znode is removed; absent if the signal of `safe` covers that. */
+  readonly safe: readonly AbortSignal[];
+  /** Notices that the znode is removed; absent if the signals of `safe` cover that. */
   readonly watchpost?: Watchpost | undefined;
   /** Removes the znode, or whatever else stands for the hold. */
   readonly giveUp: () => Promise<void>;

@@ -117,7 +117,7 @@ export class LineLock<Kind extends string = string> {
     const { path, czxid } = place;
     const giveUp = (): Promise<void> => this.#options.line.leave(place);
     return this.#register(
-      new Hold({ client: this.client, path, fencingToken: czxid, safe: () => this.client.leaseSignal, watchpost: this.#watchpost, giveUp }),
+      new Hold({ client: this.client, path, fencingToken: czxid, safe: [this.client.leaseSignal], watchpost: this.#watchpost, giveUp }),
     );
   }
 
@@ -128,7 +128,7 @@ export class LineLock<Kind extends string = string> {
     if (within.signal.aborted)
       throw new RecipeError('LOST', `the hold of ${this.path} is not safe any more`, { cause: within.signal.reason });
     const { path, fencingToken } = within;
-    return this.#register(new Hold({ path, fencingToken, safe: () => within.signal, giveUp: () => Promise.resolve() }));
+    return this.#register(new Hold({ path, fencingToken, safe: [within.signal], giveUp: () => Promise.resolve() }));
   }
 
   #register(hold: Hold): Hold {

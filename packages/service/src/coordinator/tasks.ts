@@ -1,5 +1,5 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
-import type { Client } from '@quorate/client';
+import { type Client, checkedController } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 
@@ -10,7 +10,7 @@ export class Task {
   /** The controller of the signal. It is costly, and many tasks never ask for it. */
   #controller: AbortController | undefined;
   #aborted: { readonly reason: unknown } | undefined;
-  readonly #client: Client;
+  readonly #lease: AbortSignal;
   readonly #stopFollowing: () => void;
   readonly #onEnd: () => void;
   /** Aborts the signal. Its listeners run in the context in which the task has begun. */
@@ -20,17 +20,26 @@ export class Task {
   });
 
   constructor(client: Client, onEnd: () => void) {
-    this.#client = client;
+    this.#lease = client.leaseSignal;
     this.#onEnd = onEnd;
-    this.#stopFollowing = onAbort(client.leaseSignal, this.abort);
+    this.#stopFollowing = onAbort(this.#lease, this.abort);
+  }
+
+  /** True if the task has been aborted so far. This does not look at the clock. */
+  get wasAborted(): boolean {
+    return this.#aborted !== undefined;
+  }
+
+  /** Aborts the task if its lease is over by the clock. Returns true if the task may go on. */
+  check(): boolean {
+    if (!this.wasAborted && this.#lease.aborted) this.abort(this.#lease.reason);
+    return !this.wasAborted;
   }
 
   /** A signal that aborts before another instance can be granted the same thing. */
   get signal(): AbortSignal {
-    // The read makes the client compare its lease with the clock, which matters after a stall.
-    void this.#client.leaseSignal;
     if (this.#controller === undefined) {
-      this.#controller = new AbortController();
+      this.#controller = checkedController(() => this.check());
       if (this.#aborted !== undefined) this.#controller.abort(this.#aborted.reason);
     }
     return this.#controller.signal;

@@ -308,7 +308,7 @@ export class Line {
   /** Returns true if a new request would have to wait for another one of this instance. */
   #isTakenHere(mode: LockMode): boolean {
     if (this.waiting.size >= WAITING_ENTRIES_MAX || this.#holders.size + this.waiting.size >= ENTRIES_MAX) return true;
-    const safeHolders = [...this.#holders].filter(([, { task }]) => !task.signal.aborted).map(([request]) => request);
+    const safeHolders = [...this.#holders].filter(([, { task }]) => task.check()).map(([request]) => request);
     return [...safeHolders, ...this.waiting].some((other) => mode === 'exclusive' || other.mode === 'exclusive');
   }
 

@@ -181,28 +181,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'recipe lease',
     edits: [
-      {
-        file: LEASE,
-        find: '    this.release().catch(() => {});\n',
-        replace: '      inner.release().catch(() => {});\n',
-      },
-      {
-        file: LEASE,
-        find: '    this.#restartTimer();\n  }\n\n  /** The time',
-        replace: '    this.#restartTimer(inner);\n  }\n\n  /** The time',
-      },
-      {
-        file: LEASE,
-        find: '    this.#restartTimer();\n  }\n\n  #restartTimer(): void {',
-        replace: '    this.#restartTimer(this);\n  }\n\n  #restartTimer(inner: Hold): void {',
-      },
-      {
-        file: LEASE,
-        find: '      this.#timeOver.abort(new RecipeError(',
-        replace: '      void [this.#timeOver, RecipeError];\n      void (new RecipeError(',
-      },
-      { file: LEASE, find: '    follow(timeOver, signal);\n', replace: '    void [follow, signal];\n' },
-      { file: LEASE, find: '(inner.signal.aborted ? inner.signal : timeOver.signal)', replace: 'timeOver.signal' },
+      { file: LEASE, find: '[signal, timeOver.signal]', replace: '[]' },
+      { file: LEASE, find: '#timeOver = timeOver;', replace: '#timeOver = { signal, abort: () => void inner.release().catch(() => {}) };' },
+      { file: LEASE, find: '    this.release().catch(() => {});\n', replace: '' },
     ],
     expects: 'Exclusion',
   },

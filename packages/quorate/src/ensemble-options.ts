@@ -19,6 +19,11 @@ export const SYNC_LIMIT = 10;
 /** The default for the longest session timeout. ZooKeeper's 20 ticks would be too short here. */
 export const SESSION_TIMEOUT_MAX_MS = 60_000;
 
+/** Returns the default of `maxSessionTimeoutMs`. */
+export function sessionTimeoutMaxMs(tickTimeMs: number): number {
+  return Math.max(SESSION_TIMEOUT_MAX_MS, 20 * tickTimeMs);
+}
+
 export interface EnsembleOptions extends ChosenOptions {
   /**
    * The number of voters, 1 to 254; 3 when absent. Their sids count from 1. An even number survives

@@ -1,5 +1,6 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type Connector, isFinal } from '@quorate/client/internal';
+import type { Clock } from '@quorate/ports';
 import { checkOption, type EnsembleConfig } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
 import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
@@ -120,7 +121,7 @@ export class Ensemble {
       // If no server serves, the caller has stopped them, and will start them again.
       connectTimeoutMs: Number.POSITIVE_INFINITY,
       ...rest,
-      connector: this.connector(),
+      connector: this.#connector(this.#group.rest?.heartbeatClock),
       clock: this.#group.clock,
       random: this.#group.random,
       firstServer,
@@ -141,14 +142,21 @@ export class Ensemble {
    * 1`. Do not change a message after sending it.
    */
   connector(): Connector {
+    this.#group.rest?.forbid();
+    return this.#connector(undefined);
+  }
+
+  #connector(heartbeatClock: Clock | undefined): Connector {
     const group = this.#group;
     return {
+      heartbeatClock,
       get servers() {
         return group.highestSid;
       },
       indexOfMember: (sid) => sid - 1,
       subscribeToConfig: (listener) => group.subscribeToConfig(listener),
       connect: (index, handler) => {
+        group.rest?.disturb();
         const connection = new InProcessConnection(group.clock, handler, group.hold);
         const place = group.find(index + 1);
         if (place?.server === undefined) connection.refuse(new EnsembleError('SERVER_DOWN', `server ${index + 1} is down`));
@@ -166,6 +174,7 @@ export class Ensemble {
    * @throws EnsembleError UNKNOWN_SERVER.
    */
   accept(link: ClientLink, sid?: Sid): Pick<ClientPort, 'receive' | 'heard' | 'closed'> {
+    this.#group.rest?.forbid();
     const isMember = (place: Place): boolean => roleOf(place.sid, this.#group.config) !== 'none';
     const places = sid === undefined ? this.#group.places.filter(isMember) : [this.#group.place(sid)];
     const up = places.flatMap(({ server }) => (server === undefined ? [] : [server]));
@@ -354,6 +363,7 @@ export class Ensemble {
     if (this.#group.isClosed) throw closedError();
     if (this.#group.network === undefined)
       throw new EnsembleError('OWN_TRANSPORT', 'the servers speak over your own transport: partition it there');
+    this.#group.rest?.disturb();
     return this.#group.network;
   }
 

@@ -14,10 +14,11 @@ import {
   type Status,
 } from '@quorate/server/internal';
 import { closedError, EnsembleError } from './ensemble-error.js';
-import { type EnsembleOptions, INIT_LIMIT, SERVERS, SESSION_TIMEOUT_MAX_MS, SYNC_LIMIT, TICK_TIME_MS } from './ensemble-options.js';
+import { type EnsembleOptions, INIT_LIMIT, SERVERS, SYNC_LIMIT, sessionTimeoutMaxMs, TICK_TIME_MS } from './ensemble-options.js';
 import { newestLeader } from './newest-leader.js';
 import { DOWN, infoOf, type Place, roleOf, type ServerInfo } from './place.js';
 import { BackgroundClock, ProcessHold } from './process-hold.js';
+import { Rest } from './rest.js';
 
 export class ServerGroup {
   readonly options: EnsembleOptions;
@@ -29,6 +30,8 @@ export class ServerGroup {
    * until `close`.
    */
   readonly hold: ProcessHold | undefined;
+  /** Undefined unless the time is virtual. */
+  readonly rest: Rest | undefined;
   readonly random: Random;
   /** Undefined with a custom transport. */
   readonly network: MemoryNetwork | undefined;
@@ -57,15 +60,18 @@ export class ServerGroup {
     this.#onNews = onNews;
     this.options = options;
     this.clock = options.clock ?? realClock;
+    const { tickTimeMs = TICK_TIME_MS, initLimit = INIT_LIMIT, syncLimit = SYNC_LIMIT } = options;
+    const timeoutsMs = (options.maxSessionTimeoutMs ?? sessionTimeoutMaxMs(tickTimeMs)) + (initLimit + syncLimit) * tickTimeMs;
+    this.rest = Rest.of(options, timeoutsMs, () => this.places);
     if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
       this.serverClock = new TickClock(new BackgroundClock(this.clock));
       this.hold = new ProcessHold({
         clock: this.clock,
-        graceMs: SYNC_LIMIT * (options.tickTimeMs ?? TICK_TIME_MS),
+        graceMs: SYNC_LIMIT * tickTimeMs,
         isAwaited: () => this.#watchers.size > 0,
       });
     } else {
-      this.serverClock = options.clock ?? new TickClock(realClock);
+      this.serverClock = this.rest?.serverClock ?? options.clock ?? new TickClock(realClock);
     }
     this.random = options.random ?? realRandom;
     this.network = options.transport === undefined ? new MemoryNetwork({ clock: this.clock }) : undefined;
@@ -186,7 +192,7 @@ export class ServerGroup {
       tickTimeMs,
       initLimit: INIT_LIMIT,
       syncLimit: SYNC_LIMIT,
-      maxSessionTimeoutMs: Math.max(SESSION_TIMEOUT_MAX_MS, 20 * tickTimeMs),
+      maxSessionTimeoutMs: sessionTimeoutMaxMs(tickTimeMs),
       hashSeed: this.#hashSeed,
       ...chosenOptions(this.options, this.random),
       onStatus: (status) => {
@@ -250,6 +256,7 @@ export class ServerGroup {
 
   #setStatus(place: Place, status: Status): void {
     place.status = status;
+    this.rest?.disturb();
     if (!this.isClosed) this.hold?.noteUse();
     this.changes.push(infoOf(place, this.config));
     this.notifyWatchers();

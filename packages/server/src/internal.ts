@@ -14,6 +14,7 @@ export { epochAfterLoss } from './fencing/first-epoch.js';
 export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
 export * from './index.js';
+export { CONTAINER_CHECK_INTERVAL_MS } from './leader/container-sweep.js';
 export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';
 export { quantileMs } from './monitoring/latency-counts.js';
 export type { Outlook } from './monitoring/outlook.js';

@@ -44,7 +44,7 @@ export {
 } from './scenario/run-with-interruptions.js';
 export type { Actor, Program, Scenario, SpawnOptions, Stage } from './scenario/scenario.js';
 export type { Interruption } from './scenario/scenario-run.js';
-export { type VirtualEnsemble, virtualEnsemble } from './scenario/virtual-ensemble.js';
+export { type VirtualEnsemble, type VirtualEnsembleOptions, virtualEnsemble } from './scenario/virtual-ensemble.js';
 export type { Knobs } from './simulation/knobs.js';
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';

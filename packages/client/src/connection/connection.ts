@@ -5,7 +5,7 @@
  * Within one process the messages are passed as they are. Over TCP (`quorate/node`) they are
  * encoded. Messages are immutable: after a message was sent, nobody changes the bytes in it.
  */
-import type { SaslMechanism } from '@quorate/ports';
+import type { Clock, SaslMechanism } from '@quorate/ports';
 import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/protocol';
 
 /** A connection to a server, as the client uses it. */
@@ -75,6 +75,8 @@ export interface Connector {
    * is called. Without this method, clients read `/zookeeper/config`.
    */
   subscribeToConfig?: ((listener: (config: EnsembleConfig) => void) => () => void) | undefined;
+  /** @internal The clock of heartbeats and leases, if the servers' time can stand still. */
+  readonly heartbeatClock?: Clock | undefined;
   /** @internal Returns what this process knows of the server without a connection. */
   outlook?: (() => { readonly problem?: string | undefined }) | undefined;
 }

@@ -42,6 +42,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
       return connector.servers;
     },
     sasl: connector.sasl,
+    heartbeatClock: connector.heartbeatClock,
     outlook: connector.outlook,
     indexOfMember: connector.indexOfMember?.bind(connector),
     subscribeToConfig: connector.subscribeToConfig?.bind(connector),

@@ -62,6 +62,7 @@ type Phase = 'NEW' | 'PAUSING' | 'OPENING' | 'READY' | 'ENDED';
 export class ClientMachine {
   readonly #connector: Connector;
   readonly #clock: Clock;
+  readonly #heartbeatClock: Clock;
   readonly #callsMax: number;
   readonly #callBytesMax: number;
   readonly #onState: ((state: ClientState) => void) | undefined;
@@ -122,7 +123,8 @@ export class ClientMachine {
   constructor(options: ClientMachineOptions) {
     this.#connector = options.connector;
     this.#clock = options.clock;
-    this.#handshakeAt = momentOf(options.clock);
+    this.#heartbeatClock = options.connector.heartbeatClock ?? options.clock;
+    this.#handshakeAt = momentOf(this.#heartbeatClock);
     this.#session = new ClientSession(options.sessionTimeoutMs, options.session);
     this.#connectTimeoutMs = options.connectTimeoutMs ?? Number.POSITIVE_INFINITY;
     this.#callsMax = options.callsMax ?? CALLS_MAX;
@@ -130,12 +132,12 @@ export class ClientMachine {
     this.#onState = options.onState;
     this.#rotation = new ServerRotation(options.connector.servers, options.random, options.firstServer);
     this.#heartbeat = new Heartbeat(
-      options.clock,
+      this.#heartbeatClock,
       (now) => this.#onIdle(now),
       () => this.#onLost(new Error('nothing was heard from the server for two thirds of the session timeout')),
     );
     this.#lease = new Lease({
-      clock: options.clock,
+      clock: this.#heartbeatClock,
       onDue: () => this.#askLeader(),
       onOver: () =>
         options.onLeaseOver?.(this.#finalState !== undefined || this.#closeCall !== undefined ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS'),
@@ -386,7 +388,7 @@ export class ClientMachine {
         if (this.#handler !== handler) return;
         // The host name is resolved by now, and may have turned out to be several servers.
         this.#limitAttempt(this.#attemptBegan + this.#attemptMs - this.#clock.now());
-        this.#handshakeAt = momentOf(this.#clock);
+        this.#handshakeAt = momentOf(this.#heartbeatClock);
         this.#connection?.send(this.#session.handshake(this.#canBeReadOnly));
       },
       onMessage: (message) => {
@@ -619,7 +621,7 @@ export class ClientMachine {
   }
 
   #askLeader(): void {
-    const now = this.#clock.now();
+    const now = this.#heartbeatClock.now();
     this.#send(new LeaseCall());
     this.#lease.mark(this.#xid, now);
   }

@@ -6,9 +6,15 @@ const SETTLE_MS_MAX = 3_600_000;
 
 /** A virtual clock that runs the tasks of the present instant by itself. */
 export class EagerClock implements Clock {
-  readonly #clock = new VirtualClock();
+  readonly #clock: VirtualClock;
+  readonly #jumpListeners: (() => void)[] = [];
   #isDrainPending = false;
   #isMoving = false;
+
+  /** @param startMs the first result of `wallNow`. */
+  constructor(startMs?: number) {
+    this.#clock = new VirtualClock(startMs);
+  }
 
   now(): number {
     return this.#clock.now();
@@ -26,6 +32,11 @@ export class EagerClock implements Clock {
   defer(task: () => void): void {
     this.#drainSoon();
     this.#clock.defer(task);
+  }
+
+  /** Calls `listener` whenever an instant is over. An `Ensemble` then decides whether it rests. */
+  beforeJump(listener: () => void): void {
+    this.#jumpListeners.push(listener);
   }
 
   async advance(ms: number): Promise<void> {
@@ -52,14 +63,21 @@ export class EagerClock implements Clock {
     try {
       for (;;) {
         await nextTurn();
-        const dueMs = this.#clock.nextDue() ?? Number.POSITIVE_INFINITY;
-        if (dueMs > this.now() && isDone()) return;
+        if (this.#nextDueMs > this.now()) {
+          if (isDone()) return;
+          for (const listener of this.#jumpListeners) listener();
+        }
+        const dueMs = this.#nextDueMs;
         if (dueMs > endMs) return this.#clock.advance(endMs - this.now());
         while (this.#clock.step(dueMs));
       }
     } finally {
       this.#isMoving = false;
     }
+  }
+
+  get #nextDueMs(): number {
+    return this.#clock.nextDue() ?? Number.POSITIVE_INFINITY;
   }
 
   #drainSoon(): void {

@@ -1,5 +1,6 @@
 /** An ensemble for application tests, in which time passes only when the test says so. */
 import { type Clock, SeededRandom } from '@quorate/ports';
+import { checkOption } from '@quorate/protocol/internal';
 import { Ensemble, type EnsembleOptions } from 'quorate';
 import { EagerClock } from './eager-clock.js';
 
@@ -18,6 +19,17 @@ export interface VirtualEnsemble extends Ensemble {
   settle<T>(promise: PromiseLike<T>): Promise<T>;
 }
 
+export interface VirtualEnsembleOptions extends Omit<EnsembleOptions, 'clock'> {
+  /**
+   * The time on the wall clock at the start, from 1970 to 9999: a `Date`, or milliseconds since the
+   * Unix epoch. The default is 2020-01-01T00:00Z.
+   */
+  readonly startDate?: Date | number | undefined;
+}
+
+/** The end of the year 9999. */
+const START_MS_MAX = 253_402_300_799_999;
+
 /** ZooKeeper's usual timing. Heartbeats are most of the cost of virtual time, so ticks are long. */
 const TIMING = { tickTimeMs: 2_000, syncLimit: 5 };
 
@@ -27,13 +39,22 @@ const TIMING = { tickTimeMs: 2_000, syncLimit: 5 };
  *
  * @param options as for `Ensemble.start`, but `tickTimeMs` is 2,000 and `syncLimit` 5 if absent.
  */
-export async function virtualEnsemble(options: Omit<EnsembleOptions, 'clock'> = {}): Promise<VirtualEnsemble> {
+export async function virtualEnsemble(options: VirtualEnsembleOptions = {}): Promise<VirtualEnsemble> {
   if ('clock' in options) throw new TypeError('a virtual ensemble has its own clock: pass yours to Ensemble.start instead');
-  const clock = new EagerClock();
-  const ensemble = await clock.settle(Ensemble.start({ ...TIMING, random: new SeededRandom(1), ...options, clock }));
+  const { startDate, ...others } = options;
+  const clock = new EagerClock(startDate === undefined ? undefined : millisecondsOf(startDate));
+  const ensemble = await clock.settle(Ensemble.start({ ...TIMING, random: new SeededRandom(1), ...others, clock }));
   return Object.assign(ensemble, {
     clock,
     advance: (ms: number) => clock.advance(ms),
     settle: <T>(promise?: PromiseLike<T>) => clock.settle(promise as PromiseLike<T>),
   });
+}
+
+function millisecondsOf(date: Date | number): number {
+  // A test runner has a `Date` of its own, so `instanceof` would fail.
+  const ms = typeof date === 'number' ? date : date?.getTime?.();
+  const rule = "a Date from 1970 to 9999, like new Date('2030-03-31T00:00Z'), or its milliseconds";
+  checkOption(Number.isInteger(ms) && ms >= 0 && ms <= START_MS_MAX, 'startDate', rule, date);
+  return ms;
 }

@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { nextTick } from '@quorate/ports/internal';
 import { JuteWriter } from '@quorate/protocol';
 
 export interface FrameWriterOptions {
@@ -25,7 +26,7 @@ export class FrameWriter {
   readonly #schedule: (flush: () => void) => void;
   readonly #frames = new JuteWriter(0);
 
-  constructor(socket: Duplex, { onWritten, onUnread, schedule = process.nextTick }: FrameWriterOptions = {}) {
+  constructor(socket: Duplex, { onWritten, onUnread, schedule = nextTick }: FrameWriterOptions = {}) {
     this.#socket = socket;
     this.#onWritten = onWritten;
     this.#onUnread = onUnread;

@@ -6,7 +6,7 @@
  */
 import dns, { type LookupAddress, type LookupOptions, type SrvRecord } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
-import { type Clock, realClock } from '@quorate/ports';
+import { type Clock, realClock, nextTick } from '@quorate/ports/internal';
 import { findService } from './service-records.js';
 
 /** The time that a lookup gets before the last answer is used instead, in milliseconds. */
@@ -56,9 +56,9 @@ export class HostResolver {
       (found) => {
         const { address, family } = found[0] as LookupAddress;
         // An exception in the socket's listeners must not become a rejected promise.
-        process.nextTick(() => (options.all === true ? done(null, [...found]) : done(null, address, family)));
+        nextTick(() => (options.all === true ? done(null, [...found]) : done(null, address, family)));
       },
-      (error: Error) => process.nextTick(done, error, ''),
+      (error: Error) => nextTick(done, error, ''),
     );
   };
 

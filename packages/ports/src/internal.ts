@@ -4,6 +4,7 @@ export * from './index.js';
 export { bindContext, inRootContext } from './platform/async-context.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { allowManyListeners } from './platform/many-listeners.js';
+export { nextTick } from './platform/next-tick.js';
 export { platformValues } from './platform/platform-values.js';
 export { macrotask } from './platform/real-clock.js';
 export { oneIn, pick, shuffled } from './random.js';

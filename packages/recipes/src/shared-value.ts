@@ -4,7 +4,7 @@ import type { CallOptions, Client, StandardSchema } from '@quorate/client';
 import { checkOptions } from '@quorate/protocol/internal';
 import { Cell, type Content } from './parts/cell.js';
 import type { ZnodeOptions } from './parts/parents.js';
-import { decodeInput, decodeValue, encodeInput, encodeValue, type ValueSchema } from './parts/schema.js';
+import { decodeInput, decodeValue, encodeInput, encodeValue, keepUnknown, type ValueSchema } from './parts/schema.js';
 
 /** Options of a shared value. */
 export interface SharedValueOptions<T, Input = T> extends ZnodeOptions {
@@ -97,7 +97,7 @@ export class SharedValue<T, Input = T> implements AsyncDisposable {
    *
    * The function gets and returns an input of the schema. If the schema only checks values or fills
    * in defaults, it gets the value that `get` returns. If the schema transforms, it gets the value
-   * as it was written.
+   * as it was written. Stored fields that the schema does not know are kept.
    *
    * @returns the output of the schema for the new value, and the new version.
    * @throws the error of the function: nothing was done.
@@ -107,14 +107,19 @@ export class SharedValue<T, Input = T> implements AsyncDisposable {
     change: (value: ([T] extends [Input] ? T : Input) | undefined) => Input | Promise<Input>,
     options?: CallOptions,
   ): Promise<VersionedValue<T>> {
-    let value!: T;
+    const { output, version } = await this.rewrite(change as (value: unknown) => unknown, options);
+    return { value: output, version };
+  }
+
+  /** @internal Works like `update`, and also returns the JSON that it has stored. */
+  async rewrite(change: (value: unknown) => unknown, options?: CallOptions): Promise<{ output: T; text: string; version: number }> {
+    let written!: { readonly output: T; readonly text: string };
     const version = await this.#cell.update(async ({ data }) => {
       const old = data.length === 0 ? undefined : await decodeInput(this.path, data, this.#schema);
-      const { text, output } = await encodeInput(this.path, await change(old as Parameters<typeof change>[0]), this.#schema);
-      value = output;
-      return { data: text };
+      written = await encodeInput(this.path, await keepUnknown(this.path, data, await change(old), this.#schema), this.#schema);
+      return { data: written.text };
     }, options);
-    return { value, version };
+    return { ...written, version };
   }
 
   /**

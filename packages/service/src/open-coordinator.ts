@@ -1,7 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
-import { realClock } from '@quorate/ports';
+import { realClock, nextTick } from '@quorate/ports/internal';
 import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
@@ -83,7 +83,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
-      atEndOfTurn: clock === realClock ? (task) => process.nextTick(task) : (task) => clock.defer(task),
+      atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
@@ -102,7 +102,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
 
 /** Resolves after the next write to each socket, which `process.nextTick` has scheduled. */
 function afterFlush(): Promise<void> {
-  return new Promise((resolve) => process.nextTick(resolve));
+  return new Promise((resolve) => nextTick(resolve));
 }
 
 function checkCoordinatorOptions(options: CoordinatorOptions): void {

@@ -6,7 +6,8 @@ import { type CallOptions, type CreateCallOptions, type Data, givenBytes, type V
 import type { Created } from '../calls/protected-create.js';
 import type { Client } from '../client.js';
 import { type Followed, follow, followedData, sameData } from './follow.js';
-import type { SchemaIssue, SchemaResult, StandardSchema } from './standard-schema.js';
+import { describeIssue, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.js';
+import { withUnknownFields, withUnknownInItems } from './unknown-fields.js';
 
 /**
  * Turns values into the data of a znode, and data into values. `decode` throws if the data are not
@@ -45,7 +46,7 @@ export class InvalidValueError extends Error {
 
   constructor(path: string, fault: { readonly issues: readonly SchemaIssue[] } | { readonly what: string; readonly cause: unknown }) {
     const issues = 'issues' in fault ? fault.issues : [];
-    const what = 'issues' in fault ? issues.map(describe).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
+    const what = 'issues' in fault ? issues.map(describeIssue).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
     super(`${path}: ${what}`, 'cause' in fault ? { cause: fault.cause } : undefined);
     this.path = path;
     this.issues = issues;
@@ -134,7 +135,7 @@ export class TypedValue<Input, Output = Input> {
    *
    * `next` returns an input of the schema. If the schema transforms, compute it from the second
    * argument, which is the input that is stored. If `next` returns its first argument unchanged,
-   * the stored input stays.
+   * the stored input stays. Stored fields that the schema does not know are kept.
    *
    * @returns the value that was written, and the Stat.
    * @throws ZooKeeperError CONNECTION_LOSS if the connection was lost. The value may have been
@@ -204,12 +205,13 @@ export class TypedValue<Input, Output = Input> {
 
   /** Asks `next` for the input that replaces the stored one. */
   async #nextInput(next: (value: Output, stored: Input) => Input | Promise<Input>, data: Uint8Array): Promise<Input> {
-    const output = await this.#read(data);
+    const output = await withUnknownInItems(this.#schema, this.#decode(data), await this.#read(data));
     const before = this.#bytesOf(output);
     const result = await next(output, this.#decode(data) as Input);
     // An object may have been changed in place.
     const isUnchanged = Object.is(result, output) && before !== undefined && isSame(before, this.#bytesOf(result));
-    return isUnchanged ? (this.#decode(data) as Input) : result;
+    const stored = this.#decode(data) as Input;
+    return isUnchanged ? stored : withUnknownFields(this.#schema, stored, result);
   }
 
   /** Returns the data of a value; undefined if the codec cannot write it. */
@@ -282,7 +284,7 @@ export class TypedValue<Input, Output = Input> {
   #valueOf(result: SchemaResult<Output>): Output {
     if (typeof result !== 'object' || result === null)
       throw new TypeError(`${this.path}: the schema must answer { value } or { issues }, not ${String(result)}`);
-    if (result.issues !== undefined) throw new InvalidValueError(this.path, result);
+    if (result.issues) throw new InvalidValueError(this.path, result);
     return result.value;
   }
 
@@ -299,9 +301,4 @@ function isSame(a: Uint8Array, b: Uint8Array | undefined): boolean {
 /** Returns true for a promise, also for one of another realm or library. */
 function isPromise<T>(result: T | Promise<T>): result is Promise<T> {
   return typeof (result as Promise<T> | undefined)?.then === 'function';
-}
-
-function describe({ message, path = [] }: SchemaIssue): string {
-  const at = path.map((step) => String(typeof step === 'object' ? step.key : step)).join('.');
-  return at === '' ? message : `${at}: ${message}`;
 }

@@ -5,6 +5,7 @@
  * An event for 10,000 clients takes 10,000 system calls. In a single turn they would block the
  * process for a tenth of a second, including the heartbeats of its servers.
  */
+import { nextTick, macrotask } from '@quorate/ports/internal';
 
 /** The time budget for the writes of one turn, in milliseconds. */
 export const FLUSH_MS_MAX = 5;
@@ -20,7 +21,7 @@ export class FlushScheduler {
   /** Calls `flush` at the end of this turn or in a later one. */
   readonly schedule = (flush: () => void): void => {
     // nextTick runs after the current callback and before the event loop waits for I/O.
-    if (this.#flushes.length === 0) process.nextTick(this.#runFlushes);
+    if (this.#flushes.length === 0) nextTick(this.#runFlushes);
     this.#flushes.push(flush);
   };
 
@@ -29,7 +30,7 @@ export class FlushScheduler {
     while (this.#next < this.#flushes.length) {
       (this.#flushes[this.#next++] as () => void)();
       if (this.#next % FLUSHES_PER_CHECK === 0 && this.#next < this.#flushes.length && performance.now() > end) {
-        setImmediate(this.#runFlushes);
+        macrotask(this.#runFlushes);
         return;
       }
     }

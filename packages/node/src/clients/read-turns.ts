@@ -7,6 +7,7 @@
  * turn, so turns are shorter while connections arrive; otherwise a flood would lock out legitimate
  * clients.
  */
+import { macrotask } from '@quorate/ports/internal';
 
 /** The time budget of a normal turn and of a turn with a new connection, in milliseconds. */
 export const READ_MS_MAX = 4;
@@ -42,7 +43,7 @@ export class ReadTurns {
     if (this.#isOpen) return;
     this.#isOpen = true;
     this.#endsAt = performance.now() + (this.#hasNewcomers ? READ_MS_AMONG_NEWCOMERS_MAX : READ_MS_MAX);
-    setImmediate(this.#endTurn);
+    macrotask(this.#endTurn);
   }
 
   readonly #endTurn = (): void => {

@@ -5,6 +5,7 @@
  * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
  * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
  */
+import { nextTick } from '@quorate/ports/internal';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
@@ -77,7 +78,7 @@ export class PeerSocket implements ByteChannel {
   awaitRoom(ready: () => void): void {
     if (this.#closed) return;
     this.#waitingForRoom.push(ready);
-    process.nextTick(() => this.#notifyRoom());
+    nextTick(() => this.#notifyRoom());
   }
 
   close(): void {
@@ -89,7 +90,7 @@ export class PeerSocket implements ByteChannel {
 
   /** Closes the stream immediately. Notifies the handler unless `close` was called before. */
   destroy(): void {
-    if (this.#socket === undefined) process.nextTick(() => this.#finishClose());
+    if (this.#socket === undefined) nextTick(() => this.#finishClose());
     else this.#socket.destroy();
   }
 

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { HostResolver } from '@quorate/connect';
-import type { Clock, Random } from '@quorate/ports';
+import { type Clock, type Random, nextTick } from '@quorate/ports/internal';
 import { hostPort } from '@quorate/protocol/internal';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';
@@ -95,7 +95,7 @@ export class TcpPeerStreams implements PeerStreams {
 
   start(accept: (stream: AcceptedStream) => ByteChannelHandler): void {
     this.#accept = accept;
-    process.nextTick(() => {
+    nextTick(() => {
       for (const [socket, purpose] of this.#early) if (!this.#stopped && !socket.destroyed) this.#acceptSocket(socket, purpose);
       this.#early.clear();
     });

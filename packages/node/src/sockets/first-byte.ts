@@ -1,4 +1,5 @@
 /** Tells TLS from plain connections on one port (ZooKeeper: `UnifiedServerSocket`). */
+import { nextTick } from '@quorate/ports/internal';
 import type { Socket } from 'node:net';
 
 /**
@@ -29,7 +30,7 @@ export function onFirstByte(socket: Socket, { timeoutMs, onTimeout }: FirstByteO
     socket.off('readable', onReadable);
     socket.unshift(chunk);
     // The stream notices only in the next tick that nobody waits for 'readable' any more.
-    process.nextTick(() => socket.destroyed || decide(chunk[0] as number));
+    nextTick(() => socket.destroyed || decide(chunk[0] as number));
   };
   socket.on('readable', onReadable);
 }

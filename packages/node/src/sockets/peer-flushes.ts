@@ -2,12 +2,13 @@
  * The writes to peers that wait for the end of the event loop's turn. They are shared by the whole
  * process, because a call that blocks holds up all of them.
  */
+import { macrotask } from '@quorate/ports/internal';
 const waiting: (() => void)[] = [];
 
 /** Runs a flush after all ready sockets are read, so that all that they cause shares a write. */
 export function schedulePeerFlush(flush: () => void): void {
   waiting.push(flush);
-  setImmediate(runPeerFlushes);
+  macrotask(runPeerFlushes);
 }
 
 /**
@@ -15,11 +16,11 @@ export function schedulePeerFlush(flush: () => void): void {
  * the messages that it causes leave in the same turn.
  */
 export function betweenPeerFlushes(call: () => void): void {
-  setImmediate(() => {
+  macrotask(() => {
     runPeerFlushes();
     call();
   });
-  setImmediate(runPeerFlushes);
+  macrotask(runPeerFlushes);
 }
 
 function runPeerFlushes(): void {

@@ -1,7 +1,7 @@
 /** A directory of the file system as a `Disk`. */
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, realClock } from '@quorate/ports';
+import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, realClock, nextTick } from '@quorate/ports/internal';
 import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
 import { DirectoryGuard } from './directory-guard.js';
@@ -209,7 +209,7 @@ type Callback<T> = (error: Error | null, result: T | undefined) => void;
 /** Begins a change, unless it could damage what somebody else has put into the directory. */
 function unless(tampering: DiskError | undefined, callback: Callback<never>, begin: () => void): void {
   if (tampering === undefined) begin();
-  else process.nextTick(callback, tampering, undefined);
+  else nextTick(callback, tampering, undefined);
 }
 
 interface FileOwner {
@@ -338,7 +338,7 @@ class File implements DiskFile {
     this.#unflushedBytes = 0;
     if (budget === undefined) return fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
     const flush = (): void => fs.fdatasyncSync(this.#descriptor);
-    const schedule = this.#hasJustWritten ? process.nextTick : betweenPeerFlushes;
+    const schedule = this.#hasJustWritten ? nextTick : betweenPeerFlushes;
     schedule(() => callback(budget.spend(flush), undefined));
   }
 

@@ -9,7 +9,7 @@ interface Platform {
   /** Exists in Node, Bun and Deno, not in browsers. */
   setImmediate?(task: () => void): unknown;
   /** Exists in Node, Bun and Deno, not in browsers. */
-  readonly process?: { getBuiltinModule?(name: string): unknown };
+  readonly process?: { getBuiltinModule?(name: string): unknown; readonly nextTick?: unknown };
   /** Exists in Node, Bun and Deno, not in browsers. */
   readonly Buffer?: { from(buffer: ArrayBuffer): Uint8Array };
 }
@@ -42,7 +42,11 @@ export const time = {
  * Returns the real global even if it was faked before this module loaded. Jest, Vitest and Sinon
  * all use @sinonjs/fake-timers, which keeps the original of `name` in `fake.clock._name`.
  */
+export function unfakedIn<Owner, Name extends keyof Owner & string>(owner: Owner, name: Name): Owner[Name] {
+  const fake = owner[name] as { clock?: Record<string, Owner[Name]> } | undefined;
+  return fake?.clock?.[`_${name}`] ?? owner[name];
+}
+
 function unfaked<Name extends keyof Platform>(name: Name): Platform[Name] {
-  const fake = platform[name] as { clock?: Record<string, Platform[Name]> } | undefined;
-  return fake?.clock?.[`_${name}`] ?? platform[name];
+  return unfakedIn(platform, name);
 }

@@ -1,5 +1,5 @@
 /** Conversion between values and the JSON in their znodes, checked by a schema. */
-import type { SchemaIssue, StandardSchema } from '@quorate/client';
+import { describeIssue, type StandardSchema, withUnknownFields, withUnknownInItems } from '@quorate/client/internal';
 import { decodeUtf8 } from '@quorate/protocol/internal';
 import { RecipeError } from './recipe-error.js';
 
@@ -68,8 +68,15 @@ export async function decodeValue<T>(path: string, data: Uint8Array, schema: Sta
  */
 export async function decodeInput(path: string, data: Uint8Array, schema: StandardSchema | undefined): Promise<unknown> {
   const output = await decodeValue(path, data, schema);
-  if (schema === undefined || (await isOwnInput(path, output, schema))) return output;
-  return decodeValue(path, data, undefined);
+  if (schema === undefined) return output;
+  const stored = await decodeValue(path, data, undefined);
+  return (await isOwnInput(path, output, schema)) ? withUnknownInItems(schema, stored, output) : stored;
+}
+
+/** Returns an input with those fields of the stored JSON that the schema does not know. */
+export async function keepUnknown(path: string, data: Uint8Array, input: unknown, schema: StandardSchema | undefined): Promise<unknown> {
+  if (schema === undefined || data.length === 0) return input;
+  return withUnknownFields(schema, await decodeValue(path, data, undefined), input);
 }
 
 /** Returns true if writing a value and reading it again gives the same value. */
@@ -90,13 +97,8 @@ async function validate<T>(path: string, value: unknown, schema: StandardSchema<
   const result = await schema['~standard'].validate(value);
   if (typeof result !== 'object' || result === null)
     throw new TypeError(`the schema of ${path} must answer { value } or { issues }, not ${String(result)}`);
-  if (result.issues === undefined) return result.value;
+  if (!result.issues) return result.value;
   throw new RecipeError('INVALID_DATA', `the value of ${path} does not match its schema: ${result.issues.map(describeIssue).join('; ')}`, {
     cause: result.issues,
   });
-}
-
-function describeIssue({ message, path }: SchemaIssue): string {
-  if (path === undefined || path.length === 0) return message;
-  return `${path.map((step) => String(typeof step === 'object' ? step.key : step)).join('.')}: ${message}`;
 }

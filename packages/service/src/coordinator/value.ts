@@ -1,7 +1,7 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
-import { type CallOptions, type Client, EventStream, type StandardSchema, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, describeIssue, EventStream, type StandardSchema, unless } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { checkFunction, isZooKeeperError, joinPath, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
+import { assert, checkFunction, isZooKeeperError, joinPath, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import {
   decodeValue,
   isRecipeError,
@@ -54,7 +54,8 @@ export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
   set(value: Input, options?: AbortOptions): Promise<void>;
   /**
    * Replaces the value by the result of a function, and returns the new value. The function is
-   * called again whenever another instance was faster.
+   * called again whenever another instance was faster. Stored fields that the schema does not know
+   * are kept.
    *
    * @throws the error of the function, or as `set`.
    */
@@ -91,9 +92,11 @@ export class LiveValue<T, Input> implements Value<T, Input> {
 
   /** Reads the value, and begins to follow it. */
   async open(): Promise<this> {
+    assert(this.#copy.connection === undefined, 'a value is opened once');
     const { initial } = this.#parts;
     if (initial !== undefined) await this.#check(initial);
     await this.get();
+    assert(initial === undefined || this.#copy.text !== '', 'a value with an initial one is never missing');
     this.#context.telemetry.detached(() => void this.#follow());
     return this;
   }
@@ -119,14 +122,15 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   async update(change: (value: Previous<T, Input>) => Input | Promise<Input>, options?: AbortOptions): Promise<T> {
     checkFunction('the first argument of update', change);
     return this.#write('value.update', signalOf('update', options), async (shared, signal) => {
-      let checked!: Pick<Copy<T>, 'value' | 'text'>;
+      let checked: Pick<Copy<T>, 'value'> | undefined;
       const next = async (previous: unknown): Promise<Input> => {
         const input = await change((previous === undefined ? this.#parts.initial : previous) as Previous<T, Input>);
         checked = await this.#check(input);
         return input;
       };
-      const { version } = await shared.update(next, { signal });
-      return { ...checked, version };
+      const { text, version } = await shared.rewrite(next, { signal });
+      assert(checked !== undefined, 'an update is checked before it is written');
+      return { value: checked.value, text, version };
     });
   }
 
@@ -227,7 +231,9 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       const client = await sessions.connected(signal);
       try {
         const written = await write(this.#sharedOf(client), signal);
-        this.#learn({ ...written, connection: client.connectionSignal });
+        const connection = client.connectionSignal;
+        this.#learn({ ...written, connection });
+        assert(connection.aborted || this.#copy.version >= written.version, 'an instance sees its own change');
         return written.value;
       } catch (error) {
         if (!isZooKeeperError(error, 'SESSION_EXPIRED')) return sessions.explain(error);
@@ -254,6 +260,8 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   }
 
   #take(found: Copy<T>): void {
+    assert(found.connection !== undefined, 'a copy comes from a server');
+    assert(found.text !== '' || found.version === NO_VERSION, 'a missing value has no version');
     const before = this.#copy;
     if (found.version === before.version && found.text === before.text) {
       if (found.connection !== before.connection) this.#copy = { ...before, connection: found.connection };
@@ -277,10 +285,10 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const text = JSON.stringify(input);
     if (text === undefined) throw new TypeError(`the value ${quoted(name)} must have a form in JSON, and ${typeof input} has none`);
     const result = await schema['~standard'].validate(JSON.parse(text));
-    if (result.issues === undefined) return { value: result.value, text };
-    const issues = result.issues.map(({ message, path = [] }) =>
-      [...path.map((step) => String(typeof step === 'object' ? step.key : step)), message].join(': '),
-    );
+    if (typeof result !== 'object' || result === null)
+      throw new TypeError(`the schema of ${quoted(name)} must answer { value } or { issues }, not ${String(result)}`);
+    if (!result.issues) return { value: result.value, text };
+    const issues = result.issues.map(describeIssue);
     throw new RecipeError('INVALID_DATA', `the value ${quoted(name)}, as JSON, does not match its schema: ${issues.join('; ')}`, {
       cause: result.issues,
     });

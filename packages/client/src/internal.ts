@@ -15,6 +15,6 @@ export { ClientMachine } from './machine/client-machine.js';
 export { isFinal } from './machine/client-state.js';
 export { GoneBackError } from './machine/ephemeral-audit.js';
 export type { Blueprint } from './session-holder.js';
-export { EventStream } from './watches/event-stream.js';
 export { describeIssue } from './views/standard-schema.js';
 export { withUnknownFields, withUnknownInItems } from './views/unknown-fields.js';
+export { EventStream } from './watches/event-stream.js';

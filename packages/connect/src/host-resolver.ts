@@ -6,7 +6,7 @@
  */
 import dns, { type LookupAddress, type LookupOptions, type SrvRecord } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
-import { type Clock, realClock, nextTick } from '@quorate/ports/internal';
+import { type Clock, nextTick, realClock } from '@quorate/ports/internal';
 import { findService } from './service-records.js';
 
 /** The time that a lookup gets before the last answer is used instead, in milliseconds. */

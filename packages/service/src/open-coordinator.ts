@@ -1,7 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
-import { realClock, nextTick } from '@quorate/ports/internal';
+import { nextTick, realClock } from '@quorate/ports/internal';
 import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
@@ -16,7 +16,7 @@ import { Tasks } from './coordinator/tasks.js';
 import { safeLogger } from './logger.js';
 import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
 import { openPlace, type Where } from './places/open-place.js';
-import type { Metrics } from './telemetry/metrics.js';
+import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
 const CLOSE_TIMEOUT_MS = 5_000;
@@ -88,8 +88,9 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
     const coordinator = new Coordinator(context, place, locks, closeTimeoutMs);
-    if (metricsModule)
-      metrics = new metricsModule.Metrics(registry as Registry, () => ({ ...locks.counts, isReady: coordinator.health.isReady }));
+    const { successSeconds, terms } = telemetry;
+    const gauged = (): Gauged => ({ ...locks.counts, isReady: coordinator.health.isReady, successSeconds, terms });
+    if (metricsModule) metrics = new metricsModule.Metrics(registry as Registry, gauged);
     onAbort(sessions.ended, telemetry.close);
     opened = coordinator;
     return coordinator;

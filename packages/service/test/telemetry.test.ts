@@ -109,3 +109,21 @@ test('metrics go into the registry of the service, from several coordinators', a
     expect.arrayContaining(['quorate_coordinator_ready 1', 'quorate_leader{name="l"} 0']),
   );
 });
+
+test('every gauge is right after resetMetrics()', async () => {
+  const world = await World.start();
+  const registry = new Registry();
+  const { coordinator } = await world.join({ registry });
+  const leadership = coordinator.lead('l', ({ signal }) => world.sleep(Infinity, signal));
+  coordinator.job('j', '1 0 0 * * *', () => {});
+  void coordinator.locks.request('x', ({ signal }) => world.sleep(Infinity, signal)).catch(() => {});
+  await world.pass(2_000);
+  const gauges = async () => (await registry.getMetricsAsJSON()).filter(({ type }) => String(type) === 'gauge');
+  const before = structuredClone(await gauges());
+  expect(before.map(({ values }) => values.length)).toEqual(before.map(() => 1));
+  registry.resetMetrics();
+  expect(await gauges()).toEqual(before);
+  registry.resetMetrics();
+  await world.settled(leadership.stop());
+  expect(await registry.metrics()).toContain('quorate_leader{name="l"} 0');
+});

@@ -46,7 +46,8 @@ export class InvalidValueError extends Error {
 
   constructor(path: string, fault: { readonly issues: readonly SchemaIssue[] } | { readonly what: string; readonly cause: unknown }) {
     const issues = 'issues' in fault ? fault.issues : [];
-    const what = 'issues' in fault ? issues.map(describeIssue).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
+    const what =
+      'issues' in fault ? issues.map(describeIssue).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
     super(`${path}: ${what}`, 'cause' in fault ? { cause: fault.cause } : undefined);
     this.path = path;
     this.issues = issues;

@@ -3,7 +3,7 @@
  * of the program, and most schemas strip them.
  *
  * Standard Schema cannot list the fields of a schema. So a field counts as unknown if the output
- * lacks it, and is the same with and without it. Hence nothing here changes what this release reads.
+ * lacks it, and is the same with and without it. Nothing here changes what this release reads.
  */
 import type { StandardSchema } from './standard-schema.js';
 
@@ -81,7 +81,7 @@ function agree(a: unknown, b: unknown, depth: number): boolean {
   return isEqual(a, b);
 }
 
-/** Returns the stored fields that the input lacks although it has their object, outer ones first. */
+/** Returns the stored fields that are missing from an object of the input, outer ones first. */
 function droppedPaths(stored: unknown, input: unknown): Path[] {
   const dropped: Path[] = [];
   const queue: (readonly [Path, unknown, unknown])[] = [[[], stored, input]];
@@ -104,7 +104,9 @@ function restored(stored: unknown, input: unknown, paths: readonly Path[]): unkn
   const below = new Map<string, Path[]>();
   for (const [name, ...rest] of paths) {
     if (name === undefined) return stored;
-    below.set(name, below.get(name) ?? []).get(name)?.push(rest);
+    const rests = below.get(name) ?? [];
+    rests.push(rest);
+    below.set(name, rests);
   }
   const [from, to] = [stored as Fields, input as Fields];
   // Unlike an assignment, this makes a field of the name `__proto__`.

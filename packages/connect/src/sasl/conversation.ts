@@ -1,5 +1,5 @@
 /** Lets a mechanism be written as a generator, in the order of its messages. */
-import type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';
+import { nextTick, type SaslExchange, type SaslMechanism, type SaslStep } from '@quorate/ports/internal';
 
 /** Yields each token for the other side, receives the answer, and returns the last step. */
 export type Conversation = AsyncGenerator<Uint8Array, Omit<SaslStep, 'isComplete'>, Uint8Array>;
@@ -34,7 +34,7 @@ export function exchangeOf(begin: (first: Uint8Array, signal: AbortSignal) => Co
     step(token, done) {
       if (signal.aborted) return;
       // In a task of its own, an exception of `done` is not mistaken for a failed login.
-      const report = (result: SaslStep | Error): void => queueMicrotask(() => signal.aborted || done(result));
+      const report = (result: SaslStep | Error): void => nextTick(() => signal.aborted || done(result));
       // The caller may reuse its bytes.
       answer(new Uint8Array(token)).then(report, report);
     },

@@ -5,7 +5,7 @@
  * An event for 10,000 clients takes 10,000 system calls. In a single turn they would block the
  * process for a tenth of a second, including the heartbeats of its servers.
  */
-import { nextTick, macrotask } from '@quorate/ports/internal';
+import { macrotask, nextTick } from '@quorate/ports/internal';
 
 /** The time budget for the writes of one turn, in milliseconds. */
 export const FLUSH_MS_MAX = 5;

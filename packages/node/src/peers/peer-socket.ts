@@ -5,10 +5,11 @@
  * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
  * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
  */
-import { nextTick } from '@quorate/ports/internal';
+
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
+import { nextTick } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../clients/limits.js';
 import { schedulePeerFlush } from '../sockets/peer-flushes.js';

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { HostResolver } from '@quorate/connect';
-import { type Clock, type Random, nextTick } from '@quorate/ports/internal';
+import { type Clock, nextTick, type Random } from '@quorate/ports/internal';
 import { hostPort } from '@quorate/protocol/internal';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../clients/limits.js';

@@ -1,6 +1,7 @@
 /** Connects to the server of this machine, whichever process runs it. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
+import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
 import { asSpanReader } from './plain-users.js';
 import { SocketDirectory, type SocketOptions } from './socket-directory.js';
@@ -20,7 +21,7 @@ class PatientConnection implements Connection {
   readonly #options: SocketOptions | undefined;
   readonly #handler: ConnectionHandler;
   #connection: Connection | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   #dialsLeft = DIALS_MAX;
 
   constructor(directory: string, handler: ConnectionHandler, options: SocketOptions | undefined) {
@@ -35,12 +36,12 @@ class PatientConnection implements Connection {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#connection?.close();
   }
 
   abort(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#connection?.abort?.();
   }
 
@@ -55,13 +56,13 @@ class PatientConnection implements Connection {
         },
         onMessage: (message) => this.#handler.onMessage(message),
         onClose: (reason) => {
-          if (this.#dialsLeft-- > 0) this.#timer = setTimeout(() => this.#dial(), REDIAL_MS);
+          if (this.#dialsLeft-- > 0) this.#timer = realClock.setTimer(REDIAL_MS, () => this.#dial());
           // Without a reason, the client would suspect a limit that this socket does not have.
           else this.#handler.onClose(reason ?? new Error(`the server in ${this.#directory} has closed the connection`));
         },
       });
     } catch (error) {
-      this.#timer = setTimeout(() => this.#handler.onClose(error as Error));
+      this.#timer = realClock.setTimer(0, () => this.#handler.onClose(error as Error));
     } finally {
       // Node has handed the path to the system by now.
       sockets?.close();

@@ -1,6 +1,7 @@
 /** Tells TLS from plain connections on one port (ZooKeeper: `UnifiedServerSocket`). */
-import { nextTick } from '@quorate/ports/internal';
+
 import type { Socket } from 'node:net';
+import { nextTick } from '@quorate/ports/internal';
 
 /**
  * The first byte of a TLS connection. ZooKeeper's clients and learners start with 0, its elections

@@ -3,6 +3,7 @@
  * process, because a call that blocks holds up all of them.
  */
 import { macrotask } from '@quorate/ports/internal';
+
 const waiting: (() => void)[] = [];
 
 /** Runs a flush after all ready sockets are read, so that all that they cause shares a write. */

@@ -1,7 +1,7 @@
 /** A directory of the file system as a `Disk`. */
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, realClock, nextTick } from '@quorate/ports/internal';
+import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, nextTick, realClock } from '@quorate/ports/internal';
 import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
 import { DirectoryGuard } from './directory-guard.js';

@@ -1,5 +1,5 @@
 /** Metrics in the service's own prom-client registry. Coordinators of one registry add up. */
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Counter, Gauge, Histogram, type Metric, type Registry } from 'prom-client';
 import type { Activity } from '../coordinator/context.js';
 
 /** The upper bounds of the buckets of each duration, in seconds. */
@@ -10,42 +10,58 @@ export interface Gauged {
   readonly isReady: boolean;
   readonly held: number;
   readonly waiting: number;
+  /** The end of the last success of each job, in seconds since the Unix epoch. */
+  readonly successSeconds: ReadonlyMap<string, number>;
+  /** The number of terms that this instance serves, for each leadership. */
+  readonly terms: ReadonlyMap<string, number>;
 }
 
 type Source = () => Gauged;
 
-/** The open coordinators of each gauge. */
-const sourcesByGauge = new WeakMap<object, Set<Source>>();
+/** The values of a gauge in one coordinator: one for each name, or a single one without a label. */
+type Reading = () => number | ReadonlyMap<string, number>;
+
+/** The readings of the open coordinators, on each gauge. Other copies of the package add theirs. */
+const READINGS = Symbol.for('quorate.gaugeReadings');
+
+type SharedGauge = Gauge & { readonly [READINGS]?: Set<Reading> };
+
+interface GaugeSettings {
+  readonly help: string;
+  readonly labelNames?: readonly string[];
+  /** Joins the values of two coordinators; their sum by default. */
+  readonly join?: (a: number, b: number) => number;
+}
 
 export class Metrics {
   readonly #registry: Registry;
-  readonly #source: Source;
-  readonly #gauges: Gauge[];
+  /** Every metric, by name. */
+  readonly #all = new Map<string, Metric>();
+  readonly #readings = new Map<SharedGauge, Reading>();
   readonly #waits: Histogram;
   readonly #holds: Histogram;
   readonly #jobs: Histogram;
   readonly #skipped: Counter;
-  readonly #successes: Gauge;
   readonly #leaders: Gauge;
+  readonly #source: Source;
 
   constructor(registry: Registry, source: Source) {
     this.#registry = registry;
     this.#source = source;
-    this.#gauges = [
-      this.#gauge('quorate_coordinator_ready', '1 while the coordinator is ready', ({ isReady }) => Number(isReady)),
-      this.#gauge('quorate_locks_held', 'Locks that this instance holds', ({ held }) => held),
-      this.#gauge('quorate_locks_waiting', 'Requests of this instance that wait for a lock', ({ waiting }) => waiting),
-    ];
+    this.#gauge('quorate_coordinator_ready', { help: '1 while the coordinator is ready' }, () => Number(source().isReady));
+    this.#gauge('quorate_locks_held', { help: 'Locks that this instance holds' }, () => source().held);
+    this.#gauge('quorate_locks_waiting', { help: 'Requests of this instance that wait for a lock' }, () => source().waiting);
     this.#waits = this.#histogram('quorate_lock_wait_seconds', 'Time until a request for a lock was answered', ['outcome']);
     this.#holds = this.#histogram('quorate_lock_hold_seconds', 'Time for which a lock was held', ['outcome']);
     this.#jobs = this.#histogram('quorate_job_run_seconds', 'Duration of the runs of a job in this instance', ['name', 'outcome']);
     const labelNames = ['name'];
     this.#skipped = this.#metric('quorate_job_skipped_total', (it) => new Counter({ ...it, labelNames, help: 'Skipped times of a job' }));
-    this.#successes = this.#metric(
+    this.#gauge(
       'quorate_job_last_success_timestamp_seconds',
-      (it) => new Gauge({ ...it, labelNames, help: 'End of the last successful run of a job, in any instance' }),
+      { help: 'End of the last successful run of a job, in any instance', labelNames, join: Math.max },
+      () => source().successSeconds,
     );
-    this.#leaders = this.#metric('quorate_leader', (it) => new Gauge({ ...it, labelNames, help: '1 while this instance leads' }));
+    this.#leaders = this.#gauge('quorate_leader', { help: '1 while this instance leads', labelNames }, () => source().terms);
   }
 
   record(activity: Activity, name: string | undefined, outcome: 'ok' | 'error', seconds: number): void {
@@ -59,30 +75,34 @@ export class Metrics {
     this.#skipped.inc({ name }, times);
   }
 
-  succeeded(name: string, atMs: number): void {
-    this.#successes.set({ name }, atMs / 1_000);
-  }
-
-  leading(name: string, change: number): void {
-    this.#leaders.inc({ name }, change);
+  /** Shows the same metrics in a further registry, or in one that was cleared. */
+  showIn(registry: Registry): void {
+    for (const [name, metric] of this.#all) if (registry.getSingleMetric(name) === undefined) registry.registerMetric(metric);
   }
 
   close(): void {
-    for (const gauge of this.#gauges) sourcesByGauge.get(gauge)?.delete(this.#source);
+    for (const [gauge, reading] of this.#readings) gauge[READINGS]?.delete(reading);
+    for (const name of this.#source().terms.keys()) this.#leaders.set({ name }, 0);
   }
 
-  #gauge(name: string, help: string, read: (state: Gauged) => number): Gauge {
-    const gauge = this.#metric(name, (it) => {
-      const sources = new Set<Source>();
-      const made: Gauge = new Gauge({
-        ...it,
-        help,
-        collect: () => made.set([...sources].reduce((sum, source) => sum + read(source()), 0)),
-      });
-      sourcesByGauge.set(made, sources);
+  /** Makes a gauge that is set at each scrape, so that `resetMetrics()` cannot make it wrong. */
+  #gauge(name: string, { help, labelNames = [], join = (a, b) => a + b }: GaugeSettings, reading: Reading): Gauge {
+    const gauge = this.#metric(name, (it): SharedGauge => {
+      const readings = new Set<Reading>();
+      const collect = (): void => {
+        const totals = new Map<string | undefined, number>(labelNames.length === 0 ? [[undefined, 0]] : []);
+        for (const read of readings) {
+          const values = read();
+          for (const [label, value] of typeof values === 'number' ? [[undefined, values] as const] : values)
+            totals.set(label, join(totals.get(label) ?? 0, value));
+        }
+        for (const [label, total] of totals) made.set(label === undefined ? {} : { name: label }, total);
+      };
+      const made = Object.assign(new Gauge({ ...it, help, labelNames, collect }), { [READINGS]: readings });
       return made;
     });
-    sourcesByGauge.get(gauge)?.add(this.#source);
+    gauge[READINGS]?.add(reading);
+    this.#readings.set(gauge, reading);
     return gauge;
   }
 
@@ -90,7 +110,9 @@ export class Metrics {
     return this.#metric(name, (it) => new Histogram({ ...it, help, labelNames, buckets: BUCKETS }));
   }
 
-  #metric<M>(name: string, make: (settings: { name: string; registers: Registry[] }) => M): M {
-    return (this.#registry.getSingleMetric(name) as M | undefined) ?? make({ name, registers: [this.#registry] });
+  #metric<M extends Metric>(name: string, make: (settings: { name: string; registers: Registry[] }) => M): M {
+    const metric = (this.#registry.getSingleMetric(name) as M | undefined) ?? make({ name, registers: [this.#registry] });
+    this.#all.set(name, metric);
+    return metric;
   }
 }

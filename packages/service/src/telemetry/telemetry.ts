@@ -1,10 +1,13 @@
 /** Joins traces and metrics into the port of the coordinator. */
 import type { Telemetry } from '../coordinator/context.js';
 import type { Sessions } from '../coordinator/sessions.js';
-import type { Metrics } from './metrics.js';
+import type { Gauged, Metrics } from './metrics.js';
 import { Tracing } from './tracing.js';
 
-export function telemetryOf(sessions: Sessions, metrics: () => Metrics | undefined): Telemetry & { close(): void } {
+type Reporting = Telemetry & Pick<Gauged, 'successSeconds' | 'terms'> & { close(): void };
+
+export function telemetryOf(sessions: Sessions, metrics: () => Metrics | undefined): Reporting {
+  const [successSeconds, terms] = [new Map<string, number>(), new Map<string, number>()];
   const tracing = new Tracing(() => sessions.client.sessionId);
   const measure: Telemetry['observe'] = async (activity, name, work) => {
     const { clock } = sessions;
@@ -22,8 +25,10 @@ export function telemetryOf(sessions: Sessions, metrics: () => Metrics | undefin
     observe: (activity, name, work) => (metrics() === undefined ? tracing.observe(activity, name, work) : measure(activity, name, work)),
     detached: (work) => tracing.detached(work),
     skipped: (job, times) => metrics()?.skipped(job, times),
-    succeeded: (job, atMs) => metrics()?.succeeded(job, atMs),
-    leading: (name, change) => metrics()?.leading(name, change),
+    succeeded: (job, atMs) => void (metrics() && successSeconds.set(job, atMs / 1_000)),
+    leading: (name, change) => void (metrics() && terms.set(name, (terms.get(name) ?? 0) + change)),
+    successSeconds,
+    terms,
     close: () => {
       tracing.close();
       metrics()?.close();

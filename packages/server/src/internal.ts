@@ -29,6 +29,7 @@ export {
 export { checkChosenOption, chosenOptions } from './options/option-rules.js';
 export { AUTH_SCHEMES } from './options/sasl-options.js';
 export { BACKUP_PATH, BACKUP_SILENCE_MS_MAX, BACKUPS_MAX } from './requests/backup-reads.js';
+export { Fifo } from './requests/fifo.js';
 export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
 export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';

@@ -1,7 +1,8 @@
 export type { Leadership, Term } from './coordinator/candidate.js';
 export type { Coordinator, Health, JobOptions } from './coordinator/coordinator.js';
-export type { Job, JobRun, LastRun } from './coordinator/jobs/job.js';
+export type { Job, LastRun } from './coordinator/jobs/job.js';
 export type { SkipReason } from './coordinator/jobs/job-record.js';
+export type { JobRun } from './coordinator/jobs/job-run.js';
 export type { PastRun, SkippedTimes } from './coordinator/jobs/past-runs.js';
 export type { HeldLock, LockManager, LockRequestOptions, LockSnapshot } from './coordinator/locks/lock-manager.js';
 export type { LockInfo } from './coordinator/locks/query.js';

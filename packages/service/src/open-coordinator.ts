@@ -13,9 +13,11 @@ import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
 import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
+import { Schedules } from './cron/schedules.js';
 import { safeLogger } from './logger.js';
 import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
 import { openPlace, type Where } from './places/open-place.js';
+import { TaskScopes } from './scopes.js';
 import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
@@ -74,6 +76,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
     const { clock } = sessions;
     let metrics: Metrics | undefined;
     const telemetry = telemetryOf(sessions, () => metrics);
+    const schedules = new Schedules();
     const context: Context = {
       sessions,
       tasks,
@@ -83,6 +86,8 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
+      scopes: new TaskScopes(),
+      scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
       atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };

@@ -176,7 +176,7 @@ test('the skipped ranges cover each missed time once, and a long outage takes bo
   const time = fc.integer({ min: 0, max: 1_000_000 });
   const property = fc.property(time, time, time, time, fc.boolean(), (endedAtMs, sinceMs, fromMs, toMs, catchUp) => {
     const run = { host: 'a', pid: 1, scheduledAtMs: 0, startedAtMs: 0, endedAtMs, attempt: 1, outcome: 'succeeded' } as const;
-    const step = nextStep({ throughMs: 0, skipped: 0, run }, { schedule, catchUp, rerun: false }, 1_000_000, {
+    const step = nextStep({ throughMs: 0, skipped: 0, run }, { schedule, catchUp }, 1_000_000, {
       sinceMs,
       outage: { fromMs, toMs, cause: '' },
     });
@@ -188,7 +188,7 @@ test('the skipped ranges cover each missed time once, and a long outage takes bo
   });
   fc.assert(property, { seed: 1, numRuns: 50 });
   schedule.mockClear();
-  expect(nextStep({ throughMs: 0, skipped: 0 }, { schedule, catchUp: true, rerun: false }, 1e12, { sinceMs: 1e12 })).toMatchObject({
+  expect(nextStep({ throughMs: 0, skipped: 0 }, { schedule, catchUp: true }, 1e12, { sinceMs: 1e12 })).toMatchObject({
     skips: [{ firstMs: 10_000, lastMs: 1e12 - 10_000, count: 10_000, reason: 'down' }],
   });
   expect(schedule.mock.calls.length).toBeLessThan(10_200);
@@ -215,7 +215,7 @@ test('a job whose znode was deleted begins another history', async () => {
   await world.pass(2_500);
   await world.settled(world.operator.delete(RECORD));
   await world.pass(2_000);
-  expect(await linesOf(world, job)).toEqual(['4 succeeded']);
+  expect(await linesOf(world, job)).toEqual(['3 succeeded', '4 succeeded']);
 });
 
 test('the dashboard warns of a job that has failed, hangs, was missed or is scheduled by nobody', async () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { nextStep } from '../src/coordinator/jobs/job-plan.js';
-import { cronSchedule } from '../src/cron-schedule.js';
+import { Schedules } from '../src/cron/schedules.js';
 import type { JobOptions, JobRun } from '../src/index.js';
 import { START_MS, World } from './support/world.js';
 
@@ -161,7 +161,7 @@ test('says so if the record is damaged or in the future, and goes on when it is 
 });
 
 test('a daily time runs once a day in its zone, also if the clocks there skip or repeat it', () => {
-  const schedule = cronSchedule('30 2 * * *', 'Europe/Berlin', START_MS);
+  const schedule = new Schedules().of('30 2 * * *', 'Europe/Berlin');
   const days: string[] = [];
   for (let ms = Date.UTC(2026, 0, 1); days.length < 365; ) {
     ms = schedule(ms) as number;
@@ -173,7 +173,7 @@ test('a daily time runs once a day in its zone, also if the clocks there skip or
 
 test('a schedule gives the same times from wherever it is asked, also in a repeated hour', () => {
   for (const expression of ['*/20 * * * *', '30 2 * * *', '*/20 2 * * *', '10,50 1-3 * * *']) {
-    const schedule = cronSchedule(expression, 'Europe/Berlin', START_MS);
+    const schedule = new Schedules().of(expression, 'Europe/Berlin');
     for (const dayMs of [START_MS, Date.UTC(2026, 9, 25)]) {
       let nextMs = schedule(dayMs - 3_600_000) as number;
       for (let ms = dayMs - 3_600_000; ms < dayMs + 4 * 3_600_000; ms += 300_000) {
@@ -196,7 +196,11 @@ test('finds the last due time and counts the others, for gaps of any length', ()
       const nowMs = (times[pick % times.length] as number) + lateMs;
       const due = times.filter((ms) => ms <= nowMs);
       const rules = { schedule: (afterMs: number) => times.find((ms) => ms > afterMs), catchUp: true, rerun: false };
-      expect(nextStep({ throughMs: 0, skipped: 0 }, rules, nowMs)).toMatchObject({ scheduledAtMs: due.at(-1), skipped: due.length - 1 });
+      expect(nextStep({ throughMs: 0, skipped: 0 }, rules, nowMs)).toMatchObject({
+        type: 'run',
+        throughMs: due.at(-1),
+        skipped: due.length - 1,
+      });
     }),
     { seed: 1 },
   );

@@ -23,7 +23,10 @@ export interface Leadership {
   readonly isLeader: boolean;
   /** Returns the instance that leads, or undefined if none does. */
   leader(options?: AbortOptions): Promise<Instance | undefined>;
-  /** Withdraws this instance: aborts its task, and resolves when the task has ended. */
+  /**
+   * Withdraws this instance: aborts its task, and resolves when the task has ended. If that task
+   * calls it, it resolves at once.
+   */
   stop(): Promise<void>;
 }
 
@@ -57,6 +60,12 @@ export class Candidate implements Leadership {
   }
 
   stop(): Promise<void> {
+    const stopped = this.withdraw();
+    return this.#context.scopes.isWithin(this.#task) ? Promise.resolve() : stopped;
+  }
+
+  /** Stops standing, and resolves when the task has ended. */
+  withdraw(): Promise<void> {
     this.#stopping.abort(new RecipeError('DISPOSED', `this instance no longer stands for ${quoted(this.#name)}`));
     return this.stopped;
   }
@@ -93,7 +102,7 @@ export class Candidate implements Leadership {
     onAbort(task.signal, () => telemetry.leading(name, -1));
     const stopFollowing = onAbort(this.#stopping.signal, task.abort);
     try {
-      if (!task.signal.aborted) await lead(term);
+      if (!task.signal.aborted) await this.#context.scopes.run(task, () => lead(term));
     } catch (err) {
       if (!isCausedBy(task.signal, err)) logger.error({ err, leadership: name }, `the task of the leader ${quoted(name)} has failed`);
     } finally {

@@ -2,6 +2,7 @@
 import type { ClientLogger } from '@quorate/client';
 import type { Acl } from '@quorate/protocol';
 import type { FencingTokens } from './fencing-tokens.js';
+import type { ScheduleOf } from './jobs/job-planner.js';
 import type { Sessions } from './sessions.js';
 import type { Tasks } from './tasks.js';
 
@@ -26,6 +27,13 @@ export interface Telemetry {
   leading(name: string, change: -1 | 0 | 1): void;
 }
 
+/** The port that knows from which task of the application a call comes. */
+export interface Scopes {
+  /** Runs a task. All that it does and awaits is within the scope. */
+  run<T>(scope: object, task: () => T): Promise<Awaited<T>>;
+  isWithin(scope: object | undefined): boolean;
+}
+
 export interface Context {
   readonly sessions: Sessions;
   readonly tasks: Tasks;
@@ -37,6 +45,9 @@ export interface Context {
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;
+  readonly scopes: Scopes;
+  /** @throws TypeError if the cron expression or the zone is invalid. */
+  readonly scheduleOf: ScheduleOf;
   /** Runs a task after the callbacks of promises that are due, and before `untilSent` ends. */
   readonly atEndOfTurn: (task: () => void) => void;
   /** Waits until the calls so far have left this process. It waits for no server. */

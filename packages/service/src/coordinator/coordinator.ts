@@ -1,13 +1,15 @@
 /** The one object through which a service coordinates with its other instances. */
 import type { Client, StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
+import { allowManyListeners } from '@quorate/ports/internal';
 import { checkBoolean, checkFunction, checkOption, joinPath } from '@quorate/protocol/internal';
 import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
-import { cronSchedule } from '../cron-schedule.js';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
 import { Candidate, type Leadership, type Term } from './candidate.js';
 import type { Context } from './context.js';
-import { type Job, type JobRun, ScheduledJob } from './jobs/job.js';
+import type { Job } from './jobs/job.js';
+import type { JobRun } from './jobs/job-run.js';
+import { Jobs } from './jobs/jobs.js';
 import { type LockManager, lockManager } from './locks/lock-manager.js';
 import { LockTable } from './locks/lock-table.js';
 import { Machines, type ReplicaOptions } from './machines.js';
@@ -26,7 +28,7 @@ export interface JobOptions {
   readonly timeZone?: string | undefined;
   /** The missed times that still run: none (`false`, the default), the last (`true`) or `'all'`. */
   readonly catchUp?: boolean | 'all' | undefined;
-  /** If true, a run that was interrupted is repeated, with three attempts in all. */
+  /** If true, a run that was interrupted is repeated, until it has failed to end three times. */
   readonly rerun?: boolean | undefined;
 }
 
@@ -52,7 +54,8 @@ export class Coordinator implements AsyncDisposable {
   readonly #locks: LockTable;
   readonly #leaders: LockTable;
   readonly #machines: Machines;
-  readonly #jobs = new Map<string, ScheduledJob>();
+  readonly #jobs: Jobs;
+  readonly #closing = new AbortController();
   readonly #candidates = new Set<Candidate>();
   /** The open values by name and schema. */
   readonly #values = new Map<string, Map<object, { readonly value: AsyncDisposable; readonly opened: Promise<unknown> }>>();
@@ -67,7 +70,14 @@ export class Coordinator implements AsyncDisposable {
     this.#locks = locks;
     this.#leaders = new LockTable(context, joinPath(context.root, 'leaders'));
     this.#machines = new Machines(context);
+    this.#jobs = new Jobs(context);
     this.locks = lockManager(context, locks);
+    allowManyListeners(this.#closing.signal);
+  }
+
+  /** A signal that aborts when `close` is called. Tasks then have time to save their work. */
+  get closing(): AbortSignal {
+    return this.#closing.signal;
   }
 
   /** The readiness of this instance to be granted something. Reading it asks no server. */
@@ -85,6 +95,8 @@ export class Coordinator implements AsyncDisposable {
   /**
    * Runs a task at most once for each time of a cron expression, in one of the instances that
    * schedule it. Two runs never overlap. Errors of the task go to the logger.
+   *
+   * @throws RecipeError FULL if this coordinator has 100,000 jobs.
    */
   job(name: string, schedule: string, task: (run: JobRun) => unknown, options?: JobOptions): Job;
   job(name: string, schedule: string, options: JobOptions, task: (run: JobRun) => unknown): Job;
@@ -96,13 +108,9 @@ export class Coordinator implements AsyncDisposable {
     const { timeZone = 'UTC', catchUp = false, rerun = false } = options;
     checkOption(typeof catchUp === 'boolean' || catchUp === 'all', 'catchUp', "false, true or 'all'", catchUp);
     if (rerun !== undefined) checkBoolean('rerun', rerun);
-    const schedule = cronSchedule(expression, timeZone, this.#context.sessions.clock.wallNow());
+    const schedule = this.#context.scheduleOf(expression, timeZone);
     this.#checkOpen();
-    if (this.#jobs.has(name)) throw new TypeError(`the job ${quoted(name)} is scheduled already: choose another name, or await its stop()`);
-    const job = new ScheduledJob(this.#context, name, { schedule, expression, timeZone, catchUp, rerun }, task);
-    this.#jobs.set(name, job);
-    void job.stopped.then(() => this.#jobs.delete(name));
-    return job;
+    return this.#jobs.add(name, { schedule, expression, timeZone, catchUp, rerun }, task);
   }
 
   /**
@@ -190,7 +198,8 @@ export class Coordinator implements AsyncDisposable {
   async #close(timeoutMs: number): Promise<void> {
     const { sessions, tasks, logger } = this.#context;
     const reason = closedError();
-    const loops = [...this.#candidates, ...this.#jobs.values()].map((each) => each.stop());
+    const loops = [this.#jobs.close(reason), ...[...this.#candidates].map((each) => each.withdraw())];
+    this.#closing.abort(reason);
     // A task that is finishing may need another lock, so requests are refused only after it.
     const finished = Promise.all([...loops, tasks.ended()]).then(() => {
       this.#locks.close(reason);

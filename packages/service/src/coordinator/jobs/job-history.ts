@@ -5,6 +5,7 @@
  * instance likes.
  */
 import { RecipeError } from '@quorate/recipes';
+import { FAR_MS } from './clock-leaps.js';
 import { jsonBytes } from './failure.js';
 import { lastDue, type Schedule } from './job-plan.js';
 import { isRun, isSkip, type JobRecord, type RunRecord, type SkipRecord, type Success, successIn, successOf } from './job-record.js';
@@ -34,8 +35,11 @@ export interface Birth {
   readonly ctime: number;
 }
 
-export function merged(history: History, record: JobRecord, schedule: Schedule): History {
-  const successes = [history.success, record.success, successOf(record.run)].flatMap((success) => success ?? []);
+export function merged(earlier: History, record: JobRecord, schedule: Schedule): History {
+  const history = record.spent !== undefined && earlier.throughMs > record.throughMs + FAR_MS ? upTo(earlier, record.throughMs) : earlier;
+  const isPast = (success: Success | null | undefined): success is Success =>
+    !!success && (record.spent === undefined || success.endedAtMs < record.spent.fromMs);
+  const successes = [history.success, record.success, successOf(record.run)].filter(isPast);
   return {
     czxid: history.czxid,
     throughMs: Math.max(history.throughMs, record.throughMs),
@@ -44,6 +48,12 @@ export function merged(history: History, record: JobRecord, schedule: Schedule):
     runs: withRun(history.runs, record.run).slice(-ENTRIES_MAX),
     skips: [...history.skips, ...newSkips(history, record, schedule)].slice(-ENTRIES_MAX),
   };
+}
+
+/** Drops what a clock that was ahead has done, which would push out the runs of the present. */
+function upTo(history: History, throughMs: number): History {
+  const runs = history.runs.filter(({ scheduledAtMs }) => scheduledAtMs <= throughMs);
+  return { ...history, throughMs, runs, skips: history.skips.filter(({ lastMs }) => lastMs <= throughMs) };
 }
 
 function withRun(runs: readonly RunRecord[], run: RunRecord | undefined): readonly RunRecord[] {

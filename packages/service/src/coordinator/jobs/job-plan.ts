@@ -1,5 +1,5 @@
-/** Decides what an instance does next for a job that is not running. */
-import type { JobRecord, SkipRecord } from './job-record.js';
+/** Decides which of a job's scheduled times runs next, and which are skipped. */
+import type { JobRecord, RunRecord, SkipRecord } from './job-record.js';
 import { type Period, periodsOf, type Witness } from './skips.js';
 
 /** The delay up to which a run still begins without `catchUp`, in milliseconds. */
@@ -8,8 +8,14 @@ export const LATE_MS_MAX = 60_000;
 /** The number of attempts for one scheduled time with `rerun`. The task may be what kills. */
 export const ATTEMPTS_MAX = 3;
 
-/** The number of skipped times that are counted in one range. */
+/** The same number, with the attempts that a shutdown has ended. The task may be what stops. */
+export const ATTEMPTS_IN_ALL_MAX = 100;
+
+/** The number of skipped times that are counted in one range, and the number of their days. */
 export const COUNTED_MAX = 10_000;
+export const COUNTED_DAYS_MAX = 50;
+
+const DAY_MS = 86_400_000;
 
 /** Returns the first scheduled time after the given one, or undefined if there is none. */
 export type Schedule = (afterMs: number) => number | undefined;
@@ -29,33 +35,37 @@ interface Progress {
 
 export type Step =
   | { readonly type: 'wait'; readonly untilMs: number }
-  | ({ readonly type: 'skip' } & Progress)
-  | ({ readonly type: 'run'; readonly scheduledAtMs: number; readonly attempt: number } & Progress);
+  /** The time `throughMs` is run, or is the last that is skipped. */
+  | ({ readonly type: 'run' | 'skip' } & Progress);
 
 export function nextStep(
   { throughMs, run }: JobRecord,
-  { schedule, catchUp, rerun }: JobRules,
+  { schedule, catchUp }: Omit<JobRules, 'rerun'>,
   nowMs: number,
   witness: Witness = { sinceMs: -Infinity },
 ): Step {
-  if (rerun && run?.outcome === 'interrupted' && run.attempt < ATTEMPTS_MAX)
-    return { type: 'run', throughMs, skips: [], skipped: 0, scheduledAtMs: run.scheduledAtMs, attempt: run.attempt + 1 };
   const firstMs = schedule(throughMs) ?? Infinity;
   if (firstMs > nowMs) return { type: 'wait', untilMs: firstMs };
   const dueMs = catchUp === 'all' ? firstMs : lastDue(schedule, firstMs, nowMs);
   // An end far in the future comes from a clock that has jumped, and says nothing.
   const busyUntilMs = run?.endedAtMs !== undefined && run.endedAtMs <= nowMs + LATE_MS_MAX ? run.endedAtMs : -Infinity;
-  const isSkipped = catchUp === false && (dueMs < busyUntilMs || nowMs - dueMs > LATE_MS_MAX);
+  const isLate = nowMs - (witness.queuedMs ?? 0) - dueMs > LATE_MS_MAX;
+  const isSkipped = catchUp === false && (dueMs < busyUntilMs || isLate);
   const skips = skipsOf(schedule, { firstMs, limitMs: isSkipped ? dueMs : dueMs - 1 }, periodsOf(run, busyUntilMs, witness));
-  const progress = { throughMs: dueMs, skips, skipped: skips.reduce((sum, { count }) => sum + count, 0) };
-  return isSkipped ? { type: 'skip', ...progress } : { type: 'run', ...progress, scheduledAtMs: dueMs, attempt: 1 };
+  return { type: isSkipped ? 'skip' : 'run', throughMs: dueMs, skips, skipped: skips.reduce((sum, { count }) => sum + count, 0) };
+}
+
+/** Returns true if `rerun` makes another attempt at a run. */
+export function isRepeated({ outcome, attempt, excused = 0 }: RunRecord): boolean {
+  return outcome === 'interrupted' && attempt - excused < ATTEMPTS_MAX && attempt < ATTEMPTS_IN_ALL_MAX;
 }
 
 /**
  * Returns true if the store has lost a step that an earlier record had, which would be taken again.
- * A record from the future does not count: deleting it is the way to be rid of it.
+ * A record from the future does not count, because it may have been corrected or deleted.
  */
 export function hasGoneBack(record: JobRecord, earlier: JobRecord, nowMs: number): boolean {
+  if (earlier.spent === undefined && record.spent !== undefined) return false;
   const before = progressOf(earlier);
   const change = progressOf(record).map((part, index) => part - (before[index] as number));
   return (change.find((part) => part !== 0) ?? 0) < 0 && earlier.throughMs <= nowMs + LATE_MS_MAX;
@@ -87,14 +97,19 @@ function skipsOf(schedule: Schedule, { firstMs, limitMs }: { firstMs: number; li
   for (const { untilMs, ...why } of periods) {
     if (nextMs > Math.min(untilMs, limitMs)) continue;
     const lastMs = lastDue(schedule, nextMs, Math.min(untilMs, limitMs));
-    skips.push({ firstMs: nextMs, lastMs, count: countBefore(schedule, nextMs, lastMs + 1), ...why });
+    skips.push({ firstMs: nextMs, lastMs, ...countOf(schedule, nextMs, lastMs), ...why });
     nextMs = schedule(lastMs) ?? Infinity;
   }
   return skips;
 }
 
-function countBefore(schedule: Schedule, firstMs: number, endMs: number): number {
-  let count = 0;
-  for (let ms = firstMs; ms < endMs && count < COUNTED_MAX; ms = schedule(ms) ?? Infinity) count++;
-  return count;
+/** Counts the times of a range, with bounded work. Finding another day costs the most. */
+function countOf(schedule: Schedule, firstMs: number, lastMs: number): Pick<SkipRecord, 'count' | 'isLowerBound'> {
+  let [count, days, ms] = [0, 0, firstMs];
+  for (; ms <= lastMs && count < COUNTED_MAX && days < COUNTED_DAYS_MAX; count++) {
+    const nextMs = schedule(ms) ?? Infinity;
+    if (Math.floor(nextMs / DAY_MS) !== Math.floor(ms / DAY_MS)) days++;
+    ms = nextMs;
+  }
+  return ms <= lastMs ? { count, isLowerBound: true } : { count };
 }

@@ -9,7 +9,7 @@ import type { Failure } from './failure.js';
 /**
  * - `running`: the task has not ended.
  * - `succeeded`, `failed`: the task has returned, or has thrown.
- * - `interrupted`: its instance has died, or its signal aborted before it ended.
+ * - `interrupted`: its instance has died, or a signal has ended the task.
  */
 export type JobOutcome = 'running' | 'succeeded' | 'failed' | 'interrupted';
 
@@ -27,6 +27,8 @@ export interface SkipRecord {
   readonly firstMs: number;
   readonly lastMs: number;
   readonly count: number;
+  /** True if counting has stopped before `lastMs`. */
+  readonly isLowerBound?: true | undefined;
   readonly reason: SkipReason;
   readonly cause?: string | undefined;
 }
@@ -41,24 +43,37 @@ export interface RunRecord extends Instance, Failure {
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly attempt: number;
+  /** The number of attempts up to this one that a shutdown has met. They do not count. */
+  readonly excused?: number | undefined;
   readonly outcome: JobOutcome;
 }
 
+/** The part of the record with which an instance disagrees (job-planner.ts). */
+export type Doubt = 'time' | 'schedule';
+
 export interface JobRecord {
-  /** The time up to which every scheduled time was run or skipped. It never goes back. */
+  /** The time up to which every scheduled time was run or skipped. Only a correction lowers it. */
   readonly throughMs: number;
   /** The number of scheduled times that were skipped. */
   readonly skipped: number;
   /** The last run. */
   readonly run?: RunRecord | undefined;
-  /** The schedule of the last writer and its next time. They are only shown, and decide nothing. */
+  /** The schedule that holds after `throughMs`. */
   readonly schedule?: string | undefined;
   readonly timeZone?: string | undefined;
+  /** The next time. It is only shown. */
   readonly nextMs?: number | undefined;
-  /** The times that the last step has skipped. Release 0.3.0 drops this field and the next. */
+  /** The times that the last step has skipped. Release 0.3.0 drops this field and all below. */
   readonly skips?: readonly SkipRecord[] | undefined;
   /** The last run that has succeeded; null if none has. */
   readonly success?: Success | null | undefined;
+  /** True if `skipped` includes a count that has stopped early. */
+  readonly isLowerBound?: true | undefined;
+  readonly doubt?: Doubt | undefined;
+  /** The last long step of `throughMs`. No time in between has run. */
+  readonly leap?: { readonly fromMs: number; readonly toMs: number } | undefined;
+  /** Times after `throughMs` that were done before a correction (clock-leaps.ts). */
+  readonly spent?: { readonly fromMs: number; readonly throughMs: number } | undefined;
 }
 
 const FORMAT = 1;
@@ -67,11 +82,8 @@ export function encodeRecord(record: JobRecord): string {
   return JSON.stringify({ ...record, format: FORMAT });
 }
 
-/**
- * @param isRunning true if the ephemeral znode of a run exists. A run without one was interrupted.
- * @throws RecipeError INVALID_DATA
- */
-export function decodeRecord(path: string, text: string, isRunning: boolean): JobRecord {
+/** @throws RecipeError INVALID_DATA */
+export function decodeRecord(path: string, text: string): JobRecord {
   let record: (JobRecord & { readonly format: unknown }) | undefined;
   try {
     record = JSON.parse(text);
@@ -80,15 +92,20 @@ export function decodeRecord(path: string, text: string, isRunning: boolean): Jo
   }
   if (record?.format !== FORMAT || !hasNumbers(record))
     throw new RecipeError('INVALID_DATA', `${path} is not the record of a job in format ${FORMAT}: upgrade Quorate, or delete the znode`);
-  const { throughMs, skipped, run, schedule, timeZone, skips, success } = record;
+  const { throughMs, skipped, run, schedule, timeZone, nextMs, skips, success, isLowerBound, doubt, leap, spent } = record;
   return {
     throughMs,
     skipped,
+    run,
     schedule,
     timeZone,
+    nextMs,
     skips: Array.isArray(skips) ? skips.filter(isSkip) : undefined,
     success: success === null ? null : successIn(success),
-    run: run?.outcome === 'running' && !isRunning ? { ...run, outcome: 'interrupted' } : run,
+    isLowerBound: isLowerBound === true || undefined,
+    doubt: doubt === 'time' || doubt === 'schedule' ? doubt : undefined,
+    leap: [leap?.fromMs, leap?.toMs].every(Number.isSafeInteger) ? leap : undefined,
+    spent: [spent?.fromMs, spent?.throughMs].every(Number.isSafeInteger) ? spent : undefined,
   };
 }
 

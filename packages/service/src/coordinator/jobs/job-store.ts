@@ -13,13 +13,11 @@
 import { type Client, isTransient, unless } from '@quorate/client/internal';
 import { type Acl, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import { onOneConnection, RecipeError, Watchpost } from '@quorate/recipes/internal';
-import { decodeRecord, encodeRecord, type JobRecord } from './job-record.js';
+import type { Reading } from './job-planner.js';
+import { decodeRecord, encodeRecord, type JobRecord, type RunRecord } from './job-record.js';
 
-export interface StoredJob {
-  readonly record: JobRecord;
+export interface StoredJob extends Reading {
   readonly stat: Stat;
-  readonly version: number;
-  readonly isRunning: boolean;
   /** The signal of the connection on which the record was read. */
   readonly connection: AbortSignal;
 }
@@ -29,7 +27,12 @@ export interface Claim {
   readonly marker: string;
   /** The txn that wrote the record which names the run. */
   readonly zxid: Zxid;
+  readonly record: JobRecord & { readonly run: RunRecord };
+  /** The last write of the claimant, if it is known. Nobody else writes while the marker exists. */
+  last: Version | undefined;
 }
+
+type Version = { readonly stat: Pick<Stat, 'version'>; readonly connection: AbortSignal };
 
 export class JobStore {
   readonly path: string;
@@ -40,12 +43,21 @@ export class JobStore {
     this.#acl = acl;
   }
 
-  async read(client: Client, signal: AbortSignal): Promise<StoredJob | undefined> {
-    const found = await unless('NO_NODE', client.getData(this.path, { signal }));
+  /** @param watch is called at the next change of the record. */
+  async read(client: Client, signal?: AbortSignal, watch?: () => void): Promise<StoredJob | undefined> {
+    const found = await unless('NO_NODE', client.getData(this.path, { signal, watch }));
     if (found === undefined) return undefined;
-    const isRunning = found.stat.numChildren > 0;
-    const record = decodeRecord(this.path, String(found.data), isRunning);
-    return { record, stat: found.stat, version: found.stat.version, isRunning, connection: client.connectionSignal };
+    const { stat } = found;
+    const written = decodeRecord(this.path, String(found.data));
+    const isRunning = stat.numChildren > 0;
+    const isOrphaned = written.run?.outcome === 'running' && !isRunning;
+    const record: JobRecord = isOrphaned ? { ...written, run: { ...written.run, outcome: 'interrupted' } } : written;
+    return { record, stat, isRunning, isOrphaned, isOfFirstRelease: written.success === undefined, connection: client.connectionSignal };
+  }
+
+  async readNewest(client: Client, signal?: AbortSignal): Promise<StoredJob | undefined> {
+    await client.sync('/', { signal });
+    return this.read(client, signal);
   }
 
   /** Creates the record, unless another instance has. */
@@ -58,7 +70,7 @@ export class JobStore {
    *
    * @throws ZooKeeperError CONNECTION_LOSS if the connection of the read has ended.
    */
-  async write(client: Client, record: JobRecord, { version, connection }: Pick<StoredJob, 'version' | 'connection'>): Promise<boolean> {
+  async write(client: Client, record: JobRecord, { stat: { version }, connection }: Version): Promise<boolean> {
     const written = client.setData(this.path, encodeRecord(record), { version, signal: connection });
     return (await unless('NO_NODE', unless('BAD_VERSION', written))) !== undefined;
   }
@@ -67,7 +79,7 @@ export class JobStore {
    * Replaces the record that was read, and creates the marker. Returns undefined if that was not
    * done, because another instance was first or the connection has ended.
    */
-  async claim(client: Client, record: JobRecord, { version, connection }: StoredJob): Promise<Claim | undefined> {
+  async claim(client: Client, record: Claim['record'], { stat: { version }, connection }: Version): Promise<Claim | undefined> {
     const marker = joinPath(this.path, `run-${formatSessionId(client.sessionId)}`);
     try {
       const [{ stat }] = await client.multi(
@@ -77,7 +89,7 @@ export class JobStore {
         ],
         { signal: connection },
       );
-      return { marker, zxid: stat.mzxid };
+      return { marker, zxid: stat.mzxid, record, last: { stat, connection } };
     } catch (error) {
       if (isZooKeeperError(error, 'BAD_VERSION') || isZooKeeperError(error, 'NO_NODE')) return undefined;
       if (!isTransient(error)) throw error;
@@ -87,27 +99,34 @@ export class JobStore {
       await client.sync(this.path, bound);
       return client.exists(marker, bound);
     });
-    return stat && { marker, zxid: stat.czxid };
+    return stat && { marker, zxid: stat.czxid, record, last: undefined };
   }
 
-  /** Writes the outcome of a run, unless another step is recorded, and deletes its marker. */
-  async finish(
-    client: Client,
-    { marker, zxid }: Claim,
-    records: { readonly claimed: JobRecord; readonly ended: JobRecord },
-  ): Promise<void> {
+  /** Writes what has changed about a run that goes on. */
+  async amend(client: Client, claim: Claim, run: RunRecord): Promise<void> {
+    if (await this.#writeNext(client, claim, { ...claim.record, run })) return;
+    const stored = await this.readNewest(client);
+    if (stored?.isRunning && isOpen(stored.record.run, run)) await this.write(client, { ...stored.record, run }, stored);
+  }
+
+  /**
+   * Writes the outcome of a run, unless a later run is recorded, and deletes its marker. Returns
+   * false if another instance has recorded its end before.
+   */
+  async finish(client: Client, claim: Claim, ended: JobRecord): Promise<boolean> {
+    let isFirst: boolean | undefined;
     try {
-      // The server of a later session may lag behind the claim.
-      await client.sync(this.path);
-      const found = await unless('NO_NODE', client.getData(this.path));
-      if (found?.stat.mzxid === zxid && String(found.data) === encodeRecord(records.claimed))
-        await this.write(client, records.ended, { version: found.stat.version, connection: client.connectionSignal });
+      if (await this.#writeNext(client, claim, ended, { op: 'delete', path: claim.marker })) return true;
+      // Each failure shows a write of another instance, and few of those leave the run open.
+      while (isFirst === undefined) isFirst = await this.#tryToEnd(client, ended);
     } catch (error) {
       // A marker that stayed would stop the job in every instance.
-      if (isZooKeeperError(error, 'QUOTA_EXCEEDED') || isZooKeeperError(error, 'NO_AUTH')) await unless('NO_NODE', client.delete(marker));
+      if (isZooKeeperError(error, 'QUOTA_EXCEEDED') || isZooKeeperError(error, 'NO_AUTH'))
+        await unless('NO_NODE', client.delete(claim.marker));
       throw error;
     }
-    await unless('NO_NODE', client.delete(marker));
+    await unless('NO_NODE', client.delete(claim.marker));
+    return isFirst;
   }
 
   /** Calls `onLost` if the marker of a run is gone before the signal aborts. */
@@ -119,8 +138,36 @@ export class JobStore {
     );
   }
 
-  /** Waits until no run has a marker, or the session has ended. */
-  async untilIdle(client: Client, signal: AbortSignal): Promise<void> {
-    for await (const found of client.watchChildren(this.path, { signal })) if (!found?.children.length) return;
+  /** Calls `watch` when the marker of the present run is gone, or at once if it is. */
+  async watchRun(client: Client, signal: AbortSignal, watch: () => void): Promise<void> {
+    const found = await unless('NO_NODE', client.getChildren(this.path, { signal, watch }));
+    if (!found?.children.length) watch();
   }
+
+  /** Writes over the last write of the claimant. Returns false if that is not the record. */
+  async #writeNext(client: Client, claim: Claim, record: JobRecord, release?: { op: 'delete'; path: string }): Promise<boolean> {
+    const { last, marker } = claim;
+    claim.last = undefined;
+    if (last === undefined || last.connection.aborted) return false;
+    const write = { op: 'setData', path: this.path, data: encodeRecord(record), version: last.stat.version } as const;
+    const written = client.multi([write, release ?? { op: 'check', path: marker, version: 0 }], { signal: last.connection });
+    const results = await unless('NO_NODE', unless('BAD_VERSION', written));
+    if (results !== undefined) claim.last = { stat: results[0].stat, connection: last.connection };
+    return results !== undefined;
+  }
+
+  /** Returns the result of `finish`, or undefined if the record has changed since the read. */
+  async #tryToEnd(client: Client, { run, success }: JobRecord): Promise<boolean | undefined> {
+    // The server of a later session may lag behind the claim.
+    const stored = await this.readNewest(client);
+    if (stored === undefined || !isOpen(stored.record.run, run)) return false;
+    const isWritten = await this.write(client, { ...stored.record, run, success }, stored);
+    return isWritten ? stored.isRunning || stored.isOrphaned : undefined;
+  }
+}
+
+/** Returns true if a stored run is the given one, and its instance has not recorded its end. */
+function isOpen(stored: RunRecord | undefined, run: RunRecord | undefined): boolean {
+  const identity = ['scheduledAtMs', 'attempt', 'startedAtMs', 'host', 'pid'] as const;
+  return stored?.endedAtMs === undefined && identity.every((field) => stored?.[field] === run?.[field]);
 }

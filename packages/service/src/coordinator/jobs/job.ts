@@ -1,39 +1,33 @@
-/** The loop by which one instance takes part in a job. */
+/**
+ * One instance's part in a job. It takes a step if the record has changed, a time has come, or a
+ * run here has ended. `JobPlanner` decides what the step does.
+ */
 import type { Client } from '@quorate/client';
-import { joinPath } from '@quorate/protocol';
-import { onAbort, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
-import { dateOf } from '../../dates.js';
+import { bindContext } from '@quorate/ports/internal';
+import { assert, joinPath } from '@quorate/protocol/internal';
+import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { quoted, znodeName } from '../names.js';
-import { isCausedBy, type Task } from '../tasks.js';
-import { type Failure, failureOf, textOf } from './failure.js';
+import type { Agenda } from './agenda.js';
 import { HistoryKeeper } from './history-keeper.js';
-import { hasGoneBack, type JobRules, LATE_MS_MAX, nextStep, type Step } from './job-plan.js';
+import { logIfGivenUp, logNotice } from './job-log.js';
+import { JobPlanner, type Move, type NamedRules, type Notice } from './job-planner.js';
 import type { JobRecord, RunRecord } from './job-record.js';
-import { JobStore, type StoredJob } from './job-store.js';
+import { type JobRun, Run } from './job-run.js';
+import { type Claim, JobStore, type StoredJob } from './job-store.js';
 import { entriesOf, type PastRun, pastRunOf, type SkippedTimes } from './past-runs.js';
-import { describeSkips } from './skips.js';
+import { inTurn, type Stepper, type StepQueue } from './step-queue.js';
 
-/** The longest sleep, in milliseconds. The wall clock may jump, and the record may be deleted. */
-const SLEEP_MS_MAX = 30_000;
-
-/** The argument of a job's task. */
-export interface JobRun {
-  /** The time for which this run is. */
-  readonly scheduledAt: Date;
-  /** A signal that aborts before another run can begin. */
-  readonly signal: AbortSignal;
-  /** A number greater than that of every earlier run. */
-  readonly fencingToken: number;
-  /** 1, or more if the run is repeated because of `rerun`. */
-  readonly attempt: number;
-}
+/** The pause after a step has failed, in milliseconds. */
+const RETRY_MS = 30_000;
 
 /** The last run of a job, in any instance. */
 export interface LastRun extends PastRun {
   /** The number of scheduled times that were skipped since the job was first scheduled. */
   readonly skipped: number;
+  /** True if more than `skipped` times were skipped: a long outage is not counted to its end. */
+  readonly isLowerBound: boolean;
 }
 
 export interface Job {
@@ -41,196 +35,249 @@ export interface Job {
   lastRun(options?: AbortOptions): Promise<LastRun | undefined>;
   /** Returns the last runs in all instances, and the last skipped times, the newest first. */
   history(options?: AbortOptions): Promise<(PastRun | SkippedTimes)[]>;
-  /** Stops scheduling the job in this instance, and resolves when its run here has ended. */
+  /**
+   * Stops scheduling the job in this instance, and resolves when its run here has ended. If that
+   * run calls it, it resolves at once.
+   */
   stop(): Promise<void>;
 }
 
-/** The rules of a job, with its schedule in the words of the application. */
-type NamedRules = JobRules & { readonly expression: string; readonly timeZone: string };
+/** The things that the jobs of a coordinator share. */
+export interface JobHost {
+  readonly context: Context;
+  readonly steps: StepQueue;
+  readonly agenda: Agenda<ScheduledJob>;
+  /** The jobs that are in a step, or have a run here. */
+  readonly active: Set<ScheduledJob>;
+  /** Returns the reason why no job starts any more, if there is one. */
+  closing(): RecipeError | undefined;
+  /** Frees the name of a job that has ended. */
+  forget(name: string, job: ScheduledJob): void;
+}
 
-export class ScheduledJob implements Job {
-  /** Resolves when the loop has ended. */
-  readonly stopped: Promise<void>;
-  readonly #context: Context;
+/** A run here, from its claim until its end is recorded. */
+interface Current {
+  readonly run: Run;
+  readonly claim: Claim;
+  /** The record before the claim. */
+  readonly before: StoredJob;
+  /** True if the run has something to record. */
+  hasNews: boolean;
+}
+
+export class ScheduledJob implements Job, Stepper {
+  /** Takes a step, in the asynchronous context in which the job was scheduled. */
+  readonly step: (queuedMs: number) => Promise<void>;
+  readonly #host: JobHost;
   readonly #name: string;
   readonly #rules: NamedRules;
   readonly #work: (run: JobRun) => unknown;
   readonly #store: JobStore;
   readonly #history: HistoryKeeper;
-  readonly #stopping = new AbortController();
-  /** The newest record that this instance has read or written; undefined before the first. */
-  #newest: JobRecord | undefined;
-  /** True once the record has named this instance's schedule. Instances must not fight over it. */
-  #hasShownSchedule = false;
-  #hasWarnedOfClock = false;
+  readonly #planner: JobPlanner;
+  readonly #wake = (): void => this.#host.steps.add(this);
+  /** The end of the job that this one replaces. Two of one session would share a marker's name. */
+  #former: Promise<void> | undefined;
+  /** Ends the waits of the look that is under way. */
+  #looking: AbortController | undefined;
+  #current: Current | undefined;
+  #stopped: { readonly reason: unknown; readonly ended: Promise<void>; readonly end: () => void } | undefined;
+  /** The notice of the last wait. */
+  #told: Notice['type'] | undefined;
 
-  constructor(context: Context, name: string, rules: NamedRules, work: (run: JobRun) => unknown) {
-    this.#context = context;
+  constructor(host: JobHost, name: string, rules: NamedRules, work: (run: JobRun) => unknown, former: Promise<void> | undefined) {
+    const { context } = host;
+    this.#host = host;
     this.#name = name;
     this.#rules = rules;
     this.#work = work;
     this.#store = new JobStore(joinPath(joinPath(context.root, 'jobs'), znodeName(name)), context.acl);
     this.#history = new HistoryKeeper(context, name, rules.schedule);
-    this.stopped = context.telemetry.detached(() => this.#loop(context.sessions.clock.wallNow()));
+    this.#planner = new JobPlanner(rules, context.scheduleOf, context.sessions.clock.wallNow());
+    this.step = context.telemetry.detached(() => bindContext((queuedMs: number) => this.#step(queuedMs)));
+    this.#former = former?.then(() => {
+      this.#former = undefined;
+      this.#settle();
+      this.#wake();
+    });
+    this.#wake();
+  }
+
+  get isStopped(): boolean {
+    return this.#stopped !== undefined;
+  }
+
+  get isUrgent(): boolean {
+    return this.#current?.hasNews === true;
   }
 
   async lastRun(options?: AbortOptions): Promise<LastRun | undefined> {
-    const record = (await this.#context.sessions.run((client, signal) => this.#readNewest(client, signal), signalOf('lastRun', options)))
-      ?.record;
-    return record?.run && { ...pastRunOf(record.run), skipped: record.skipped };
+    const { sessions } = this.#host.context;
+    const record = (await sessions.run((client, signal) => this.#store.readNewest(client, signal), signalOf('lastRun', options)))?.record;
+    return record?.run && { ...pastRunOf(record.run), skipped: record.skipped, isLowerBound: record.isLowerBound === true };
   }
 
   async history(options?: AbortOptions): Promise<(PastRun | SkippedTimes)[]> {
     const read = async (client: Client, signal: AbortSignal): Promise<(PastRun | SkippedTimes)[]> => {
-      const stored = await this.#readNewest(client, signal);
+      const stored = await this.#store.readNewest(client, signal);
       return stored === undefined ? [] : entriesOf(await this.#history.read(client, stored, signal), stored.record.run);
     };
-    return this.#context.sessions.run(read, signalOf('history', options));
+    return this.#host.context.sessions.run(read, signalOf('history', options));
   }
 
   stop(): Promise<void> {
-    this.#stopping.abort(new RecipeError('DISPOSED', `the job ${quoted(this.#name)} was stopped`));
-    return this.stopped;
+    const ended = this.withdraw();
+    return this.#isCalledByRun ? Promise.resolve() : ended;
   }
 
-  async #readNewest(client: Client, signal: AbortSignal): Promise<StoredJob | undefined> {
-    await client.sync('/', { signal });
-    return this.#store.read(client, signal);
+  /** Stops the job, and resolves when nothing of it is left in this instance. */
+  withdraw(reason: unknown = new RecipeError('DISPOSED', `the job ${quoted(this.#name)} was stopped`)): Promise<void> {
+    if (this.#stopped !== undefined) return this.#stopped.ended;
+    let end!: () => void;
+    this.#stopped = { reason, ended: new Promise((resolve) => (end = resolve)), end };
+    this.#looking?.abort(reason);
+    this.#current?.run.stop(reason);
+    this.#settle();
+    return this.#stopped.ended;
   }
 
-  async #loop(sinceMs: number): Promise<void> {
-    const { sessions, logger } = this.#context;
-    const { signal } = this.#stopping;
-    while (!signal.aborted) {
-      try {
-        await sessions.run((client, either) => this.#step(client, sinceMs, either), signal);
-      } catch (err) {
-        if (signal.aborted || sessions.ended.aborted) return;
-        logger.error({ err, job: this.#name }, `the job ${quoted(this.#name)} cannot be scheduled, and will be tried again`);
-        await pause(sessions.clock, SLEEP_MS_MAX, { signal }).catch(() => {});
-      }
+  /** Withdraws the job for a shutdown. Its run uses up no attempt, unless it has asked for that. */
+  close(reason: RecipeError): Promise<void> {
+    if (this.#current !== undefined && !this.#isCalledByRun) this.#excuse(this.#current);
+    return this.withdraw(reason);
+  }
+
+  get #isCalledByRun(): boolean {
+    return this.#host.context.scopes.isWithin(this.#current?.run);
+  }
+
+  get #isScheduled(): boolean {
+    return this.#stopped === undefined && this.#host.closing() === undefined;
+  }
+
+  async #step(queuedMs: number): Promise<void> {
+    const { context, active, agenda } = this.#host;
+    const { sessions, logger } = context;
+    const current = this.#current;
+    if (current === undefined ? !this.#isScheduled || this.#former !== undefined : !current.hasNews) return;
+    agenda.delete(this);
+    active.add(this);
+    this.#looking = current === undefined ? new AbortController() : undefined;
+    try {
+      if (current !== undefined) await this.#record(current);
+      else await sessions.run((client, signal) => this.#look(client, queuedMs, signal), this.#looking?.signal);
+    } catch (err) {
+      const isAborted = this.#looking?.signal.aborted || sessions.ended.aborted;
+      if (!isAborted) logger.error({ err, job: this.#name }, `the job ${quoted(this.#name)} cannot be scheduled, and will be tried again`);
+      this.#waitUntil(sessions.clock.wallNow() + RETRY_MS);
     }
+    this.#looking = undefined;
+    if (this.#current === undefined) active.delete(this);
+    this.#settle();
   }
 
-  async #step(client: Client, sinceMs: number, signal: AbortSignal): Promise<void> {
-    const stored = await this.#store.read(client, signal);
-    // A record that was deleted begins anew.
+  async #look(client: Client, queuedMs: number, signal: AbortSignal): Promise<void> {
+    const { clock } = client;
+    const stored = await this.#store.read(client, signal, this.#wake);
     if (stored === undefined) {
-      const throughMs = this.#newest ? client.clock.wallNow() : sinceMs;
-      return this.#store.create(client, this.#withSchedule({ throughMs, skipped: 0, success: null }), signal);
+      await this.#store.create(client, this.#planner.firstRecord(clock.wallNow()), signal);
+      return this.#wake();
     }
     const record = await this.#history.observe(client, stored, signal);
-    const nowMs = client.clock.wallNow();
-    const lost = this.#newest && hasGoneBack(record, this.#newest, nowMs) ? this.#newest : undefined;
-    this.#newest = lost ?? record;
-    if (stored.isRunning) return this.#store.untilIdle(client, signal);
-    if (lost !== undefined) return this.#writeBack(client, lost, stored);
-    this.#checkClock(record, nowMs);
-    const step = nextStep(record, this.#rules, nowMs, { sinceMs, outage: this.#context.sessions.lastOutage });
-    this.#hasShownSchedule ||= record.schedule === this.#rules.expression && record.timeZone === this.#rules.timeZone;
-    if (step.type === 'wait' && !this.#hasShownSchedule) {
-      this.#hasShownSchedule = await this.#store.write(client, this.#withSchedule(record), stored);
-      return;
-    }
-    if (step.type === 'wait') return pause(client.clock, Math.min(step.untilMs - nowMs, SLEEP_MS_MAX), { signal });
+    const outage = this.#host.context.sessions.lastOutage;
+    const move = await inTurn(clock, () =>
+      this.#planner.decide({ ...stored, record }, { nowMs: clock.wallNow(), monotonicMs: clock.now(), queuedMs, outage }),
+    );
     signal.throwIfAborted();
-    const next = this.#withSchedule({ ...record, throughMs: step.throughMs, skipped: record.skipped + step.skipped, skips: step.skips });
-    const written = await (step.type === 'skip' ? this.#skip(client, stored, step, next) : this.#take(client, stored, step, next));
-    // The writer of the earlier record may have died before it could keep that.
-    if (written !== undefined)
-      await this.#context.sessions.run((current, ended) => this.#history.keep(current, stored.stat, [record, written], ended));
+    if (move === undefined) return this.#store.watchRun(client, signal, this.#wake);
+    if (move.type === 'claim') return this.#claim(client, { ...stored, record }, move);
+    if (move.type === 'write') return this.#write(client, { ...stored, record }, move);
+    if (move.notice?.type !== this.#told) this.#tell(move.notice);
+    this.#told = move.notice?.type;
+    this.#waitUntil(move.untilMs);
   }
 
-  /** Records skipped times. Returns the record, unless another instance was first. */
-  async #skip(client: Client, stored: StoredJob, step: Extract<Step, { type: 'skip' }>, next: JobRecord): Promise<JobRecord | undefined> {
-    if (!(await this.#store.write(client, next, stored))) return undefined;
-    this.#report(step);
-    return next;
+  async #write(client: Client, before: StoredJob, { record, notice }: Extract<Move, { type: 'write' }>): Promise<void> {
+    this.#wake();
+    if (!(await this.#store.write(client, record, before))) return;
+    this.#planner.wrote(record);
+    this.#tell(notice);
+    if (notice?.type === 'skipped' || notice?.type === 'corrected') await this.#keep(before, record);
   }
 
-  /** Claims a time, and runs it. Returns the record of its end, unless another was first. */
-  async #take(client: Client, stored: StoredJob, step: Extract<Step, { type: 'run' }>, next: JobRecord): Promise<JobRecord | undefined> {
-    const { scheduledAtMs, attempt } = step;
-    const run: RunRecord = { scheduledAtMs, startedAtMs: client.clock.wallNow(), attempt, outcome: 'running', ...this.#context.instance };
-    const claimed = { ...next, run };
-    const claim = await this.#store.claim(client, claimed, stored);
-    if (claim === undefined) return undefined;
-    this.#report(step);
-    const { sessions, tokens } = this.#context;
-    if (!tokens.isCurrent) await sessions.run((current) => tokens.catchUp(current));
+  /** Claims a time, and starts its run, unless another instance was first. */
+  async #claim(client: Client, before: StoredJob, move: Extract<Move, { type: 'claim' }>): Promise<void> {
+    const { context, closing } = this.#host;
+    const { sessions, tokens, tasks, instance } = context;
+    const record: RunRecord = { ...move.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
+    const claim = await this.#store.claim(client, { ...move.record, run: record }, before);
+    if (claim === undefined) return this.#wake();
+    this.#planner.wrote(claim.record);
+    this.#tell(move.notice);
+    if (!tokens.isCurrent) await sessions.run((newest) => tokens.catchUp(newest));
     const fencingToken = tokens.of(client, claim.zxid);
     await untilLeaseIsGood(client);
-    const task = this.#context.tasks.begin(client);
-    this.#store.guard(client, claim, task.signal, task.abort);
-    const ended = this.#history.withSuccess({ ...next, run: await this.#run(run, fencingToken, task) });
-    task.end();
-    this.#newest = ended;
-    await sessions.run((current) => this.#store.finish(current, claim, { claimed, ended }));
-    return ended;
+    const task = tasks.begin(client);
+    const guard = (): void => this.#store.guard(client, claim, task.signal, task.abort);
+    const run = new Run(context, { name: this.#name, record, nextMs: this.#rules.schedule(record.startedAtMs), fencingToken, task, guard });
+    const current: Current = { run, claim, before, hasNews: false };
+    assert(this.#current === undefined, 'an instance has one run of a job at a time');
+    this.#current = current;
+    if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
+    if (closing() !== undefined) this.#excuse(current);
+    void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#announce(current));
   }
 
-  /** Writes a record that the store has lost, so that no instance runs its times again. */
-  async #writeBack(client: Client, lost: JobRecord, stored: StoredJob): Promise<void> {
-    const run: RunRecord | undefined = lost.run?.outcome === 'running' ? { ...lost.run, outcome: 'interrupted' } : lost.run;
-    if (!(await this.#store.write(client, this.#withSchedule({ ...lost, run }), stored))) return;
-    const remedy = `it is again recorded as done up to ${dateOf(lost.throughMs).toISOString()}`;
-    this.#context.logger.warn(
-      { job: this.#name },
-      `the store has gone back, and had lost runs of the job ${quoted(this.#name)}: ${remedy}`,
-    );
+  /** Records the excuse at once, because the process may be killed before the task ends. */
+  #excuse(current: Current): void {
+    current.run.excuse();
+    if (this.#rules.rerun) this.#announce(current);
   }
 
-  #withSchedule(record: JobRecord): JobRecord {
-    const { schedule, expression, timeZone } = this.#rules;
-    return { ...record, schedule: expression, timeZone, nextMs: schedule(record.throughMs) };
+  #announce(current: Current): void {
+    current.hasNews = true;
+    this.#wake();
   }
 
-  /** Runs the task, and returns the record of its end. */
-  async #run(run: RunRecord, fencingToken: number, task: Task): Promise<RunRecord> {
-    const { sessions, logger, telemetry } = this.#context;
-    const given: JobRun = {
-      scheduledAt: dateOf(run.scheduledAtMs),
-      attempt: run.attempt,
-      fencingToken,
-      get signal() {
-        return task.signal;
-      },
-    };
-    const fields = { job: this.#name, scheduledAt: given.scheduledAt.toISOString() };
-    let failure: Failure | undefined;
-    const overdueMs = (this.#rules.schedule(run.startedAtMs) ?? Infinity) + LATE_MS_MAX - run.startedAtMs;
-    const warn = (): void => logger.warn(fields, `the job ${quoted(this.#name)} is still running, and holds up its next time`);
-    const overdue = overdueMs === Infinity ? undefined : sessions.clock.setTimer(overdueMs, warn);
-    onAbort(task.signal, () => overdue?.cancel());
+  /** Records the run here as it stands. If it has ended, the job is free for the next. */
+  async #record(current: Current): Promise<void> {
+    const { context } = this.#host;
+    const { claim, before } = current;
+    const { record: run } = current.run;
+    current.hasNews = false;
+    if (run.outcome === 'running') return context.sessions.run((client) => this.#store.amend(client, claim, run));
+    const ended = this.#history.withSuccess({ ...claim.record, run });
+    this.#planner.wrote(ended);
     try {
-      await telemetry.observe('job', this.#name, async () => this.#work(given));
-    } catch (err) {
-      failure = failureOf(err);
-      if (!isCausedBy(task.signal, err)) logger.error({ err, ...fields }, `the job ${quoted(this.#name)} has failed`);
+      const isFirst = await context.sessions.run((client) => this.#store.finish(client, claim, ended));
+      if (isFirst) logIfGivenUp(context, this.#name, this.#rules, run);
+    } finally {
+      this.#current = undefined;
     }
-    const { aborted, reason } = task.signal;
-    if (aborted) logger.warn({ ...fields, reason: textOf(reason) }, `the job ${quoted(this.#name)} was interrupted`);
-    const outcome = aborted ? 'interrupted' : failure ? 'failed' : 'succeeded';
-    const cause = failure?.cause ?? (aborted ? failureOf(reason).error : undefined);
-    return { ...run, ...failure, cause, outcome, endedAtMs: sessions.clock.wallNow() };
+    this.#wake();
+    await this.#keep(before, ended);
   }
 
-  #report({ skipped, skips }: Extract<Step, { skipped: number }>): void {
-    if (skipped === 0) return;
-    this.#context.telemetry.skipped(this.#name, skipped);
-    this.#context.logger.warn(
-      { job: this.#name, skipped, reason: describeSkips(skips) },
-      `the job ${quoted(this.#name)} has skipped ${skipped} of its times`,
-    );
+  /** Adds a step to the history, and the one before, whose writer may have died too early. */
+  async #keep({ record, stat }: StoredJob, written: JobRecord): Promise<void> {
+    await this.#host.context.sessions.run((client, ended) => this.#history.keep(client, stat, [record, written], ended));
   }
 
-  #checkClock({ throughMs }: JobRecord, nowMs: number): void {
-    const isAhead = throughMs > nowMs + LATE_MS_MAX;
-    if (isAhead && !this.#hasWarnedOfClock) {
-      const advice = `set the clocks right, and delete ${this.#store.path} if it has a wrong time`;
-      const message = `the job ${quoted(this.#name)} is done up to ${dateOf(throughMs).toISOString()}, which is in the future here`;
-      this.#context.logger.warn({ job: this.#name }, `${message}: ${advice}`);
-    }
-    this.#hasWarnedOfClock = isAhead;
+  #waitUntil(ms: number): void {
+    if (this.#isScheduled) this.#host.agenda.set(this, ms);
+  }
+
+  #tell(notice: Notice | undefined): void {
+    if (notice !== undefined) logNotice(this.#host.context, this.#name, this.#rules, notice);
+  }
+
+  /** Ends a stopped job once it is idle. */
+  #settle(): void {
+    const { context, active, agenda, closing, forget } = this.#host;
+    if (this.#stopped === undefined || active.has(this) || this.#former !== undefined) return;
+    agenda.delete(this);
+    if (closing() === undefined) context.sessions.client.unwatch(this.#store.path, this.#wake);
+    forget(this.#name, this);
+    this.#stopped.end();
   }
 }

@@ -27,8 +27,9 @@ export interface SkippedTimes {
   /** The first of the times, and the last. */
   readonly scheduledAt: Date;
   readonly lastScheduledAt: Date;
-  /** Their number. Counting stops at 10,000. */
   readonly count: number;
+  /** True if there were more than `count`. Counting stops after 10,000 times, or 50 days. */
+  readonly isLowerBound: boolean;
   readonly reason: SkipReason;
   /** The cause of an outage. */
   readonly cause: string | undefined;
@@ -46,6 +47,7 @@ export function pastRunOf({ outcome, scheduledAtMs, startedAtMs, endedAtMs, host
   return { outcome, ...times, endedAt, instance: { host, pid }, attempt, error, cause, stack };
 }
 
-function skippedTimesOf({ firstMs, lastMs, count, reason, cause }: SkipRecord): SkippedTimes {
-  return { outcome: 'skipped', scheduledAt: dateOf(firstMs), lastScheduledAt: dateOf(lastMs), count, reason, cause };
+function skippedTimesOf({ firstMs, lastMs, count, isLowerBound, reason, cause }: SkipRecord): SkippedTimes {
+  const range = { scheduledAt: dateOf(firstMs), lastScheduledAt: dateOf(lastMs) };
+  return { outcome: 'skipped', ...range, count, isLowerBound: isLowerBound === true, reason, cause };
 }

@@ -12,6 +12,8 @@ const CAUSE_BYTES_MAX = 500;
 export interface Witness {
   /** The time since which it has scheduled the job. */
   readonly sinceMs: number;
+  /** The time for which it has been busy with other jobs. That makes no time late. */
+  readonly queuedMs?: number;
   readonly outage?: Outage | undefined;
 }
 

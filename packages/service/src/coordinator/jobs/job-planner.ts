@@ -1,0 +1,235 @@
+/**
+ * Decides what one instance does next with the record of a job that is not running.
+ *
+ * An instance may disagree with the record: it has another schedule, or the record lies far in its
+ * future. Then it writes a doubt into the record, and any instance that agrees with the record
+ * removes that. A doubt that stands shows that no such instance is left, and the doubter prevails.
+ * So instances never take turns at overwriting each other, and none waits for one that is gone.
+ */
+import { assert } from '@quorate/protocol/internal';
+import type { Outage } from '../outages.js';
+import { advanced, corrected, FAR_MS } from './clock-leaps.js';
+import { hasGoneBack, isRepeated, type JobRules, LATE_MS_MAX, nextStep, type Schedule } from './job-plan.js';
+import type { Doubt, JobRecord, RunRecord, SkipRecord } from './job-record.js';
+
+/** The time for which a doubt must stand, and the least time between two, in milliseconds. */
+export const DOUBT_MS = 10_000;
+const DOUBT_INTERVAL_MS = 60_000;
+
+/** The time for which a doubter looks back when it prevails. Its last time may lie in there. */
+const LOOK_BACK_MS = LATE_MS_MAX / 2;
+
+/** The rules of a job, with its schedule in the words of the application. */
+export interface NamedRules extends JobRules {
+  readonly expression: string;
+  readonly timeZone: string;
+}
+
+export type ScheduleOf = (expression: string, timeZone: string) => Schedule;
+
+/** A record as it was read. */
+export interface Reading {
+  readonly record: JobRecord;
+  readonly isRunning: boolean;
+  /** True if the record says that a run goes on whose instance has lost its session. */
+  readonly isOrphaned: boolean;
+  /** True if release 0.3.0 has written it, which answers no doubt. */
+  readonly isOfFirstRelease: boolean;
+  /** The write of the record, with the time of the ensemble's leader. */
+  readonly stat: { readonly mzxid: number; readonly mtime: number };
+  readonly connection: object;
+}
+
+export interface Moment {
+  readonly nowMs: number;
+  readonly monotonicMs: number;
+  /** The time for which this look has waited behind those of other jobs. */
+  readonly queuedMs: number;
+  readonly outage: Outage | undefined;
+}
+
+/** Something to log. Of a write or a claim, only the instance that has succeeded tells. */
+export type Notice =
+  | { readonly type: 'skipped'; readonly skips: readonly SkipRecord[] }
+  | { readonly type: 'orphaned'; readonly run: RunRecord }
+  | { readonly type: 'goneBack' | 'ahead' | 'corrected'; readonly throughMs: number }
+  | { readonly type: 'outranked' | 'rescheduled'; readonly other: JobRecord };
+
+/** A write or a claim, which also creates the marker of a run. */
+export type Move = { readonly notice?: Notice | undefined } & (
+  | { readonly type: 'wait'; readonly untilMs: number }
+  | { readonly type: 'write'; readonly record: JobRecord }
+  | { readonly type: 'claim'; readonly record: JobRecord; readonly run: Pick<RunRecord, 'scheduledAtMs' | 'attempt' | 'excused'> }
+);
+
+export class JobPlanner {
+  readonly #rules: NamedRules;
+  readonly #scheduleOf: ScheduleOf;
+  /** The time since which this instance schedules the job. */
+  #sinceMs: number;
+  /** The newest record that this instance has read or written. */
+  #newest: JobRecord | undefined;
+  /** True until the record has named this instance's schedule. */
+  #isLatest = true;
+  /** The time of this instance's last doubt. */
+  #doubtedAtMs = -Infinity;
+  /** The doubt in the record, and the monotonic time at which this instance has first seen it. */
+  #standing: { readonly mzxid: number; readonly connection: object; readonly sinceMs: number } | undefined;
+
+  constructor(rules: NamedRules, scheduleOf: ScheduleOf, sinceMs: number) {
+    this.#rules = rules;
+    this.#scheduleOf = scheduleOf;
+    this.#sinceMs = sinceMs;
+  }
+
+  /** Returns the record for a job that has none. One that was deleted begins anew. */
+  firstRecord(nowMs: number): JobRecord {
+    const throughMs = this.#newest === undefined ? Math.min(this.#sinceMs, nowMs) : nowMs;
+    return this.#named({ throughMs, skipped: 0, success: null, leap: { fromMs: throughMs, toMs: throughMs } });
+  }
+
+  /** Notes a record that this instance has written. */
+  wrote(record: JobRecord): void {
+    this.#newest = record;
+    if (this.#isOwn(record)) this.#isLatest = false;
+  }
+
+  /** Returns undefined while the job runs. */
+  decide(reading: Reading, moment: Moment): Move | undefined {
+    const { record } = reading;
+    const { nowMs } = moment;
+    this.#sinceMs = Math.min(this.#sinceMs, nowMs);
+    if (this.#doubtedAtMs > nowMs) this.#doubtedAtMs = -Infinity;
+    const lost = this.#newest && hasGoneBack(record, this.#newest, nowMs) ? this.#newest : undefined;
+    this.#newest = lost ?? record;
+    this.#isLatest = !this.#isOwn(record) && (this.#isLatest || reading.isOfFirstRelease);
+    if (reading.isRunning) return undefined;
+    if (lost !== undefined) return writeBack(lost);
+    const { run, spent, doubt } = record;
+    if (reading.isOrphaned) return { type: 'write', record, notice: { type: 'orphaned', run: run as RunRecord } };
+    if (this.#rules.rerun && run !== undefined && isRepeated(run)) return repeat(record, run);
+    const isFarAhead = record.throughMs > nowMs + FAR_MS;
+    if (doubt === 'time' ? !isFarAhead : doubt === 'schedule' && this.#isOwn(record))
+      return { type: 'write', record: { ...record, doubt: undefined } };
+    if (isFarAhead) return this.#doubtTime(reading, moment);
+    if (spent !== undefined && nowMs >= spent.fromMs) return { type: 'write', record: this.#pastSpent(record, spent.throughMs) };
+    if (this.#isOwn(record)) return this.#follow(record, this.#rules.schedule, moment);
+    return this.#isLatest ? this.#takeOver(record, moment) : this.#doubtSchedule(reading, moment);
+  }
+
+  #follow(record: JobRecord, schedule: Schedule, { nowMs, queuedMs, outage }: Moment): Move {
+    const step = nextStep(record, { ...this.#rules, schedule }, nowMs, { sinceMs: this.#sinceMs, queuedMs, outage });
+    if (step.type === 'wait') return { ...step, notice: aheadNotice(record, nowMs) };
+    const { throughMs, skips, skipped } = step;
+    assert(throughMs > record.throughMs, 'a step leaves a scheduled time behind');
+    assert(throughMs <= nowMs, 'no time is taken before it has come');
+    const isLowerBound = record.isLowerBound || skips.some((skip) => skip.isLowerBound) || undefined;
+    const stepped = { ...advanced(record, throughMs), skips, skipped: record.skipped + skipped, isLowerBound };
+    // The record names an earlier schedule for as long as that has times left.
+    const next = this.#isOwn(record) || throughMs > this.#sinceMs ? this.#named(stepped) : { ...stepped, nextMs: schedule(throughMs) };
+    const notice: Notice | undefined = skipped > 0 ? { type: 'skipped', skips } : undefined;
+    if (step.type === 'skip') return { type: 'write', record: next, notice };
+    return { type: 'claim', record: next, run: { scheduledAtMs: throughMs, attempt: 1 }, notice };
+  }
+
+  /** Follows the stored schedule up to the start of this instance, and its own from then on. */
+  #takeOver(record: JobRecord, moment: Moment): Move {
+    if (record.schedule === undefined) return { type: 'write', record: this.#named(record) };
+    const [stored, sinceMs] = [this.#storedSchedule(record), this.#sinceMs];
+    if ((stored(record.throughMs) ?? Infinity) > sinceMs) return this.#reschedule(record, sinceMs);
+    const joined: Schedule = (afterMs) => {
+      const earlierMs = stored(afterMs) ?? Infinity;
+      return earlierMs <= sinceMs ? earlierMs : this.#rules.schedule(Math.max(afterMs, sinceMs));
+    };
+    return this.#follow(record, joined, moment);
+  }
+
+  #reschedule(record: JobRecord, fromMs: number): Move {
+    const next = this.#named(advanced(record, Math.max(record.throughMs, fromMs)));
+    return { type: 'write', record: next, notice: { type: 'rescheduled', other: record } };
+  }
+
+  /** Doubts a schedule at each of this instance's own times, or if nobody takes the next of its. */
+  #doubtSchedule(reading: Reading, moment: Moment): Move {
+    const { record } = reading;
+    const notice: Notice = { type: 'outranked', other: record };
+    const leftMs = this.#leftOfDoubt('schedule', reading, moment);
+    if (leftMs === 0) return this.#reschedule(record, moment.nowMs - LOOK_BACK_MS);
+    if (leftMs !== undefined) return { type: 'wait', untilMs: moment.nowMs + leftMs };
+    const ownMs = this.#rules.schedule(Math.max(record.throughMs, this.#doubtedAtMs)) ?? Infinity;
+    const overdueMs = (this.#storedSchedule(record)(record.throughMs) ?? Infinity) + DOUBT_MS;
+    return this.#doubtAt(Math.min(ownMs, overdueMs), { ...record, doubt: 'schedule' }, moment, notice);
+  }
+
+  /** Doubts a time at once, and again shortly before each time that it would hold up. */
+  #doubtTime(reading: Reading, moment: Moment): Move {
+    const { record, stat } = reading;
+    const leftMs = this.#leftOfDoubt('time', reading, moment);
+    const notice = aheadNotice(record, moment.nowMs);
+    if (leftMs !== undefined && leftMs > 0) return { type: 'wait', untilMs: moment.nowMs + leftMs, notice };
+    // If the servers have reached that time, the clock of this instance is behind.
+    if (leftMs === 0 && record.throughMs > stat.mtime + FAR_MS) {
+      const next = corrected(record, moment.nowMs - LOOK_BACK_MS);
+      const nextMs = this.#storedSchedule(next)(next.throughMs);
+      return { type: 'write', record: { ...next, nextMs }, notice: { type: 'corrected', throughMs: record.throughMs } };
+    }
+    const isFirst = this.#doubtedAtMs === -Infinity;
+    const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
+    return this.#doubtAt(atMs, { ...record, doubt: 'time' }, moment, notice);
+  }
+
+  #doubtAt(atMs: number, record: JobRecord, { nowMs }: Moment, notice: Notice | undefined): Move {
+    const untilMs = Math.max(atMs, this.#doubtedAtMs + DOUBT_INTERVAL_MS);
+    if (untilMs > nowMs) return { type: 'wait', untilMs, notice };
+    this.#doubtedAtMs = nowMs;
+    return { type: 'write', record };
+  }
+
+  /** Returns the time for which a doubt must still stand; undefined if the record has none. */
+  #leftOfDoubt(doubt: Doubt, { record, stat: { mzxid }, connection }: Reading, { monotonicMs }: Moment): number | undefined {
+    if (record.doubt !== doubt) return undefined;
+    // While this instance had no connection, the others may have had none.
+    if (this.#standing?.mzxid !== mzxid || this.#standing.connection !== connection)
+      this.#standing = { mzxid, connection, sinceMs: monotonicMs };
+    return Math.max(0, Math.ceil(this.#standing.sinceMs + DOUBT_MS - monotonicMs));
+  }
+
+  #pastSpent(record: JobRecord, spentMs: number): JobRecord {
+    const next = advanced(record, Math.max(record.throughMs, spentMs));
+    return { ...next, spent: undefined, nextMs: this.#storedSchedule(record)(next.throughMs) };
+  }
+
+  #storedSchedule(record: JobRecord): Schedule {
+    const { schedule, timeZone = 'UTC' } = record;
+    if (schedule === undefined || this.#isOwn(record)) return this.#rules.schedule;
+    try {
+      return this.#scheduleOf(schedule, timeZone);
+    } catch {
+      // A later release or another platform may know more expressions and zones.
+      return () => undefined;
+    }
+  }
+
+  #isOwn({ schedule, timeZone }: JobRecord): boolean {
+    return schedule === this.#rules.expression && timeZone === this.#rules.timeZone;
+  }
+
+  #named(record: JobRecord): JobRecord {
+    const { schedule, expression, timeZone } = this.#rules;
+    return { ...record, schedule: expression, timeZone, nextMs: schedule(record.throughMs) };
+  }
+}
+
+/** Writes a record that the store has lost, so that no instance runs its times again. */
+function writeBack(lost: JobRecord): Move {
+  const run: RunRecord | undefined = lost.run?.outcome === 'running' ? { ...lost.run, outcome: 'interrupted' } : lost.run;
+  return { type: 'write', record: { ...lost, run }, notice: { type: 'goneBack', throughMs: lost.throughMs } };
+}
+
+function repeat(record: JobRecord, { scheduledAtMs, attempt, excused }: RunRecord): Move {
+  return { type: 'claim', record: { ...record, skips: [] }, run: { scheduledAtMs, attempt: attempt + 1, excused } };
+}
+
+function aheadNotice({ throughMs }: JobRecord, nowMs: number): Notice | undefined {
+  return throughMs > nowMs + LATE_MS_MAX ? { type: 'ahead', throughMs } : undefined;
+}

@@ -1,0 +1,131 @@
+/** One run of a job's task in this instance, and the judgement of its outcome. */
+import { assert } from '@quorate/protocol/internal';
+import { dateOf } from '../../dates.js';
+import type { Context } from '../context.js';
+import { quoted } from '../names.js';
+import { isCausedBy, type Task } from '../tasks.js';
+import { type Failure, failureOf, textOf } from './failure.js';
+import { LATE_MS_MAX } from './job-plan.js';
+import type { RunRecord } from './job-record.js';
+
+/** The argument of a job's task. */
+export interface JobRun {
+  /** The time for which this run is. */
+  readonly scheduledAt: Date;
+  /** A signal that aborts before another run can begin. */
+  readonly signal: AbortSignal;
+  /**
+   * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
+   * progress. A task that then throws its reason counts as interrupted, and uses up no attempt.
+   */
+  readonly stopping: AbortSignal;
+  /** A number greater than that of every earlier run. */
+  readonly fencingToken: number;
+  /** 1, or more if the run is repeated because of `rerun`. */
+  readonly attempt: number;
+}
+
+interface RunOptions {
+  readonly name: string;
+  readonly record: RunRecord;
+  /** The next scheduled time. */
+  readonly nextMs: number | undefined;
+  readonly fencingToken: number;
+  readonly task: Task;
+  /** Begins to watch the claim. It is called if the task asks for its signal. */
+  guard(): void;
+}
+
+export class Run {
+  readonly #context: Context;
+  readonly #options: RunOptions;
+  #hasSignal = false;
+  #stopping: AbortController | undefined;
+  #stopped: { readonly reason: unknown } | undefined;
+  #isExcused = false;
+  #ended: RunRecord | undefined;
+
+  constructor(context: Context, options: RunOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** The run as it stands. */
+  get record(): RunRecord {
+    const record = this.#ended ?? this.#options.record;
+    return this.#isExcused ? { ...record, excused: (record.excused ?? 0) + 1 } : record;
+  }
+
+  /** Tells the task that its job is stopped. */
+  stop(reason: unknown): void {
+    this.#stopped ??= { reason };
+    this.#stopping?.abort(reason);
+  }
+
+  /** Notes that an interruption is not the fault of the task. */
+  excuse(): void {
+    this.#isExcused = true;
+  }
+
+  /** Runs the task. Never rejects. */
+  async perform(work: (run: JobRun) => unknown): Promise<void> {
+    const { sessions, logger, telemetry, scopes } = this.#context;
+    const { name, record, nextMs, task } = this.#options;
+    assert(this.#ended === undefined, 'a claim is run once');
+    const subject = `the job ${quoted(name)}`;
+    const fields = { job: name, scheduledAt: dateOf(record.scheduledAtMs).toISOString() };
+    const warn = (): unknown => task.wasAborted || logger.warn(fields, `${subject} is still running, and holds up its next time`);
+    const overdue = nextMs === undefined ? undefined : sessions.clock.setTimer(nextMs + LATE_MS_MAX - record.startedAtMs, warn);
+    overdue?.unref?.();
+    let failure: Failure | undefined;
+    /** The signal that has ended the task. */
+    let ender: AbortSignal | undefined;
+    try {
+      await telemetry.observe('job', name, () => scopes.run(this, () => work(this.#argument())));
+      // A task that has returned is done, unless it can have seen an abort and returned early.
+      if (this.#hasSignal && task.wasAborted) ender = task.signal;
+    } catch (err) {
+      failure = failureOf(err);
+      const stopping = this.#stopping?.signal;
+      if (task.wasAborted) ender = task.signal;
+      else if (stopping !== undefined && isCausedBy(stopping, err)) [ender, this.#isExcused] = [stopping, true];
+      if (ender === undefined || !isCausedBy(ender, err)) logger.error({ err, ...fields }, `${subject} has failed`);
+    }
+    overdue?.cancel();
+    if (ender !== undefined) logger.warn({ ...fields, reason: textOf(ender.reason) }, `${subject} was interrupted`);
+    const outcome = ender ? 'interrupted' : failure ? 'failed' : 'succeeded';
+    const cause = failure?.cause ?? (ender && failureOf(ender.reason).error);
+    this.#ended = { ...record, ...failure, cause, outcome, endedAtMs: sessions.clock.wallNow() };
+    task.end();
+  }
+
+  /** Returns what the task is given. The signals are costly, so they are made on demand. */
+  #argument(): JobRun {
+    const { record, fencingToken } = this.#options;
+    const [signal, stopping] = [(): AbortSignal => this.#signal(), (): AbortSignal => this.#stoppingSignal()];
+    return {
+      scheduledAt: dateOf(record.scheduledAtMs),
+      attempt: record.attempt,
+      fencingToken,
+      get signal() {
+        return signal();
+      },
+      get stopping() {
+        return stopping();
+      },
+    };
+  }
+
+  #signal(): AbortSignal {
+    const { task, guard } = this.#options;
+    if (!this.#hasSignal && !task.wasAborted) guard();
+    this.#hasSignal = true;
+    return task.signal;
+  }
+
+  #stoppingSignal(): AbortSignal {
+    this.#stopping ??= new AbortController();
+    if (this.#stopped !== undefined) this.#stopping.abort(this.#stopped.reason);
+    return this.#stopping.signal;
+  }
+}

@@ -6,13 +6,20 @@ import { join } from 'node:path';
 import { freePorts } from '../harness/free-ports.ts';
 import { until } from '../harness/until.ts';
 import type { Orders } from './instance.ts';
-import { Journal } from './journal.ts';
+import { Journal, nowMs } from './journal.ts';
 
 export interface Setting {
   /** The bundle of the instance's program. */
   readonly program: string;
   readonly folder: string;
   readonly isShort: boolean;
+}
+
+export interface Launch {
+  /** Another bundle than the fleet's. */
+  readonly program?: string;
+  /** A command that runs Node in a pid namespace of its own. */
+  readonly through?: readonly string[];
 }
 
 export class Fleet implements Disposable {
@@ -45,14 +52,20 @@ export class Fleet implements Disposable {
   }
 
   /** Starts one instance for each `where`, and waits until all are open. */
-  start(wheres: readonly unknown[], env: NodeJS.ProcessEnv = {}): Promise<Instance[]> {
+  start(
+    wheres: readonly unknown[],
+    env: NodeJS.ProcessEnv = {},
+    { program = this.program, through = [] }: Launch = {},
+  ): Promise<Instance[]> {
+    const [execPath, ...execArgv] = [...through, process.execPath];
     return Promise.all(
       wheres.map(async (where) => {
-        const child = fork(this.program, { env: { ...this.environment(where), ...env }, execArgv: [], serialization: 'advanced' });
+        const startedMs = nowMs();
+        const child = fork(program, { env: { ...this.environment(where), ...env }, execPath, execArgv, serialization: 'advanced' });
         this.#children.push(child);
         await until(`process ${child.pid} is open`, () => {
           assert.equal(child.exitCode, null, `process ${child.pid} has exited`);
-          return this.journal.all('opened').some(({ pid }) => pid === child.pid);
+          return this.journal.all('opened', startedMs).some(({ pid }) => pid === (through.length > 0 ? 1 : child.pid));
         });
         return new Instance(child);
       }),

@@ -1,6 +1,6 @@
 /**
  * The service under test. `WHERE` is its place as JSON, and `JOURNAL` the file for its notes. With
- * `STANDS=no` it is no candidate for the leadership.
+ * `STANDS=no` it is no candidate for the leadership. `SESSION_TIMEOUT_MS` replaces the default.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -17,6 +17,7 @@ const journal = new Journal(String(process.env.JOURNAL));
 const where = JSON.parse(String(process.env.WHERE));
 const ensemble = where === 'an Ensemble' ? await Ensemble.start() : undefined;
 const coordinator = await openCoordinator(ensemble ?? where, {
+  sessionTimeoutMs: Number(process.env.SESSION_TIMEOUT_MS) || undefined,
   logger: {
     info: (_, message) => message === 'this process runs the server' && journal.note({ type: 'hosts' }),
     warn() {},
@@ -48,6 +49,11 @@ const orders = {
     const increment = async (): Promise<void> => writeFile(file, String(Number(await readFile(file, 'utf8')) + 1));
     await Promise.all(Array.from({ length: times }, () => coordinator.locks.request('counter', increment)));
   },
+
+  /** Takes a lock, and keeps it for ever. */
+  hold: (name: string) => new Promise<void>((resolve) => void coordinator.locks.request(name, () => new Promise(() => resolve()))),
+  isFree: (name: string) => coordinator.locks.request(name, { ifAvailable: true }, (lock) => lock !== null),
+  waiting: async (name: string) => (await coordinator.locks.query({ name })).pending.length,
 
   /** Begins to take a lock again and again. */
   keepLocking(name: string): void {

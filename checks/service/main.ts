@@ -1,13 +1,15 @@
 /**
  * A service with `openCoordinator`, in real processes.
  *
- *     --only NAME   one of everywhere, pm2, cluster, watch, blocked and hand-over
- *     --short       runs everywhere, pm2 and a shorter block, at the same time
+ *     --only NAME   one of everywhere, pm2, cluster, watch, blocked, hand-over, deaths and
+ *                   deaths-beside, which builds 0.3.0
+ *     --short       runs everywhere, pm2, deaths and a shorter block, at the same time
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
 import { tryBlocking } from './blocked.ts';
+import { tryDeaths, tryDeathsBeside } from './deaths.ts';
 import { tryEverywhere } from './everywhere.ts';
 import type { Setting } from './fleet.ts';
 import { tryHandOver } from './hand-over.ts';
@@ -20,6 +22,8 @@ const SCENARIOS: Readonly<Record<string, (setting: Setting) => Promise<void>>> =
   watch: tryWatch,
   blocked: tryBlocking,
   'hand-over': tryHandOver,
+  deaths: tryDeaths,
+  'deaths-beside': tryDeathsBeside,
 };
 
 await command(async () => {
@@ -28,7 +32,7 @@ await command(async () => {
     throw new RangeError(`--only must be one of ${Object.keys(SCENARIOS).join(', ')}, not "${only}"`);
   await inTemporaryFolder(async (folder) => {
     const setting = { folder, isShort: short, program: await bundle(new URL('./instance.ts', import.meta.url), { folder }) };
-    if (short && only === undefined) await Promise.all([tryEverywhere(setting), tryPm2(setting), tryBlocking(setting)]);
+    if (short && only === undefined) await Promise.all([tryEverywhere(setting), tryPm2(setting), tryBlocking(setting), tryDeaths(setting)]);
     else for (const [name, scenario] of Object.entries(SCENARIOS)) if (name === (only ?? name)) await scenario(setting);
   });
   return true;

@@ -4,7 +4,6 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { until } from '../harness/until.ts';
 import { install } from '../packages/project.ts';
@@ -14,9 +13,6 @@ import { type Journal, nowMs } from './journal.ts';
 
 const WORKERS = 4;
 const PM2_VERSION = '7.0.4';
-
-/** The time from the beginning of a run to the middle of the pause after it. */
-const BETWEEN_RUNS_MS = 600;
 
 /** The settings that keep pm2 from calling its maker's servers. */
 const PM2_OFFLINE = { PM2_DISCRETE_MODE: 'true', PM2_DISABLE_VERSION_CHECK: 'true', PM2_NO_INTERACTION: 'true' };
@@ -44,7 +40,7 @@ export async function tryPm2(setting: Setting): Promise<void> {
     await nextRun(journal);
     await pm2('reload', 'shop');
     await opened(journal, 2 * WORKERS);
-    await judge(journal, 'pm2, with a reload', await killEach(journal, setting));
+    await judge(journal, 'pm2, with a reload', await killEach(journal));
   } finally {
     process.off('exit', killDaemon);
     await pm2('kill');
@@ -54,9 +50,9 @@ export async function tryPm2(setting: Setting): Promise<void> {
 export async function tryCluster(setting: Setting): Promise<void> {
   using fleet = new Fleet(setting);
   writeFileSync(join(fleet.folder, 'primary.cjs'), PRIMARY);
-  await withNode(fleet, ['primary.cjs', fleet.program], async () => {
+  await withNode(fleet, ['primary.cjs', fleet.program], {}, async () => {
     await opened(fleet.journal, WORKERS);
-    await judge(fleet.journal, 'node:cluster', await killEach(fleet.journal, setting));
+    await judge(fleet.journal, 'node:cluster', await killEach(fleet.journal));
   });
 }
 
@@ -65,7 +61,9 @@ export async function tryWatch(setting: Setting): Promise<void> {
   const { journal } = fleet;
   const program = join(fleet.folder, 'service.mjs');
   copyFileSync(fleet.program, program);
-  await withNode(fleet, ['--watch', program], async () => {
+  // Each process is ended by a signal, and only its death can free the leadership in time.
+  const env = { SESSION_TIMEOUT_MS: '3600000' };
+  await withNode(fleet, ['--watch', program], env, async () => {
     for (let starts = 1; starts <= WORKERS; starts++) {
       if (starts > 1) appendFileSync(program, '\n');
       await opened(journal, starts);
@@ -77,8 +75,9 @@ export async function tryWatch(setting: Setting): Promise<void> {
 }
 
 /** Runs Node in a process group of its own, for the duration of a task. */
-async function withNode(fleet: Fleet, args: readonly string[], task: () => Promise<void>): Promise<void> {
-  const child = spawn(process.execPath, args, { cwd: fleet.folder, env: fleet.environment(fleet.file), stdio: 'ignore', detached: true });
+async function withNode(fleet: Fleet, args: readonly string[], more: NodeJS.ProcessEnv, task: () => Promise<void>): Promise<void> {
+  const env = { ...fleet.environment(fleet.file), ...more };
+  const child = spawn(process.execPath, args, { cwd: fleet.folder, env, stdio: 'ignore', detached: true });
   const exited = once(child, 'exit');
   const kill = (): void => void process.kill(-Number(child.pid), 'SIGKILL');
   process.on('exit', kill);
@@ -95,9 +94,9 @@ function opened(journal: Journal, count: number): Promise<void> {
 
 /**
  * Kills the workers one after the other, the host first if it is among them. Then kills a worker in
- * the middle of the job, until the job misses a time. Returns the number of kills.
+ * the middle of the job. Returns the number of kills.
  */
-async function killEach(journal: Journal, { isShort }: Setting): Promise<number> {
+async function killEach(journal: Journal): Promise<number> {
   const living = new Set(
     journal
       .all('opened')
@@ -107,9 +106,7 @@ async function killEach(journal: Journal, { isShort }: Setting): Promise<number>
   const left = new Set(living);
   let kills = 0;
   await nextRun(journal);
-  for (; left.size > 0 || countRuns(journal).missing === 0; kills++) {
-    // A kill during the job stops the job for a whole session timeout.
-    if (isShort && left.size > 0) await pause(BETWEEN_RUNS_MS);
+  for (; kills <= WORKERS; kills++) {
     const count = journal.all('opened').length;
     const pid = Number([...left].find((each) => each === journal.lastPid('hosts')) ?? [...left][0] ?? journal.lastPid('ran'));
     process.kill(pid, 'SIGKILL');

@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { sessionPassword } from '@quorate/session/internal';
+export { type MachineTime, type ProbeEnd, RollCall, type SilenceRecord, sessionPassword } from '@quorate/session/internal';
 export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';

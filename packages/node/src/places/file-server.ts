@@ -4,19 +4,19 @@ import { join } from 'node:path';
 import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
 import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
 import type { Logger } from '../monitoring/server-log.js';
-import type { RunningServer } from '../running-server.js';
+import type { EarlyParts, RunningServer } from '../running-server.js';
 import { startWatchedServer } from '../start-server.js';
 import { readStore } from '../store/read-store.js';
 import { interruptedCommand } from './directory-place.js';
 import { damageAdvice, interruptionAdvice } from './file-advice.js';
 import { readablePart } from './readable-part.js';
 
-/** Sessions expire at a tick, so a short one frees the locks of a dead process on time. */
+/** Sessions expire at a tick, so a short one frees the locks of a frozen process on time. */
 const TICK_TIME_MS = 50;
 const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 
 /** The settings of fencing tokens. By default, no client is of an earlier release. */
-interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
+export interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
 
 /**
  * @throws TypeError if the directory is a member's, whose history a write would fork.
@@ -26,7 +26,7 @@ export async function startFileServer(
   directory: string,
   log: Logger,
   signal: AbortSignal,
-  { minFencingToken, hasPlainUsers = () => false }: FileTokens = {},
+  { minFencingToken, hasPlainUsers = () => false, watch }: FileTokens & Pick<EarlyParts, 'watch'> = {},
 ): Promise<RunningServer> {
   if (existsSync(join(directory, IDENTITY_FILE)))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
@@ -53,7 +53,7 @@ export async function startFileServer(
     },
   } as const;
   // Any start may be that of an old copy of the directory.
-  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers } });
+  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers }, watch });
   try {
     await server.ready({ signal });
   } catch (error) {

@@ -6,7 +6,7 @@ import { createServer, type Socket } from 'node:net';
 import { listenUnix } from '../clients/listen-unix.js';
 import { silent } from '../monitoring/server-log.js';
 import { listenOwned } from '../sockets/own-socket.js';
-import { startFileServer } from './file-server.js';
+import { hostFile } from './file-host.js';
 import { type HostLock, takeHostLock } from './host-lock.js';
 import { screeningPlainUsers } from './plain-users.js';
 
@@ -19,7 +19,7 @@ export interface GuestHost {
 /**
  * Resolves when the socket for clients is open; with undefined if another process is the host.
  *
- * @throws any error of `startFileServer`.
+ * @throws any error of `hostFile`.
  */
 export async function hostAsGuest(directory: string, signal: AbortSignal): Promise<GuestHost | undefined> {
   const lock = await takeHostLock(directory);
@@ -35,7 +35,7 @@ export async function hostAsGuest(directory: string, signal: AbortSignal): Promi
 async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
   await using held = lock;
   const { clients, reports, guest } = held.sockets;
-  await using server = await startFileServer(directory, silent, signal);
+  await using server = await hostFile(directory, silent, signal);
   // A service of 0.3.0 would take other fencing tokens. It is served once it is the host itself.
   await using _listener = await listenUnix(
     screeningPlainUsers({ accept: (link) => server.accept(link), admitPlainUser: () => false }),

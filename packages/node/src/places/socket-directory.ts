@@ -22,6 +22,7 @@ export class SocketDirectory {
   readonly reports: string;
   /** The socket on which a command that is the host reports to other commands. */
   readonly guest: string;
+  readonly #short: string;
   #descriptor: number | undefined;
 
   /**
@@ -37,10 +38,15 @@ export class SocketDirectory {
       throw new TypeError(`${this.path} is too long for a socket: choose a directory that keeps it within ${PATH_BYTES_MAX} bytes`);
     if (!isVisitor) makePrivate(this.path);
     this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
-    const short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
-    this.clients = join(short, 'clients');
-    this.reports = join(short, 'reports');
-    this.guest = join(short, 'guest');
+    this.#short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
+    this.clients = this.pathOf('clients');
+    this.reports = this.pathOf('reports');
+    this.guest = this.pathOf('guest');
+  }
+
+  /** Returns the path of a file in the folder. A socket's name may have 12 bytes. */
+  pathOf(name: string): string {
+    return join(this.#short, name);
   }
 
   /**

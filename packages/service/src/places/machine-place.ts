@@ -1,7 +1,7 @@
 /** `file:` and `join`: a server that the processes of one machine share. */
 import { resolve } from 'node:path';
 import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
-import { type JoinOptions, localConnector, retireOnSignals } from '@quorate/node/internal';
+import { type JoinOptions, localConnector, retireOnSignals, showLifeSign } from '@quorate/node/internal';
 import { ZooKeeperError } from 'quorate';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { safeLogger } from '../logger.js';
@@ -113,6 +113,7 @@ class MachinePlace implements Place {
       connector: localConnector(this.#directory, () => this.#thread.outlook),
       signal,
     });
+    if (this.#join === undefined) await this.#showLife(client, logger);
     // After a signal, the process would exit with this session open, and with all that it holds.
     if (this.#isClosing) {
       await client.close({ signal: AbortSignal.timeout(GOODBYE_MS) }).catch(() => {});
@@ -134,6 +135,18 @@ class MachinePlace implements Place {
     await this.#thread.close();
     this.#ignoreExit?.();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
+  }
+
+  /** Lets the host end a session as soon as this thread is gone. */
+  async #showLife(client: Client, logger: ClientLogger | undefined): Promise<void> {
+    try {
+      const withdraw = await showLifeSign(this.#directory, client.sessionId);
+      if (isFinal(client.state)) withdraw();
+      else client.onState((state) => isFinal(state) && withdraw());
+    } catch (err) {
+      const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
+      logger?.warn({ err, directory: this.#directory }, message);
+    }
   }
 
   #forwardRenewals(index: number, current: SplitJoin['renewals'][number]): void {

@@ -1,5 +1,6 @@
 /** A process that holds a lock in each of its places, and then ends as its argument says. */
-import { writeSync } from 'node:fs';
+import { readdirSync, rmSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { type Coordinator, type CoordinatorOptions, openCoordinator, type Where } from '@quorate/service';
@@ -47,6 +48,11 @@ function hold(coordinator: Coordinator, name: string): Promise<void> {
   });
 }
 
+/** Keeps the host from learning of this process's end, so that only the exit can free a lock. */
+function removeNotes(folder: string): void {
+  for (const name of readdirSync(folder)) if (name.endsWith('.json')) rmSync(join(folder, name), { force: true });
+}
+
 async function run({ wheres, ending, options }: Plan): Promise<void> {
   const warn = (_: object, message: string): void => {
     if (message.includes('exitTimeoutMs')) print(message);
@@ -55,6 +61,7 @@ async function run({ wheres, ending, options }: Plan): Promise<void> {
   const logger = { info() {}, warn, error() {} };
   coordinators.push(...(await Promise.all(wheres.map((where) => openCoordinator(where, { logger, ...options })))));
   await Promise.all(coordinators.map((coordinator, index) => hold(coordinator, `lock-${index}`)));
+  for (const where of wheres) if (typeof where === 'string') removeNotes(join(where.slice('file:'.length), 'local'));
   void ENDINGS[ending as keyof typeof ENDINGS]();
   if (ending.match(/SIGTERM|signal/)) print('holds');
 }

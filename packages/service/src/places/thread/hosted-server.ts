@@ -1,10 +1,10 @@
 /** The single server of `file:`. */
-import { type Logger, startFileServer } from '@quorate/node/internal';
+import { hostFile, type Logger } from '@quorate/node/internal';
 import type { Hosted } from './hosted.js';
 
 export async function hostServer(directory: string, log: Logger, signal: AbortSignal, minFencingToken?: number): Promise<Hosted> {
   let hasPlainUsers = false;
-  const server = await startFileServer(directory, log, signal, { minFencingToken, hasPlainUsers: () => hasPlainUsers });
+  const server = await hostFile(directory, log, signal, { minFencingToken, hasPlainUsers: () => hasPlainUsers });
   return {
     ended: server.ended,
     accept: (link) => server.accept(link),

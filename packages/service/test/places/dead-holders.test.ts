@@ -1,0 +1,138 @@
+// Unless a test says otherwise, sessions last far longer than it, so a free lock was not expired.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { bundle } from '../../../../checks/harness/bundle.ts';
+import { until } from '../../../../checks/harness/until.ts';
+import { type Coordinator, openCoordinator } from '../../src/index.js';
+
+// From its sources, each thread would load for more than a second.
+vi.mock('../../src/places/thread-code.js', async () => {
+  const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
+  return { code: await threadProgram() };
+});
+vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
+
+const LONG_MS = 600_000;
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-dead-'));
+const newDirectory = (): string => mkdtempSync(join(folder, 'data-'));
+const cleanUps: (() => unknown)[] = [];
+let program: string;
+beforeAll(async () => {
+  program = await bundle(new URL('../support/holding-service.ts', import.meta.url), { folder });
+});
+afterAll(async () => {
+  await Promise.all(cleanUps.map((cleanUp) => cleanUp()));
+  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+});
+
+/** Starts a process that holds the lock. */
+async function hold(directory: string, sessionTimeoutMs = LONG_MS) {
+  const child = spawn(process.execPath, [program, directory, String(sessionTimeoutMs)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const kill = async (): Promise<unknown> => child.kill('SIGKILL') && once(child, 'exit');
+  cleanUps.push(kill);
+  await once(child.stdout, 'data');
+  return { child, kill };
+}
+
+async function open(directory: string, log: string[] = []): Promise<Coordinator> {
+  const note = (_: object, message: string): void => void log.push(message);
+  const logger = { info: note, warn: note, error: note };
+  const coordinator = await openCoordinator(`file:${directory}`, { sessionTimeoutMs: LONG_MS, logger });
+  cleanUps.push(() => coordinator.close());
+  return coordinator;
+}
+
+const isFree = ({ locks }: Coordinator): Promise<boolean> => locks.request('a', { ifAvailable: true }, (lock) => lock !== null);
+const take = ({ locks }: Coordinator): Promise<string> => locks.request('a', { timeoutMs: 120_000 }, () => 'taken');
+const signsIn = (directory: string): string[] => readdirSync(join(directory, 'local')).filter((name) => /^s\w{11}\b/.test(name));
+
+/** Does what a script does that cron starts. */
+async function isFreeForScript(directory: string): Promise<boolean> {
+  await using coordinator = await open(directory);
+  return await isFree(coordinator);
+}
+
+test('the lock of a killed guest passes on, and the log says so', async () => {
+  const [directory, log] = [join(newDirectory(), 'long'.repeat(40)), [] as string[]];
+  const host = await open(directory, log);
+  await (await hold(directory)).kill();
+  expect(await take(host)).toBe('taken');
+  await until('the log says so', () => log.some((line) => line.includes('has ended without closing')));
+});
+
+test('the lock of a killed host passes on, and the lock of its guest stays', async () => {
+  const directory = newDirectory();
+  const { kill } = await hold(directory);
+  const guest = await open(directory);
+  await guest.locks.request('b', async ({ signal }) => {
+    await kill();
+    expect([await take(guest), signal.aborted]).toEqual(['taken', false]);
+    expect((await guest.locks.query({ name: 'b' })).held).toHaveLength(1);
+  });
+});
+
+test('the first script after a kill finds the lock free, and leaves no sign behind', async () => {
+  const directory = newDirectory();
+  await (await hold(directory)).kill();
+  expect(signsIn(directory)).toHaveLength(2);
+  expect([await isFreeForScript(directory), signsIn(directory)]).toEqual([true, []]);
+});
+
+test('the lock of a worker thread passes on when the thread is terminated', async () => {
+  const directory = newDirectory();
+  const host = await open(directory);
+  const worker = new Worker(program, { argv: [directory, LONG_MS], stdout: true, execArgv: [] });
+  await once(worker.stdout, 'data');
+  expect(await isFree(host)).toBe(false);
+  await worker.terminate();
+  expect(await take(host)).toBe('taken');
+});
+
+test('a frozen process keeps its lock across changes of the host, until it is killed', async () => {
+  const directory = newDirectory();
+  const host = await open(directory);
+  const { child, kill } = await hold(directory);
+  child.kill('SIGSTOP');
+  await host.close();
+  expect(await isFreeForScript(directory)).toBe(false);
+  const next = await open(directory);
+  expect(await isFree(next)).toBe(false);
+  await kill();
+  expect(await take(next)).toBe('taken');
+});
+
+test.each<[string, (path: string) => void]>([
+  ['removed', (path) => rmSync(path)],
+  [
+    'replaced by a copy',
+    (path) => {
+      execFileSync('cp', ['-a', path, `${path}-copy`]);
+      renameSync(`${path}-copy`, path);
+    },
+  ],
+])('a living process keeps its lock if its sign is %s', async (_, tamper) => {
+  const directory = newDirectory();
+  const host = await open(directory);
+  const { child } = await hold(directory);
+  child.kill('SIGSTOP');
+  await host.close();
+  for (const name of signsIn(directory)) tamper(join(directory, 'local', name));
+  expect(await isFreeForScript(directory)).toBe(false);
+});
+
+test('short scripts do not renew the session of a process that shows no sign', async () => {
+  const [directory, timeoutMs] = [newDirectory(), 1_500];
+  await (await hold(directory, timeoutMs)).kill();
+  for (const name of signsIn(directory)) rmSync(join(directory, 'local', name));
+  // This script takes no lock, so that it is short even on a slow machine.
+  await (await open(directory)).close();
+  await pause(timeoutMs + 100);
+  expect(await isFreeForScript(directory)).toBe(true);
+});

@@ -1,0 +1,127 @@
+/**
+ * Ends sessions before their timeout, on a single server whose clients share its machine
+ * (docs/decisions/one-server-for-a-machine.md). There are two reasons.
+ *
+ * - The process is gone. Each process listens on a socket for each of its sessions. The system
+ *   accepts connections to it for a frozen process, and refuses them for a dead one.
+ * - The timeout has passed across several starts of the server. Each start gives every session its
+ *   full time, so servers that live briefly would never end one.
+ *
+ * Invariant: the stored record never calls a session silent that its server has answered.
+ */
+import { assert } from '@quorate/protocol';
+
+/** The probes of one session between two looks. A dying process may end the first two. */
+const PROBES_PER_LOOK_MAX = 3;
+
+/** A moment by two clocks that the processes of a machine share. Either may be set or reset. */
+export interface MachineTime {
+  readonly wallMs: number;
+  readonly uptimeMs: number;
+}
+
+/** The record that a server leaves for the next one. */
+export interface SilenceRecord extends MachineTime {
+  /** The epoch of the server. It tells the next one whether another has run in between. */
+  readonly epoch: number;
+  /** The sessions that it has not heard, each with the length of its silence at that moment. */
+  readonly silences: readonly (readonly [session: bigint, silentMs: number])[];
+}
+
+/** The facts about a probe that has ended. */
+export interface ProbeEnd {
+  /** True if the system has refused the connection. A lost connection proves nothing. */
+  readonly wasRefused: boolean;
+  /** True if the file is the one that the process has bound. A copy refuses every connection. */
+  readonly isOriginal: boolean;
+  /** True if the pid exists on a system that also refuses for a socket whose queue is full. */
+  readonly mayBeBusy: boolean;
+}
+
+export type RollCallEffect =
+  /** Connect to the session's socket, stay connected, and call `probeEnded` at the end. */
+  | { readonly type: 'probe'; readonly session: bigint }
+  | { readonly type: 'expire'; readonly session: bigint; readonly reason: 'gone' | 'silent' }
+  /** Replace the stored record, or at least remove it, before the next handshake is answered. */
+  | { readonly type: 'store'; readonly record: SilenceRecord };
+
+type OpenSessions = Iterable<readonly [session: bigint, timeoutMs: number]>;
+
+export interface RollCallOptions {
+  readonly epoch: number;
+  /** The sessions that the server has found in its store. It has answered none of them yet. */
+  readonly sessions: OpenSessions;
+  readonly inherited: SilenceRecord | undefined;
+  readonly now: MachineTime;
+}
+
+export class RollCall {
+  private readonly epoch: number;
+  private readonly began: MachineTime;
+  /** The sessions that this server has not heard, with the length of their silence at its start. */
+  private readonly silences = new Map<bigint, number>();
+  /** The sessions with a probe that is under way. */
+  private readonly probing = new Set<bigint>();
+  /** The sessions that were open at the last look, with the probes left until the next one. */
+  private probesLeft = new Map<bigint, number>();
+  private effects: RollCallEffect[] = [];
+
+  constructor({ epoch, sessions, inherited, now }: RollCallOptions) {
+    this.epoch = epoch;
+    this.began = now;
+    // A server in between, such as one of 0.3.0, may have answered any session.
+    const isUnbroken = inherited !== undefined && inherited.epoch + 1 === epoch;
+    const earlier = new Map(isUnbroken ? inherited.silences.map(([session, ms]) => [session, ms + elapsedMs(inherited, now)]) : []);
+    for (const [session] of sessions) this.silences.set(session, earlier.get(session) ?? 0);
+    this.store();
+  }
+
+  /** Returns the effects since the last call, in the order in which they must be performed. */
+  drain(): readonly RollCallEffect[] {
+    const { effects } = this;
+    this.effects = [];
+    return effects;
+  }
+
+  /** Reviews the open sessions. The caller does so before it serves, and then once in a tick. */
+  look(sessions: OpenSessions, now: MachineTime): void {
+    this.probesLeft = new Map();
+    for (const [session, timeoutMs] of sessions) {
+      this.probesLeft.set(session, PROBES_PER_LOOK_MAX);
+      // A silence that has begun with this server is left to its tracker, which allows for stalls.
+      const silentMs = this.silences.get(session) ?? 0;
+      if (silentMs > 0 && silentMs + elapsedMs(this.began, now) >= timeoutMs)
+        this.effects.push({ type: 'expire', session, reason: 'silent' });
+      else if (!this.probing.has(session)) this.probe(session);
+    }
+  }
+
+  /** Notes that a client asks to resume a session. The server has not answered it yet. */
+  heard(session: bigint): void {
+    if (this.silences.delete(session)) this.store();
+  }
+
+  probeEnded(session: bigint, { wasRefused, isOriginal, mayBeBusy }: ProbeEnd): void {
+    const wasProbing = this.probing.delete(session);
+    assert(wasProbing, 'a probe that ends was under way');
+    if (wasRefused && isOriginal && !mayBeBusy) this.effects.push({ type: 'expire', session, reason: 'gone' });
+    else if (isOriginal) this.probe(session);
+  }
+
+  private probe(session: bigint): void {
+    const left = this.probesLeft.get(session) ?? 0;
+    if (left === 0) return;
+    this.probesLeft.set(session, left - 1);
+    this.probing.add(session);
+    this.effects.push({ type: 'probe', session });
+  }
+
+  private store(): void {
+    this.effects.push({ type: 'store', record: { ...this.began, epoch: this.epoch, silences: [...this.silences] } });
+  }
+}
+
+/** Returns the time that has passed for certain, even if one of the clocks has jumped. */
+function elapsedMs(from: MachineTime, to: MachineTime): number {
+  return Math.max(0, Math.min(to.wallMs - from.wallMs, to.uptimeMs - from.uptimeMs));
+}

@@ -1,20 +1,30 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { banner } from './banner.mjs';
 import { sources } from './declarations.mjs';
 
+/** The module that the program replaces. */
+export const THREAD_CODE = /[\\/]places[\\/]thread-code\.ts$/;
+
 /**
  * The program, which all bundles of this process share.
- * @type {ReturnType<typeof threadProgram> | undefined}
+ * @type {ReturnType<typeof buildThread> | undefined}
  */
-let program;
+let shared;
+
+/** Returns the program of this repository's thread, and what it is made of. */
+export function sharedThread() {
+  shared ??= buildThread(fileURLToPath(new URL('..', import.meta.url)));
+  return shared;
+}
 
 /**
  * Replaces packages/service/src/places/thread-code.ts by the whole program of the server's thread,
  * as a string. A separate file would be left behind by a user's bundler.
  * @type {import('esbuild').Plugin}
  */
-export const embedThread = embedding(() => (program ??= threadProgram()));
+export const embedThread = embedding(threadProgram);
 
 /**
  * Returns a plugin like `embedThread` for another program.
@@ -25,7 +35,7 @@ export function embedding(programOf) {
   return {
     name: 'embed-thread',
     setup(outer) {
-      outer.onLoad({ filter: /[\\/]places[\\/]thread-code\.ts$/ }, async () => ({
+      outer.onLoad({ filter: THREAD_CODE }, async () => ({
         contents: `export const code = ${JSON.stringify(await programOf())};`,
         loader: 'js',
       }));
@@ -35,23 +45,31 @@ export function embedding(programOf) {
 
 /**
  * Returns the program of the server's thread as one script.
- * @param {string} root the folder that has `packages`.
+ * @param {string} [root] the folder that has `packages`, if it is not this repository.
  */
-export async function threadProgram(root = fileURLToPath(new URL('..', import.meta.url))) {
-  const { outputFiles } = await build({
+export async function threadProgram(root) {
+  return (await (root === undefined ? sharedThread() : buildThread(root))).outputFiles[0]?.text;
+}
+
+/** @param {string} root */
+function buildThread(root) {
+  const { dependencies, peerDependencies } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
+  return build({
     entryPoints: ['packages/service/src/places/thread/main.ts'],
     absWorkingDir: root,
     format: 'cjs',
     platform: 'node',
     target: 'es2022',
     bundle: true,
-    banner,
     alias: sources,
     // Names and lines stay, so that a stack trace can be read.
     minifySyntax: true,
-    // Key stores are read by the service's thread.
-    external: ['jks-js', 'node-forge'],
+    // A copy in a string would be out of the reach of `npm update` and `npm audit`.
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
+    // A script's own `require` would look for them in the working directory.
+    banner: { js: `${banner.js} ((require) => {` },
+    footer: { js: '})(require("node:module").createRequire(require("node:worker_threads").workerData.installedAt ?? process.execPath));' },
+    metafile: true,
     write: false,
   });
-  return outputFiles[0]?.text;
 }

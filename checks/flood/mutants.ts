@@ -47,7 +47,7 @@ export const MUTANTS: readonly Mutant[] = [
     'the server keeps reading requests, however many replies are buffered',
     {
       file: MEMORY,
-      find: `    return this.#bytes > this.#bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;`,
+      find: `    return this.#bytes > this.bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;`,
       replace: `    return Number.POSITIVE_INFINITY;`,
     },
     {

@@ -1,5 +1,5 @@
 /** Bundles programs with the default settings of esbuild and webpack, and runs them elsewhere. */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -7,6 +7,9 @@ import { build } from 'esbuild';
 import { run } from '../../scripts/run.ts';
 
 const root = join(import.meta.dirname, '../..');
+
+/** Node 20 has a WebSocket client only behind this flag. */
+const NODE = [process.execPath, '--experimental-websocket'];
 
 /** Writes the bundle of `entry` into the folder `out`, and returns the name of its main file. */
 type Bundler = (entry: string, out: string) => Promise<string>;
@@ -58,8 +61,24 @@ export async function tryBundlers(folder: string, elsewhere: string): Promise<vo
     const out = join(elsewhere, String(index));
     mkdirSync(out, { recursive: true });
     cpSync(join(root, 'packages/node/test/java-key-stores'), join(out, 'stores'), { recursive: true });
-    const printed = await run(out, process.execPath, await bundler(join(folder, entry), out));
+    const printed = await run(out, ...NODE, await bundler(join(folder, entry), out));
     if (!printed.endsWith('all parts work\n')) throw new Error(`the bundle of ${name} prints: ${printed}`);
   }
   console.log(`All ${names.length} entry points work in bundles: ${cases.map(([name]) => name).join('; ')}.`);
+}
+
+/**
+ * Tries the server's thread on another engine: from the installed package, and in a bundle of Bun.
+ *
+ * @param folder a project in which `quorate` and `bun` are installed.
+ * @param engine the command that runs a program.
+ */
+export async function tryEngine(folder: string, elsewhere: string, name: string, engine: readonly string[]): Promise<void> {
+  const [program, bundled] = [join(folder, name, 'main.mjs'), join(elsewhere, 'main.mjs')];
+  cpSync(join(import.meta.dirname, 'use-entries.mjs'), join(folder, name, 'use-entries.mjs'));
+  const imports = ['service', 'client'].map((entry) => `import * as ${entry} from 'quorate/${entry}';`);
+  writeFileSync(program, [...imports, "import { useThread } from './use-entries.mjs';", 'await useThread(service, client);'].join('\n'));
+  await run(folder, 'npx', 'bun', 'build', '--target=node', `--outfile=${bundled}`, program);
+  for (const file of [program, bundled]) await run(mkdtempSync(join(elsewhere, 'run-')), ...engine, file);
+  console.log(`The server's thread works on ${name}, installed and in a bundle.`);
 }

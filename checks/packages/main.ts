@@ -16,7 +16,7 @@ import { parseArgs } from 'node:util';
 import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
 import { inParallel } from '../harness/parallel.ts';
-import { tryBundlers } from './bundlers.ts';
+import { tryBundlers, tryEngine } from './bundlers.ts';
 import { tryWithKoffi, tryWithoutKoffi } from './kerberos.ts';
 import { tryMachineGuide } from './machine-guide.ts';
 import { tryManagers } from './managers.ts';
@@ -105,13 +105,15 @@ async function trySinglePackage(): Promise<void> {
     () => tryManual(folder),
     () => trySuites(folder),
     () => tryBundlers(folder, join(work, 'bundles')),
+    () => tryEngine(folder, join(work, 'bun'), 'Bun', [join(folder, 'node_modules/.bin/bun'), '--no-install']),
     () => tryServices(folder),
     () => tryMachineGuide(folder),
     () => tryWithoutKoffi(folder),
     async () => tryWithKoffi((await install(join(work, 'kerberos'), { quorate: `file:${tarball}`, koffi: '3' })).folder),
   ]);
   if (!values.all) return;
-  const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24' });
+  const engines = await install(join(work, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24', deno: '2' });
+  await tryEngine(folder, join(work, 'deno'), 'Deno', [join(engines.folder, 'node_modules/.bin/deno'), 'run', '--allow-all']);
   for (const name of ['node22', 'node24']) {
     const node = join(engines.folder, 'node_modules', name, 'bin/node');
     await tryReadme(folder, node);

@@ -9,7 +9,7 @@ export async function useEntries(entries) {
   for (const [name, entry] of Object.entries(entries)) assert(Object.keys(entry).length > 0, `${name} exports nothing`);
   await usePorts(entries['quorate/node']);
   useKeyStores(entries['quorate/node']);
-  await useThread(entries['quorate/service']);
+  await useThread(entries['quorate/service'], entries['quorate/client']);
   assert(!('require' in globalThis), 'a global require is left behind');
   console.log('all parts work');
 }
@@ -33,14 +33,26 @@ function useKeyStores({ readZooCfg }) {
   }
 }
 
-/** @param {any} service */
-async function useThread({ openCoordinator }) {
-  const listen = `127.0.0.1:${await freePort()}`;
-  const join = { name: 'bundled', dataDir: 'member', listen, members: [listen], founders: 1, server: { metrics: { port: 0 } } };
+/**
+ * Uses the server's thread, and those of its ports that need a library.
+ * @param {any} service @param {any} client
+ */
+export async function useThread({ openCoordinator }, { Client, websocketConnector }) {
+  const [listen, metrics, webSocket] = [`127.0.0.1:${await freePort()}`, { port: await freePort() }, { port: await freePort() }];
+  const join = { name: 'bundled', dataDir: 'member', listen, members: [listen], founders: 1, server: { metrics, webSocket } };
   for (const where of ['file:coordination', { join }]) {
     const coordinator = await openCoordinator(where);
     assert.equal(await coordinator.locks.request('a', () => 'held'), 'held');
     await new Promise((resolve) => coordinator.job('tick', '* * * * * *', resolve));
+    if (typeof where === 'object') {
+      const text = await (await fetch(`http://127.0.0.1:${metrics.port}/metrics`)).text();
+      for (const name of ['znode_count', 'fsynctime_count', 'process_cpu_seconds_total'])
+        assert.match(text, new RegExp(`^${name} [\\d.]*[1-9]`, 'm'));
+      const visitor = await Client.connect({ connector: websocketConnector([`ws://127.0.0.1:${webSocket.port}/`], { WebSocket }) });
+      await visitor.create('/visited', new Uint8Array(500_000));
+      assert.equal((await visitor.getData('/visited')).data.length, 500_000);
+      await visitor.close();
+    }
     await coordinator.close();
   }
 }

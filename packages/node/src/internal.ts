@@ -29,6 +29,7 @@ export { serveCopy } from './places/read-only-copy.js';
 export { offerRecovery, type RecoveryOffer, recoverFile } from './places/recover-file.js';
 export { restoreDirectory } from './places/restore-directory.js';
 export { SocketDirectory } from './places/socket-directory.js';
+export type { ServerLibraries } from './server-libraries.js';
 export { ensureFormatted } from './server-parts.js';
 export { listenAt } from './sockets/listen-port.js';
 export { listenOwned, type OwnSocket } from './sockets/own-socket.js';
@@ -37,3 +38,5 @@ export { examineDirectory, type LiveExamination } from './store/data-directory.j
 export type { LockedDirectory } from './store/locked-directory.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';
 export { Volume } from './store/volume.js';
+export { lendLibraries } from './threads/lent-libraries.js';
+export { librariesPath, threadLibraries } from './threads/thread-libraries.js';

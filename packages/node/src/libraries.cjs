@@ -6,6 +6,9 @@
  */
 'use strict';
 
+/** This file's path. In a bundle it is missing, or is a bare name if the bundler is Bun. */
+exports.filename = module.filename;
+
 exports.loadForge = () => withRequire(() => require('node-forge'));
 exports.loadJks = () => withRequire(() => require('jks-js'));
 exports.loadPromClient = () => withRequire(() => require('prom-client'));

@@ -28,6 +28,7 @@ import { isReady, modeOf, type ServerView } from './monitoring/server-view.js';
 import { WAITING_REPEAT_MS, waitingText } from './monitoring/waiting-text.js';
 import { withoutRepeats } from './monitoring/without-repeats.js';
 import type { ServerJoin } from './server-join.js';
+import { ownLibraries, type ServerLibraries } from './server-libraries.js';
 import { ensembleConfigOf, foundingOf, membersZnodeOf } from './server-parts.js';
 import { ServerPorts } from './server-ports.js';
 import { removeFormerVoters } from './store/former-voters.js';
@@ -143,8 +144,8 @@ export class RunningServer {
   }
 
   /** Opens the ports and starts the server. `startServer` calls it once. */
-  async open(join?: ServerJoin): Promise<void> {
-    await this.#ports.open(this.#view, this.#timings);
+  async open(join?: ServerJoin, libraries: ServerLibraries = ownLibraries): Promise<void> {
+    await this.#ports.open(this.#view, this.#timings, libraries);
     const { sid, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress } = this;
     this.#log.info(
       { sid, version: FULL_VERSION, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress },

@@ -3,13 +3,14 @@ import type { DashboardHandler } from '@quorate/dashboard';
 import { realClock } from '@quorate/ports';
 import { GOODBYE_MS } from './clients/limits.js';
 import type { Listener } from './clients/listen.js';
-import { listenWebSocket } from './clients/listen-websocket.js';
+import { listenWebSocketWith } from './clients/listen-websocket.js';
 import { MovingListener } from './clients/moving-listener.js';
 import type { ServerConfig } from './config/server-config.js';
 import { answerWord } from './monitoring/four-letter-words.js';
 import type { ServerTimings } from './monitoring/server-timings.js';
 import type { ServerView } from './monitoring/server-view.js';
-import { type Answerer, type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
+import type { ServerLibraries } from './server-libraries.js';
+import { type OpenHttpPort, openHttpPort } from './sockets/http-port.js';
 
 export class ServerPorts {
   client: MovingListener | undefined;
@@ -20,22 +21,21 @@ export class ServerPorts {
   plainMetrics: OpenHttpPort | undefined;
   #dashboard: DashboardHandler | undefined;
 
-  async open(view: ServerView, timings: ServerTimings | undefined): Promise<void> {
+  async open(view: ServerView, timings: ServerTimings | undefined, libraries: ServerLibraries): Promise<void> {
     const { client = {}, secureClient, webSocket, admin, metrics, log } = view.config;
     const words = (word: string): string | undefined => answerWord(word, view);
     if (client !== false) this.client = await MovingListener.open(view.server, { log, ...client, words });
     if (secureClient !== undefined) this.secureClient = await MovingListener.open(view.server, { log, ...secureClient, words });
-    if (webSocket !== undefined) this.webSocket = await listenWebSocket(view.server, { log, ...webSocket });
+    if (webSocket !== undefined) this.webSocket = await listenWebSocketWith(libraries, view.server, { log, ...webSocket });
     if (admin !== undefined) {
       const { adminAnswerer } = await import('./monitoring/admin-port.js');
       const { adminDashboard } = await import('./monitoring/admin-dashboard.js');
       this.#dashboard = adminDashboard(view);
       this.admin = await openHttpPort(admin, adminAnswerer(view), log, { path: '/dashboard', handler: this.#dashboard });
     }
-    if (metrics !== undefined) {
-      const { Metrics } = await import('./monitoring/metrics.js');
-      const source = new Metrics(view, timings?.registry);
-      const answer: Answerer = ({ method, path }) => source.answer(method, path);
+    if (metrics !== undefined && timings !== undefined) {
+      const { metricsAnswerer } = await import('./monitoring/metrics.js');
+      const answer = metricsAnswerer(view, timings.registry);
       this.metrics = await openHttpPort(metrics, answer, log);
       if (metrics.plainPort !== undefined) this.plainMetrics = await openHttpPort({ host: metrics.host, port: metrics.plainPort }, answer);
     }

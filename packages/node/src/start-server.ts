@@ -7,6 +7,7 @@ import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from 
 import { silent } from './monitoring/server-log.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
+import { ownLibraries, type ServerLibraries } from './server-libraries.js';
 import { transportOf } from './server-parts.js';
 import { ServerStore } from './store/server-store.js';
 
@@ -33,11 +34,13 @@ export function startServer(config: ServerConfig | OwnTransportConfig): Promise<
 export async function startWatchedServer(
   given: ServerConfig | OwnTransportConfig,
   watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens'>,
+  libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
-  const timings = config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock);
+  const timings =
+    config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock, await libraries.exporter());
   const join = config.join === undefined ? undefined : new ServerJoin(config);
   const { log = silent } = config;
   const store = new ServerStore(config, { log, clock: realClock, meter: timings });
@@ -47,7 +50,7 @@ export async function startWatchedServer(
     const resolved = join === undefined ? config : await join.resolve(await store.read());
     transport = await transportOf(resolved, log);
     running = new RunningServer(resolved, transport, { timings, store, ...watcher });
-    await running.open(join);
+    await running.open(join, libraries);
     return running;
   } catch (error) {
     await running?.close();

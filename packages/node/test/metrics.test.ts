@@ -9,14 +9,19 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listen } from '../src/index.js';
 import { meteredDisk } from '../src/monitoring/metered-disk.js';
 import { meteredStorage } from '../src/monitoring/metered-storage.js';
+import { MetricRegistry } from '../src/monitoring/metric-registry.js';
+import { promExporter } from '../src/monitoring/prom-exporter.js';
 import { QuorumTimings, type ReplicaEffect, type ReplicaInput } from '../src/monitoring/quorum-timings.js';
 import { ServerTimings } from '../src/monitoring/server-timings.js';
 import { StatusTimings } from '../src/monitoring/status-timings.js';
 import { CountedSummary } from '../src/monitoring/summaries.js';
 
+/** Returns an exporter without the metrics of the process, which could not be stopped again. */
+const newExporter = () => promExporter(new Registry());
+
 /** Returns the samples of a registry, keyed by `name{labels}`. */
-async function valuesOf(registry: Registry): Promise<Record<string, number>> {
-  const lines = (await registry.metrics()).split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+async function valuesOf(registry: MetricRegistry): Promise<Record<string, number>> {
+  const lines = (await registry.expose()).body.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
   return Object.fromEntries(lines.map((line) => line.split(' ')).map(([name, value]) => [name, Number(value)]));
 }
 
@@ -27,7 +32,7 @@ const run = (counter: number, count = 1) => ({
 
 describe('status metrics', () => {
   test('each election is counted once, and timed from its first LOOKING status', async () => {
-    const registry = new Registry();
+    const registry = new MetricRegistry(newExporter());
     const timings = new StatusTimings(registry);
     timings.onStatus('LOOKING', false, 100);
     timings.onStatus('LOOKING', false, 150);
@@ -47,7 +52,7 @@ describe('status metrics', () => {
   });
 
   test('followers and observers time synchronization from its first message until they serve', async () => {
-    const registry = new Registry();
+    const registry = new MetricRegistry(newExporter());
     const timings = new StatusTimings(registry);
     timings.onStatus('FOLLOWING', false, 0);
     timings.onSynchronizing(10);
@@ -70,7 +75,7 @@ describe('status metrics', () => {
 
 describe('quorum metrics', () => {
   function scene() {
-    const registry = new Registry();
+    const registry = new MetricRegistry(newExporter());
     const timings = new QuorumTimings(registry);
     let nowMs = 0;
     const at = (ms: number) => {
@@ -222,9 +227,10 @@ describe('store metrics', () => {
   });
 
   test('the metrics have ZooKeeper’s names', async () => {
-    const [registry, clock] = [new Registry(), new VirtualClock()];
+    const clock = new VirtualClock();
     clock.advance(1_000);
-    const timings = new ServerTimings(clock, registry);
+    const timings = new ServerTimings(clock, newExporter());
+    const { registry } = timings;
     let flushed = (): void => {};
     const file = { flush: (done: () => void) => (flushed = done) };
     const disk = timings.disk({ create: (_name: string, done: (made: unknown) => void) => done(file) } as never);
@@ -254,10 +260,11 @@ describe('store metrics', () => {
 
 describe('latencies that the server has counted', () => {
   test('are reported as ten-minute quantiles, with sum and count since the start', async () => {
-    const [registry, clock] = [new Registry(), new VirtualClock()];
+    const [registry, clock] = [new MetricRegistry(newExporter()), new VirtualClock()];
     const server = newServer(clock);
     const { reads } = server.counts;
-    new CountedSummary(registry, { name: 'readlatency', help: 'x', clock, read: () => reads.read() });
+    const summary = new CountedSummary({ name: 'readlatency', help: 'x', clock, read: () => reads.read() });
+    registry.add(() => summary.read());
     const scrape = async (): Promise<readonly (number | undefined)[]> => {
       const values = await valuesOf(registry);
       return ['{quantile="0.5"}', '{quantile="0.99"}', '_sum', '_count'].map((suffix) => values[`readlatency${suffix}`]);
@@ -280,12 +287,12 @@ describe('latencies that the server has counted', () => {
   });
 
   test('are reported for reads and for updates', async () => {
-    const [registry, clock] = [new Registry(), new VirtualClock()];
-    const server = newServer(clock);
-    new ServerTimings(clock, registry).countsOf(server);
+    const clock = new VirtualClock();
+    const [server, timings] = [newServer(clock), new ServerTimings(clock, newExporter())];
+    timings.countsOf(server);
     server.counts.reads.add(1);
     for (let i = 0; i < 2; i++) server.counts.updates.add(10);
-    expect(await valuesOf(registry)).toMatchObject({
+    expect(await valuesOf(timings.registry)).toMatchObject({
       readlatency_sum: 1,
       readlatency_count: 1,
       updatelatency_sum: 20,

@@ -1,6 +1,7 @@
 /** WebSocket: peers under `framed`, our client as in a browser, and rejected connections. */
 import { once } from 'node:events';
 import { connect as connectSocket } from 'node:net';
+import { MessageChannel } from 'node:worker_threads';
 import { Client, type WebSocketConstructor, websocketConnector } from '@quorate/client';
 import { realClock, realRandom } from '@quorate/ports';
 import type { Transport } from '@quorate/server';
@@ -11,7 +12,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { listenWebSocketWith } from '../src/clients/listen-websocket.js';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
+import { borrowLibraries, lendLibraries } from '../src/threads/lent-libraries.js';
 import { PeerWorld, until, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';
 
@@ -83,9 +86,17 @@ test('peers reject an exposed port without TLS, and a wrong or missing URL', asy
   await expect(websocketPeers({ sid: 1, servers: new Map() })).rejects.toThrow('name it in servers');
 });
 
-async function served(options: Partial<WebsocketListenOptions> = {}): Promise<Listener> {
+/** Listens like a server whose thread cannot load `ws`. */
+const listenWithLender: typeof listenWebSocket = (acceptor, options) => {
+  const { port1, port2 } = new MessageChannel();
+  closers.push(() => port1.close());
+  lendLibraries(port2);
+  return listenWebSocketWith(borrowLibraries(port1), acceptor, options);
+};
+
+async function servedBy(listen: typeof listenWebSocket, options: Partial<WebsocketListenOptions> = {}): Promise<Listener> {
   const ensemble = await Ensemble.start({ servers: 1 });
-  const listener = await listenWebSocket(ensemble, { port: 0, ...options });
+  const listener = await listen(ensemble, { port: 0, ...options });
   closers.push(async () => {
     await listener.close();
     await ensemble.close();
@@ -123,36 +134,6 @@ function endOf(webSocket: WebSocket, say: (webSocket: WebSocket) => void = () =>
   return new Promise((resolve) => webSocket.once('close', resolve));
 }
 
-describe('a client', () => {
-  test('reads, writes and watches', async () => {
-    const listener = await served();
-    const [one, two] = [await client(listener), await client(listener)];
-    await one.create('/a', new Uint8Array(900_000).fill(7));
-    expect(Buffer.compare((await two.getData('/a')).data, new Uint8Array(900_000).fill(7))).toBe(0);
-    const changed = new Promise((resolve) => void two.getData('/a', { watch: resolve }));
-    await two.sync('/');
-    await one.setData('/a', 'x');
-    expect(await changed).toMatchObject({ type: 'NODE_DATA_CHANGED', path: '/a' });
-    expect((await one.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`)).toEqual(['ip:127.0.0.1']);
-  });
-
-  test('in a page is accepted only if its origin is listed', async () => {
-    const [closed, open, all] = [await served(), await served({ origins: ['https://app.example'] }), await served({ origins: ['*'] })];
-    const page = withOrigin('https://app.example');
-    await (await client(open, page)).create('/page', '');
-    await (await client(all, page)).create('/page', '');
-    expect(await refusal(closed, 'https://app.example')).toBe(403);
-    expect(await refusal(open, 'https://app.example.evil.example')).toBe(403);
-    expect(await refusal(open, 'http://app.example')).toBe(403);
-  });
-
-  test('throws for an invalid URL, and on a platform without WebSocket', () => {
-    expect(() => websocketConnector(['http://a'], { WebSocket })).toThrow('wss://');
-    expect(() => websocketConnector([], { WebSocket })).toThrow(TypeError);
-    if (typeof globalThis.WebSocket === 'undefined') expect(() => websocketConnector(['ws://a'])).toThrow('the package ws');
-  });
-});
-
 test('startServer opens a WebSocket port and releases it', async () => {
   const server = await startServer({ memory: true, client: false, webSocket: { port: 0 } });
   closers.push(() => server.close());
@@ -166,53 +147,98 @@ test('startServer opens a WebSocket port and releases it', async () => {
   await endOf(new WebSocket(url));
 });
 
-describe('a listener rejects', () => {
-  test('text, oversized messages and invalid frames', async () => {
-    const { address } = await served();
-    const url = `ws://${address}/`;
-    await endOf(new WebSocket(url), (socket) => socket.send('text'));
-    expect(await endOf(new WebSocket(url), (socket) => socket.send(new Uint8Array(1024 * 1024 + 5)))).toBe(1009);
-    await endOf(new WebSocket(url), (socket) => socket.send(new Uint8Array(64).fill(0xff)));
+describe.each([
+  ['its own ws', listenWebSocket],
+  ['the ws of another thread', listenWithLender],
+])('with %s', (_, listen) => {
+  const served = (options?: Partial<WebsocketListenOptions>): Promise<Listener> => servedBy(listen, options);
+
+  describe('a client', () => {
+    test('reads, writes and watches', async () => {
+      const listener = await served();
+      const [one, two] = [await client(listener), await client(listener)];
+      await one.create('/a', new Uint8Array(900_000).fill(7));
+      expect(Buffer.compare((await two.getData('/a')).data, new Uint8Array(900_000).fill(7))).toBe(0);
+      const changed = new Promise((resolve) => void two.getData('/a', { watch: resolve }));
+      await two.sync('/');
+      await one.setData('/a', 'x');
+      expect(await changed).toMatchObject({ type: 'NODE_DATA_CHANGED', path: '/a' });
+      expect((await one.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`)).toEqual(['ip:127.0.0.1']);
+    });
+
+    test('in a page is accepted only if its origin is listed', async () => {
+      const [closed, open, all] = [await served(), await served({ origins: ['https://app.example'] }), await served({ origins: ['*'] })];
+      const page = withOrigin('https://app.example');
+      await (await client(open, page)).create('/page', '');
+      await (await client(all, page)).create('/page', '');
+      expect(await refusal(closed, 'https://app.example')).toBe(403);
+      expect(await refusal(open, 'https://app.example.evil.example')).toBe(403);
+      expect(await refusal(open, 'http://app.example')).toBe(403);
+    });
+
+    test('throws for an invalid URL, and on a platform without WebSocket', () => {
+      expect(() => websocketConnector(['http://a'], { WebSocket })).toThrow('wss://');
+      expect(() => websocketConnector([], { WebSocket })).toThrow(TypeError);
+      if (typeof globalThis.WebSocket === 'undefined') expect(() => websocketConnector(['ws://a'])).toThrow('the package ws');
+    });
   });
 
-  test('clients that do not complete the HTTP or ZooKeeper handshake', async () => {
-    const listener = await served({ handshakeTimeoutMs: 200 });
-    await endOf(new WebSocket(`ws://${listener.address}/`));
-    const silent = connectSocket(listener.port, listener.host);
-    silent.on('error', () => {});
-    await once(silent.resume(), 'close');
-    await until(() => listener.connectionCount === 0);
+  describe('a listener rejects', () => {
+    test('text, oversized messages and invalid frames', async () => {
+      const { address } = await served();
+      const url = `ws://${address}/`;
+      await endOf(new WebSocket(url), (socket) => socket.send('text'));
+      expect(await endOf(new WebSocket(url), (socket) => socket.send(new Uint8Array(1024 * 1024 + 5)))).toBe(1009);
+      await endOf(new WebSocket(url), (socket) => socket.send(new Uint8Array(64).fill(0xff)));
+    });
+
+    test('clients that do not complete the HTTP or ZooKeeper handshake', async () => {
+      const listener = await served({ handshakeTimeoutMs: 200 });
+      await endOf(new WebSocket(`ws://${listener.address}/`));
+      const silent = connectSocket(listener.port, listener.host);
+      silent.on('error', () => {});
+      await once(silent.resume(), 'close');
+      await until(() => listener.connectionCount === 0);
+    });
+
+    test('an invalid opening handshake, with the reason', async () => {
+      const listener = await served();
+      const socket = connectSocket(listener.port, listener.host);
+      socket.write('GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n');
+      expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 400 .*Sec-WebSocket-Key/s);
+      await until(() => listener.connectionCount === 0);
+    });
+
+    test('plain HTTP requests, and connections beyond its limit', async () => {
+      const listener = await served({ connectionsMax: 1 });
+      expect((await fetch(`http://${listener.address}/`)).status).toBe(426);
+      await until(() => listener.connectionCount === 0);
+      await client(listener);
+      await endOf(new WebSocket(`ws://${listener.address}/`));
+    });
+
+    test('invalid options', async () => {
+      await expect(served({ origins: ['app.example'] })).rejects.toThrow('origins');
+      await expect(served({ port: 70_000 })).rejects.toThrow('port');
+    });
   });
 
-  test('plain HTTP requests, and connections beyond its limit', async () => {
-    const listener = await served({ connectionsMax: 1 });
-    expect((await fetch(`http://${listener.address}/`)).status).toBe(426);
-    await until(() => listener.connectionCount === 0);
-    await client(listener);
-    await endOf(new WebSocket(`ws://${listener.address}/`));
+  test('unfinished messages count toward linksBytesMax, and finished ones do not', async () => {
+    const listener = await served({ linksBytesMax: 250_000, handshakeTimeoutMs: 600_000 });
+    const busy = await client(listener);
+    for (let i = 0; i < 10; i++) await busy.create(`/n${i}`, new Uint8Array(100_000));
+    const stalled = Array.from({ length: 6 }, () => new WebSocket(`ws://${listener.address}/`));
+    for (const webSocket of stalled) void endOf(webSocket, () => webSocket.send(new Uint8Array(100_000), { fin: false }));
+    await until(() => stalled.filter(({ readyState }) => readyState === WebSocket.CLOSED).length >= 4);
+    expect(stalled.filter(({ readyState }) => readyState === WebSocket.OPEN).length).toBeGreaterThan(0);
   });
 
-  test('invalid options', async () => {
-    await expect(served({ origins: ['app.example'] })).rejects.toThrow('origins');
-    await expect(served({ port: 70_000 })).rejects.toThrow('port');
+  test('the last of many pings is answered', async () => {
+    const webSocket = new WebSocket(`ws://${(await served()).address}/`);
+    const pongs: string[] = [];
+    webSocket.on('pong', (data) => pongs.push(String(data)));
+    void endOf(webSocket, () => Array.from({ length: 50 }, (_, i) => webSocket.ping(String(i))));
+    await until(() => pongs.includes('49'));
+    expect(pongs[0]).toBe('0');
   });
-});
-
-test('unfinished messages count toward linksBytesMax, and finished ones do not', async () => {
-  const listener = await served({ linksBytesMax: 250_000, handshakeTimeoutMs: 600_000 });
-  const busy = await client(listener);
-  for (let i = 0; i < 10; i++) await busy.create(`/n${i}`, new Uint8Array(100_000));
-  const stalled = Array.from({ length: 6 }, () => new WebSocket(`ws://${listener.address}/`));
-  for (const webSocket of stalled) void endOf(webSocket, () => webSocket.send(new Uint8Array(100_000), { fin: false }));
-  await until(() => stalled.filter(({ readyState }) => readyState === WebSocket.CLOSED).length >= 4);
-  expect(stalled.filter(({ readyState }) => readyState === WebSocket.OPEN).length).toBeGreaterThan(0);
-});
-
-test('the last of many pings is answered', async () => {
-  const webSocket = new WebSocket(`ws://${(await served()).address}/`);
-  const pongs: string[] = [];
-  webSocket.on('pong', (data) => pongs.push(String(data)));
-  void endOf(webSocket, () => Array.from({ length: 50 }, (_, i) => webSocket.ping(String(i))));
-  await until(() => pongs.includes('49'));
-  expect(pongs[0]).toBe('0');
 });

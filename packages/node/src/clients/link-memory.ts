@@ -18,18 +18,18 @@ export interface MemoryHolder {
 const TIGHT_SHARE = 1 / 4;
 
 export class LinkMemory {
-  readonly #bytesMax: number;
+  readonly bytesMax: number;
   #bytes = 0;
   /** The bytes held by each connection, longest holder first. */
   readonly #kept = new Map<MemoryHolder, number>();
 
   constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax;
+    this.bytesMax = bytesMax;
   }
 
   /** The buffered bytes above which the listener stops reading from a client. */
   get pauseBytes(): number {
-    return this.#bytes > this.#bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;
+    return this.#bytes > this.bytesMax * TIGHT_SHARE ? 0 : OUTBOX_PAUSE_BYTES;
   }
 
   /** Records that a connection now holds `bytes`. */
@@ -38,7 +38,7 @@ export class LinkMemory {
     // A connection that is already in the map keeps its position.
     if (bytes > 0) this.#kept.set(holder, bytes);
     else this.#kept.delete(holder);
-    if (this.#bytes > this.#bytesMax) this.#disconnectOldest();
+    if (this.#bytes > this.bytesMax) this.#disconnectOldest();
   }
 
   #disconnectOldest(): void {
@@ -46,7 +46,7 @@ export class LinkMemory {
       this.#kept.delete(holder);
       this.#bytes -= bytes;
       holder.destroy();
-      if (this.#bytes <= this.#bytesMax) return;
+      if (this.#bytes <= this.bytesMax) return;
     }
   }
 }

@@ -3,12 +3,12 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { ownLibraries, type ServerLibraries } from '../server-libraries.js';
 import { type ClientTls, certificateFault, tlsServer } from './client-tls.js';
-import { HANDSHAKE_TIMEOUT_MS, WEBSOCKET_MESSAGE_BYTES_MAX } from './limits.js';
+import { HANDSHAKE_TIMEOUT_MS } from './limits.js';
 import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOptions, newLinks, newListenerShare } from './listen.js';
 import { originOf } from './stream-link.js';
 import { TlsFailures } from './tls-failures.js';
-import { limitMemory } from './websocket-memory.js';
 
 export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'words'> {
   /**
@@ -40,10 +40,18 @@ export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'wor
  * const origins = ['https://app.example'];
  * const listener = await listenWebSocket(ensemble, { port: 8081, origins });
  */
-export async function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
+export function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
+  return listenWebSocketWith(ownLibraries, acceptor, options);
+}
+
+export async function listenWebSocketWith(
+  libraries: ServerLibraries,
+  acceptor: Acceptor,
+  options: WebsocketListenOptions,
+): Promise<Listener> {
   checkListenOptions(options);
   checkOrigins(options.origins);
-  const { createServer, createSecureServer, streamOf, WebSocketServer } = await import('../sockets/websocket-stream.js');
+  const [{ createServer }, { createServer: createSecureServer }] = [await import('node:http'), await import('node:https')];
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, origins = [], tls } = options;
   const times = {
     headersTimeout: handshakeTimeoutMs,
@@ -57,14 +65,7 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
   const share = newListenerShare(options);
   const failures = new TlsFailures(share.counts, options.log);
   const begin = newLinks(acceptor, options, share);
-  // Compression would cost memory per client, and message lengths could leak secrets.
-  const sockets = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    maxPayload: WEBSOCKET_MESSAGE_BYTES_MAX,
-    perMessageDeflate: false,
-    autoPong: false,
-  });
+  const upgrade = await libraries.upgrade(share.memory);
   server.on('request', (_, response) => {
     response.writeHead(426, { 'content-type': 'text/plain', connection: 'close', upgrade: 'websocket' });
     response.end('this port is for WebSocket\n');
@@ -77,10 +78,7 @@ export async function listenWebSocket(acceptor: Acceptor, options: WebsocketList
       failures.record(request.socket as TLSSocket, fault);
       return refuse(socket, '403 Forbidden');
     }
-    sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      limitMemory(webSocket, socket, share.memory);
-      begin(streamOf(webSocket), originOf(request.socket));
-    });
+    upgrade(request, socket, head, (stream) => begin(stream, originOf(request.socket)));
   });
   server.on('tlsClientError', (error: Error, socket: TLSSocket) => failures.record(socket, error));
   return bind(server, options, share);

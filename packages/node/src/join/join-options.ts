@@ -6,6 +6,7 @@ import { checkServerConfig, type ServerConfig } from '../config/server-config.js
 import { type Logger, silent } from '../monitoring/server-log.js';
 import { isLoopback, isWildcard } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
+import type { ServerLibraries } from '../server-libraries.js';
 import { isAddress, parseAddress } from './instance-address.js';
 
 /** The options of a server that `joinEnsemble` controls. */
@@ -83,6 +84,8 @@ export interface JoinOptions {
   readonly signal?: AbortSignal | undefined;
   /** @internal True if the server's clients are coordinators, which read the spans of tokens. */
   readonly servesCoordinators?: boolean | undefined;
+  /** @internal The libraries of a server whose thread may be unable to load them. */
+  readonly libraries?: ServerLibraries | undefined;
 }
 
 const DEFAULTS = {
@@ -128,6 +131,7 @@ const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
   autopilot: flag,
   handleSigterm: flag,
   servesCoordinators: flag,
+  libraries: record,
   resolve: (name, value) => checkFunction(name, value),
   server: checkServer,
   client: record,

@@ -93,7 +93,7 @@ export class NodeHost implements Host {
   }
 
   async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
-    const { server: chosen = {}, tickTimeMs, log } = this.#settings;
+    const { server: chosen = {}, tickTimeMs, log, libraries } = this.#settings;
     await this.#directory.check();
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
@@ -114,6 +114,7 @@ export class NodeHost implements Host {
         transport: () => transport,
       },
       { watch, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
+      libraries,
     );
     this.running = running;
     void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));

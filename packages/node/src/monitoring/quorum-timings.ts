@@ -4,8 +4,7 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import type { ServerOptions, Sid } from '@quorate/server';
-import { Counter, type Registry, type Summary } from './prom-client.js';
-import { observedSummary } from './summaries.js';
+import type { Counter, MetricRegistry, Summary } from './metric-registry.js';
 
 export type ReplicaInput = Parameters<NonNullable<ServerOptions['onInput']>>[0];
 export type ReplicaEffect = Parameters<NonNullable<ServerOptions['onEffect']>>[0];
@@ -29,7 +28,7 @@ interface Learner {
 
 export class QuorumTimings {
   readonly #quorums: Summary;
-  readonly #acks: Summary<'key'>;
+  readonly #acks: Summary;
   readonly #proposals: Counter;
   readonly #commits: Counter;
   readonly #diffs: Counter;
@@ -41,20 +40,17 @@ export class QuorumTimings {
   #isLeading = false;
   #waiting: Proposed[] = [];
 
-  constructor(registry: Registry) {
-    const counter = (name: string, help: string): Counter => new Counter({ name, help, registers: [registry] });
+  constructor(registry: MetricRegistry) {
     const until = 'from the proposal of txns until';
-    this.#quorums = observedSummary(registry, 'quorum_ack_latency', `leader: ${until} a quorum has them, in milliseconds`);
-    this.#acks = observedSummary(registry, 'ack_latency', `leader: ${until} the learner with this sid acknowledges them, in milliseconds`, [
-      'key',
-    ]);
-    this.#proposals = counter('proposal_count', 'leader: txns that were proposed');
-    this.#commits = counter('commit_count', 'leader: txns that were committed');
-    this.#diffs = counter('diff_count', 'leader: learners synchronized by DIFF or TRUNC');
-    this.#snaps = counter('snap_count', 'leader: learners that were given a snapshot');
-    this.#revalidations = counter('revalidate_count', 'leader: session revalidations requested by learners');
-    this.#proposalsReceived = counter('learner_proposal_received_count', 'learner: txns that the leader has proposed');
-    this.#commitsReceived = counter('learner_commit_received_count', 'learner: txns that the leader has committed');
+    this.#quorums = registry.summary('quorum_ack_latency', `leader: ${until} a quorum has them, in milliseconds`);
+    this.#acks = registry.summary('ack_latency', `leader: ${until} the learner with this sid acknowledges them, in milliseconds`, ['key']);
+    this.#proposals = registry.counter('proposal_count', 'leader: txns that were proposed');
+    this.#commits = registry.counter('commit_count', 'leader: txns that were committed');
+    this.#diffs = registry.counter('diff_count', 'leader: learners synchronized by DIFF or TRUNC');
+    this.#snaps = registry.counter('snap_count', 'leader: learners that were given a snapshot');
+    this.#revalidations = registry.counter('revalidate_count', 'leader: session revalidations requested by learners');
+    this.#proposalsReceived = registry.counter('learner_proposal_received_count', 'learner: txns that the leader has proposed');
+    this.#commitsReceived = registry.counter('learner_commit_received_count', 'learner: txns that the leader has committed');
   }
 
   set isLeading(isLeading: boolean) {
@@ -111,7 +107,7 @@ export class QuorumTimings {
 
   #onAck(learner: Learner | undefined, zxid: Zxid, nowMs: () => number): void {
     if (learner?.awaited === undefined || zxid < learner.awaited.zxid) return;
-    this.#acks.observe({ key: learner.sid }, nowMs() - learner.awaited.atMs);
+    this.#acks.observe(nowMs() - learner.awaited.atMs, { key: learner.sid });
     learner.awaited = undefined;
   }
 

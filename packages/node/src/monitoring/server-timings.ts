@@ -6,13 +6,13 @@ import type { Clock, Disk } from '@quorate/ports';
 import type { Server, ServerOptions, StoredImage } from '@quorate/server';
 import type { StoreMeter } from '../store/server-store.js';
 import { meteredDisk } from './metered-disk.js';
-import { Registry, type Summary } from './prom-client.js';
+import { type Exporter, MetricRegistry, type Summary } from './metric-registry.js';
 import { QuorumTimings } from './quorum-timings.js';
 import { StatusTimings } from './status-timings.js';
-import { CountedSummary, observedSummary } from './summaries.js';
+import { CountedSummary } from './summaries.js';
 
 export class ServerTimings implements StoreMeter {
-  readonly registry: Registry;
+  readonly registry: MetricRegistry;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #nowMs = (): number => this.#clock.now();
   readonly #status: StatusTimings;
@@ -22,21 +22,24 @@ export class ServerTimings implements StoreMeter {
   readonly #loads: Summary;
   readonly #loadedTxns: Summary;
 
-  constructor(clock: Pick<Clock, 'now'>, registry = new Registry()) {
+  constructor(clock: Pick<Clock, 'now'>, exporter: Exporter) {
+    const registry = new MetricRegistry(exporter);
     this.registry = registry;
     this.#clock = clock;
     this.#status = new StatusTimings(registry);
     this.#quorum = new QuorumTimings(registry);
-    this.#flushes = observedSummary(registry, 'fsynctime', 'flushes of the files of the store, in milliseconds');
-    this.#snapshots = observedSummary(registry, 'snapshottime', 'time to write a snapshot in the background, in milliseconds');
-    this.#loads = observedSummary(registry, 'dbinittime', 'reading the store at the start, in milliseconds');
-    this.#loadedTxns = observedSummary(registry, 'startup_txns_loaded', 'txns that were read at the start');
+    this.#flushes = registry.summary('fsynctime', 'flushes of the files of the store, in milliseconds');
+    this.#snapshots = registry.summary('snapshottime', 'time to write a snapshot in the background, in milliseconds');
+    this.#loads = registry.summary('dbinittime', 'reading the store at the start, in milliseconds');
+    this.#loadedTxns = registry.summary('startup_txns_loaded', 'txns that were read at the start');
   }
 
   /** Registers the latencies that the server records itself. Call it once the server exists. */
   countsOf({ counts }: Server): void {
-    const latencies = (name: string, help: string, read: () => ReturnType<typeof counts.reads.read>): void =>
-      void new CountedSummary(this.registry, { name, help, clock: this.#clock, read });
+    const latencies = (name: string, help: string, read: () => ReturnType<typeof counts.reads.read>): void => {
+      const summary = new CountedSummary({ name, help, clock: this.#clock, read });
+      this.registry.add(() => summary.read());
+    };
     latencies('readlatency', 'from the arrival of a read to its reply, in milliseconds', () => counts.reads.read());
     latencies('updatelatency', 'from the arrival of a write to its reply, in milliseconds', () => counts.updates.read());
   }

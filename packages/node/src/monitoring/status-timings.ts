@@ -3,8 +3,7 @@
  * `ServerMetrics`, and times are in milliseconds.
  */
 import type { ServerState } from '@quorate/server';
-import { Counter, type Registry, type Summary } from './prom-client.js';
-import { observedSummary } from './summaries.js';
+import type { Counter, MetricRegistry, Summary } from './metric-registry.js';
 
 export class StatusTimings {
   readonly #elections: Summary;
@@ -16,13 +15,13 @@ export class StatusTimings {
   #synchronizingSinceMs: number | undefined;
   #unavailableSinceMs: number | undefined;
 
-  constructor(registry: Registry) {
+  constructor(registry: MetricRegistry) {
     const help = 'from the first message of its history until this server serves, in milliseconds';
-    this.#elections = observedSummary(registry, 'election_time', 'duration of elections, in milliseconds');
-    this.#followerSyncs = observedSummary(registry, 'follower_sync_time', `follower: ${help}`);
-    this.#observerSyncs = observedSummary(registry, 'observer_sync_time', `observer: ${help}`);
-    this.#unavailable = observedSummary(registry, 'unavailable_time', 'how long this server took no requests, in milliseconds');
-    this.#lookingCount = new Counter({ name: 'looking_count', help: 'elections started', registers: [registry] });
+    this.#elections = registry.summary('election_time', 'duration of elections, in milliseconds');
+    this.#followerSyncs = registry.summary('follower_sync_time', `follower: ${help}`);
+    this.#observerSyncs = registry.summary('observer_sync_time', `observer: ${help}`);
+    this.#unavailable = registry.summary('unavailable_time', 'how long this server took no requests, in milliseconds');
+    this.#lookingCount = registry.counter('looking_count', 'elections started');
   }
 
   onStatus(state: ServerState, serving: boolean, nowMs: number): void {

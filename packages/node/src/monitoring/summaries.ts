@@ -4,30 +4,14 @@
  */
 import type { Clock } from '@quorate/ports';
 import { type LatencyReading, quantileMs } from '@quorate/server/internal';
-import { type Registry, Summary } from './prom-client.js';
+import type { MetricFamily, Sample } from './metric-registry.js';
 
-const PERCENTILES = [0.5, 0.9, 0.99];
-const WINDOW_SECONDS = 600;
-const WINDOW_PARTS = 5;
-
-/**
- * Creates a summary that is fed one observation at a time. Each costs a few microseconds, so use it
- * per batch, not per request.
- */
-export function observedSummary<T extends string>(
-  registry: Registry,
-  name: string,
-  help: string,
-  labelNames: readonly T[] = [],
-): Summary<T> {
-  const window = { maxAgeSeconds: WINDOW_SECONDS, ageBuckets: WINDOW_PARTS };
-  return new Summary<T>({ name, help, labelNames: [...labelNames], registers: [registry], percentiles: PERCENTILES, ...window });
-}
-
-type Values = Awaited<ReturnType<Summary['get']>>['values'];
+export const PERCENTILES: number[] = [0.5, 0.9, 0.99];
+export const WINDOW_SECONDS = 600;
+export const WINDOW_PARTS = 5;
 
 /** Returns the sum and count samples of a summary. */
-export function totalsOf(name: string, { sum, count }: { readonly sum: number; readonly count: number }): Values {
+export function totalsOf(name: string, { sum, count }: { readonly sum: number; readonly count: number }): Sample[] {
   return [
     { metricName: `${name}_sum`, labels: {}, value: sum },
     { metricName: `${name}_count`, labels: {}, value: count },
@@ -52,25 +36,23 @@ interface Reading {
  * may be up to an eighth too high. Their window begins at the newest scrape that is at least ten
  * minutes old, or at the server's start if there is none.
  */
-export class CountedSummary extends Summary {
+export class CountedSummary {
   readonly #options: CountedSummaryOptions;
   /** The readings of earlier scrapes. Invariant: only the first may be older than the window. */
   readonly #earlier: Reading[] = [];
 
-  constructor(registry: Registry, options: CountedSummaryOptions) {
-    const { name, help } = options;
-    super({ name, help, registers: [registry], percentiles: PERCENTILES });
+  constructor(options: CountedSummaryOptions) {
     this.#options = options;
   }
 
-  override async get(): ReturnType<Summary['get']> {
-    const { name, clock, read } = this.#options;
+  read(): MetricFamily {
+    const { name, help, clock, read } = this.#options;
     const [nowMs, until] = [clock.now(), read()];
     const since = this.#readingBeforeWindow(nowMs);
     this.#saveReading({ atMs: nowMs, reading: until });
     const quantiles = PERCENTILES.map((quantile) => ({ labels: { quantile }, value: quantileMs(quantile, { until, since }) }));
     const totals = totalsOf(name, { sum: until.sumMs, count: until.count });
-    return { ...(await super.get()), values: [...(quantiles as Values), ...totals] };
+    return { name, help, type: 'summary', values: [...quantiles, ...totals] };
   }
 
   #readingBeforeWindow(nowMs: number): LatencyReading | undefined {

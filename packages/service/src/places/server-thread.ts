@@ -1,7 +1,7 @@
 /** The service's end of the thread that runs the server, or stands by to run it. */
 import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
-import type { Outlook } from '@quorate/node/internal';
+import { lendLibraries, librariesPath, type Outlook } from '@quorate/node/internal';
 import { Stage, setStage } from './exit-stage.js';
 import { STARTING } from './thread/host-view.js';
 import type { FromThread, ThreadData, ThreadStatus, ToThread } from './thread/messages.js';
@@ -11,7 +11,7 @@ const RESTART_PAUSE_MS = 500;
 /** The name of the thread in a debugger. */
 const NAME = 'quorate';
 
-export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines'> {
+export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt'> {
   readonly code: string;
   readonly log: ClientLogger;
   /** Asks the service's resolver for the members. */
@@ -76,6 +76,7 @@ export class ServerThread {
       join,
       minFencingToken,
       stage,
+      installedAt: librariesPath(),
       unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
     };
     // The service's loaders and preloaded modules must not run again in this thread.
@@ -113,6 +114,8 @@ export class ServerThread {
           .then((found) => Array.from(found, String))
           .catch((error) => new Error(String(error?.message ?? error)))
           .then((result) => worker.postMessage({ type: 'resolved', result } satisfies ToThread));
+      case 'borrow':
+        return lendLibraries(message.port);
       case 'closed':
         return void worker.terminate();
     }

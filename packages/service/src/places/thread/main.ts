@@ -1,7 +1,7 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import { type JoinOptions, type Logger, Volume } from '@quorate/node/internal';
+import { type JoinOptions, type Logger, threadLibraries, Volume } from '@quorate/node/internal';
 import { Candidate } from './candidate.js';
 import { diskWatch } from './disk-watch.js';
 import { runUntilExit } from './exit-orders.js';
@@ -20,12 +20,15 @@ const REPORT_POST_MS = 500;
 const RESOLVER_WAIT_MS = 200;
 
 const port = parentPort as MessagePort;
-const { directory, join, minFencingToken, unreadLines } = workerData as ThreadData;
+const { directory, join, minFencingToken, installedAt, unreadLines } = workerData as ThreadData;
 const post = (message: FromThread): void => port.postMessage(message);
 const listen = (listener: (message: ToThread) => void): void => void port.on('message', listener);
 
 const log = forwardingLogger();
 const options = join && restored(join);
+const libraries = threadLibraries(installedAt, (lender) =>
+  port.postMessage({ type: 'borrow', port: lender } satisfies FromThread, [lender]),
+);
 const watch = new MemberWatch();
 const candidate = new Candidate({
   directory,
@@ -34,7 +37,7 @@ const candidate = new Candidate({
   start: (signal) =>
     options === undefined
       ? hostServer(directory, log, signal, minFencingToken)
-      : hostMember({ ...options, server: { minFencingToken, ...options.server } }, log, signal, watch),
+      : hostMember({ ...options, libraries, server: { minFencingToken, ...options.server } }, log, signal, watch),
   explain: (status) => watch.explain(status),
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),

@@ -1,4 +1,5 @@
 /** The messages between the service's thread and the server's thread. */
+import type { MessagePort } from 'node:worker_threads';
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
@@ -11,6 +12,8 @@ export interface ThreadData {
   /** Undefined for `file:`. */
   readonly join: PortableJoin | undefined;
   readonly minFencingToken: number | undefined;
+  /** The path from which the thread's program loads libraries; undefined in a bundle. */
+  readonly installedAt: string | undefined;
   /** One shared counter: the log lines that the service's thread has not read yet. */
   readonly unreadLines: Int32Array;
   /** One shared number: the `Stage` of the thread. */
@@ -44,4 +47,6 @@ export type FromThread =
   | { readonly type: 'log'; readonly level: keyof ClientLogger; readonly fields: object; readonly message: string }
   /** The server could not start or has failed. A cloned error lacks its `code` and `name`. */
   | { readonly type: 'failed'; readonly error: Error; readonly properties: object }
+  /** The thread cannot load a library, and asks for that of the service's thread. */
+  | { readonly type: 'borrow'; readonly port: MessagePort }
   | { readonly type: 'resolve' | 'closed' };

@@ -52,7 +52,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
     {
       file: MEMORY,
-      find: `    if (this.#bytes > this.#bytesMax) this.#disconnectOldest();`,
+      find: `    if (this.#bytes > this.bytesMax) this.#disconnectOldest();`,
       replace: ``,
     },
   ),

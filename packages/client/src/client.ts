@@ -215,6 +215,21 @@ export class Client extends SessionHolder {
     return attempt(() => this.dispatch.call(setDataRequest(path, data, options?.version), select.stat, options));
   }
 
+  /** @internal Reads as `getData` does, but tells null from empty data, as Java's clients do. */
+  getDataOrNull(path: string, options?: CallOptions): Promise<{ data: Uint8Array | null; stat: Stat }> {
+    return attempt(() => this.dispatch.call(this.#readRequest(OpCode.getData, path, options), select.dataOrNull, options));
+  }
+
+  /** @internal Creates a znode whose data is null. */
+  createNull(path: string, options?: CallOptions & Pick<CreateOptions, 'acl'>): Promise<Created> {
+    return attempt(() => this.dispatch.call({ ...createRequest(path, undefined, options), data: null }, select.created, options));
+  }
+
+  /** @internal Replaces the data of a znode by null. */
+  setNull(path: string, options?: VersionOptions): Promise<Stat> {
+    return attempt(() => this.dispatch.call({ ...setDataRequest(path, '', options?.version), data: null }, select.stat, options));
+  }
+
   /**
    * Returns the names of a znode's children, in no particular order, and the Stat of the znode.
    *
@@ -315,7 +330,9 @@ export class Client extends SessionHolder {
    * ]);
    */
   multi<const Operations extends readonly Operation[]>(operations: Operations, options?: CallOptions): Promise<MultiResults<Operations>> {
-    return attempt(() => this.dispatch.call(multiRequest(operations), select.multi as Select<MultiResults<Operations>>, options));
+    const results: Select<MultiResults<Operations>> = (body, request) =>
+      select.multi(body, request, this.chroot) as MultiResults<Operations>;
+    return attempt(() => this.dispatch.call(multiRequest(operations), results, options));
   }
 
   /**

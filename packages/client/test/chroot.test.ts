@@ -106,7 +106,7 @@ describe('answers', () => {
       { path: '/a/b', message: 'getData /a/b: NO_NODE, below the chroot /app' },
       { path: '/', message: 'getData /: NO_NODE, the chroot /app does not exist: create it first' },
       { path: '/a', message: 'create /a: NO_NODE, the chroot /app does not exist: create it first' },
-      { path: '/m' },
+      { path: '/m', message: 'multi, operation 0 on /m: NO_NODE, below the chroot /app' },
     ]);
   });
 });

@@ -54,16 +54,26 @@ export class MultiError extends ZooKeeperError {
    */
   readonly results: readonly ErrorName[];
 
-  constructor(index: number, results: readonly ErrorName[], op: MultiOp | undefined) {
+  /** @param chroot the root of the client, for the message. */
+  constructor(index: number, results: readonly ErrorName[], op: MultiOp | undefined, chroot = '/') {
     const code = results[index] ?? 'SYSTEM_ERROR';
-    const parent = code === 'NO_NODE' && op !== undefined && 'flags' in op ? `, the parent ${parentOf(op.path)} does not exist` : '';
-    super(code, `multi, operation ${index}${op === undefined ? '' : ` on ${op.path}`}: ${code}${parent}`, {
+    const hint = code === 'NO_NODE' && op !== undefined ? missingOf(op, chroot) : '';
+    super(code, `multi, operation ${index}${op === undefined ? '' : ` on ${op.path}`}: ${code}${hint}`, {
       path: op?.path,
       operation: 'multi',
     });
     this.index = index;
     this.results = results;
   }
+}
+
+/** Returns the end of the message for NO_NODE. A create misses its parent. */
+function missingOf(op: MultiOp, chroot: string): string {
+  const isCreate = 'flags' in op;
+  const missing = isCreate ? parentOf(op.path) : op.path;
+  if (chroot !== '/' && missing === '/') return `, the chroot ${chroot} does not exist: create it first`;
+  const hints = [isCreate && `the parent ${missing} does not exist`, chroot !== '/' && `below the chroot ${chroot}`].filter(Boolean);
+  return hints.length === 0 ? '' : `, ${hints.join(' ')}`;
 }
 
 export function multiRequest(operations: readonly Operation[]): MultiRequest {
@@ -97,9 +107,9 @@ export function eachOf<Op extends { readonly path: string }, T>(operations: read
  *
  * @throws MultiError if the multi was refused.
  */
-export function multiResults(request: MultiRequest, response: MultiResponse): OperationResult[] {
+export function multiResults(request: MultiRequest, response: MultiResponse, chroot: string): OperationResult[] {
   const failed = response.results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.OK);
-  if (failed !== -1) throw new MultiError(failed, response.results.map(codeOf), request.ops[failed]);
+  if (failed !== -1) throw new MultiError(failed, response.results.map(codeOf), request.ops[failed], chroot);
   return response.results.map(resultOf);
 }
 

@@ -47,6 +47,11 @@ export function data(body: Body): { data: ZnodeData; stat: Stat } {
   return { data: readableData(data ?? new Uint8Array(0)), stat: readableStat(stat) };
 }
 
+export function dataOrNull(body: Body): { data: Uint8Array | null; stat: Stat } {
+  const { data, stat } = body as GetDataResponse;
+  return { data, stat };
+}
+
 export function children(body: Body): { children: string[]; stat: Stat } {
   const { children, stat } = body as GetChildren2Response;
   return { children: children as string[], stat: readableStat(stat) };
@@ -57,8 +62,8 @@ export function acl(body: Body): { acl: Acl[]; stat: Stat } {
   return { acl: copyAcl(acl), stat: readableStat(stat) };
 }
 
-export function multi(body: Body, request: Request): OperationResult[] {
-  return multiResults(request as MultiRequest, body as MultiResponse);
+export function multi(body: Body, request: Request, chroot: string): OperationResult[] {
+  return multiResults(request as MultiRequest, body as MultiResponse, chroot);
 }
 
 export function multiRead(body: Body, request: Request): ReadOperationResult[] {

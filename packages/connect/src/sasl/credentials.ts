@@ -31,7 +31,7 @@ export interface DigestUsers {
 /** The identity of a server that checks logins by Kerberos. */
 export interface KerberosService {
   readonly mechanism: 'GSSAPI';
-  /** The server's principal. Defaults to any principal of the keytab. */
+  /** The server's principal. Defaults to any of the keytab with the port's service. */
   readonly principal?: string | undefined;
   /** The path of the keytab. Defaults to that of the system. */
   readonly keytab?: string | undefined;

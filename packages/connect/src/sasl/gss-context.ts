@@ -5,7 +5,10 @@
 import { type GssLibrary, type NativeFunction, offThread, type Pointer } from './gss-library.js';
 
 /** The place of keys or tickets, by the keys of MIT's credential store. */
-export type CredentialStore = Readonly<Partial<Record<'ccache' | 'client_keytab' | 'keytab', string | undefined>>>;
+export type CredentialStore = Readonly<Partial<Record<'ccache' | 'client_keytab' | 'keytab' | 'rcache', string | undefined>>>;
+
+/** A principal, or those of one service on any host. */
+export type Name = string | { readonly service: string };
 
 /** A token for the other side, which may be empty. */
 export interface ContextStep {
@@ -21,9 +24,10 @@ interface NativeBuffer {
   value: Pointer;
 }
 
-/** The object identifiers of Kerberos 5 and of its principals' names (RFC 1964). */
+/** The object identifiers of Kerberos 5 and of two kinds of names (RFC 1964, section 2.1). */
 const KERBEROS = { length: 9, elements: Buffer.from('2a864886f712010202', 'hex') };
 const PRINCIPAL_NAME = { length: 10, elements: Buffer.from('2a864886f71201020201', 'hex') };
+const SERVICE_NAME = { length: 10, elements: Buffer.from('2a864886f71201020104', 'hex') };
 
 const USAGES = { initiate: 1, accept: 2 } as const;
 const FLAGS = { mutual: 2, sequence: 8, integrity: 32, anonymous: 64 } as const;
@@ -54,9 +58,9 @@ export class GssContext {
     this.#library = library;
   }
 
-  /** Finds the keys or tickets of a principal, or of the store's default one. */
-  async acquire(usage: keyof typeof USAGES, principal: string | undefined, store: CredentialStore): Promise<void> {
-    const [name] = principal === undefined ? [null] : await this.#importName(principal);
+  /** Finds the keys or tickets of a name, or of the store's default principal. */
+  async acquire(usage: keyof typeof USAGES, owner: Name | undefined, store: CredentialStore): Promise<void> {
+    const [name] = owner === undefined ? [null] : await this.#importName(owner);
     const elements = Object.entries(store).flatMap(([key, value]) => (value === undefined ? [] : [{ key, value }]));
     const from = elements.length === 0 ? null : { count: elements.length, elements };
     const mechanisms = { count: 1, elements: KERBEROS };
@@ -122,9 +126,10 @@ export class GssContext {
     return name;
   }
 
-  async #importName(principal: string): Promise<Handle> {
+  async #importName(given: Name): Promise<Handle> {
     const name = this.#newName();
-    await this.#call(this.#library.importName, bufferOf(Buffer.from(principal)), PRINCIPAL_NAME, name);
+    const [text, kind] = typeof given === 'string' ? [given, PRINCIPAL_NAME] : [given.service, SERVICE_NAME];
+    await this.#call(this.#library.importName, bufferOf(Buffer.from(text)), kind, name);
     return name;
   }
 

@@ -2,6 +2,7 @@
  * Loads MIT Kerberos (`libgssapi_krb5`) through the optional package `koffi`, and declares the
  * functions that are used (RFC 2744, and MIT's `gssapi_ext.h` and `krb5.h`).
  */
+import { ReplayCache } from './replay-cache.js';
 
 /** An address in the library's memory. */
 export type Pointer = bigint | null;
@@ -97,6 +98,7 @@ function declare(koffi: Koffi) {
     remoteCalls: new Lane(),
     /** The calls that read local files at most. */
     localCalls: new Lane(),
+    replayCache: new ReplayCache(() => library.func('memfd_create', 'int', ['str', word])),
     bytesAt: (pointer: Pointer, length: number): Uint8Array =>
       length === 0 ? new Uint8Array(0) : (koffi.decode(pointer, 'uint8_t', length) as Uint8Array),
     textAt: (pointer: Pointer): string => koffi.decode(pointer, 'char', -1) as string,

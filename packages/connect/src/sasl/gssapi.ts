@@ -21,6 +21,14 @@ export interface GssapiInitiatorOptions extends Omit<KerberosLogin, 'mechanism'>
   readonly serverPrincipal: string;
 }
 
+export interface GssapiAcceptorOptions extends Omit<KerberosService, 'mechanism'> {
+  /**
+   * The service for which a ticket must be, unless `principal` is given. A keytab may also have the
+   * keys of other services, which could otherwise pass their users on (RFC 4752, section 3.2).
+   */
+  readonly service: string;
+}
+
 /** The first byte has a bit for each security layer, and three more bytes have a buffer's size. */
 const NO_SECURITY_LAYER = 1;
 const LAYER_BYTES = 4;
@@ -38,6 +46,7 @@ const KRB5 = {
   CC_NOTFOUND: -1765328243,
   BAD_INTEGRITY: -1765328353,
   PREAUTH_FAILED: -1765328360,
+  RC_TYPE_NOTFOUND: -1765328223,
 } as const;
 
 const unusedCaches = new FinalizationRegistry<string>((name) => void destroyMemoryCache(name).catch(() => {}));
@@ -56,7 +65,7 @@ export function gssapiInitiator(options: GssapiInitiatorOptions): VerifiableMech
 }
 
 /** Creates the side that checks logins. */
-export function gssapiAcceptor(options: Omit<KerberosService, 'mechanism'>): VerifiableMechanism {
+export function gssapiAcceptor(options: GssapiAcceptorOptions): VerifiableMechanism {
   return {
     name: 'GSSAPI',
     begin: () => exchangeOf((first, signal) => accept(options, first, signal)),
@@ -91,11 +100,11 @@ async function* initiate(tickets: Tickets, peerHost: string, signal: AbortSignal
   }
 }
 
-async function* accept(options: Omit<KerberosService, 'mechanism'>, first: Uint8Array, signal: AbortSignal): Conversation {
+async function* accept(options: GssapiAcceptorOptions, first: Uint8Array, signal: AbortSignal): Conversation {
   if (first[0] !== FIRST_TOKEN_TAG) throw new Error('the other side has sent no ticket of Kerberos: it may use DIGEST-MD5');
   const library = await gssLibrary();
   const context = new GssContext(library);
-  const refusal = `the Kerberos login at ${options.principal ?? 'this server'} is refused`;
+  const refusal = `the Kerberos login at ${options.principal ?? `the service ${options.service}`} is refused`;
   const locally = <T>(task: () => Promise<T>): Promise<T> => explained(refusal, library.localCalls.run(task, signal));
   try {
     await library.localCalls.run(() => findKey(context, options), signal);
@@ -115,10 +124,18 @@ async function* accept(options: Omit<KerberosService, 'mechanism'>, first: Uint8
   }
 }
 
-async function findKey(context: GssContext, { principal, keytab }: Omit<KerberosService, 'mechanism'>): Promise<void> {
+async function findKey(context: GssContext, { principal, service, keytab }: GssapiAcceptorOptions): Promise<void> {
   await checkKeytab(keytab);
-  const where = keytab === undefined ? 'the default keytab' : `the keytab ${keytab}`;
-  await explained(`${where} has no key for ${principal ?? 'any principal'}`, context.acquire('accept', principal, { keytab }));
+  const rcache = await (await gssLibrary()).replayCache.name();
+  try {
+    await context.acquire('accept', principal ?? { service }, { keytab, rcache });
+  } catch (cause) {
+    if (rcache !== undefined && hasStatus(cause, KRB5.RC_TYPE_NOTFOUND))
+      throw new Error('a replay cache in memory needs MIT Kerberos 1.18: set KRB5RCACHEDIR to a writable directory', { cause });
+    const where = keytab === undefined ? 'the default keytab' : `the keytab ${keytab}`;
+    const wanted = principal ?? `${service}/HOST, so name the server's principal`;
+    throw new Error(`${where} has no key for ${wanted}: ${(cause as Error).message}`, { cause });
+  }
 }
 
 /** The first token of a login, and the principal for which it is. */

@@ -19,6 +19,8 @@ export function saslInitiator(credentials: InitiatorCredentials, names: ServiceN
     : digestMd5Initiator({ ...credentials, ...names });
 }
 
-export function saslAcceptor(credentials: AcceptorCredentials, names: DigestNames): VerifiableMechanism {
-  return credentials.mechanism === 'GSSAPI' ? gssapiAcceptor(credentials) : digestMd5Acceptor({ ...credentials, ...names });
+export function saslAcceptor(credentials: AcceptorCredentials, names: ServiceNames): VerifiableMechanism {
+  return credentials.mechanism === 'GSSAPI'
+    ? gssapiAcceptor({ ...credentials, service: names.serverPrincipal.replace(/[/@].*/s, '') })
+    : digestMd5Acceptor({ ...credentials, ...names });
 }

@@ -8,7 +8,7 @@ export const SERVER_SECTION = 'Server';
 
 /** The identity of a server in Kerberos. */
 export interface KerberosKey {
-  /** The server's principal, such as `zookeeper/zk1.example.com`; by default any in the keytab. */
+  /** The server's principal, such as `zookeeper/zk1`; by default any of that service. */
   readonly principal?: string | undefined;
   /** The path of the keytab; by default that of the system. */
   readonly keytab?: string | undefined;

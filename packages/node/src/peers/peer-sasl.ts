@@ -67,8 +67,9 @@ export async function peerLoginsOf(sasl: PeerSasl, sid: number, log: Logger = si
   checkPeerSasl(sasl);
   const { accept, login, required = true, servicePrincipal = SERVICE_PRINCIPAL } = sasl;
   const credentials: AcceptorCredentials = accept.mechanism === 'GSSAPI' ? accept : { ...accept, users: tableOf(accept.users) };
-  const acceptor = saslAcceptor(credentials, DIGEST_NAMES);
-  const initiator = login && saslInitiator(login, { ...DIGEST_NAMES, serverPrincipal: servicePrincipal });
+  const names = { ...DIGEST_NAMES, serverPrincipal: servicePrincipal };
+  const acceptor = saslAcceptor(credentials, names);
+  const initiator = login && saslInitiator(login, names);
   try {
     await acceptor.verify();
     await initiator?.verify();

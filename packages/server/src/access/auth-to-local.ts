@@ -6,6 +6,7 @@
  * is the realm, and `$1` and `$2` are the components. The pattern and the substitution are
  * optional. The first rule that applies decides.
  */
+import { javaPattern } from './java-pattern.js';
 import type { Principal } from './principal.js';
 
 /** A rule. It returns undefined if it does not apply to a realm and its components. */
@@ -60,23 +61,6 @@ function ruleOf([, count, format = '', pattern, from, to = '', global = '']: Reg
     if (filter?.test(name) === false) return undefined;
     return substitute === undefined ? name : substitute(name);
   };
-}
-
-/**
- * Compiles a Java pattern. The flag `u` makes an error of the syntax that only Java has, which
- * would otherwise match something else.
- */
-function javaPattern(pattern: string, flags: string): RegExp {
-  if (pattern.includes('&&')) throw new SyntaxError('intersections of character classes are not supported');
-  const ignoresCase = pattern.startsWith('(?i)');
-  const source = pattern
-    .slice(ignoresCase ? '(?i)'.length : 0)
-    .replace(/\\Q(.*?)(?:\\E|$)|\\([^a-zA-Z0-9])/gsu, (_, quoted: string | undefined, escaped: string) => literal(quoted ?? escaped));
-  return new RegExp(source, `u${flags}${ignoresCase ? 'i' : ''}`);
-}
-
-function literal(text: string): string {
-  return text.replace(/./gsu, (char) => `\\u{${(char.codePointAt(0) as number).toString(16)}}`);
 }
 
 /** Returns Java's `replaceFirst` or `replaceAll`: `$1` is a group, and a backslash escapes. */

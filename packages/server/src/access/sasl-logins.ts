@@ -3,7 +3,7 @@
  *
  * A connection has one attempt. The mechanism is a port and may answer later, so a connection must
  * wait for the outcome of a token before it presents the next. An outcome is never reported to a
- * connection that has closed.
+ * connection that has closed. A token after the attempt fails, and takes no id away.
  */
 import type { Clock, SaslExchange, SaslStep } from '@quorate/ports';
 import type { SaslServerOptions } from '../options/sasl-options.js';

@@ -141,6 +141,7 @@ describe.each([1, 2])('server %i speaks', (from) => {
     ['a name of another', {}, { accept: acceptAs('zk', 'root') }, 'under another name', 'under another name'],
     ['the principal of a user (CVE-2023-44981)', {}, kerberos('ann@R'), 'service/host@REALM', 'service/host@REALM'],
     ['the principal of another host', {}, kerberos('zk/zk9@R'), 'in no server.N line', 'in no server.N line'],
+    ['a Kelvin sign for the k of a host', {}, kerberos(`zk/z\u212a${from}@R`), 'in no server.N line', 'in no server.N line'],
     ['endless rounds', { login: more }, { accept: more }, 'after 6 rounds', 'closed the connection during the login'],
     ['a mechanism that hangs', {}, { accept: () => 'SILENT' }, 'Its log has the cause', 'may wait for a KDC'],
     ['no ticket', { login: () => new Error('the KDC is away') }, {}, 'the KDC is away', 'it cannot begin'],

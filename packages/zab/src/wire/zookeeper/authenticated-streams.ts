@@ -103,11 +103,16 @@ export class AuthenticatedStreams implements PeerStreams {
     if (authorizationId !== name) return `${JSON.stringify(name)} may not act under another name`;
     if (this.#options.acceptor.name !== 'GSSAPI') return undefined;
     // Every user of a realm can get a ticket for this server (CVE-2023-44981).
-    const host = /^[^/@]+\/([^/@]+)@[^/@]+$/.exec(name)?.[1]?.toLowerCase();
+    const host = /^[^/@]+\/([^/@]+)@[^/@]+$/.exec(name)?.[1];
     if (host === undefined) return `the principal ${JSON.stringify(name)} must have the form service/host@REALM`;
-    const isMember = [...this.#options.hosts.values(), ...this.#memberHosts].some((known) => known.toLowerCase() === host);
+    const isMember = [...this.#options.hosts.values(), ...this.#memberHosts].some((known) => foldedHost(known) === foldedHost(host));
     return isMember ? undefined : `the host of the principal ${JSON.stringify(name)} is in no server.N line`;
   }
+}
+
+/** Folds only ASCII letters, as DNS does. `toLowerCase` would make a k of the Kelvin sign. */
+function foldedHost(host: string): string {
+  return host.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }
 
 /** Returns the host of `host:port`. */

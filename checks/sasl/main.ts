@@ -4,6 +4,7 @@
  *
  *     --only client   our client and our shell log in at Apache's server
  *     --only jaas     we read a jaas.conf as the JDK does
+ *     --only rules    our rules of auth_to_local match the same characters as Apache's
  *     --only servers  our servers run on a Hadoop cluster's files, and name why a login fails
  *     --only zkcli    zkCli.sh logs in at our server; kazoo gives up at one without SASL
  *     --only kazoo    kazoo's own SASL tests pass at our server
@@ -26,6 +27,7 @@ import { ourClient } from './our-client.ts';
 import { ourServers } from './our-servers.ts';
 import type { Part } from './part.ts';
 import { peerFailures } from './peer-failures.ts';
+import { rulesAsApache } from './rules-as-apache.ts';
 import { sameFiles } from './same-files.ts';
 import { theirClients } from './their-clients.ts';
 import { underApachesLeader } from './under-apaches-leader.ts';
@@ -33,6 +35,7 @@ import { underApachesLeader } from './under-apaches-leader.ts';
 const PARTS: Readonly<Record<string, Part>> = {
   client: ourClient,
   jaas: jaasAsTheJdk,
+  rules: rulesAsApache,
   servers: ourServers,
   zkcli: theirClients,
   kazoo: kazooSuite,

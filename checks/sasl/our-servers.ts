@@ -2,11 +2,14 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CLIENT_PORT_NAMES, saslInitiator } from '@quorate/connect/internal';
 import { acceptKerberos, connect, type KerberosKey, type SaslLogin, startServer } from '@quorate/node';
+import type { SaslMechanism, SaslStep } from '@quorate/ports';
 import { CREATOR_ALL_ACL } from '@quorate/protocol';
 import { keytabSection, REALM } from '../harness/kdc.ts';
 import { choosePlaces, serverLine } from '../harness/server-process.ts';
 import type { Part, Stage } from './part.ts';
+import { stepOf } from './raw-caller.ts';
 import { bundleWithKerberos, ourServer, SASL_PROVIDER } from './secured-server.ts';
 
 const SERVICE = `zookeeper/127.0.0.1@${REALM}`;
@@ -40,6 +43,26 @@ export const ourServers: Part = async (stage) => {
   await scene('a server does not start without its keytab or its key, and says so', async () => {
     await assert.rejects(started({ keytab: join(kdc.folder, 'none') }), /the keytab .*none cannot be read/);
     await assert.rejects(started({ keytab, principal: 'zookeeper/elsewhere' }), /has no key for zookeeper\/elsewhere/);
+    await assert.rejects(started({ keytab: sasl.keytab }), /has no key for zookeeper\/HOST, so name the server's principal/);
+    await using named = await started({ keytab: sasl.keytab, principal: 'hbase/h2' });
+    await using client = await connect(named.clientAddress as string, { sasl: { ...sasl, serverPrincipal: 'hbase/h2' } });
+    assert.equal(client.state, 'CONNECTED');
+  });
+
+  await scene('a server admits clients and refuses a replay, also if it can write no file', async () => {
+    try {
+      for (const directory of [kdc.folder, join(kdc.folder, 'missing')]) {
+        process.env.KRB5RCACHEDIR = directory;
+        await using server = await started({ keytab });
+        await using client = await connect(server.clientAddress as string, { sasl });
+        assert.equal(client.state, 'CONNECTED');
+        const token = (await firstStep(saslInitiator(sasl, CLIENT_PORT_NAMES), new Uint8Array(0))).token as Uint8Array;
+        await firstStep(acceptKerberos({ keytab }), token);
+        await assert.rejects(firstStep(acceptKerberos({ keytab }), token), /Request is a replay/);
+      }
+    } finally {
+      process.env.KRB5RCACHEDIR = kdc.env.KRB5RCACHEDIR;
+    }
   });
 
   await scene('a server names a ticket for another service, the wrong mechanism and its outdated key', async () => {
@@ -55,6 +78,11 @@ export const ourServers: Part = async (stage) => {
     await expectRefusal(sasl, /kvno|version/);
   });
 };
+
+function firstStep(mechanism: SaslMechanism, token: Uint8Array): Promise<SaslStep> {
+  const exchange = mechanism.begin('127.0.0.1');
+  return stepOf(exchange, token).finally(() => exchange.close());
+}
 
 function started(key: KerberosKey, reasons: string[] = []) {
   const sasl = { mechanism: acceptKerberos(key) };

@@ -7,9 +7,9 @@ import { until } from '../harness/until.ts';
 import type { Stage } from './part.ts';
 
 export async function peerFailures({ kdc, folder, scene }: Stage): Promise<void> {
-  const keytab = kdc.keytab('peers', 'peer/127.0.0.1', 'peer/elsewhere', 'operator');
+  const keytab = kdc.keytab('peers', 'peer/127.0.0.1', 'peer/elsewhere', 'operator', 'HTTP/127.0.0.1');
   const key = { mechanism: 'GSSAPI', principal: 'peer/127.0.0.1', keytab } as const;
-  const good: PeerSasl = { accept: key, login: key, servicePrincipal: 'peer/_HOST' };
+  const good: PeerSasl = { accept: { mechanism: 'GSSAPI', keytab }, login: key, servicePrincipal: 'peer/_HOST' };
 
   /** Starts a good server 1, and a server 2 with other settings. `watch` gets their log. */
   async function pair(second: Partial<PeerSasl>, watch: (log: string[], servers: RunningServer[]) => Promise<unknown>): Promise<void> {
@@ -41,7 +41,12 @@ export async function peerFailures({ kdc, folder, scene }: Stage): Promise<void>
 
   await scene('the principal of a user', () => fails({ login: { ...key, principal: 'operator' } }, /must have the form service\/host/));
   await scene('the principal of another host', () => fails({ login: { ...key, principal: 'peer/elsewhere' } }, /in no server.N line/));
-  await scene('an unknown principal', () => fails({ servicePrincipal: 'nobody/_HOST' }, /not found in Kerberos database/, /no ticket/));
+  await scene('a ticket for another service in the keytab', () =>
+    fails({ accept: key, servicePrincipal: 'HTTP/_HOST' }, /cannot log in/, /at the service peer is refused: The ticket isn't for us/),
+  );
+  await scene('an unknown principal', () =>
+    fails({ accept: key, servicePrincipal: 'nobody/_HOST' }, /not found in Kerberos database/, /no ticket/),
+  );
   await scene('another mechanism', () =>
     fails({ login: { mechanism: 'DIGEST-MD5', username: 'zk', password: 'x' } }, /another mechanism/, /it may use DIGEST-MD5/),
   );

@@ -9,7 +9,8 @@ import type { Way } from '../harness/way.ts';
 
 export interface Caller {
   readonly way: Way;
-  readonly mechanism?: SaslMechanism;
+  /** The logins that it tries on one connection, in turn. */
+  readonly logins?: readonly SaslMechanism[];
   /** The `user:password` of an addauth. */
   readonly digest?: string;
 }
@@ -24,12 +25,15 @@ const OWNERS: readonly Id[] = [
 ];
 
 /** Returns the error that turns the caller away; or its ids, and whose znodes it may use. */
-export async function describeCaller({ way, mechanism, digest }: Caller): Promise<string> {
+export async function describeCaller({ way, logins = [], digest }: Caller): Promise<string> {
   const session = new RawSession(way);
   try {
     await session.open();
-    const err = mechanism === undefined ? ErrorCode.OK : await session.logIn(mechanism);
-    if (err !== ErrorCode.OK) return await session.refusal('login', err);
+    for (const mechanism of logins) {
+      const err = await session.logIn(mechanism).catch((error: Error) => error);
+      if (err instanceof Error) return `gives up: ${err.message}`;
+      if (err !== ErrorCode.OK) return await session.refusal('login', err);
+    }
     if (digest !== undefined) await session.ask({ type: OpCode.auth, authType: 0, scheme: 'digest', auth: Buffer.from(digest) }, Xid.auth);
     const ping = await session.ask({ type: OpCode.ping }, Xid.ping);
     if (ping.err !== ErrorCode.OK) return await session.refusal('ping', ping.err);
@@ -109,6 +113,6 @@ class RawSession {
   }
 }
 
-function stepOf(exchange: SaslExchange, token: Uint8Array): Promise<SaslStep> {
+export function stepOf(exchange: SaslExchange, token: Uint8Array): Promise<SaslStep> {
   return new Promise((resolve, reject) => exchange.step(token, (result) => (result instanceof Error ? reject(result) : resolve(result))));
 }

@@ -4,7 +4,7 @@ import { SASL_PROVIDER } from './secured-server.ts';
 
 export interface Scene {
   /** The section of jaas.conf that the server uses; undefined for no jaas.conf. */
-  readonly section: 'Server' | 'Passwords' | undefined;
+  readonly section: 'Server' | 'Unbound' | 'Passwords' | undefined;
   readonly lines: readonly string[];
   /** System properties, without `-Dzookeeper.`. */
   readonly properties?: readonly string[];
@@ -14,6 +14,10 @@ export interface Scene {
   readonly isShort?: boolean;
   /** Outcomes that prove that the keys had an effect. All callers are compared in any case. */
   readonly expected: Readonly<Record<string, string>>;
+  /** The outcomes at Apache's server that are known to differ. */
+  readonly atApache?: Readonly<Record<string, string>>;
+  /** Lines that our server must print. */
+  readonly notes?: readonly RegExp[];
 }
 
 const NO_HOST = 'kerberos.removeHostFromPrincipal=true';
@@ -21,7 +25,12 @@ const NO_REALM = 'kerberos.removeRealmFromPrincipal=true';
 const ENFORCE = 'enforce.auth.enabled=true';
 
 const TURNED_AWAY = 'ping: -124, closed';
+const REFUSED = 'login: -115, closed';
 const NOBODY = 'is nobody; uses nothing';
+
+const PREFIXED = ['superUser=bob', 'letAnySaslUserDoX=all', 'SASLAuthenticationProvider.superPassword=new', 'allowSaslFailedClients=true'];
+
+const all = (outcome: string, callers: readonly string[]) => Object.fromEntries(callers.map((name) => [name, outcome]));
 
 export const SCENES: Readonly<Record<string, Scene>> = {
   'Kerberos, short names, rules and superusers': {
@@ -35,7 +44,9 @@ export const SCENES: Readonly<Record<string, Scene>> = {
       'rs/h1': 'is sasl:bob; uses bob',
       'hbase/h1': 'is sasl:hbase; uses bob all others',
       'ops/h1': 'is sasl:ops; uses bob all others',
-      bob: 'login: -115, closed',
+      bob: REFUSED,
+      'a ticket for HTTP': REFUSED,
+      'alice, then hbase/h1': REFUSED,
     },
   },
   'passwords, with SASL required': {
@@ -88,8 +99,47 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   'failed clients allowed': {
     section: 'Passwords',
     lines: [SASL_PROVIDER, 'allowSaslFailedClients=true'],
-    expected: { 'wrong password': NOBODY, 'super, old': 'is sasl:super; uses bob all' },
+    isShort: true,
+    expected: {
+      'wrong password': NOBODY,
+      'super, old': 'is sasl:super; uses bob all',
+      'bob, then a wrong password': 'is sasl:bob; uses bob',
+      'bob, then super': 'is sasl:bob; uses bob',
+      'a wrong password, then bob': NOBODY,
+    },
   },
-  'no provider': { section: 'Passwords', lines: [], expected: { bob: NOBODY, 'wrong password': 'login: -115, closed' } },
+  'prefixed keys count only here, with a note': {
+    section: 'Passwords',
+    lines: [SASL_PROVIDER, ...PREFIXED.map((line) => `zookeeper.${line}`)],
+    isShort: true,
+    expected: {
+      bob: 'is sasl:bob; uses bob all others',
+      'super, new': 'is sasl:super; uses bob all',
+      'wrong password': NOBODY,
+    },
+    atApache: {
+      bob: 'is sasl:bob; uses bob',
+      'super, old': 'is sasl:super; uses bob all',
+      ...all(REFUSED, ['super, new', 'wrong password', 'unknown user']),
+      ...all(REFUSED, ['bob, then a wrong password', 'bob, then super', 'a wrong password, then bob']),
+    },
+    notes: PREFIXED.map((line) => new RegExp(`zookeeper.${line.split('=')[0]} in line \\d+ counts here, but ZooKeeper ignores it`)),
+  },
+  'no principal, and a keytab with the key of another service': {
+    section: 'Unbound',
+    lines: [SASL_PROVIDER],
+    isShort: true,
+    expected: { alice: `is sasl:alice@${REALM}; uses nothing`, 'a ticket for HTTP': REFUSED },
+    // Without a principal, Apache's server takes the section for one of DIGEST-MD5.
+    atApache: all('gives up: the server uses DIGEST-MD5, not Kerberos', [
+      'alice',
+      'hbase/h1',
+      'rs/h1',
+      'ops/h1',
+      'alice, then hbase/h1',
+      'a ticket for HTTP',
+    ]),
+  },
+  'no provider': { section: 'Passwords', lines: [], expected: { bob: NOBODY, 'wrong password': REFUSED } },
   'no jaas.conf': { section: undefined, lines: [SASL_PROVIDER], expected: { bob: NOBODY, alice: NOBODY } },
 };

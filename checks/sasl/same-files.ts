@@ -10,18 +10,26 @@ import { tcpWay } from '../harness/way.ts';
 import type { Part } from './part.ts';
 import { type Caller, describeCaller } from './raw-caller.ts';
 import { SCENES, type Scene } from './same-files-scenes.ts';
-import { apacheServer, BOBS_PASSWORD, bundleWithKerberos, ourServer, type ServerFiles, writeServerJaas } from './secured-server.ts';
+import {
+  apacheServer,
+  BOBS_PASSWORD,
+  bundleWithKerberos,
+  ourServer,
+  type ServerFiles,
+  WEB_SERVER,
+  writeServerJaas,
+} from './secured-server.ts';
 
 const PRINCIPALS = ['alice', 'hbase/h1', 'rs/h1', 'ops/h1'];
 
 export const sameFiles: Part = async ({ kdc, folder, isFull, scene: play }) => {
   const program = await bundleWithKerberos(folder);
   const jaasFlags = writeServerJaas(kdc);
-  const mechanisms = mechanismsOf(kdc.keytab('callers', ...PRINCIPALS));
+  const logins = loginsOf(kdc.keytab('callers', ...PRINCIPALS));
   const tls = await writeCertificates(folder);
   const scenes = Object.entries(SCENES).filter(([, { isShort = false }]) => isShort || isFull);
   for (const [title, scene] of scenes) {
-    const outcomesAt = async (serverOf: (files: ServerFiles) => ServerProcess): Promise<Record<string, string>> => {
+    const outcomesAt = async (serverOf: (files: ServerFiles) => ServerProcess): Promise<Found> => {
       const [place] = (await choosePlaces(1, mkdtempSync(join(folder, 'server-')))) as [Place];
       // A standalone server has no use for its quorum port.
       const securePort = place.quorumPort;
@@ -29,9 +37,9 @@ export const sameFiles: Part = async ({ kdc, folder, isFull, scene: play }) => {
       const callers: [string, Caller][] = [
         ['anonymous', { way }],
         ['addauth', { way, digest: 'dora:secret' }],
-        ...Object.entries(mechanisms)
-          .filter(([, { name }]) => name !== 'GSSAPI' || scene.section !== 'Passwords')
-          .map(([name, mechanism]): [string, Caller] => [name, { way, mechanism }]),
+        ...Object.entries(logins)
+          .filter(([, [first]]) => first?.name !== 'GSSAPI' || scene.section !== 'Passwords')
+          .map(([name, tried]): [string, Caller] => [name, { way, logins: tried }]),
         ...(scene.hasTls ? tls.clients : []).map(([name, identity]): [string, Caller] => [name, { way: tcpWay(securePort, identity) }]),
       ];
       const lines = [...scene.lines, ...(scene.hasTls ? [`secureClientPort=${securePort}`, ...tls.lines] : [])];
@@ -39,39 +47,54 @@ export const sameFiles: Part = async ({ kdc, folder, isFull, scene: play }) => {
     };
     await play(title, async () => {
       const [apache, ours] = await Promise.all([outcomesAt(apacheServer), outcomesAt((files) => ourServer(program, files))]);
-      assert.deepEqual(ours, apache);
-      assert.deepEqual(ours, { ...ours, ...scene.expected });
+      const { expected, atApache = {}, notes = [] } = scene;
+      assert.deepEqual(apache.outcomes, { ...ours.outcomes, ...atApache });
+      assert.deepEqual(ours.outcomes, { ...ours.outcomes, ...expected });
+      for (const note of notes) assert.match(ours.log, note);
     });
   }
 };
 
-async function describeAll(server: ServerProcess, callers: readonly [string, Caller][]): Promise<Record<string, string>> {
+interface Found {
+  /** The description of each caller, by its name. */
+  readonly outcomes: Readonly<Record<string, string>>;
+  readonly log: string;
+}
+
+async function describeAll(server: ServerProcess, callers: readonly [string, Caller][]): Promise<Found> {
   try {
     await server.start();
     const outcomes: Record<string, string> = {};
     for (const [name, caller] of callers) outcomes[name] = await describeCaller(caller);
-    return outcomes;
+    return { outcomes, log: server.log };
   } finally {
     await server.kill();
   }
 }
 
 function flagsOf({ section, properties = [] }: Scene, jaasFlags: readonly string[]): readonly string[] {
-  const own = [...properties, ...(section === 'Passwords' ? ['sasl.serverconfig=Passwords'] : [])];
+  const own = [...properties, ...(section === undefined || section === 'Server' ? [] : [`sasl.serverconfig=${section}`])];
   return [...(section === undefined ? [] : jaasFlags), ...own.map((property) => `-Dzookeeper.${property}`)];
 }
 
-function mechanismsOf(keytab: string): Readonly<Record<string, SaslMechanism>> {
+function loginsOf(keytab: string): Readonly<Record<string, readonly SaslMechanism[]>> {
   const byPassword = (username: string, password: string) =>
     saslInitiator({ mechanism: 'DIGEST-MD5', username, password }, CLIENT_PORT_NAMES);
-  const byKeytab = (principal: string) => saslInitiator({ mechanism: 'GSSAPI', principal, keytab }, CLIENT_PORT_NAMES);
+  const byKeytab = (principal: string, { serverPrincipal } = CLIENT_PORT_NAMES) =>
+    saslInitiator({ mechanism: 'GSSAPI', principal, keytab }, { ...CLIENT_PORT_NAMES, serverPrincipal });
+  const [bob, guess] = [byPassword('bob', BOBS_PASSWORD), byPassword('bob', 'guess')];
   return {
-    bob: byPassword('bob', BOBS_PASSWORD),
-    'wrong password': byPassword('bob', 'guess'),
-    'unknown user': byPassword('eve', ''),
-    'super, old': byPassword('super', 'old'),
-    'super, new': byPassword('super', 'new'),
-    ...Object.fromEntries(PRINCIPALS.map((principal) => [principal, byKeytab(principal)])),
+    bob: [bob],
+    'wrong password': [guess],
+    'unknown user': [byPassword('eve', '')],
+    'super, old': [byPassword('super', 'old')],
+    'super, new': [byPassword('super', 'new')],
+    'bob, then a wrong password': [bob, guess],
+    'bob, then super': [bob, byPassword('super', 'old')],
+    'a wrong password, then bob': [guess, bob],
+    ...Object.fromEntries(PRINCIPALS.map((principal) => [principal, [byKeytab(principal)]])),
+    'alice, then hbase/h1': [byKeytab('alice'), byKeytab('hbase/h1')],
+    'a ticket for HTTP': [byKeytab('alice', { ...CLIENT_PORT_NAMES, serverPrincipal: WEB_SERVER })],
   };
 }
 

@@ -10,16 +10,21 @@ import { clientLines, type Place, ServerProcess, writeZooCfg } from '../harness/
 
 export const SASL_PROVIDER = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
 
+export const WEB_SERVER = 'HTTP/localhost';
+
 export const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 
 /**
- * Writes a jaas.conf whose section `Server` uses Kerberos, and whose section `Passwords` knows bob
- * and super. Returns the flags that name the file and the KDC.
+ * Writes a jaas.conf whose section `Server` uses Kerberos, with a keytab that a web server shares.
+ * Its section `Unbound` names no principal, and `Passwords` knows bob and super. Returns the flags
+ * that name the file and the KDC.
  */
 export function writeServerJaas(kdc: Kdc): readonly string[] {
   const principal = `zookeeper/localhost@${REALM}`;
   const path = join(kdc.folder, 'server-jaas.conf');
-  const kerberos = keytabSection('Server', { principal, keytab: kdc.keytab('client-port', principal) });
+  const keytab = kdc.keytab('client-port', WEB_SERVER, principal);
+  const unbound = keytabSection('Unbound', { principal: '*', keytab }).replace('storeKey', 'isInitiator=false storeKey');
+  const kerberos = keytabSection('Server', { principal, keytab }) + unbound;
   writeFileSync(
     path,
     `${kerberos}// For clients without Kerberos.\r\nPasswords { ${DIGEST_MODULE} user_bob="sé \\"cret" user_super=old; };`,

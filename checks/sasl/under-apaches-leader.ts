@@ -23,7 +23,7 @@ export const underApachesLeader: Part = async ({ kdc, folder, isFull, scene }) =
       await Promise.all(apache.map((server) => server.start()));
       await ours.start();
       const mechanism = saslInitiator({ mechanism: 'DIGEST-MD5', username: 'bob', password: BOBS_PASSWORD }, CLIENT_PORT_NAMES);
-      assert.equal(await describeCaller({ way: tcpWay(ours.port), mechanism }), 'is sasl:bob; uses bob all');
+      assert.equal(await describeCaller({ way: tcpWay(ours.port), logins: [mechanism] }), 'is sasl:bob; uses bob all');
       assert.equal(await describeCaller({ way: tcpWay(ours.port) }), 'is nobody; uses nothing');
     } finally {
       await Promise.all([ours, ...apache].map((server) => server.kill()));

@@ -1,5 +1,5 @@
 /** Checks the directories that a command is given. */
-import { accessSync, constants, statSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
 import { UsageError } from './io.js';
 
 /**
@@ -23,6 +23,15 @@ export function checkDataDirectory(dataDir: string): string {
   checkDirectory(dataDir, 'make one, or give another by --data DIR');
   orUsageError(() => accessSync(dataDir, constants.R_OK | constants.W_OK | constants.X_OK), dataDir);
   return dataDir;
+}
+
+/**
+ * Creates the `dataDir` of a zoo.cfg, as ZooKeeper does.
+ *
+ * @throws UsageError if it cannot be created.
+ */
+export function createDataDirectory(dataDir: string): void {
+  orUsageError(() => mkdirSync(dataDir, { recursive: true }), dataDir);
 }
 
 function orUsageError<T>(access: () => T, directory: string): T {

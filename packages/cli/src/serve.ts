@@ -1,12 +1,13 @@
 /** `quorate serve`: runs one server until it receives a signal. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
   type AdminConfig,
   hasUnimportedData,
   importApache,
   isOverridden,
+  type Logger,
   type RunningServer,
   readJavaSettings,
   readZooCfg,
@@ -16,7 +17,7 @@ import {
 } from '@quorate/node/internal';
 import { formatZxid } from '@quorate/protocol';
 import { clientLogin } from './client-login.js';
-import { checkDataDirectory } from './given-directory.js';
+import { checkDataDirectory, createDataDirectory } from './given-directory.js';
 import { numberOf, placeOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { isStalled, jsonLog } from './json-log.js';
@@ -28,7 +29,7 @@ export const SERVE_HELP = `quorate serve [zoo.cfg] [options]: runs a ZooKeeper s
 The server reads zoo.cfg, and myid in its dataDir. Options override the file. A new ensemble needs
 no preparation: it starts once all voters are reachable and all their directories are empty.
 
-  --data DIR           store the data in DIR, which must exist
+  --data DIR           store the data in DIR, which must exist; a dataDir of zoo.cfg is created
   --create             start a new server if DIR is empty; off by default, because an unmounted
                        directory also looks empty
   --import             import the Apache ZooKeeper data in DIR, once; Apache's files are not modified
@@ -175,6 +176,9 @@ function configOf(args: readonly string[], io: Io): Served {
   const { data, memory, host, port, sid, words, audit, log, 'tick-time': tickTime, 'metrics-port': metricsPort } = values;
   const minToken = values['min-fencing-token'];
   if (data !== undefined && memory === true) throw new UsageError('--data and --memory exclude each other');
+  const logger = log === true ? jsonLog(io.stderr) : plainLog(io.stderr);
+  // An import that finds no directory must not begin an empty ensemble instead.
+  if (data === undefined && memory !== true && values.import !== true) createIfMissing(config, logger);
   return {
     apacheLogDir,
     imports: values.import === true,
@@ -199,14 +203,16 @@ function configOf(args: readonly string[], io: Io): Served {
       ...webSocketOf(config, values),
       ...(audit !== undefined && { audit }),
       ...(values['insecure-peers'] === true && { insecurePeers: true }),
-      log: log === true ? jsonLog(io.stderr) : plainLog(io.stderr),
+      log: logger,
     },
   };
 }
 
 /** Reads zoo.cfg, and the settings for logins that zkServer.sh would pass to Java. */
 function readSettings(file: string | undefined, jaasFile: string | undefined): ZooCfg {
-  const properties = serverProperties();
+  const properties = new Map(serverProperties());
+  // zkServer.sh makes a property of this variable.
+  if (file !== undefined && process.env.ZOO_DATADIR_AUTOCREATE_DISABLE) properties.set('zookeeper.datadir.autocreate', 'false');
   useKrb5Conf(properties);
   return file === undefined ? readJavaSettings({ jaasFile, properties }) : readZooCfg(file, undefined, { jaasFile, properties });
 }
@@ -261,6 +267,15 @@ function webSocketOf({ webSocket, client }: ServerConfig, values: Parsed): Pick<
       ...(origins !== undefined && { origins: origins.split(',') }),
     },
   };
+}
+
+function createIfMissing({ dataDir, createDataDir = true }: ServerConfig, log: Logger): void {
+  if (dataDir === undefined || !createDataDir || existsSync(dataDir)) return;
+  createDataDirectory(dataDir);
+  log.warn(
+    {},
+    `the dataDir ${dataDir} was missing, and has been created. If it is on a disk that must be mounted, set datadir.autocreate=false`,
+  );
 }
 
 function storeOf(

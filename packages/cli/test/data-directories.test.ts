@@ -3,7 +3,7 @@
  * packages/node.
  */
 
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
@@ -43,6 +43,20 @@ test.each<[readonly string[], string]>([
   const ran = await run(args);
   expect([ran.code, ran.out]).toEqual([2, '']);
   expect(ran.err).toContain(message);
+});
+
+test('serve creates a missing directory only for zoo.cfg, and not for an import', async () => {
+  const [file, dataDir] = [join(empty(), 'zoo.cfg'), join(root, 'missing')];
+  writeFileSync(file, `dataDir=${dataDir}\nclientPort=2181`);
+  for (const args of [
+    [file, '--import'],
+    [file, '--data', dataDir],
+    ['--data', dataDir, '--create'],
+  ])
+    expect(await run(['serve', ...args])).toMatchObject({ code: 2, err: expect.stringContaining('there is no directory') });
+  expect(existsSync(dataDir)).toBe(false);
+  writeFileSync(file, `dataDir=${file}/data\nclientPort=2181`);
+  expect(await run(['serve', file])).toMatchObject({ code: 2, err: expect.stringContaining('cannot be used (ENOTDIR') });
 });
 
 test('import prints a summary, and the result passes doctor and export', async () => {

@@ -1,4 +1,5 @@
 /** Starts one server in this process (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
+import { existsSync } from 'node:fs';
 import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from './apache/unimported-data.js';
@@ -17,6 +18,7 @@ import { ServerStore } from './store/server-store.js';
  *
  * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
  * not imported.
+ * @throws Error if `dataDir` is missing, and `createDataDir` is false.
  * @throws Error if the mechanism in `sasl` lacks its library or its key.
  * @throws ListenError if a port cannot be opened.
  * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
@@ -37,6 +39,8 @@ export async function startWatchedServer(
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
+  if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
+    throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);
   // Optional parts are loaded on demand, because loading takes most of a server's start.
   const timings =

@@ -54,6 +54,7 @@ describe('zoo.cfg', () => {
     expect(config.sasl).toMatchObject({ removeHostFromPrincipal: true, removeRealmFromPrincipal: false, superUsers: ['zk', 'ops'] });
     expect(config.enforceAuth).toBeUndefined();
     expect(notes.map((note) => note.split(' ')[0])).toEqual([
+      'zookeeper.superUser.b',
       'kerberos.removeRealmFromPrincipal',
       'requireClientAuthScheme',
       'jaasLoginRenew',

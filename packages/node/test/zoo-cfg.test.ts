@@ -1,10 +1,11 @@
 /** zoo.cfg: its Java syntax, the keys that we accept, and those that we reject. */
-import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { createPrivateKey, randomUUID, X509Certificate } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseProperties } from '../src/config/java-properties.js';
-import { readZooCfg, type ZooCfg, ZooCfgError } from '../src/index.js';
+import { readZooCfg, startServer, type ZooCfg, ZooCfgError } from '../src/index.js';
 import { CertificateAuthority } from './support/client-certificates.ts';
 
 const authority = new CertificateAuthority();
@@ -27,6 +28,37 @@ function read(files: Readonly<Record<string, string>> | string): ZooCfg {
   });
   return { config: given(config), notes };
 }
+
+describe('a key with the prefix zookeeper.', () => {
+  const CFG = 'dataDir=/data\nclientPort=2181\n';
+
+  test.each([
+    ...['superUser=admin', 'superUser.ops=ops', 'letAnySaslUserDoX=all', 'X509AuthenticationProvider.superUser=CN=root'],
+    ...['DigestAuthenticationProvider.superDigest=super:canary', 'SASLAuthenticationProvider.superPassword=canary'],
+    ...['allowSaslFailedClients=true', 'security.auth_to_local=DEFAULT', 'kerberos.removeRealmFromPrincipal=true'],
+    ...['4lw.commands.whitelist=*', 'admin.enableServer=true', 'admin.snapshot.enabled=true', 'ssl.clientAuth=none'],
+    ...['ssl.quorum.hostnameVerification=false', 'sessionRequireClientSASLAuth=false', 'reconfigEnabled=true'],
+  ])('is noted without its value: %s', (line) => {
+    const [key] = line.split('=');
+    const added = read(`${CFG}zookeeper.${line}`).notes.filter((note) => !read(CFG + line).notes.includes(note));
+    expect(added).toEqual([
+      `zookeeper.${key} in line 3 counts here, but ZooKeeper ignores it: remove the line, or write ${key} if it is meant`,
+    ]);
+  });
+
+  test('is not noted if it is a system property, or changes nothing here either', () => {
+    const properties = new Map([['zookeeper.superUser', 'admin']]);
+    const { notes } = readZooCfg('zoo.cfg', () => `${CFG}zookeeper.skipACL=yes`, { properties });
+    expect(notes.join()).not.toContain('counts here');
+  });
+});
+
+test('datadir.autocreate=false keeps startServer from creating the directory', async () => {
+  const dataDir = join(tmpdir(), randomUUID());
+  const { config } = read(`dataDir=${dataDir}\nclientPort=2181\ndatadir.autocreate=false`);
+  await expect(startServer({ ...config, client: false, autocreate: true })).rejects.toThrow(`there is no directory ${dataDir}`);
+  expect(existsSync(dataDir)).toBe(false);
+});
 
 describe('a port for WebSocket', () => {
   const CFG = 'dataDir=/data\nclientPort=2181\nclientPortAddress=10.0.0.1\nmaxClientCnxns=9\n';
@@ -171,6 +203,7 @@ describe('a standalone server', () => {
       requestThrottle: { requestsMax: 1000 },
     });
     expect(notes).toEqual([
+      'zookeeper.enforceQuota in line 28 counts here, but ZooKeeper ignores it: remove the line, or write enforceQuota if it is meant',
       'autopurge.purgeInterval changes nothing: the server removes old logs and snapshots automatically',
       'metricsProvider.exportJvmInfo changes nothing: there is no JVM',
     ]);

@@ -7,8 +7,8 @@ export interface JavaSettings {
   /** The path of `jaas.conf`. It overrides the property `java.security.auth.login.config`. */
   readonly jaasFile?: string | undefined;
   /**
-   * System properties, as `-D` sets them. Of ZooKeeper's, only those for logins are applied, and
-   * zoo.cfg overrides them. All are available as `${name}` in `jaas.conf`.
+   * System properties, as `-D` sets them. Of ZooKeeper's, only those for logins and `autocreate`
+   * are applied, and zoo.cfg overrides them. All are available as `${name}` in `jaas.conf`.
    */
   readonly properties?: ReadonlyMap<string, string> | undefined;
 }
@@ -23,15 +23,17 @@ const LOGIN_KEYS = [
   ...['security.auth_to_local', 'kerberos.removeHostFromPrincipal', 'kerberos.removeRealmFromPrincipal'],
 ];
 
-/** Adds the system properties for logins to the keys, and notes ZooKeeper's other properties. */
-export function addProperties(keys: ZooCfgKeys, { properties = new Map() }: JavaSettings): void {
+/** Adds the system properties for logins and for `more` keys, and notes ZooKeeper's others. */
+export function addProperties(keys: ZooCfgKeys, { properties = new Map() }: JavaSettings, more: readonly string[] = []): void {
   const others: string[] = [];
   for (const [key, value] of properties) {
-    if (LOGIN_KEYS.some((name) => key.startsWith(PREFIX + name))) keys.addProperty(key, value);
+    if ([...LOGIN_KEYS, ...more].some((name) => key.startsWith(PREFIX + name))) keys.addProperty(key, value);
     else if (key.startsWith(PREFIX)) others.push(`-D${key}`);
   }
   if (others.length > 0)
-    keys.notes.push(`${others.join(', ')} ${others.length === 1 ? 'changes' : 'change'} nothing: only properties for logins are read`);
+    keys.notes.push(
+      `${others.join(', ')} ${others.length === 1 ? 'changes' : 'change'} nothing: only properties for ${['logins', ...more].join(', ')} are read`,
+    );
 }
 
 /** Reads `jaas.conf`, if the settings name one. If that fails, records an error. */

@@ -63,9 +63,9 @@ export interface AdminConfig extends HttpPort {
    */
   readonly unrestricted?: boolean | undefined;
   /**
-   * True if an id with all permissions on `/` may take snapshots, and run the other commands that
-   * reveal data (`admin.snapshot.enabled`). By default only the superuser may. False closes
-   * `snapshot` to everybody.
+   * True if an id with all permissions on `/` is an administrator (`admin.snapshot.enabled`). It
+   * may then take snapshots, see all sessions and ask for a hand-over, also on the client port. By
+   * default only the superuser may. False closes `snapshot` to everybody.
    */
   readonly snapshot?: boolean | undefined;
   /**
@@ -111,6 +111,8 @@ export interface ServerConfig extends ChosenOptions {
   readonly groups?: readonly Group[] | undefined;
   /** The directory for durable data. Either this or `memory` is required. */
   readonly dataDir?: string | undefined;
+  /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
+  readonly createDataDir?: boolean | undefined;
   /**
    * True to run small writes and their flushes in the event loop for as long as the disk is fast.
    * Single writes complete sooner, but a disk that stalls blocks the whole process. False by
@@ -202,7 +204,15 @@ function needsAddresses({ transport, servers, join }: ServerConfig): boolean {
   );
 }
 
-const booleans: ReadonlySet<string> = new Set(['memory', 'blockingFlush', 'audit', 'insecurePeers', 'autocreate', 'abandonVoters']);
+const booleans: ReadonlySet<string> = new Set([
+  'memory',
+  'blockingFlush',
+  'audit',
+  'insecurePeers',
+  'createDataDir',
+  'autocreate',
+  'abandonVoters',
+]);
 const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onConfig']);
 /** Options whose fields are validated by the code that uses them. */
 const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);

@@ -53,6 +53,8 @@ const NEEDS_VALUE = /(?:dataDir|Address|httpHost)$/;
 
 const ALL_KEYS = keysOf(Object.values(KEY_TABLE).flat());
 const IGNORED_KEYS = keysOf(KEY_TABLE.ignored);
+/** Keys that never change what the server does. */
+const INERT_KEYS = keysOf([...KEY_TABLE.ignored, ...KEY_TABLE.refused]);
 
 export class ZooCfgKeys {
   readonly #file: string;
@@ -114,15 +116,25 @@ export class ZooCfgKeys {
   take(key: string): Entry | undefined {
     assert(ALL_KEYS.has(key), 'the table has every key that is read');
     const entry = this.#entries.get(key);
-    this.#entries.delete(key);
+    if (entry !== undefined) this.#consume(key, entry);
     return entry;
   }
 
   /** Consumes and returns all entries whose key starts with `prefix`. */
   takeBeginning(prefix: string): readonly Entry[] {
     const found = [...this.#entries].filter(([key]) => key.startsWith(prefix));
-    for (const [key] of found) this.#entries.delete(key);
+    for (const [key, entry] of found) this.#consume(key, entry);
     return found.map(([, entry]) => entry);
+  }
+
+  /**
+   * Notes a line that may wake up here. ZooKeeper makes a system property of a key that it does not
+   * know by adding the prefix, so there a line that has it already does nothing.
+   */
+  #consume(name: string, { key, line }: Entry): void {
+    this.#entries.delete(name);
+    if (key !== name && line !== PROPERTIES.line && !INERT_KEYS.has(name))
+      this.notes.push(`${key} in line ${line} counts here, but ZooKeeper ignores it: remove the line, or write ${name} if it is meant`);
   }
 
   number(key: string, min: number, max: number): number | undefined {

@@ -26,6 +26,7 @@ const applied: readonly KeyGroup[] = [
     keys: 'dataDir dataLogDir',
     why: 'log and snapshots are [both in `dataDir`](#one-directory-for-log-and-snapshots); only an import reads `dataLogDir`',
   },
+  { keys: 'datadir.autocreate', why: 'unless it is `false`, [a missing `dataDir` is created](#a-missing-datadir)' },
   { keys: 'db.autocreate', why: 'with `false`, an empty `dataDir` begins no new ensemble, unless a file `initialize` is there' },
   {
     keys: 'clientPort clientPortAddress secureClientPort secureClientPortAddress',
@@ -100,7 +101,10 @@ const applied: readonly KeyGroup[] = [
     keys: 'admin.forceHttps admin.portUnification admin.needClientAuth',
     why: '[HTTPS](monitoring.md#https) with the stores of `ssl.quorum.*`. `admin.needClientAuth=true` needs `admin.forceHttps=true`',
   },
-  { keys: 'admin.snapshot.enabled', why: 'unless it is `true`, only the superuser may [take a snapshot](monitoring.md#authentication)' },
+  {
+    keys: 'admin.snapshot.enabled',
+    why: 'unless it is `true`, an owner of `/` is no [administrator](security.md#administrators), and takes no snapshot',
+  },
   { keys: 'metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.httpsPort', why: 'Prometheus' },
   {
     keys: [
@@ -147,7 +151,7 @@ const own: readonly KeyGroup[] = [
     why: '`true` [opens](monitoring.md#admin-port) the whole admin port, on 127.0.0.1 unless `admin.serverAddress` names another address',
   },
   { keys: 'quorate.adminHosts', why: 'further host names of the admin port, separated by commas' },
-  { keys: 'quorate.adminAllowChanges', why: '`true` lets administrators make changes in the [dashboard](dashboard.md) of the admin port' },
+  { keys: 'quorate.adminAllowChanges', why: '`true` allows changes in the [dashboard](dashboard.md) of the admin port' },
   { keys: 'quorate.insecurePeers', why: '`true` declares that the network between the servers is trusted' },
 ];
 
@@ -170,7 +174,6 @@ const ignored: readonly KeyGroup[] = [
     why: 'a request may have 1,048,575 bytes, and an answer any length',
     same: ['1048575', '0xfffff'],
   },
-  { keys: 'datadir.autocreate', why: 'dataDir must exist', same: ['false'] },
   {
     keys: 'serverCnxnFactory serverCnxnSocket clientCnxnSocket client.secure ssl.sslProvider',
     why: 'TLS needs no class of its own',

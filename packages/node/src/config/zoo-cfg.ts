@@ -49,7 +49,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
   const dynamic = keys.take('dynamicConfigFile');
   if (dynamic !== undefined) keys.add(dynamic.value);
   keys.take('version');
-  addProperties(keys, java);
+  addProperties(keys, java, ['datadir.autocreate', 'db.autocreate']);
   const jaas = takeJaas(keys, java);
   const dataDir = keys.take('dataDir')?.value;
   if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for durable data');
@@ -137,6 +137,8 @@ function takePeers(keys: ZooCfgKeys, quorumTls: TlsKeys): ServerConfig {
 function takeRules(keys: ZooCfgKeys): ServerConfig {
   return {
     autocreate: keys.flag('db.autocreate'),
+    // ZooKeeper takes every value but true for false.
+    ...(/^true$/i.test(keys.take('datadir.autocreate')?.value ?? 'true') ? {} : { createDataDir: false }),
     localSessions: keys.flag('localSessionsEnabled'),
     localSessionsUpgrading: keys.flag('localSessionsUpgradingEnabled'),
     readOnlyMode: keys.flag('readonlymode.enabled'),

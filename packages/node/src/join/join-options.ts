@@ -11,7 +11,7 @@ import { isAddress, parseAddress } from './instance-address.js';
 
 /** The options of a server that `joinEnsemble` controls. */
 const MANAGED = [
-  ...(['sid', 'servers', 'groups', 'dataDir', 'memory', 'storage', 'autocreate', 'abandonVoters', 'log'] as const),
+  ...(['sid', 'servers', 'groups', 'dataDir', 'memory', 'storage', 'createDataDir', 'autocreate', 'abandonVoters', 'log'] as const),
   ...(['transport', 'peerHost', 'peerTls', 'insecurePeers', 'reconfigEnabled', 'standaloneEnabled', 'join'] as const),
 ];
 

@@ -1,10 +1,10 @@
 /**
  * `npm run check dashboard`: rebuilds the embedded page, and uses it in Chromium: mounted in
- * Express and in Fastify, on an admin port, and by `quorate ui` against Apache ZooKeeper. It also
- * plays a rollout, a lost quorum and a missed night.
+ * Express and in Fastify, on an admin port, by `quorate ui` against Apache ZooKeeper, and behind
+ * Debian's nginx-light. It also plays a rollout, a lost quorum and a missed night.
  *
  *     --build               only rebuilds the page
- *     --only LIST           some of express, fastify, admin, apache and incidents
+ *     --only LIST           some of express, fastify, admin, apache, nginx and incidents
  *     --screenshots FOLDER  also takes a screenshot of each view
  *     --chromium PATH       the browser; /usr/bin/chromium by default
  */
@@ -25,6 +25,7 @@ import { checkEndSession, checkHandOver, checkTreeChanges } from './changes.ts';
 import { ADMIN_COOKIE, byCommand, inExpress, inFastify } from './hosts.ts';
 import { checkMissedNight, checkRolloutAndLostQuorum } from './incidents.ts';
 import { PAGE_MODULE, pageModule } from './page-bundle.ts';
+import { checkProxies, PROXY_NAME } from './proxies.ts';
 import { openShop, type Shop } from './shop.ts';
 import { checkStrangers, FOREIGN_NAME } from './strangers.ts';
 import { checkKeyboardAndPhone, checkViews } from './views.ts';
@@ -33,7 +34,7 @@ import { Visit } from './visit.ts';
 const { values } = parseArgs({
   options: {
     build: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'express,fastify,admin,apache,incidents' },
+    only: { type: 'string', default: 'express,fastify,admin,apache,nginx,incidents' },
     screenshots: { type: 'string' },
     chromium: { type: 'string', default: '/usr/bin/chromium' },
   },
@@ -57,13 +58,16 @@ async function checkDashboard(folder: string): Promise<boolean> {
   if (!existsSync(values.chromium))
     throw new RangeError(`there is no ${values.chromium}: install Debian's chromium, or pass --chromium PATH`);
   const [browser, quorate, instance] = await Promise.all([
-    chromium.launch({ executablePath: values.chromium, args: [`--host-resolver-rules=MAP ${FOREIGN_NAME} 127.0.0.1`] }),
+    chromium.launch({
+      executablePath: values.chromium,
+      args: [`--host-resolver-rules=MAP ${FOREIGN_NAME} 127.0.0.1, MAP ${PROXY_NAME} 127.0.0.1`],
+    }),
     bundle(PROGRAM, { folder }),
     bundle(new URL('./instance.ts', import.meta.url), { folder }),
   ]);
   try {
     // They spend most of their time waiting for the page's next poll.
-    await Promise.all([withOurServers, withApache, withIncidents].map((check) => check({ browser, folder, quorate, instance })));
+    await Promise.all([withOurServers, withApache, withNginx, withIncidents].map((check) => check({ browser, folder, quorate, instance })));
   } finally {
     await browser.close();
   }
@@ -111,6 +115,10 @@ async function withApache({ browser, folder, quorate, instance }: Programs): Pro
   }
 }
 
+async function withNginx({ browser, folder }: Programs): Promise<void> {
+  if (isChosen('nginx')) await inPage(browser, 'nginx', (page) => checkProxies(page, folder));
+}
+
 async function withIncidents({ browser, folder }: Programs): Promise<void> {
   if (!isChosen('incidents')) return;
   const program = await bundle(new URL('./on-call-instance.ts', import.meta.url), { folder });
@@ -122,7 +130,11 @@ async function withIncidents({ browser, folder }: Programs): Promise<void> {
 /** Opens a page for some work, which fails if the page has an error or breaks its own policy. */
 async function inPage(browser: Browser, name: string, work: (page: Page, shoot: Shoot) => Promise<void>): Promise<void> {
   const [username = '', password = ''] = SUPER_PROOF.split(':');
-  const context = await browser.newContext({ viewport: { width: 1200, height: 720 }, httpCredentials: { username, password } });
+  const context = await browser.newContext({
+    viewport: { width: 1200, height: 720 },
+    httpCredentials: { username, password },
+    ignoreHTTPSErrors: true,
+  });
   context.setDefaultTimeout(STEP_TIMEOUT_MS);
   const page = await context.newPage();
   const shoot: Shoot = async (view) => {

@@ -12,6 +12,18 @@ export const FOREIGN_NAME = 'rebound.test';
 /** @param context a browser that may make changes at `url`. */
 export async function checkStrangers(context: BrowserContext, url: string, { client }: Shop): Promise<void> {
   const base = url.replace(/\/?$/, '/');
+  await checkOtherOrigins(context, base, { client, names: ['127.0.0.1'] });
+  await using page = await context.newPage();
+  for (const route of ['', 'api/health', 'api/znode?path=/config/flags'])
+    assert.equal((await page.goto(base.replace('127.0.0.1', FOREIGN_NAME) + route))?.status(), 403);
+}
+
+/** Calls the API at `base` from pages on another port, under each of the names. */
+export async function checkOtherOrigins(
+  context: BrowserContext,
+  base: string,
+  { client, names }: Pick<Shop, 'client'> & { readonly names: readonly string[] },
+): Promise<void> {
   const site = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end('<title>another site</title>'));
   await once(site.listen(0, '127.0.0.1'), 'listening');
   const page = await context.newPage();
@@ -40,10 +52,10 @@ export async function checkStrangers(context: BrowserContext, url: string, { cli
       { at, body },
     );
   try {
-    await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}/`);
-    assert.deepEqual(await tryAll(base), ['blocked', 'blocked', 'blocked', 'blocked']);
-    for (const route of ['', 'api/health', 'api/znode?path=/config/flags'])
-      assert.equal((await page.goto(base.replace('127.0.0.1', FOREIGN_NAME) + route))?.status(), 403);
+    for (const name of names) {
+      await page.goto(`http://${name}:${(site.address() as AddressInfo).port}/`);
+      assert.deepEqual(await tryAll(base), ['blocked', 'blocked', 'blocked', 'blocked']);
+    }
   } finally {
     await page.close();
     site.close().closeAllConnections();

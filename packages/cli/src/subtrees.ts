@@ -43,9 +43,10 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
   checkPath(path);
   const { exportSubtree } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
-  const { znodes, ...rest } = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
+  const { znodes, nullData = [], ...rest } = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
   // One line for each znode, so that two exports can be compared.
-  io.stdout.write(`${JSON.stringify(rest).slice(0, -1)},"znodes":[\n${znodes.map((znode) => JSON.stringify(znode)).join(',\n')}\n]}\n`);
+  const lines = (list: readonly unknown[]): string => `[${list.map((item) => `\n${JSON.stringify(item)}`).join(',')}\n]`;
+  io.stdout.write(`${JSON.stringify(rest).slice(0, -1)},"nullData":${lines(nullData)},"znodes":${lines(znodes)}}\n`);
   if (rest.ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${rest.ephemerals}\n`);
   if (rest.unreadable === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: ACLs have hidden ${rest.unreadable.length} of the znodes, which "unreadable" lists: log in to export them\n`);

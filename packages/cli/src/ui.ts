@@ -16,13 +16,19 @@ The default is 127.0.0.1:2181. Name every separate server, so that each is count
 
   --port PORT           the port of the page (default: a free one)
   --allow-changes       allow edits, deletions, imports, ending sessions and hand-overs
+  --hosts A,B           the names under which a proxy serves the page
 
 ${REACH_HELP}
 It prints the address of the page. With a directory, an instance, a login or --allow-changes, the
 address contains a secret, which keeps out the other users of this machine. It runs until Ctrl-C.
 `;
 
-export const uiOptions = { ...reachOptions, port: { type: 'string' }, 'allow-changes': { type: 'boolean' } } as const;
+export const uiOptions = {
+  ...reachOptions,
+  port: { type: 'string' },
+  'allow-changes': { type: 'boolean' },
+  hosts: { type: 'string' },
+} as const;
 
 export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: uiOptions, allowPositionals: true });
@@ -30,11 +36,16 @@ export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
   const { port = '0', 'allow-changes': mayChange = false } = values;
   if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535) throw new UsageError(`--port must be 0 to 65535, not ${port}`);
   const place = givenPlace(positionals[0] ?? '127.0.0.1:2181', { values, io, bareName: 'host' });
-  const [{ createServer }, { handlerOf, openDashboard }] = await Promise.all([import('node:http'), import('./dashboard-parts.js')]);
+  const [{ createServer }, { handlerOf, isHostName, openDashboard }] = await Promise.all([
+    import('node:http'),
+    import('./dashboard-parts.js'),
+  ]);
+  const hosts = values.hosts?.split(',').map((name) => name.trim());
+  if (hosts?.every(isHostName) === false) throw new UsageError(`--hosts takes names without ports, like ops.example, not ${values.hosts}`);
 
   await using reached = await reach(place, values, io);
   const blueprint = blueprintOf(reached);
-  const host = openDashboard({ blueprint: () => blueprint }, { allowChanges: mayChange ? () => true : undefined });
+  const host = openDashboard({ blueprint: () => blueprint }, { allowChanges: mayChange ? () => true : undefined, hosts }, '--hosts');
   await using handler = handlerOf(host);
   const base = Buffer.from(mayChange || reached.isPrivileged ? `/${randomBytes(16).toString('hex')}/` : '/');
   const server = createServer((request, response) => {

@@ -26,6 +26,7 @@ async function servers(): Promise<string> {
   const client = await ensemble.connect();
   await client.addAuth('digest', 'ann:secret');
   await client.create('/app', 'blue');
+  await client.createNull('/app/null');
   await client.create('/app/key', 'hidden', { acl: CREATOR_ALL_ACL });
   return listener.address;
 }
@@ -43,6 +44,13 @@ test('ui is read-only and open by default, and keeps a login or changes behind a
   }
 });
 
+test('ui takes changes through a proxy under a name in --hosts', async () => {
+  const url = await start(['ui', await servers(), '--allow-changes', '--hosts=ops.example']).url();
+  const set = (origin: string) => fetched(`${url}api/set`, posting({ path: '/app', text: 'green', version: 0 }, { origin }));
+  expect(await set('http://other.example')).toMatchObject({ status: 403, text: expect.stringContaining('add that name to --hosts') });
+  expect((await set('http://ops.example:8080')).status).toBe(200);
+});
+
 test('ui starts without a server, and says so', async () => {
   const [port] = await freePorts(1);
   const ui = start(['ui', `127.0.0.1:${port}`]);
@@ -58,10 +66,10 @@ test('a subtree is copied through a pipe, and a hidden part fails the export', a
     err: expect.stringContaining('ACLs have hidden 1'),
   });
   const { code, out } = await start(['export-tree', hosts, '/app', '--auth=ann:secret']).ended();
-  expect(code).toBe(0);
+  expect([code, JSON.parse(out).nullData]).toEqual([0, ['/null']]);
   expect(await start(['import-tree', hosts, '/copy', '-'], out).ended()).toEqual({
     code: 0,
-    out: '2 created, 0 changed, 0 unchanged\n',
+    out: '3 created, 0 changed, 0 unchanged\n',
     err: '',
   });
   expect((await start(['export-tree', hosts, '/copy', '--auth=ann:secret']).ended()).out).toBe(out);
@@ -70,6 +78,7 @@ test('a subtree is copied through a pipe, and a hidden part fails the export', a
 test.each([
   [['ui', 'a:1', 'b:2'], 'one connect string, like a:1,b:2'],
   [['ui', '--port', 'http'], '--port must be 0 to 65535'],
+  [['ui', '--hosts', 'ops.example:80'], 'names without ports'],
   [['ui', '--auth', 'ann'], 'must be USER:PASSWORD'],
   [['ui', '--tls-cert', 'cert.pem'], 'need each other'],
   [['export-tree', '/app'], 'takes HOSTS and PATH'],

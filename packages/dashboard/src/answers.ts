@@ -209,6 +209,8 @@ export interface Znode {
   readonly acl: readonly AclEntry[];
   /** The data in Base64, unless the caller already has that of this `mzxid`. */
   readonly base64?: string | undefined;
+  /** True if the data is null, as Java's clients can write it. It comes with `base64`. */
+  readonly isNull?: boolean | undefined;
 }
 
 /** A Stat whose zxids and session are hexadecimal. */
@@ -245,6 +247,11 @@ export interface Subtree {
   readonly format: 1;
   /** The znodes, parents first. `/` is the top of the subtree. */
   readonly znodes: readonly ExportedZnode[];
+  /**
+   * The paths whose data is null and not empty. An export of release 0.3.0 lacks the list, so it
+   * does not tell the two apart.
+   */
+  readonly nullData?: readonly string[] | undefined;
   /** The number of ephemerals, which are left out. */
   readonly ephemerals?: number | undefined;
   /** The znodes that are left out, with everything below them, because of their ACL. */

@@ -1,4 +1,5 @@
 /** The dashboard of a coordinator or a client (docs/operating/dashboard.md). */
+import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Blueprint, type Client, type ClientLogger, isFinal } from '@quorate/client/internal';
 import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
@@ -30,6 +31,7 @@ export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
   /**
    * The host names under which the dashboard is served, beside IP addresses, `localhost` and the
    * machine's name. Without this option, only requests over loopback must use one of those.
+   * Behind a proxy without TLS, list the name or the IP address that the browser uses.
    */
   readonly hosts?: readonly string[] | undefined;
 }
@@ -53,14 +55,23 @@ export function dashboard<Request extends AnyRequest = AnyRequest>(
   const { allowChanges, hosts = [] } = options;
   if (allowChanges !== undefined)
     checkFunction('allowChanges', allowChanges, 'a function that decides for each request, like (request) => request.user.isAdmin');
-  checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'hosts', 'host names without ports', hosts);
+  checkOption(Array.isArray(hosts) && hosts.every(isHostName), 'hosts', 'host names without ports', hosts);
   return handlerOf(openDashboard(inspectionOf(source), options as DashboardOptions));
 }
 
-/** Returns the host behind the handler. It opens no session before the first request. */
+export function isHostName(host: string): boolean {
+  return /^[\w.-]+$/.test(host) || isIP(host) !== 0;
+}
+
+/**
+ * Returns the host behind the handler. It opens no session before the first request.
+ *
+ * @param setting the name by which the operator knows `hosts`.
+ */
 export function openDashboard(
   inspection: Inspection,
   { allowChanges, hosts }: DashboardOptions,
+  setting = 'the option hosts',
 ): Host & { readonly monitor: HealthMonitor } {
   const { blueprint } = inspection;
   const monitor = new HealthMonitor(new SessionProbes(blueprint), blueprint().clock);
@@ -74,12 +85,10 @@ export function openDashboard(
   onAbort(inspection.ended, () => void close());
   return {
     monitor,
+    hosts: { names: hosts ?? [], setting },
     checkRequest(request) {
       if ((hosts !== undefined || isLoopback(request)) && !namesKnownHost(request.headers, names))
-        throw new ApiError(
-          'FORBIDDEN',
-          'the Host header does not name this server: use its IP address, or add the name to the option hosts',
-        );
+        throw new ApiError('FORBIDDEN', `the Host header does not name this server: use its IP address, or add the name to ${setting}`);
       if (closed !== undefined) throw new ApiError('UNAVAILABLE', 'the dashboard was closed, or its coordinator or client was');
     },
     async checkChange(request) {

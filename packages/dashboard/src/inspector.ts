@@ -188,5 +188,5 @@ export class Inspector {
 }
 
 const NO_HAND_OVER = 'this leader takes no request to hand over: it is Apache ZooKeeper or an earlier Quorate. Restart it instead';
-const NO_ADMIN = 'a hand-over needs a client that is the superuser, or that the ACL of / names with all permissions';
+const NO_ADMIN = 'a hand-over needs a client that is the superuser, or an owner of / at a server with admin.snapshot.enabled=true';
 const NO_SUCCESSOR = 'no other server can take over now: a successor must vote and follow the leader';

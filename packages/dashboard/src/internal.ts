@@ -2,7 +2,7 @@
 
 export type { Health } from './answers.js';
 export { ApiError } from './api-error.js';
-export { openDashboard } from './dashboard.js';
+export { isHostName, openDashboard } from './dashboard.js';
 export { HealthMonitor } from './health/health-monitor.js';
 export { localProbes } from './health/probe.js';
 export { isCrossSite, isLoopback, namesKnownHost } from './http/foreign-pages.js';

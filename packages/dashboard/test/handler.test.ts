@@ -1,10 +1,12 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { createServer, type IncomingMessage, request } from 'node:http';
+import * as http2 from 'node:http2';
+import { type AddressInfo, connect } from 'node:net';
 import { CREATOR_ALL_ACL, Ensemble } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
 import { fetched, posting } from '../../../checks/harness/http.ts';
 import { changes, reads } from '../src/http/routes.js';
+import { TRANSFERS_MAX } from '../src/http/transfers.js';
 import { type DashboardOptions, dashboard } from '../src/index.js';
 
 const SET = { path: '/config', text: 'green', version: 0 };
@@ -71,6 +73,79 @@ test.each<Record<string, string>>([
   expect((await call('set', posting(SET, { host: 'OPS.example:8443', origin: 'https://OPS.example:8443' }))).status).toBe(200);
 });
 
+const PAGE = 'http://ops.example:8080';
+
+test.each<[Record<string, string>, number]>([
+  [{ origin: PAGE }, 200],
+  [{ origin: PAGE, host: 'ops.example' }, 200],
+  [{ origin: PAGE, 'x-forwarded-host': 'ops.example' }, 200],
+  [{ origin: PAGE, 'x-forwarded-host': 'OPS.example:8080, inner.example' }, 200],
+  [{ origin: 'http://ops.example', 'x-forwarded-host': 'ops.example:80' }, 200],
+  [{ origin: 'http://[fd00::1]:8080' }, 200],
+  [{ origin: PAGE, host: 'ops.example:9090' }, 403],
+  [{ origin: PAGE, 'x-forwarded-host': 'ops.example:9090' }, 403],
+  [{ origin: PAGE, 'x-forwarded-host': 'other.example:8080' }, 403],
+  [{ origin: PAGE, 'sec-fetch-site': 'same-site' }, 403],
+  [{ origin: PAGE, 'content-type': 'text/plain' }, 400],
+  [{ origin: 'http://rebound.example', 'x-forwarded-host': 'rebound.example' }, 403],
+  [{ origin: 'http://other.example', 'x-forwarded-host': 'ops.example' }, 403],
+  [{ origin: 'http://ops.example.other.example' }, 403],
+  [{ origin: 'http://localhost:3000' }, 403],
+  [{ origin: 'http://192.0.2.1' }, 403],
+])('behind a proxy, a change with %j gets %i, and a read with an Origin is refused', async (headers, status) => {
+  const { call, stored } = await served({ allowChanges: () => true, hosts: ['ops.example', 'fd00::1'] });
+  expect([(await call('set', posting(SET, headers))).status, await stored()]).toEqual([status, status === 200 ? 'green' : 'blue']);
+  expect((await call('znode?path=/config', { headers })).status).toBe(403);
+});
+
+test('over HTTP/2, the authority is checked as the Host is', async () => {
+  const { client, stored } = await served();
+  const server = http2.createServer(dashboard(client, { allowChanges: () => true, hosts: ['ops.example'] }) as never);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  onTestFinished(() => session.close(() => server.close()));
+  const statusOf = async (name: string, route: string, body?: object): Promise<number> => {
+    const asked = { ':authority': name, ':path': `/api/${route}`, ':method': body ? 'POST' : 'GET', origin: `http://${name}` };
+    const stream = session.request({ ...asked, 'content-type': 'application/json' }, { endStream: false });
+    return (await once(stream.end(JSON.stringify(body)).resume(), 'response'))[0][':status'];
+  };
+  expect([await statusOf('rebound.example', 'health'), await statusOf('rebound.example', 'set', SET)]).toEqual([403, 403]);
+  expect([await statusOf('ops.example:81', 'export?path=/config'), await stored()]).toEqual([200, 'blue']);
+  expect([await statusOf('ops.example:81', 'set', SET), await stored()]).toEqual([200, 'green']);
+});
+
+test('an export waits while other transfers run, and other reads do not', async () => {
+  let begun = 0;
+  const { base, call, client } = await served({ allowChanges: () => ++begun > 0 });
+  const uploads = Array.from({ length: TRANSFERS_MAX }, () => request(`${base}/api/import`, { ...posting({}), agent: false }));
+  for (const upload of uploads) upload.on('error', () => {}).write('{');
+  await expect.poll(() => begun, { timeout: 20_000 }).toBe(TRANSFERS_MAX);
+  const exports = Array.from({ length: 12 }, () => call('export?path=/config'));
+  for (let read = 0; read < 5; read++) expect((await call('znode?path=/config')).status).toBe(200);
+  await client.setData('/config', 'later');
+  for (const upload of uploads) upload.destroy();
+  for (const exported of await Promise.all(exports)) expect(exported).toMatchObject({ status: 200, znodes: [{ text: 'later' }] });
+});
+
+test('a caller that pipelines exports and leaves keeps no turn', async () => {
+  let release: ((mayChange: boolean) => void) | undefined;
+  const { base, call } = await served({ allowChanges: () => new Promise((resolve) => (release = resolve)) });
+  const socket = connect(Number(new URL(base).port), '127.0.0.1');
+  const get = (route: string): string => `GET /api/${route} HTTP/1.1\r\nHost: localhost\r\n\r\n`;
+  socket.write(get('access') + get('export?path=/config').repeat(TRANSFERS_MAX));
+  await expect.poll(() => release, { timeout: 20_000 }).toBeDefined();
+  socket.destroy();
+  expect((await call('export?path=/config')).status).toBe(200);
+});
+
+test('null data is shown and written as such', async () => {
+  const { call } = await served({ allowChanges: () => true });
+  await call('set', posting({ path: '/config', version: 0, isNull: true }));
+  expect(await call('znode?path=/config')).toMatchObject({ base64: '', isNull: true });
+  await call('set', posting({ path: '/config', version: 1, text: '' }));
+  expect(await call('znode?path=/config')).toMatchObject({ base64: '', isNull: false });
+});
+
 test('wrong calls are answered with what would be right', async () => {
   const { call, stored, logged } = await served({ allowChanges: () => true });
   const cases: [string, Parameters<typeof fetched>[1], number, string][] = [
@@ -85,6 +160,7 @@ test('wrong calls are answered with what would be right', async () => {
     ['set', { ...posting(SET), body: '{' }, 400, 'must be JSON'],
     ['set', posting([]), 400, 'a JSON object'],
     ['set', posting({ path: '/config', version: 0 }), 400, '"text" or "base64"'],
+    ['set', posting({ ...SET, isNull: true }), 400, 'or else "isNull"'],
     ['set', posting({ ...SET, version: undefined }), 400, 'a whole number'],
     ['set', posting({ ...SET, version: -1 }), 400, 'switch the check off'],
     ['set', posting({ ...SET, version: 2 ** 40 }), 400, 'version'],

@@ -42,6 +42,7 @@ test('an export says what it leaves out, and protected znodes stay protected', (
     expect(await exportSubtree(client, '/', OUT)).toEqual({
       format: 1,
       znodes: [{ path: '/' }, { path: '/app' }],
+      nullData: [],
       ephemerals: 1,
       unreadable: ['/app/key'],
     });
@@ -54,6 +55,32 @@ test('an export says what it leaves out, and protected znodes stay protected', (
     await expect(client.getData('/copy/key')).rejects.toMatchObject({ code: 'NO_AUTH' });
     await expect(exportSubtree(owner, '/app', { ...OUT, znodesMax: 2 })).rejects.toThrow('/app has more than 2 znodes');
     await expect(exportSubtree(owner, '/app', { ...OUT, bytesMax: 5 })).rejects.toThrow('/app has more than 5 bytes');
+  }));
+
+test('null data stays null, and differs from empty data', () =>
+  inVirtualTime({ servers: 1 }, async ({ client }) => {
+    const dataAt = (top: string) => Promise.all([top, `${top}/empty`].map(async (path) => (await client.getDataOrNull(path)).data?.length));
+    await client.createNull('/app');
+    await client.create('/app/empty');
+    const file = await exportSubtree(client, '/app', OUT);
+    expect(file).toEqual({ format: 1, znodes: [{ path: '/' }, { path: '/empty' }], nullData: ['/'] });
+    await importSubtree(client, '/copy', file, IN);
+    expect(await dataAt('/copy')).toEqual([undefined, 0]);
+    expect(await importSubtree(client, '/copy', file, IN)).toMatchObject({ unchanged: 2 });
+
+    const swapped = { ...file, nullData: ['/empty', '/removed'] };
+    await expect(importSubtree(client, '/copy', swapped, IN)).rejects.toThrow('2 znodes have other data');
+    await importSubtree(client, '/copy', swapped, { ...IN, overwrite: true });
+    expect(await dataAt('/copy')).toEqual([0, undefined]);
+    await expect(importSubtree(client, '/copy', { ...file, nullData: '/' }, IN)).rejects.toThrow('must be a list of paths');
+    await importSubtree(client, '/edited', { ...file, znodes: [{ path: '/', text: 'new' }, { path: '/empty' }] }, IN);
+    expect(await dataAt('/edited')).toEqual([3, 0]);
+
+    // An export of 0.3.0 has no list.
+    const old = { format: 1, znodes: file.znodes };
+    expect(await importSubtree(client, '/app', old, IN)).toMatchObject({ unchanged: 2 });
+    await importSubtree(client, '/old', old, IN);
+    expect(await dataAt('/old')).toEqual([0, 0]);
   }));
 
 test('other data is replaced only on request, and a dry run writes nothing', () =>

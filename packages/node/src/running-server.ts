@@ -310,6 +310,7 @@ export class RunningServer {
       founding: this.#founding,
       ...membersZnodeOf(this.#config),
       ...chosenOptions(this.#config, realRandom),
+      trustsRootOwners: this.#config.admin?.snapshot,
       onAuthFailure: authFailureLog(this.#config, this.#log),
       onStatus: () => {
         watch?.(this.#server);

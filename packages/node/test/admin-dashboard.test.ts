@@ -3,7 +3,7 @@ import { CREATOR_ALL_ACL, CreateMode, Ensemble, formatSessionId } from 'quorate'
 import { expect, onTestFinished, test } from 'vitest';
 import { fetched, posting } from '../../../checks/harness/http.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../../../checks/harness/settings.ts';
-import { type AdminConfig, connect, listen, startServer } from '../src/index.js';
+import { type AdminConfig, acceptDigestMd5, connect, listen, startServer } from '../src/index.js';
 
 const basic = (login: string) => ({ authorization: `Basic ${Buffer.from(login).toString('base64')}` });
 const SET = { path: '/open', text: 'new', version: 0 };
@@ -27,7 +27,7 @@ async function started(admin: Partial<AdminConfig>) {
   return { server, call, readable };
 }
 
-test('health is open, and the tree needs an administrator, whose ACLs apply', async () => {
+test('health is open, and the tree needs an owner of the root, whose ACLs apply', async () => {
   const { call, readable } = await started({});
   expect(JSON.parse((await call('health')).text)).toMatchObject({ mayFail: 0, leader: 1 });
   expect(await call('coordination')).toMatchObject({ status: 401, headers: { 'www-authenticate': expect.stringContaining('Basic') } });
@@ -39,7 +39,7 @@ test('health is open, and the tree needs an administrator, whose ACLs apply', as
   expect((await call('set', posting(SET, basic(SUPER_PROOF)))).text).toContain('--admin-allow-changes');
 });
 
-test('only an administrator gets the warnings about jobs, which have their errors', async () => {
+test('a stranger does not get the warnings about jobs, which have their errors', async () => {
   const { server, call } = await started({});
   await using client = await connect(server.clientAddress as string);
   await client.addAuth('digest', SUPER_PROOF);
@@ -49,7 +49,7 @@ test('only an administrator gets the warnings about jobs, which have their error
   expect(await call('health')).toMatchObject({ status: 200, text: expect.not.stringContaining('canary') });
 });
 
-test('a change needs the option and an administrator', async () => {
+test('a change needs the option and an owner of the root', async () => {
   const { call } = await started({ allowChanges: true });
   expect((await call('set', posting(SET))).status).toBe(401);
   expect((await call('set', posting(SET, basic('ann:pässword')))).status).toBe(200);
@@ -61,7 +61,7 @@ test('an unrestricted port shows what an anonymous client sees, and is read-only
   expect((await call('set', posting(SET))).status).toBe(403);
 });
 
-test('the open health names no session', async () => {
+test('only an administrator learns the id of an expired session', async () => {
   const server = await startServer({ memory: true, client: { port: 0 }, admin: { port: 0 }, superDigest: SUPER_DIGEST, tickTimeMs: 20 });
   onTestFinished(() => server.close());
   const client = await connect(server.clientAddress as string);
@@ -70,6 +70,9 @@ test('the open health names no session', async () => {
     (await fetched(`http://${server.adminAddress}/dashboard/api/health`, { headers })).text;
   await expect.poll(() => health(basic(SUPER_PROOF)), { timeout: 20_000 }).toContain(formatSessionId(client.sessionId));
   expect(await health()).not.toContain(formatSessionId(client.sessionId));
+  await using other = await connect(server.clientAddress as string);
+  const { events } = JSON.parse(String((await other.getData('/zookeeper/quorate/status')).data));
+  expect(events).toContainEqual(expect.objectContaining({ type: 'expired', session: '0x…' }));
 });
 
 test('over TCP anybody reads the status, and only an administrator lists sessions or hands over', async () => {
@@ -93,4 +96,59 @@ test('over TCP anybody reads the status, and only an administrator lists session
   expect([await read('status'), await client.exists('/zookeeper/quorate/leader'), ensemble.leader]).toEqual(['real', undefined, leader]);
   await handOver();
   await expect.poll(() => ensemble.leader ?? leader, { timeout: 20_000 }).not.toBe(leader);
+});
+
+const WORLD = { perms: 31, id: { scheme: 'world', id: 'anyone' } };
+
+test.each([
+  ['adds itself to the open root', [WORLD, ...CREATOR_ALL_ACL], undefined],
+  ['takes the root for itself', CREATOR_ALL_ACL, undefined],
+  ['takes the root for itself', CREATOR_ALL_ACL, false],
+  ['takes the root for itself', CREATOR_ALL_ACL, true],
+])('a client that %s is an administrator on every port or on none (%#)', async (_, acl, snapshot) => {
+  const server = await startServer({ memory: true, client: { port: 0 }, admin: { port: 0, snapshot, allowChanges: true } });
+  onTestFinished(() => server.close());
+  await using other = await connect(server.clientAddress as string);
+  await using guest = await connect(server.clientAddress as string);
+  await guest.addAuth('digest', 'guest:any');
+  await guest.setACL('/', acl);
+  const id = formatSessionId(other.sessionId);
+  const [base, headers] = [`http://${server.adminAddress}`, basic('guest:any')];
+  const isAllowed = async (route: string, body: object) =>
+    (await fetched(`${base}/dashboard/api/${route}`, posting(body, headers))).status !== 403;
+  const found = {
+    command: (await fetched(`${base}/commands/connections`, { headers: { authorization: 'digest guest:any' } })).text.includes(id),
+    page: (await fetched(`${base}/dashboard/api/coordination`, { headers })).text.includes(id),
+    znode: (await guest.getData('/zookeeper/quorate/sessions').then(({ data }) => String(data), String)).includes(id),
+    handsOver: await guest.delete('/zookeeper/quorate/leader').catch(({ code }) => code !== 'NO_AUTH'),
+    handsOverInPage: await isAllowed('hand-over', {}),
+    endsSession: await isAllowed('end-session', { id }),
+  };
+  expect(found).toEqual(Object.fromEntries(Object.keys(found).map((way) => [way, snapshot === true])));
+});
+
+test.each([
+  [{}, [200, 401, 401]],
+  [{ snapshot: true }, [200, 200, 401]],
+  [{ unrestricted: true }, [200, 200, 200]],
+])('if SASL is required, a port with %j answers the superuser, an owner and a stranger with %j', async (admin, expected) => {
+  const logins = { superDigest: SUPER_DIGEST, sasl: { mechanism: acceptDigestMd5({ shop: 'p' }) }, enforceAuth: ['sasl'] } as const;
+  const server = await startServer({ memory: true, client: { port: 0 }, admin: { port: 0, ...admin }, ...logins });
+  onTestFinished(() => server.close());
+  await using client = await connect(server.clientAddress as string, {
+    sasl: { mechanism: 'DIGEST-MD5', username: 'shop', password: 'p' },
+  });
+  await client.addAuth('digest', 'ann:secret');
+  await client.setACL('/', [WORLD, ...CREATOR_ALL_ACL]);
+  const statusOf = async (headers: Record<string, string>) =>
+    (await fetched(`http://${server.adminAddress}/dashboard/api/children?path=/`, { headers })).status;
+  expect(await Promise.all([basic(SUPER_PROOF), basic('ann:secret'), {}].map(statusOf))).toEqual(expected);
+});
+
+test('a name in hosts lets a proxied page make changes, but run no command', async () => {
+  const { server, call } = await started({ unrestricted: true, allowChanges: true, hosts: ['ops.example'] });
+  expect((await call('set', posting(SET, { origin: 'http://other.example' }))).text).toContain('quorate.adminHosts');
+  const origin = 'http://ops.example:8080';
+  expect((await call('set', posting(SET, { origin }))).status).toBe(200);
+  expect((await fetched(`http://${server.adminAddress}/commands/stat_reset`, posting({}, { origin }))).status).toBe(403);
 });

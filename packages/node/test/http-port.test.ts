@@ -1,7 +1,10 @@
 /** Unusual and malformed requests to a server's HTTP ports. */
+import { once } from 'node:events';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { afterEach, expect, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
-import { type Answerer, type OpenHttpPort, openHttpPort } from '../src/sockets/http-port.js';
+import { type Answerer, type Mount, type OpenHttpPort, openHttpPort } from '../src/sockets/http-port.js';
 
 let port: OpenHttpPort | undefined;
 afterEach(() => port?.close());
@@ -36,4 +39,21 @@ test.each<[string, Answerer]>([
 test('an answer that cannot be sent ends the connection, and not the process', async () => {
   const unsendable: Answerer = () => ({ status: 200, type: 'text/plain', body: '', headers: { 'x-name': 'a\nb' } });
   expect(await answerTo('GET /', unsendable)).toEqual(['', undefined]);
+});
+
+test('a body may take long only while a mount reads it', async () => {
+  const handler: Mount['handler'] = (request, response) =>
+    void (request.url === '/mount/read' ? text(request).then((body) => response.end(body)) : response.writeHead(401).end());
+  port = await openHttpPort({ port: 0 }, echo, undefined, { path: '/mount', handler });
+  const { address } = port;
+  const upload = httpRequest(`http://${address}/mount/read`, { method: 'POST', agent: false });
+  const answered = once(upload, 'response');
+  await new Promise((resolve) => upload.write('early, ', resolve));
+  const stall = (path: string): Promise<string> => ask(address, `POST ${path} HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1`);
+  expect(await Promise.all([stall('/command'), stall('/mount/refuse')])).toEqual([
+    expect.stringMatching(/^HTTP.1.1 408/),
+    expect.stringMatching(/^HTTP.1.1 401/),
+  ]);
+  upload.end('late');
+  expect(await text((await answered)[0] as IncomingMessage)).toBe('early, late');
 });

@@ -29,7 +29,7 @@ import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
-import { Reporter } from './monitoring/reporter.js';
+import { Reporter, withoutSessionIds } from './monitoring/reporter.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
 import type { ChosenOptions } from './options/chosen-options.js';
@@ -51,6 +51,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly founding?: FoundingOptions;
   /** @internal */
   readonly tokens?: TokenPolicy | undefined;
+  /** @internal True if the owners of `/` are administrators. */
+  readonly trustsRootOwners?: boolean | undefined;
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /**
@@ -149,6 +151,7 @@ export class Server {
       readOnlyMode: options.readOnlyMode ?? false,
       superDigest,
       superX509: options.superX509,
+      trustsRootOwners: options.trustsRootOwners,
       sasl: options.sasl,
       enforceAuth: options.enforceAuth,
       onAuthFailure: options.onAuthFailure,
@@ -183,7 +186,7 @@ export class Server {
         return this.#replica.canHandOver;
       },
       reports: {
-        status: () => this.reporter.status(),
+        status: (namesSessions) => (namesSessions ? this.reporter.status() : withoutSessionIds(this.reporter.status())),
         history: () => this.reporter.history(),
         sessions: (reader) => this.reporter.sessions(reader),
       },

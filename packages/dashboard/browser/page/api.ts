@@ -40,9 +40,10 @@ async function call<T>(url: URL, init: RequestInit): Promise<T> {
   // A proxy or a framework may answer instead of the dashboard.
   const body = await response.json().catch(() => undefined);
   if (response.ok && body !== undefined) return body;
+  const advice = response.status === 413 ? '. Raise the limit of the proxy or the framework, such as client_max_body_size in nginx' : '';
   throw new CallError(
     response.status,
-    body?.error?.message ?? `the host has answered ${response.status} ${response.statusText}, without data`,
+    body?.error?.message ?? `the host has answered ${response.status} ${response.statusText}, without data${advice}`,
     body?.lastKnown,
   );
 }

@@ -61,17 +61,26 @@ async function download(path: string): Promise<string> {
 }
 
 function Edit({ znode, close }: Props): JSX.Element {
-  const baseOf = ({ stat, base64 = '' }: Znode) => ({ ...editable(fromBase64(base64)), version: stat.version, mzxid: stat.mzxid });
+  const baseOf = ({ stat, base64 = '', isNull = false }: Znode) => ({
+    ...editable(fromBase64(base64)),
+    isNull,
+    version: stat.version,
+    mzxid: stat.mzxid,
+  });
   const [base, setBase] = useState(() => baseOf(znode));
   const [text, setText] = useState(base.text);
+  const [prefersNull, setPrefersNull] = useState(base.isNull);
+  const isNull = text === '' && prefersNull;
+  const isChanged = text !== base.text || isNull !== base.isNull;
   const rebase = (): void => {
     const newer = baseOf(znode);
     if (newer.isHex !== base.isHex) setText(newer.text);
     setBase(newer);
   };
-  const save = async (): Promise<unknown> => post('set', { path: znode.path, base64: toBase64(base.toBytes(text)), version: base.version });
+  const save = async (): Promise<unknown> =>
+    post('set', { path: znode.path, ...(isNull ? { isNull } : { base64: toBase64(base.toBytes(text)) }), version: base.version });
   return (
-    <Dialog title={`Edit ${znode.path}`} verb={text === base.text ? undefined : 'Save'} act={save} onClose={close}>
+    <Dialog title={`Edit ${znode.path}`} verb={isChanged ? 'Save' : undefined} act={save} onClose={close}>
       <textarea
         aria-label={base.isHex ? 'New data in hex' : 'New data'}
         rows={10}
@@ -79,6 +88,12 @@ function Edit({ znode, close }: Props): JSX.Element {
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
       />
+      {text === '' && (
+        <label>
+          <input type="checkbox" checked={prefersNull} onChange={({ currentTarget }) => setPrefersNull(currentTarget.checked)} /> Null
+          instead of empty data
+        </label>
+      )}
       <p class="muted">
         {base.isHex && 'The bytes are hexadecimal. '}It is saved only if the znode still has version {base.version}.
       </p>
@@ -90,9 +105,14 @@ function Edit({ znode, close }: Props): JSX.Element {
           </button>
         </p>
       )}
-      {text !== base.text && <Diff before={base.text} after={text} />}
+      {isChanged && <Diff before={comparable(base.text, base.isNull)} after={comparable(text, isNull)} />}
     </Dialog>
   );
+}
+
+/** Returns the text for a diff, in which null and empty data must differ. */
+function comparable(text: string, isNull: boolean): string {
+  return text || (isNull ? '(null)' : '(empty)');
 }
 
 /** The time for finding a short diff, and the unchanged lines that are shown around a change. */

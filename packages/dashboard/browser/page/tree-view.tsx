@@ -18,6 +18,7 @@ const CHILDREN_REST_MS = 5_000;
 export function TreeView({ path }: { readonly path: string }): JSX.Element {
   const read = async (last: Znode | undefined): Promise<Znode> => ({
     base64: last?.base64,
+    isNull: last?.isNull,
     ...(await get<Znode>('znode', { path, mzxid: last?.stat.mzxid })),
   });
   const polled = usePoll(path, 1_000, read);
@@ -37,7 +38,7 @@ export function TreeView({ path }: { readonly path: string }): JSX.Element {
           <ChildList key={directory} path={directory} znode={znode} />
           <section aria-label="Znode">
             <TreeActions key={znode.path} znode={znode} onChanged={polled.again} />
-            <Data key={`data of ${znode.path}`} base64={znode.base64 ?? ''} />
+            <Data key={`data of ${znode.path}`} base64={znode.base64 ?? ''} isNull={znode.isNull === true} />
             <Facts znode={znode} />
           </section>
         </div>
@@ -138,7 +139,7 @@ function hintOf({ numChildren, dataLength, ephemeralOwner }: ZnodeStat): string 
   return hints.filter(Boolean).join(' · ');
 }
 
-function Data({ base64 }: { readonly base64: string }): JSX.Element {
+function Data({ base64, isNull }: { readonly base64: string; readonly isNull: boolean }): JSX.Element {
   const [chosen, setChosen] = useState('');
   const forms = useMemo(() => {
     const bytes = fromBase64(base64);
@@ -149,7 +150,7 @@ function Data({ base64 }: { readonly base64: string }): JSX.Element {
   }, [base64]);
   const form = forms.find(({ name }) => name === chosen) ?? forms[0];
   const shown = useMemo(() => form?.show(), [form]);
-  if (base64 === '') return <p class="empty">It has no data.</p>;
+  if (base64 === '') return <p class="empty">Its data is {isNull ? 'null' : 'empty'}.</p>;
   return (
     <>
       <p class="forms">

@@ -3,12 +3,14 @@
  * page uses only relative addresses, so the handler need not know where it is mounted.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { realClock } from '@quorate/ports';
 import { ApiError } from '../api-error.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
-import { isCrossSite } from './foreign-pages.js';
-import { readBody } from './request-body.js';
+import { isCrossSite, isProxiedPage } from './foreign-pages.js';
+import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from './request-body.js';
 import { type Call, changes, reads } from './routes.js';
+import { Transfers, transferOf } from './transfers.js';
 
 /** A request of `node:http` or Express, or one of Fastify. */
 export type AnyRequest = IncomingMessage | { readonly raw: IncomingMessage };
@@ -22,10 +24,12 @@ export interface DashboardHandler<Request extends AnyRequest = AnyRequest> exten
 
 /** The program that serves the dashboard. A check refuses by throwing an `ApiError`. */
 export interface Host {
+  /** The names under which the operator serves the page, and the setting that lists them. */
+  readonly hosts: { readonly names: readonly string[]; readonly setting: string };
   /** Checks every request. */
   checkRequest(request: IncomingMessage): void;
-  /** Checks a change. It gets the request as the framework has given it. */
-  checkChange(request: AnyRequest): void | Promise<void>;
+  /** Checks a change, or any if no route is named. The request is the framework's. */
+  checkChange(request: AnyRequest, route?: string): void | Promise<void>;
   /** Returns the monitor that says what the caller may know. */
   monitorFor(request: IncomingMessage): HealthMonitor;
   /** Returns true if `inspectorFor` would not refuse the caller. */
@@ -54,18 +58,22 @@ const HEADERS = {
 };
 
 export function handlerOf(host: Host): DashboardHandler {
+  const transfers = new Transfers(realClock);
   const handle = (...[given, reply]: Parameters<DashboardHandler>): void => {
     if ('hijack' in reply) reply.hijack();
     const response = 'hijack' in reply ? reply.raw : reply;
-    respond(host, given, response).catch(() => response.destroy());
+    respond(host, transfers, given, response).catch(() => response.destroy());
   };
   return Object.assign(handle, { close: () => host.close(), [Symbol.asyncDispose]: () => host.close() });
 }
 
-async function respond(host: Host, given: AnyRequest, response: ServerResponse): Promise<void> {
+async function respond(host: Host, transfers: Transfers, given: AnyRequest, response: ServerResponse): Promise<void> {
   const gone = new AbortController();
   response.once('close', () => response.writableEnded || gone.abort(new ApiError('UNAVAILABLE', 'the caller has gone')));
-  const { status, type, body, headers } = await answer(host, given, gone.signal).catch((error) => failure(host, error, gone.signal));
+  const takeTurn = (): Promise<void> => transfers.turn(transferOf(rawOf(given), response));
+  const { status, type, body, headers } = await answer(host, given, gone.signal, takeTurn).catch((error) =>
+    failure(host, error, gone.signal),
+  );
   if (response.headersSent) return;
   const described = { 'content-type': `${type}; charset=utf-8`, 'content-length': Buffer.byteLength(body) };
   response.writeHead(status, { ...HEADERS, ...described, ...headers }).end(body);
@@ -75,7 +83,7 @@ export function rawOf(request: AnyRequest): IncomingMessage {
   return 'raw' in request ? request.raw : request;
 }
 
-async function answer(host: Host, given: AnyRequest, signal: AbortSignal): Promise<Answer> {
+async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTurn: () => Promise<void>): Promise<Answer> {
   const request = rawOf(given);
   host.checkRequest(request);
   // Express takes the mount path out of `url`.
@@ -89,10 +97,17 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal): Promi
   if (!methods.includes(request.method ?? '')) throw new ApiError('BAD_METHOD', `this needs ${methods[0]}`, { allow: methods.join(', ') });
   // The files hold no data, so a link on another site may lead to the page.
   if (route === undefined) return file(path, query);
-  if (isCrossSite(request.headers)) throw new ApiError('FORBIDDEN', 'the dashboard does not answer pages of other sites');
-  if (change !== undefined) await host.checkChange(given);
+  checkOrigin(host, request);
+  if (change !== undefined) await host.checkChange(given, name);
+  if (name === 'export' || name === 'import') {
+    // This refuses a stranger, who must not take a place in the line.
+    host.inspectorFor(request);
+    await takeTurn();
+  }
+  const bytesMax = name === 'import' ? IMPORT_BYTES_MAX : BODY_BYTES_MAX;
   const call: Call = {
-    fields: change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await readBody(request, Reflect.get(given, 'body')),
+    fields:
+      change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await readBody(request, Reflect.get(given, 'body'), bytesMax),
     monitor: host.monitorFor(request),
     signal,
     inspector: () => host.inspectorFor(request),
@@ -100,6 +115,15 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal): Promi
     mayChange: () => mayChange(host, given),
   };
   return json(200, await route(call));
+}
+
+function checkOrigin({ hosts }: Host, { method, headers }: IncomingMessage): void {
+  if (!isCrossSite(headers)) return;
+  // The page's own reads have no `Origin`, so only its changes can seem foreign behind a proxy.
+  const mayBeOwn = method === 'POST' && headers['sec-fetch-site'] === undefined;
+  if (mayBeOwn && isProxiedPage(headers, hosts.names)) return;
+  const advice = `. If a proxy serves it at ${headers.origin}, add that name to ${hosts.setting}, and let the proxy set X-Forwarded-Host`;
+  throw new ApiError('FORBIDDEN', `the dashboard does not answer pages of other sites${mayBeOwn ? advice : ''}`);
 }
 
 async function mayChange(host: Host, request: AnyRequest): Promise<boolean> {

@@ -1,19 +1,22 @@
 import type { IncomingMessage } from 'node:http';
 import { ApiError } from '../api-error.js';
 
-/** The largest body. It has room for the largest export. */
-const BODY_BYTES_MAX = 48 * 2 ** 20;
+/** The largest body of an import. It has room for the largest export. */
+export const IMPORT_BYTES_MAX = 48 * 2 ** 20;
+
+/** The largest body of another change. JSON may need six bytes for one of a znode's data. */
+export const BODY_BYTES_MAX = 8 * 2 ** 20;
 
 /**
  * Returns the JSON object in the body of a request.
  *
  * @param parsed the body as a framework has read it, if one has.
  */
-export async function readBody(request: IncomingMessage, parsed: unknown): Promise<Readonly<Record<string, unknown>>> {
+export async function readBody(request: IncomingMessage, parsed: unknown, bytesMax: number): Promise<Readonly<Record<string, unknown>>> {
   // A foreign page cannot send this type without asking first, and it is never given leave.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     throw new ApiError('BAD_REQUEST', 'a change needs the header "Content-Type: application/json"');
-  let body = request.readableEnded ? parsed : await bytesOf(request);
+  let body = request.readableEnded ? parsed : await bytesOf(request, bytesMax);
   try {
     if (body instanceof Uint8Array) body = new TextDecoder('utf-8', { fatal: true }).decode(body);
     if (typeof body === 'string') body = JSON.parse(body);
@@ -24,14 +27,16 @@ export async function readBody(request: IncomingMessage, parsed: unknown): Promi
   return body as Record<string, unknown>;
 }
 
-async function bytesOf(request: IncomingMessage): Promise<Uint8Array> {
-  const tooLarge = (): ApiError => new ApiError('TOO_LARGE', `the body must have at most ${BODY_BYTES_MAX} bytes`, { connection: 'close' });
-  if (Number(request.headers['content-length']) > BODY_BYTES_MAX) throw tooLarge();
+async function bytesOf(request: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+  // HTTP/2 forbids the header, and ends the stream by itself.
+  const headers: Record<string, string> = request.httpVersionMajor === 1 ? { connection: 'close' } : {};
+  const tooLarge = (): ApiError => new ApiError('TOO_LARGE', `the body must have at most ${bytesMax} bytes`, headers);
+  if (Number(request.headers['content-length']) > bytesMax) throw tooLarge();
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request.iterator({ destroyOnReturn: false })) {
     bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) throw tooLarge();
+    if (bytes > bytesMax) throw tooLarge();
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

@@ -6,7 +6,7 @@ import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportSubtree } from '../tree/export-subtree.js';
 import { importSubtree } from '../tree/import-subtree.js';
-import { bytesIn, countSubtree, deleteSubtree, readZnode, statOf } from '../tree/znodes.js';
+import { bytesIn, countSubtree, deleteSubtree, readZnode, statOf, writeData } from '../tree/znodes.js';
 
 /** The limits of an export and an import. They are held in the memory of the host. */
 const ZNODES_MAX = 100_000;
@@ -91,10 +91,12 @@ function exportRoute(call: Call): Promise<object> {
 
 function set(call: Call): Promise<object> {
   const { fields } = call;
-  if (fields.text === undefined && fields.base64 === undefined) throw new ApiError('BAD_REQUEST', 'the body must have "text" or "base64"');
-  const [path, data, version] = [pathIn(call), bytesIn(fields, 'the body'), wholeIn(call, 'version')];
+  const isNull = flagIn(call, 'isNull');
+  if (isNull === (fields.text !== undefined || fields.base64 !== undefined))
+    throw new ApiError('BAD_REQUEST', 'the body must have "text" or "base64", or else "isNull": true');
+  const [path, data, version] = [pathIn(call), isNull ? null : bytesIn(fields, 'the body'), wholeIn(call, 'version')];
   if (version === -1) throw new ApiError('BAD_REQUEST', 'version must be that of the znode: -1 would switch the check off');
-  return call.inspector().change(async (client) => ({ stat: statOf(await client.setData(path, data, { version })) }));
+  return call.inspector().change(async (client) => ({ stat: statOf(await writeData(client, path, data, { version })) }));
 }
 
 function importRoute(call: Call): Promise<object> {

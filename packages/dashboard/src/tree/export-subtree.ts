@@ -28,20 +28,22 @@ export async function exportSubtree(
     new ApiError('TOO_LARGE', `${top} has more than ${limit}: export its parts, or take a backup of the ensemble`);
   if ((await countSubtree(client, top, options)) > znodesMax) throw tooLarge(`${znodesMax} znodes`);
   const znodes: ExportedZnode[] = [];
+  const nullData: string[] = [];
   const unreadable: string[] = [];
   let [ephemerals, bytes] = [0, 0];
 
   /** Returns the znode, unless it is left out, and the paths of its children. */
   const read = async (path: string): Promise<{ znode?: ExportedZnode; children: string[] }> => {
     const absolute = below(top, path);
-    const found = await unless('NO_NODE', Promise.all([client.getData(absolute, options), client.getACL(absolute, options)]));
+    const found = await unless('NO_NODE', Promise.all([client.getDataOrNull(absolute, options), client.getACL(absolute, options)]));
     if (found === undefined) return { children: [] };
     const [{ data, stat }, { acl }] = found;
     if (stat.ephemeralOwner !== 0n) {
       ephemerals++;
       return { children: [] };
     }
-    bytes += path.length + data.length;
+    if (data === null) nullData.push(path);
+    bytes += path.length + (data?.length ?? 0);
     if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
     const names = stat.numChildren === 0 ? [] : await allChildren(client, absolute, options);
     const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: aclEntries(keepsDigests ? acl : maskDigests(acl)) }) };
@@ -60,7 +62,13 @@ export async function exportSubtree(
     for (const { znode } of results) if (znode !== undefined) znodes.push(znode);
     level = results.flatMap(({ children }) => children).filter((path) => top !== '/' || !isReserved(client, path));
   }
-  return { format: 1, znodes, ...(ephemerals > 0 && { ephemerals }), ...(unreadable.length > 0 && { unreadable: unreadable.sort() }) };
+  return {
+    format: 1,
+    znodes,
+    nullData: nullData.sort(),
+    ...(ephemerals > 0 && { ephemerals }),
+    ...(unreadable.length > 0 && { unreadable: unreadable.sort() }),
+  };
 }
 
 /** Returns the path of a znode of a subtree in the whole tree. */
@@ -68,8 +76,8 @@ export function below(top: string, path: string): string {
   return path === '/' ? top : joinPath(top, path.slice(1));
 }
 
-function dataFields(data: Uint8Array): Pick<ExportedZnode, 'text' | 'base64'> {
-  if (data.length === 0) return {};
+function dataFields(data: Uint8Array | null): Pick<ExportedZnode, 'text' | 'base64'> {
+  if (data === null || data.length === 0) return {};
   const buffer = Buffer.from(data.buffer, data.byteOffset, data.length);
   // A control character takes six bytes in JSON.
   const isText = isUtf8(buffer) && !buffer.some((byte) => byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d);

@@ -7,7 +7,7 @@ import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@
 import type { Imported } from '../answers.js';
 import { ApiError } from '../api-error.js';
 import { below } from './export-subtree.js';
-import { bytesIn, isReserved, partly } from './znodes.js';
+import { bytesIn, isReserved, partly, writeData } from './znodes.js';
 
 export interface ImportOptions {
   readonly znodesMax: number;
@@ -20,7 +20,9 @@ export interface ImportOptions {
 
 interface Wanted {
   readonly path: string;
-  readonly data: Uint8Array;
+  readonly data: Uint8Array | null;
+  /** False if the file does not tell null from empty data, so that either will do. */
+  readonly isExact: boolean;
   readonly acl: readonly Acl[] | undefined;
 }
 
@@ -35,8 +37,8 @@ export async function importSubtree(
   const reserved = wanted.find(({ path }) => isReserved(client, path));
   if (reserved !== undefined) throw new ApiError('BAD_REQUEST', `${reserved.path} belongs to the servers: import to another path`);
   const steps = await inBatches(wanted, async (znode) => {
-    const found = await unless('NO_NODE', client.getData(znode.path, { signal }));
-    const action = found === undefined ? 'create' : Buffer.compare(found.data, znode.data) === 0 ? 'keep' : 'change';
+    const found = await unless('NO_NODE', client.getDataOrNull(znode.path, { signal }));
+    const action = found === undefined ? 'create' : hasData(znode, found.data) ? 'keep' : 'change';
     return { ...znode, action, version: found?.stat.version };
   });
   const [creates, changes] = [steps.filter(({ action }) => action === 'create'), steps.filter(({ action }) => action === 'change')];
@@ -56,22 +58,32 @@ export async function importSubtree(
   try {
     if (top !== '/' && creates[0]?.path === top) await client.ensurePath(parentOf(top), { signal });
     // The requests of a session are applied in order, so a child may follow its parent at once.
-    await inBatches(creates, ({ path, data, acl }) => client.create(path, data, { acl, signal }));
-    await inBatches(changes, ({ path, data, version }) => client.setData(path, data, { version, signal }));
+    await inBatches(creates, ({ path, data, acl }) =>
+      data === null ? client.createNull(path, { acl, signal }) : client.create(path, data, { acl, signal }),
+    );
+    await inBatches(changes, ({ path, data, version }) => writeData(client, path, data, { version, signal }));
   } catch (error) {
     throw partly(error, 'A part may be imported already: remove the cause, and import again');
   }
   return counts;
 }
 
+function hasData({ data, isExact }: Wanted, found: Uint8Array | null): boolean {
+  if (found !== null && data !== null) return Buffer.compare(found, data) === 0;
+  return found === data || (!isExact && data?.length === 0);
+}
+
 function parseSubtree(top: string, subtree: unknown, znodesMax: number): Wanted[] {
-  const { format, znodes } = Object(subtree) as Record<string, unknown>;
+  const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
   if (format !== 1 || !Array.isArray(znodes))
     throw new ApiError(
       'BAD_REQUEST',
       'the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}',
     );
   if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
+  if (nullData !== undefined && !(Array.isArray(nullData) && nullData.every((path) => typeof path === 'string')))
+    throw new ApiError('BAD_REQUEST', '"nullData" must be a list of paths, like ["/", "/a"]');
+  const nulls = new Set(nullData);
   const seen = new Set<string>();
   return znodes.map((entry, index): Wanted => {
     const where = `znodes[${index}]`;
@@ -86,7 +98,14 @@ function parseSubtree(top: string, subtree: unknown, znodesMax: number): Wanted[
     const data = bytesIn({ text, base64 }, where);
     if (data.length + Buffer.byteLength(top + path) > FRAME_BYTES_MAX)
       throw new ApiError('TOO_LARGE', `${where} has ${data.length} bytes, and a znode must have less than 1 MiB`);
-    return { path: below(top, path), data, acl: acl === undefined ? undefined : parseAcl(acl, where) };
+    // Somebody may have written data into the file, and left the list as it was.
+    const isNull = nulls.has(path) && text === undefined && base64 === undefined;
+    return {
+      path: below(top, path),
+      data: isNull ? null : data,
+      isExact: nullData !== undefined,
+      acl: acl === undefined ? undefined : parseAcl(acl, where),
+    };
   });
 }
 

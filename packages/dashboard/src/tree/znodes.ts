@@ -1,5 +1,5 @@
 /** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
-import type { Client } from '@quorate/client/internal';
+import type { Client, VersionOptions } from '@quorate/client/internal';
 import { type Acl, formatSessionId, formatZxid, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
@@ -11,8 +11,13 @@ export async function readZnode({ client, options }: Reader, path: string, known
   const { acl, stat } = await client.getACL(path, options);
   const shown = { path, acl: aclEntries(maskDigests(acl)) };
   if (formatZxid(stat.mzxid) === knownMzxid) return { ...shown, stat: statOf(stat) };
-  const found = await client.getData(path, options);
-  return { ...shown, stat: statOf(found.stat), base64: Buffer.from(found.data).toString('base64') };
+  const found = await client.getDataOrNull(path, options);
+  return { ...shown, stat: statOf(found.stat), base64: Buffer.from(found.data ?? []).toString('base64'), isNull: found.data === null };
+}
+
+/** Replaces the data of a znode, if it has this version. */
+export function writeData(client: Client, path: string, data: Uint8Array | null, options: VersionOptions): Promise<Stat> {
+  return data === null ? client.setNull(path, options) : client.setData(path, data, options);
 }
 
 /** Returns the number of znodes at and below a path. */

@@ -6,7 +6,6 @@ import { hostname } from 'node:os';
 import { isCrossSite, namesKnownHost } from '@quorate/dashboard/internal';
 import type { Id } from '@quorate/protocol';
 import { adminRank, authenticate } from '@quorate/server/internal';
-import type { NodeHandle } from '@quorate/tree';
 import { certificateIds } from '../clients/client-tls.js';
 import type { ServerConfig } from '../config/server-config.js';
 import type { HttpRequest } from '../sockets/http-port.js';
@@ -23,8 +22,8 @@ export interface Denial {
 }
 
 const FOREIGN_PAGE = 'this port does not answer pages of other sites: open its address directly';
-export const FOREIGN_HOST =
-  'the Host header does not name this server: use its IP address, or add the name to admin.hosts (quorate.adminHosts in zoo.cfg)';
+export const HOSTS_SETTING = 'admin.hosts (quorate.adminHosts in zoo.cfg)';
+export const FOREIGN_HOST = `the Host header does not name this server: use its IP address, or add the name to ${HOSTS_SETTING}`;
 
 /** Returns why the request is refused; undefined if it is allowed. */
 export function denialOf(view: ServerView, request: HttpRequest, { name, access }: { name: string; access: Access }): Denial | undefined {
@@ -45,17 +44,17 @@ export function denialOf(view: ServerView, request: HttpRequest, { name, access 
   const caller = adminOf(view, request, headers.authorization);
   if ('status' in caller) return caller;
   // Anybody can become the owner of an open root, and would then read past every other ACL.
-  if (caller.rank === 'ROOT_OWNER' && access === 'READ' && config.admin?.snapshot !== true)
+  if (caller.rank === 'ROOT_OWNER' && access === 'READ')
     return forbidden('only the superuser may read data here: admin.snapshot.enabled=true (admin.snapshot) allows it to the owners of /');
   return undefined;
 }
 
-/** Returns the ids that a caller proves, if they are an administrator's. */
+/** Returns the ids that a caller proves, if they are an administrator's or an owner's of `/`. */
 export function adminOf(
   { config, server }: ServerView,
   request: Pick<HttpRequest, 'headers' | 'socket'>,
   authorization: string,
-): { readonly ids: readonly Id[]; readonly rank: 'SUPERUSER' | 'ROOT_OWNER' } | Denial {
+): { readonly ids: readonly Id[]; readonly rank: 'ADMINISTRATOR' | 'ROOT_OWNER' } | Denial {
   const [, scheme = '', credentials = ''] = /^(\S*) ?(.*)$/s.exec(authorization) ?? [];
   // Node reads each byte of a header as one character.
   const auth = Buffer.from(credentials, 'latin1');
@@ -63,8 +62,7 @@ export function adminOf(
   if (ids === undefined) return { status: 401, reason: scheme === 'x509' ? NO_CERTIFICATE : BAD_HEADER };
   // A page in a browser has the address of the browser's machine.
   if (scheme === 'ip' && !namesThisServer(request.headers, config)) return forbidden(FOREIGN_HOST);
-  const { tree } = server;
-  const rank = adminRank(tree.acl(tree.find('/') as NodeHandle), ids, config.superX509);
+  const rank = adminRank(server.tree, ids, { superX509: config.superX509, trustsRootOwners: config.admin?.snapshot });
   if (rank === 'NONE') return forbidden('the caller is not the superuser, and the ACL of / does not name it with all permissions (cdrwa)');
   return { ids, rank };
 }

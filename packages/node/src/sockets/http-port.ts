@@ -39,12 +39,14 @@ export interface Mount {
 
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
+/** The time for a request whose body a mount reads. The dashboard takes imports of 48 MiB. */
+const MOUNTED_REQUEST_MS_MAX = 600_000;
 const BODY_BYTES_MAX = 4_096;
 
 /** The interval between checks for timed-out requests, in milliseconds. */
 const CHECK_MS = 1_000;
 
-/** The time a client may stall while reading a response, in milliseconds. */
+/** The time a client may stall while it sends or reads a body, in milliseconds. */
 const STALL_MS_MAX = 30_000;
 
 export interface OpenHttpPort {
@@ -61,11 +63,17 @@ export async function openHttpPort(
   mount?: Mount,
 ): Promise<OpenHttpPort> {
   const { createServer } = await import('node:http');
-  const times = { requestTimeout: REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
+  const times = { requestTimeout: MOUNTED_REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
   const http = createServer(times, (request, response) => {
     const isMounted = mount !== undefined && `${pathOf(request.url ?? '')}/`.startsWith(`${mount.path}/`);
-    response.setTimeout(STALL_MS_MAX, () => response.destroy());
-    if (isMounted) return mount.handler(request, response);
+    // Between the request and the answer, the silence is this server's own.
+    response.setTimeout(STALL_MS_MAX, () => (!request.complete || response.headersSent) && response.destroy());
+    if (isMounted) {
+      // A caller that the mount has refused gets no more time for its body than any other.
+      response.once('finish', () => limitBody(request, response));
+      return mount.handler(request, response);
+    }
+    limitBody(request, response);
     // Nothing awaits this promise, so a failure must not become an unhandled rejection.
     respond(request, response, answer).catch(() => response.destroy());
   });
@@ -75,6 +83,18 @@ export async function openHttpPort(
   server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))));
   await listenAt(server, host, port);
   return { address: addressOf(server), close: () => closed(server, sockets) };
+}
+
+/** Ends the connection unless the rest of the request arrives soon. */
+function limitBody(request: IncomingMessage, response: ServerResponse): void {
+  if (request.complete) return;
+  const { socket } = request;
+  const timer = setTimeout(() => {
+    if (request.complete) return;
+    if (!response.headersSent) response.writeHead(408, { connection: 'close' }).end();
+    socket.destroySoon();
+  }, REQUEST_MS_MAX).unref();
+  request.once('close', () => request.complete && clearTimeout(timer));
 }
 
 async function respond(request: IncomingMessage, response: ServerResponse, answer: Answerer): Promise<void> {

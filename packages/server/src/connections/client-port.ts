@@ -81,7 +81,7 @@ export class ClientPort implements Connection {
     this.#link = link;
     this.#held = new HeldMessages(host, (paused) => this.#setPaused(paused));
     this.#authIds = host.admission.idsOf(link);
-    this.#isAdmitted = host.admission.admits(this.#authIds);
+    this.#isAdmitted = link.isAdmitted === true || host.admission.admits(this.#authIds);
     this.#traffic = new ConnectionTraffic(host.traffic);
     this.#since = host.wallMs();
   }
@@ -400,7 +400,7 @@ export class ClientPort implements Connection {
 
   #setAuthIds(ids: AuthIds): void {
     this.#authIds = ids;
-    this.#isAdmitted = this.#host.admission.admits(ids);
+    this.#isAdmitted ||= this.#host.admission.admits(ids);
   }
 
   #logIn(xid: number, token: Uint8Array): void {

@@ -29,6 +29,8 @@ export interface ClientLink {
    * client may list the sessions and ask for a hand-over. ACLs apply to it as to any other.
    */
   readonly isLocal?: boolean;
+  /** @internal True if the link has admitted its client itself, so `enforceAuth` does not apply. */
+  readonly isAdmitted?: boolean;
   /** Stops reading from the client, because too many messages are buffered. */
   pause?(): void;
   /** Resumes reading from the client. */

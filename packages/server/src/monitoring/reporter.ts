@@ -86,6 +86,11 @@ export function reportOfConfig({ groups, addresses }: EnsembleConfig): Pick<Serv
   };
 }
 
+/** Returns the report for a client that is no administrator. Readers need a text as the id. */
+export function withoutSessionIds(report: ServerReport): ServerReport {
+  return { ...report, events: report.events.map((event) => (event.type === 'expired' ? { ...event, session: '0x…' } : event)) };
+}
+
 export class Reporter {
   readonly journal = new Journal();
   /** Returns what the reports add. The program around the server sets it. */

@@ -23,6 +23,7 @@ import {
 import type { SessionIds } from '@quorate/session/internal';
 import type { TxnResult } from '@quorate/tree';
 import type { Status } from '@quorate/zab';
+import type { AdminPolicy } from '../access/admin-rank.js';
 import { Admission, type AdmissionOptions } from '../access/admission.js';
 import type { AuthIds } from '../access/auth-ids.js';
 import { ClientPort } from '../connections/client-port.js';
@@ -59,7 +60,7 @@ export interface FrontHost {
   readonly status: Status;
 }
 
-export interface ClientFrontOptions extends AdmissionOptions {
+export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
   readonly host: FrontHost;
   readonly leader: LeaderLink;
   readonly syncs: Syncs;
@@ -362,7 +363,7 @@ export class ClientFront {
   #forward(session: ConnectedSession, pending: PendingRequest): void {
     const { xid, request } = pending;
     assert(request !== undefined && isWrite(request), 'only writes go to the leader');
-    const authIds = forwardedIds(pending, request);
+    const authIds = forwardedIds(this.#options.host.database.tree, this.#options, pending, request);
     this.#options.leader.forward({ session: session.id, cxid: xid, authIds, request, local: this.#originOf(session, request) });
   }
 
@@ -462,7 +463,9 @@ export class ClientFront {
         const answer = answerLocally(tree, watches, pending, request);
         if (answer.err === ErrorCode.NO_NODE)
           return (
-            (reports && (readVirtual(tree, reports, pending, request) ?? this.#backups.answer(host.database, pending, request))) ?? answer
+            (reports &&
+              (readVirtual(tree, reports, this.#options, pending, request) ?? this.#backups.answer(host.database, pending, request))) ??
+            answer
           );
         return withMembers(answer, request, config === undefined ? members : undefined);
       },

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import { hostname } from 'node:os';
+import { checkedController } from '@quorate/client/internal';
 import { listen } from '@quorate/node';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
@@ -302,6 +303,104 @@ test('tells who holds and who waits, and since when', async () => {
     pending: [],
   });
   second.release();
+});
+
+test.each([undefined, 'x'])('a query of %s shows the requests that were just made, each once and in its place', async (name) => {
+  const world = await World.start();
+  const [a, b] = [await world.join({ client: { connector: distant(world) } }), await world.join()];
+  const modes = fc.array(fc.constantFrom('exclusive' as const, 'shared' as const), { maxLength: 4 });
+  const property = fc.asyncProperty(modes, modes, fc.nat(40), async (theirs, ours, delayMs) => {
+    const requests = theirs.map((mode) => hold(b, 'x', { mode }));
+    await world.pass(100);
+    requests.push(...ours.map((mode) => hold(a, 'x', { mode })));
+    if (delayMs > 0) await world.pass(delayMs);
+    const { held, pending } = await world.settled(a.coordinator.locks.query({ name }));
+    await world.pass(100);
+    const holders = requests.filter(({ lock }) => lock).length;
+    for (const request of requests) request.release();
+    await world.settled(Promise.all(requests.map(({ done }) => done)));
+    await world.pass(100);
+    expect([held.length, [...held, ...pending].map(({ mode }) => mode)]).toEqual([holders, [...theirs, ...ours]]);
+  });
+  await fc.assert(property, { numRuns: 50 });
+});
+
+test('a query waits for a request whose entry takes longer than the reads', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const client = member.client();
+  const multi = client.multi.bind(client);
+  vi.spyOn(client, 'multi').mockImplementationOnce((operations) => world.sleep(10).then(() => multi(operations)));
+  const request = hold(member, 'x');
+  expect(await world.settled(member.coordinator.locks.query())).toMatchObject({ held: [{ name: 'x' }], pending: [] });
+  request.release();
+});
+
+test('a query shows the requests that get their entries while it reads', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const first = hold(member, 'x');
+  const others = Array.from({ length: 150 }, () => hold(member, 'x', { mode: 'shared' }));
+  const client = member.client();
+  const exists = client.exists.bind(client);
+  const spy = vi.spyOn(client, 'exists').mockImplementation(async (path) => {
+    const stat = await exists(path);
+    first.release();
+    await world.sleep(10);
+    return stat;
+  });
+  const { held, pending } = await world.settled(member.coordinator.locks.query());
+  spy.mockRestore();
+  expect(others.every(({ lock }) => lock)).toBe(true);
+  expect([...held, ...pending].filter(({ mode }) => mode === 'shared')).toHaveLength(150);
+  for (const other of others) other.release();
+});
+
+test('a query does not wait for a request that is withdrawn', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const controller = new AbortController();
+  hold(member, 'x', { signal: controller.signal });
+  const answer = member.coordinator.locks.query();
+  await new Promise(setImmediate);
+  controller.abort();
+  expect(await world.settled(answer)).toEqual({ held: [], pending: [] });
+});
+
+test('the repeated release of a lock spares the next claim of it', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const first = hold(a, 'x');
+  await world.pass(1);
+  const client = a.client();
+  const multi = client.multi.bind(client);
+  // The release is performed, but its answer is lost, and the client learns that late.
+  vi.spyOn(client, 'multi').mockImplementationOnce(async (operations) => {
+    await multi(operations);
+    await world.sleep(10);
+    throw new ZooKeeperError('CONNECTION_LOSS', 'the answer is lost');
+  });
+  first.release();
+  await world.pass(1);
+  const second = hold(a, 'x');
+  await world.pass(20);
+  const rival = hold(b, 'x', { ifAvailable: true });
+  await world.pass(1);
+  expect([second.lock?.signal.aborted, rival.lock]).toEqual([false, null]);
+  second.release();
+  rival.release();
+});
+
+test('a signal that aborts by being read leaves no request behind', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  for (const readsBefore of [0, 1, 2]) {
+    let reads = 0;
+    const controller = checkedController(() => reads++ === readsBefore && controller.abort());
+    hold(member, 'x', { signal: controller.signal }).release();
+    await world.pass(100);
+    expect(await world.children('/quorate/locks')).toEqual([]);
+  }
 });
 
 test('serves many more waiters than have znodes, in order', async () => {

@@ -28,6 +28,7 @@ export class SessionReaper implements Acceptor, Disposable {
   readonly #uptimeOffsetMs = uptime() * 1_000 - performance.now();
   /** The record that must replace the stored one before the next handshake is answered. */
   #unstored: SilenceRecord | undefined;
+  #hasComplained = false;
   #isDisposed = false;
 
   /** @param server a server that is ready, and has answered nobody. */
@@ -87,7 +88,9 @@ export class SessionReaper implements Acceptor, Disposable {
       if (this.#unstored !== undefined) storeSilences(this.#sockets.pathOf(SILENCE_FILE), this.#unstored);
       this.#unstored = undefined;
     } catch (err) {
-      this.#log.error({ err }, `no process can connect until ${SILENCE_FILE} in ${this.#sockets.path} is removed`);
+      if (!this.#hasComplained)
+        this.#log.error({ err }, `no process can connect until you remove ${SILENCE_FILE} from ${this.#sockets.path}`);
+      this.#hasComplained = true;
     }
     return this.#unstored === undefined;
   }

@@ -1,7 +1,7 @@
 /** The sessions of a coordinator, one after the other. */
 import { type Client, explainAbort, forEachSession, isFinal, messagesOf } from '@quorate/client/internal';
 import { type Clock, inRootContext } from '@quorate/ports/internal';
-import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
+import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { onAbort, persevere, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
 import { type Outage, Outages } from './outages.js';
 import type { Place, SessionOptions } from './place.js';
@@ -153,6 +153,7 @@ export class Sessions {
   }
 
   async #live(client: Client): Promise<void> {
+    assert(client === this.#client || isFinal(this.#client.state), 'a coordinator has one session at a time');
     this.#client = client;
     this.#refusal = undefined;
     // The first read makes the client keep its lease, so that no lock has to wait for one.

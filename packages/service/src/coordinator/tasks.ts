@@ -1,6 +1,7 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
 import { type Client, checkedController } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
+import { assert } from '@quorate/protocol';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 
 const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it holds nothing any more');
@@ -61,7 +62,9 @@ export class Tasks {
     let resolve!: () => void;
     const ended = new Promise<void>((it) => (resolve = it));
     const task: Task = new Task(client, () => {
-      this.#running.delete(task);
+      const wasRunning = this.#running.delete(task);
+      assert(wasRunning, 'a task ends once');
+      assert(task.wasAborted, 'a task is aborted before what it holds is given back');
       resolve();
     });
     this.#running.set(task, ended);

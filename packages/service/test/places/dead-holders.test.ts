@@ -1,7 +1,7 @@
 // Unless a test says otherwise, sessions last far longer than it, so a free lock was not expired.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -76,6 +76,8 @@ test('the lock of a killed host passes on, and the lock of its guest stays', asy
     expect([await take(guest), signal.aborted]).toEqual(['taken', false]);
     expect((await guest.locks.query({ name: 'b' })).held).toHaveLength(1);
   });
+  // The next host must not take the guest for silent.
+  expect(JSON.parse(readFileSync(join(directory, 'local/silent.json'), 'utf8')).silences).toHaveLength(1);
 });
 
 test('the first script after a kill finds the lock free, and leaves no sign behind', async () => {
@@ -125,6 +127,16 @@ test.each<[string, (path: string) => void]>([
   await host.close();
   for (const name of signsIn(directory)) tamper(join(directory, 'local', name));
   expect(await isFreeForScript(directory)).toBe(false);
+});
+
+test('a record that cannot be replaced keeps clients out, until it is removed', async () => {
+  const [directory, log] = [newDirectory(), [] as string[]];
+  const record = join(directory, 'local/silent.json');
+  mkdirSync(record, { recursive: true });
+  const opening = open(directory, log);
+  await until('the log names the file', () => log.some((line) => line.includes('until you remove silent.json')));
+  rmSync(record, { recursive: true });
+  expect(await isFree(await opening)).toBe(true);
 });
 
 test('short scripts do not renew the session of a process that shows no sign', async () => {

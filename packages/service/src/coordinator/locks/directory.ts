@@ -1,6 +1,6 @@
 /** The requests to the servers that concern one lock. */
 import { type Client, type Operation, unless } from '@quorate/client/internal';
-import { CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type Zxid } from '@quorate/protocol';
+import { assert, CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type Zxid } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { isHash, quoted, znodeName } from '../names.js';
@@ -47,6 +47,7 @@ export class Directory {
   planClaim(client: Client, mode: LockMode, serial: number): { entry: OwnEntry; operations: Operation[] } {
     const { acl, instance } = this.#context;
     const znode = firstEntry(`${client.sessionId.toString(16)}-${serial}`, mode, instance);
+    assert(!this.#leaving.has(znode), 'a claim has a name that no pending deletion can hit');
     const path = `${this.path}/${znode}`;
     return {
       entry: { znode, mode, host: instance.host, pid: instance.pid, sequence: 0, client, path, czxid: NO_ZXID },

@@ -13,7 +13,7 @@
  */
 import { type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
-import { joinPath } from '@quorate/protocol';
+import { assert, joinPath } from '@quorate/protocol';
 import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { FencingTokens } from '../fencing-tokens.js';
 import type { Task } from '../tasks.js';
@@ -34,6 +34,9 @@ const ENTRIES_MAX = 1_000;
  * holder watches its own entry. Short holds save that.
  */
 const SETTLE_MS = 50;
+
+/** The rounds that an entry may take: one that is under way, a claim, and two ordinary ones. */
+const ENTER_ROUNDS_MAX = 4;
 
 export interface Request {
   readonly mode: LockMode;
@@ -85,6 +88,9 @@ export class Line {
   /** The number of rounds in a row that have ended with a pause. */
   #setbacks = 0;
   #needsRound = false;
+  #hasEnded = false;
+  /** The callers of `untilEntered`, who wait for the end of a round or of the line. */
+  #onRoundEnd: (() => void)[] | undefined;
 
   constructor(directory: Directory, owner: LineOwner) {
     this.#directory = directory;
@@ -96,7 +102,25 @@ export class Line {
     return this.#owner.history.isContended(this.#directory.path);
   }
 
+  /** Returns true if a request waits or holds. */
+  has(request: Request): boolean {
+    return this.waiting.has(request) || this.#holders.has(request);
+  }
+
+  /** Waits until the servers know each request that waits now, unless a limit keeps it out. */
+  async untilEntered(): Promise<void> {
+    const earlier = new Set(this.#front());
+    const isOutside = (request: Request): boolean => earlier.has(request) && request.entry === undefined;
+    const isEntering = (): boolean => (this.#isInRound || this.#needsRound) && this.#front().some(isOutside);
+    for (let rounds = 0; rounds < ENTER_ROUNDS_MAX && isEntering(); rounds++)
+      await new Promise<void>((resolve) => {
+        this.#onRoundEnd ??= [];
+        this.#onRoundEnd.push(resolve);
+      });
+  }
+
   add(request: Request): void {
+    assert(!this.#hasEnded, 'a line that has ended gets no request');
     if (request.ifAvailable && this.#isTakenHere(request.mode)) return request.decline();
     this.waiting.add(request);
     if (this.waiting.size <= WAITING_ENTRIES_MAX) this.poke();
@@ -135,6 +159,7 @@ export class Line {
 
   /** Never rejects. */
   async round(client: Client): Promise<void> {
+    assert(!this.#isInRound, 'the rounds of a line do not overlap');
     this.#isInRound = true;
     this.#needsRound = false;
     const mayClaim = this.#client === undefined && this.waiting.size === 1 && this.#directory.isSmall && !this.isContended;
@@ -158,6 +183,7 @@ export class Line {
       this.#needsRound = mayPass;
     }
     this.#isInRound = false;
+    this.#announceRoundEnd();
     if (!this.#endIfEmpty() && this.#needsRound) this.#owner.needsRound();
   }
 
@@ -267,7 +293,10 @@ export class Line {
   }
 
   #grant(request: Request): void {
-    const entry = request.entry as OwnEntry;
+    const { entry } = request;
+    const [other] = this.#holders.keys();
+    assert(entry !== undefined && this.waiting.has(request), 'a request is granted once, and only with an entry');
+    assert(other === undefined || (other.mode === 'shared' && request.mode === 'shared'), 'only shared requests hold a lock together');
     const settle = (): void => {
       holder.settling = undefined;
       if (request.hasWaited === true) this.#directory.stamp(entry);
@@ -321,14 +350,20 @@ export class Line {
   }
 
   #endIfEmpty(): boolean {
-    if (!this.#isEmpty) return false;
+    if (this.#hasEnded || !this.#isEmpty) return this.#hasEnded;
     if (this.#client !== undefined) this.#directory.remove(this.#client);
     this.#end();
     return true;
   }
 
   #end(): void {
+    this.#hasEnded = true;
     this.#watches?.clear();
+    this.#announceRoundEnd();
     this.#owner.onEmpty();
+  }
+
+  #announceRoundEnd(): void {
+    for (const resolve of this.#onRoundEnd?.splice(0) ?? []) resolve();
   }
 }

@@ -1,5 +1,6 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
 import { checkBoolean, checkFunction, checkOption, formatSessionId } from '@quorate/protocol/internal';
+import { unlessAborted } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';
@@ -48,7 +49,7 @@ export interface LockManager {
   request<T>(name: string, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;
   request<T>(name: string, options: LockRequestOptions & { ifAvailable?: false }, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;
   request<T>(name: string, options: LockRequestOptions, callback: (lock: HeldLock | null) => T): Promise<Awaited<T>>;
-  /** Returns who holds and who waits, in all instances. */
+  /** Returns who holds and who waits in all instances, with every earlier request of this one. */
   query(options?: LockQueryOptions): Promise<LockSnapshot>;
 }
 
@@ -97,16 +98,20 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     checkOptions('locks.query', options, ['name', 'signal']);
     const { name } = options;
     if (name !== undefined) checkName('a lock', name);
-    const sightings = await telemetry.observe('lock.query', name, () =>
-      sessions.run((client, signal) => readEntries(client, table.path, name, signal), options.signal),
+    const { waiters, sightings } = await telemetry.observe('lock.query', name, () =>
+      sessions.run(async (client, signal) => {
+        const waiters = await unlessAborted(table.untilEntered(name), { signal });
+        return { waiters, sightings: await readEntries(client, table.path, name, signal) };
+      }, options.signal),
     );
     const snapshot: LockSnapshot = { held: [], pending: [] };
     for (const { info, isHolder } of sightings) snapshot[isHolder ? 'held' : 'pending'].push(info);
     const seen = new Set(sightings.map(({ path }) => path));
     const clientId = formatSessionId(sessions.client.sessionId);
-    for (const [lock, { mode, entry, madeAtMs }] of table.waiting())
-      if ((name ?? lock) === lock && !seen.has(entry?.path ?? ''))
-        snapshot.pending.push({ name: lock, mode, clientId, ...instance, since: dateOf(madeAtMs) });
+    // A waiter that the servers did not show was pending then, even if it holds the lock by now.
+    for (const { name: lock, line, request } of waiters)
+      if (line.has(request) && !seen.has(request.entry?.path ?? ''))
+        snapshot.pending.push({ name: lock, mode: request.mode, clientId, ...instance, since: dateOf(request.madeAtMs) });
     return snapshot;
   }
 

@@ -1,5 +1,6 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
 import { bindContext, inRootContext } from '@quorate/ports/internal';
+import { assert } from '@quorate/protocol';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
@@ -30,6 +31,13 @@ export interface Grant {
    * this process with the next request, because no other instance is known to wait.
    */
   release(): boolean;
+}
+
+/** A request that was waiting at some time. Its line knows whether it has ended since. */
+export interface Waiter {
+  readonly name: string;
+  readonly line: Pick<Line, 'has'>;
+  readonly request: Request;
 }
 
 export class LockTable {
@@ -66,9 +74,15 @@ export class LockTable {
     return { held: this.#held, waiting: this.#waiting };
   }
 
-  /** Returns the waiting requests of this instance, each with the name of its lock. */
-  *waiting(): Generator<[string, Request]> {
-    for (const [name, line] of this.#lines) for (const request of line.waiting) yield [name, request];
+  /**
+   * Waits until the requests so far have their entries. Returns those that still wait.
+   *
+   * @param name the only lock that matters; all locks if undefined.
+   */
+  async untilEntered(name: string | undefined): Promise<Waiter[]> {
+    const lines = [...this.#lines].filter(([lock]) => (name ?? lock) === lock);
+    await Promise.all(lines.map(([, line]) => line.untilEntered()));
+    return lines.flatMap(([lock, line]) => Array.from(line.waiting, (request) => ({ name: lock, line, request })));
   }
 
   /**
@@ -97,11 +111,12 @@ export class LockTable {
         const { mode, ifAvailable, signal } = wish;
         const madeAtMs = this.#context.sessions.clock.wallNow();
         const request: Request = { mode, ifAvailable, madeAtMs, inContext, grant, decline: () => resolve(undefined), fail: reject };
+        line.add(request);
+        // The signal of another hold may abort by being read, so the request is in its line first.
         stopListening = onAbort(signal, (reason) => {
           line.remove(request);
           reject(reason);
         });
-        line.add(request);
       });
     } finally {
       this.#waiting--;
@@ -128,6 +143,7 @@ export class LockTable {
   #grant(line: Line, request: Request, entry: OwnEntry): Grant {
     const task = this.#context.tasks.begin(entry.client);
     const release = (): boolean => {
+      assert(this.#held > 0, 'a lock that is released was counted as held');
       this.#held--;
       task.end();
       line.remove(request);
@@ -147,6 +163,7 @@ export class LockTable {
         this.#sendAtEndOfTurn();
       },
       onEmpty: () => {
+        assert(this.#lines.get(name) === line, 'a lock has one line at a time');
         this.#lines.delete(name);
         this.#due.delete(line);
       },

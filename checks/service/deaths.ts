@@ -12,7 +12,7 @@ import { Fleet, type Instance, type Launch, type Setting } from './fleet.ts';
 import { nowMs } from './journal.ts';
 
 const LONG_MS = 3_600_000;
-const SHORT_MS = 2_000;
+const SHORT_MS = 4_000;
 const LONG_SESSION = { SESSION_TIMEOUT_MS: String(LONG_MS) };
 const SHORT_SESSION = { SESSION_TIMEOUT_MS: String(SHORT_MS) };
 

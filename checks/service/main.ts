@@ -3,7 +3,7 @@
  *
  *     --only NAME   one of everywhere, pm2, cluster, watch, blocked, hand-over, deaths and
  *                   deaths-beside, which builds 0.3.0
- *     --short       runs everywhere, pm2, deaths and a shorter block, at the same time
+ *     --short       runs everywhere, pm2 and a shorter block at the same time, and then deaths
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
@@ -32,8 +32,10 @@ await command(async () => {
     throw new RangeError(`--only must be one of ${Object.keys(SCENARIOS).join(', ')}, not "${only}"`);
   await inTemporaryFolder(async (folder) => {
     const setting = { folder, isShort: short, program: await bundle(new URL('./instance.ts', import.meta.url), { folder }) };
-    if (short && only === undefined) await Promise.all([tryEverywhere(setting), tryPm2(setting), tryBlocking(setting), tryDeaths(setting)]);
-    else for (const [name, scenario] of Object.entries(SCENARIOS)) if (name === (only ?? name)) await scenario(setting);
+    if (short && only === undefined) {
+      await Promise.all([tryEverywhere(setting), tryPm2(setting), tryBlocking(setting)]);
+      await tryDeaths(setting);
+    } else for (const [name, scenario] of Object.entries(SCENARIOS)) if (name === (only ?? name)) await scenario(setting);
   });
   return true;
 });

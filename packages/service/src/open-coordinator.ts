@@ -17,7 +17,7 @@ import { Schedules } from './cron/schedules.js';
 import { safeLogger } from './logger.js';
 import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
 import { openPlace, type Where } from './places/open-place.js';
-import { TaskScopes } from './scopes.js';
+import { taskScopes } from './scopes.js';
 import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
@@ -86,7 +86,7 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
-      scopes: new TaskScopes(),
+      scopes: taskScopes,
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
       atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,

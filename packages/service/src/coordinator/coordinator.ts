@@ -92,6 +92,13 @@ export class Coordinator implements AsyncDisposable {
     return { blueprint: () => sessions.client.blueprint, root, logger, ended: sessions.ended };
   }
 
+  /** @internal Returns the wall time of the ensemble's leader. It costs a write. */
+  async serversNow(signal: AbortSignal): Promise<number> {
+    const { sessions, root } = this.#context;
+    const touch = (client: Client, either: AbortSignal) => client.setData(joinPath(root, 'values'), '', { signal: either });
+    return (await sessions.run(touch, signal)).mtime;
+  }
+
   /**
    * Runs a task at most once for each time of a cron expression, in one of the instances that
    * schedule it. Two runs never overlap. Errors of the task go to the logger.

@@ -75,7 +75,15 @@ export class ScheduledJob implements Job, Stepper {
   readonly #store: JobStore;
   readonly #history: HistoryKeeper;
   readonly #planner: JobPlanner;
-  readonly #wake = (): void => this.#host.steps.add(this);
+  readonly #wake = (): void => {
+    this.#isUnchanged = false;
+    this.#host.steps.add(this);
+  };
+  /** The record by which the job waits, which need not be read again until its watch fires. */
+  #waitingOn: StoredJob | undefined;
+  #isUnchanged = false;
+  /** A step that the history lacks. Its turn comes after the other jobs that are due. */
+  #unkept: { readonly before: StoredJob; readonly written: JobRecord } | undefined;
   /** The end of the job that this one replaces. Two of one session would share a marker's name. */
   #former: Promise<void> | undefined;
   /** Ends the waits of the look that is under way. */
@@ -178,7 +186,8 @@ export class ScheduledJob implements Job, Stepper {
 
   async #look(client: Client, queuedMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = client;
-    const stored = await this.#store.read(client, signal, this.#wake);
+    await this.#catchUpHistory();
+    const stored = await this.#read(client, signal);
     if (stored === undefined) {
       await this.#store.create(client, this.#planner.firstRecord(clock.wallNow()), signal);
       return this.#wake();
@@ -194,7 +203,16 @@ export class ScheduledJob implements Job, Stepper {
     if (move.type === 'write') return this.#write(client, { ...stored, record }, move);
     if (move.notice?.type !== this.#told) this.#tell(move.notice);
     this.#told = move.notice?.type;
+    this.#waitingOn = stored;
     this.#waitUntil(move.untilMs);
+  }
+
+  async #read(client: Client, signal: AbortSignal): Promise<StoredJob | undefined> {
+    const known = this.#waitingOn;
+    this.#waitingOn = undefined;
+    if (this.#isUnchanged && known?.connection.aborted === false) return known;
+    this.#isUnchanged = true;
+    return this.#store.read(client, signal, this.#wake);
   }
 
   async #write(client: Client, before: StoredJob, { record, notice }: Extract<Move, { type: 'write' }>): Promise<void> {
@@ -259,8 +277,16 @@ export class ScheduledJob implements Job, Stepper {
   }
 
   /** Adds a step to the history, and the one before, whose writer may have died too early. */
-  async #keep({ record, stat }: StoredJob, written: JobRecord): Promise<void> {
-    await this.#host.context.sessions.run((client, ended) => this.#history.keep(client, stat, [record, written], ended));
+  async #keep(before: StoredJob, written: JobRecord): Promise<void> {
+    this.#unkept = { before, written };
+    if (!this.#host.steps.isCrowded) await this.#catchUpHistory();
+  }
+
+  async #catchUpHistory(): Promise<void> {
+    if (this.#unkept === undefined) return;
+    const { before, written } = this.#unkept;
+    this.#unkept = undefined;
+    await this.#host.context.sessions.run((client, ended) => this.#history.keep(client, before.stat, [before.record, written], ended));
   }
 
   #waitUntil(ms: number): void {

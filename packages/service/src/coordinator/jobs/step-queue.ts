@@ -44,6 +44,11 @@ export class StepQueue {
     this.#clock = clock;
   }
 
+  /** True if steps wait for their turn. */
+  get isCrowded(): boolean {
+    return this.#ordinary.length > 0;
+  }
+
   add(stepper: Stepper): void {
     if (this.#busy.has(stepper)) this.#busy.set(stepper, true);
     else if (stepper.isUrgent) this.#push(this.#urgent, [stepper]);

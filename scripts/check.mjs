@@ -30,6 +30,7 @@ const GROUPS = {
     'machine-faults': { shows: 'a replicated machine stays correct under faults' },
     recipes: { shows: 'every recipe keeps its guarantees', needs: `for --apache: ${APACHE}` },
     coordinator: { shows: 'a service runs no job twice, has no two holders, and recovers' },
+    lives: { shows: 'jobs and values live through years of releases, outages, summer time and wrong clocks' },
     'gone-back': { shows: 'no call resolves without its effect if the store goes back or is replaced' },
     model: { shows: 'Zab is safe in every interleaving of small ensembles' },
     storage: { shows: 'a store survives or reports lost power, flipped bits and failing calls' },

@@ -1,0 +1,160 @@
+/** One instance of a service, whose tasks do what people's tasks do. */
+import { Client } from '@quorate/client';
+import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
+import { type Coordinator, type Job, type JobRun, openCoordinator, type Value } from '@quorate/service';
+import { iso, type Line, type Run, type Scheduling } from './chronicle.ts';
+import { MINUTE_MS } from './cron-oracle.ts';
+import { Process } from './process.ts';
+import { type Counters, type Release, schemaOf } from './releases.ts';
+import { EXPIRY_MS, SESSION_MS, type World } from './world.ts';
+
+const MINE = new Error('the task fails on purpose');
+
+/** The errors that a life may log: a lost session, and a run that has used up its attempts. */
+const EXPECTED = /has given up|session/;
+
+export class Instance {
+  readonly release: Release;
+  readonly process: Process;
+  /** True if its tasks simply return. */
+  readonly #isTame: boolean;
+  readonly #world: World;
+  readonly #name: string;
+  readonly #schedulings: Scheduling[] = [];
+  readonly #runs = new Set<Run>();
+  #coordinator!: Coordinator;
+  #value!: Value<Counters>;
+  #isClosing = false;
+
+  constructor(world: World, name: string, release: Release, isTame: boolean) {
+    this.#isTame = isTame;
+    this.#world = world;
+    this.#name = name;
+    this.release = release;
+    this.process = new Process(world);
+  }
+
+  async start(): Promise<void> {
+    const { chronicle, random } = this.#world;
+    const { process, release } = this;
+    const log = (fields: Line['fields'], message: string): void => {
+      chronicle.log.push({ fields, message });
+      chronicle.note(`${this.#name} logs: ${message}`);
+    };
+    const error = (fields: { err?: unknown }, message: string): void => {
+      if (fields.err === MINE) return;
+      log(fields as Line['fields'], message);
+      if (!EXPECTED.test(message)) chronicle.fail('NoErrors', `${message}: ${(fields.err as Error | undefined)?.stack}`);
+    };
+    const connect = (): Promise<Client> =>
+      Client.connect({ connector: process.connector(), clock: process, random, sessionTimeoutMs: SESSION_MS });
+    this.#coordinator = await openCoordinator({ connect }, { logger: { info: log, warn: log, error } });
+    this.#value = await this.#coordinator.value('counters', schemaOf(release), { initial: {} });
+    chronicle.note(`${this.#name} starts with release ${release.number}`);
+    for (const [job, spec] of release.jobs) {
+      const scheduling: Scheduling = { job, spec, fromMs: process.trueMs, toMs: Infinity };
+      const options = { timeZone: spec.timeZone, catchUp: job.catchUp, rerun: job.rerun };
+      const handle: Job = this.#coordinator.job(job.name, spec.expression, options, (run) => this.#run(run, scheduling, handle));
+      this.#schedulings.push(scheduling);
+      chronicle.schedulings.push(scheduling);
+    }
+    const leadership = this.#coordinator.lead('leader', async ({ signal }) => {
+      await this.#sleep(randomBelow(random, 60 * MINUTE_MS), signal);
+      if (!signal.aborted) await this.#expectToEnd('stop() of a leader', leadership.stop());
+    });
+  }
+
+  /** Adds one to a counter that this release knows. */
+  async add(): Promise<void> {
+    const { chronicle, random } = this.#world;
+    const field = pick(random, this.release.fields);
+    const count = chronicle.additions.get(field) ?? { done: 0, unsure: 0 };
+    chronicle.additions.set(field, count);
+    count.unsure++;
+    await this.#value.update((now) => ({ ...now, [field]: (now[field] ?? 0) + 1 }));
+    count.unsure--;
+    count.done++;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    this.#end('closes');
+    await this.#coordinator.close();
+    this.#die('closed', 0);
+  }
+
+  kill(): void {
+    this.#end('is killed');
+    this.#die('killed', EXPIRY_MS);
+  }
+
+  /** Stops the process for a time, as a debugger or a long computation does. */
+  block(ms: number, run?: Run): void {
+    const { chronicle, nowMs } = this.#world;
+    chronicle.note(`${this.#name} blocks for ${ms} ms`);
+    this.process.block(ms);
+    chronicle.troubles.push({ fromMs: nowMs, toMs: this.process.trueMs, ...(run && { run }) });
+  }
+
+  #end(how: string): void {
+    this.#world.chronicle.note(`${this.#name} ${how}`);
+    for (const scheduling of this.#schedulings) scheduling.toMs = Math.min(scheduling.toMs, this.#world.nowMs);
+  }
+
+  #die(end: Run['end'], heldMs: number): void {
+    this.process.kill();
+    for (const run of this.#runs) Object.assign(run, { end, toMs: this.#world.nowMs + heldMs });
+    this.#runs.clear();
+  }
+
+  async #run(given: JobRun, scheduling: Scheduling, handle: Job): Promise<void> {
+    const { chronicle, random } = this.#world;
+    const { job } = scheduling;
+    const { skewMs, trueMs } = this.process;
+    const run: Run = { job, scheduledAtMs: given.scheduledAt.getTime(), attempt: given.attempt, skewMs, fromMs: trueMs, toMs: Infinity };
+    chronicle.note(`${this.#name} runs "${job.name}" for ${iso(run.scheduledAtMs)}, attempt ${run.attempt}`);
+    chronicle.runs.push(run);
+    this.#runs.add(run);
+    const isBacklog = job.catchUp === 'all' && run.attempt === 1 && this.process.wallNow() - run.scheduledAtMs > MINUTE_MS;
+    try {
+      if (!this.#isTame && !isBacklog && oneIn(random, job.oddOneIn)) await this.#misbehave(given, run, scheduling, handle);
+      run.end ??= 'returned';
+    } catch (error) {
+      run.end ??= error === MINE ? 'threw' : this.#isClosing ? 'closed' : 'aborted';
+      throw error;
+    } finally {
+      if (this.#runs.delete(run)) run.toMs = this.process.trueMs;
+    }
+  }
+
+  async #misbehave(given: JobRun, run: Run, scheduling: Scheduling, handle: Job): Promise<void> {
+    const { random } = this.#world;
+    const longMs = randomBelow(random, 2 ** randomBelow(random, 21));
+    const way = pick(random, ['throw', 'work', 'work', 'hang', 'save', 'block', 'stop'] as const);
+    if (way === 'throw') throw MINE;
+    if (way === 'block') return this.block(randomBelow(random, pick(random, [SESSION_MS / 1.6, 2 * SESSION_MS].map(Math.floor))), run);
+    if (way === 'stop') {
+      if (!oneIn(random, 4)) return;
+      await this.#sleep(100);
+      scheduling.toMs = Math.min(scheduling.toMs, this.#world.nowMs);
+      return this.#expectToEnd('stop() of a job', handle.stop());
+    }
+    const signals = way === 'save' ? [given.signal, given.stopping] : [given.signal];
+    await this.#sleep(way === 'work' ? longMs : 20 * MINUTE_MS, ...signals);
+    for (const signal of signals) signal.throwIfAborted();
+  }
+
+  async #expectToEnd(what: string, call: Promise<void>): Promise<void> {
+    const timer = this.process.setTimer(0, () => this.#world.chronicle.fail('StopEnds', `${what} waits for the task that has called it`));
+    await call;
+    timer.cancel();
+  }
+
+  #sleep(ms: number, ...signals: AbortSignal[]): Promise<void> {
+    return new Promise((resolve) => {
+      this.process.setTimer(ms, resolve);
+      if (signals.some(({ aborted }) => aborted)) resolve();
+      for (const signal of signals) signal.addEventListener('abort', () => resolve());
+    });
+  }
+}

@@ -1,0 +1,203 @@
+/** The life of a service: releases, weekends, summer time, wrong clocks and accidents. */
+import { Client } from '@quorate/client';
+import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
+import { type Chronicle, iso, Violated } from './chronicle.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from './cron-oracle.ts';
+import { Instance } from './instance.ts';
+import { type Ending, judge } from './judge.ts';
+import { firstRelease, nextRelease, type Release } from './releases.ts';
+import { EXPIRY_MS, World } from './world.ts';
+
+const EPISODES = 8;
+const YEAR_MS = 366 * DAY_MS;
+
+export interface Outcome {
+  readonly violation: { readonly property: string; readonly message: string } | undefined;
+  readonly chronicle: Chronicle;
+  /** The number of times that had to run at once, and have. */
+  readonly owed: number;
+}
+
+export async function live(seed: number): Promise<Outcome> {
+  await using world = new World(seed);
+  const { chronicle } = world;
+  try {
+    const ending = await new Life(world).play();
+    return { violation: undefined, chronicle, owed: judge(chronicle, ending) };
+  } catch (error) {
+    if (!(error instanceof Violated)) throw error;
+    return { violation: { property: error.property, message: error.message }, chronicle, owed: 0 };
+  }
+}
+
+class Life {
+  readonly #world: World;
+  readonly #timeZone: string;
+  readonly #size: number;
+  readonly #instances: Instance[] = [];
+  #release: Release;
+  #started = 0;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#timeZone = pick(world.random, ZONES);
+    this.#size = 1 + randomBelow(world.random, 3);
+    this.#release = firstRelease(world.random, this.#timeZone);
+  }
+
+  async play(): Promise<Ending> {
+    const world = this.#world;
+    const { random } = world;
+    world.leap(Date.UTC(2025, 0, 1) + randomBelow(random, YEAR_MS / 1_000) * 1_000 + 1 + randomBelow(random, 999));
+    await world.start();
+    world.cutsOneIn = pick(random, [10, 100, 2 ** 31]);
+    await this.#fill();
+    const episodes = [this.#rollOut, this.#rollOut, this.#switchOff, this.#changeClocks, this.#wrongClock, this.#accident, this.#accident];
+    for (let count = 0; count < EPISODES; count++) {
+      await this.#serve(5 * MINUTE_MS + this.#duration(30 * MINUTE_MS));
+      await pick(random, episodes).call(this);
+    }
+    return this.#end();
+  }
+
+  /** Replaces the instances one by one. A canary may stay for a while, and may be rolled back. */
+  async #rollOut(): Promise<void> {
+    const { random, chronicle } = this.#world;
+    const before = this.#release;
+    this.#release = nextRelease(random, before, this.#timeZone);
+    const jobs = [...this.#release.jobs].slice(0, 8).map(([{ name }, spec]) => `${name}: ${spec.expression} in ${spec.timeZone}`);
+    chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
+    if (oneIn(random, 3)) {
+      const canary = await this.#start();
+      await this.#serve(this.#duration(HOUR_MS));
+      if (oneIn(random, 2)) {
+        this.#release = before;
+        return this.#stop(canary);
+      }
+    }
+    const isSurge = oneIn(random, 2);
+    for (const old of [...this.#instances]) {
+      if (isSurge) await this.#start();
+      await this.#stop(old);
+      await this.#serve(this.#duration(MINUTE_MS));
+      await this.#fill();
+    }
+    while (this.#instances.length > this.#size) await this.#stop(this.#instances[0] as Instance);
+  }
+
+  /** Switches the service off for a second or a year, and perhaps changes it meanwhile. */
+  async #switchOff(offMs = this.#duration(YEAR_MS)): Promise<void> {
+    const world = this.#world;
+    const untilMs = world.nowMs + offMs;
+    for (const instance of [...this.#instances]) await this.#stop(instance);
+    await world.pass(Math.min(offMs, EXPIRY_MS));
+    world.leap(Math.max(0, untilMs - world.nowMs));
+    if (oneIn(world.random, 3)) this.#release = nextRelease(world.random, this.#release, this.#timeZone);
+    await this.#fill();
+  }
+
+  async #changeClocks(): Promise<void> {
+    const { nowMs, random, chronicle } = this.#world;
+    const changeMs = nextChange(this.#timeZone, nowMs + 3 * HOUR_MS);
+    if (changeMs === undefined) return this.#switchOff(7 * DAY_MS);
+    await this.#switchOff(changeMs - nowMs - 5 * MINUTE_MS - randomBelow(random, 70 * MINUTE_MS));
+    chronicle.note(`${this.#timeZone} changes its clocks at ${iso(changeMs)}`);
+    await this.#serve(changeMs + 65 * MINUTE_MS - this.#world.nowMs);
+  }
+
+  /** Sets the clock of an instance, of all, or of the whole machine wrong for a while. */
+  async #wrongClock(): Promise<void> {
+    const world = this.#world;
+    const { random, chronicle, nowMs: fromMs } = world;
+    const sizeMs = oneIn(random, 2) ? 2 * DAY_MS + this.#duration(YEAR_MS) : this.#duration(DAY_MS);
+    const skewMs = oneIn(random, 4) ? -sizeMs : sizeMs;
+    const includesServer = oneIn(random, 3);
+    const wrong = includesServer || oneIn(random, 2) ? [...this.#instances] : [pick(random, this.#instances)];
+    chronicle.note(`the clocks of ${wrong.length} instances${includesServer ? ' and the server' : ''} go wrong by ${skewMs} ms`);
+    for (const { process } of wrong) process.skewMs = skewMs;
+    if (includesServer) world.serverSkewMs = skewMs;
+    await this.#serve(this.#duration(20 * MINUTE_MS));
+    world.serverSkewMs = 0;
+    for (const instance of wrong) {
+      if (oneIn(random, 3)) await this.#stop(instance);
+      instance.process.skewMs = 0;
+    }
+    chronicle.note('the clocks are right');
+    chronicle.wrongClocks.push({ fromMs, toMs: world.nowMs, skewMs, includesServer });
+    await this.#fill();
+  }
+
+  async #accident(): Promise<void> {
+    const world = this.#world;
+    const { random, chronicle, ensemble, nowMs: fromMs } = world;
+    const kind = pick(random, ['crashes', 'stall', 'outage'] as const);
+    if (kind === 'stall') return pick(random, this.#instances).block(this.#duration(5 * MINUTE_MS));
+    if (kind === 'crashes') {
+      for (let left = 1 + randomBelow(random, 5); left > 0; left--) {
+        for (const instance of oneIn(random, 2) ? this.#instances.splice(0) : this.#instances.splice(0, 1)) instance.kill();
+        await this.#fill();
+        await this.#serve(this.#duration(4 * MINUTE_MS));
+      }
+      return;
+    }
+    chronicle.note('the server is down');
+    ensemble.crash(1);
+    await world.pass(this.#duration(10 * MINUTE_MS));
+    if (oneIn(random, 3)) world.leap(this.#duration(YEAR_MS));
+    ensemble.restart(1);
+    await world.settle(ensemble.ready());
+    chronicle.note('the server is up');
+    chronicle.troubles.push({ fromMs, toMs: world.nowMs });
+  }
+
+  /** Lets a tame instance finish what is open, and reads the store. */
+  async #end(): Promise<Ending> {
+    const world = this.#world;
+    world.cutsOneIn = 2 ** 31;
+    await world.pass(5 * MINUTE_MS);
+    for (const instance of [...this.#instances]) await this.#stop(instance);
+    const last = await this.#start({ isTame: true });
+    await world.pass(5 * MINUTE_MS);
+    const endMs = world.nowMs;
+    await world.settle(last.close());
+    const client = await world.settle(Client.connect({ connector: world.ensemble.connector(), clock: world.clock, random: world.random }));
+    const read = async (path: string) => JSON.parse(String((await world.settle(client.getData(`/quorate/${path}`))).data));
+    const records: Ending['records'] = new Map();
+    for (const job of this.#release.jobs.keys()) records.set(job, await read(`jobs/${encodeURIComponent(job.name)}`));
+    return { endMs, records, counters: await read('values/counters') };
+  }
+
+  /** Lets time pass, in which an instance changes the shared value. */
+  async #serve(ms: number): Promise<void> {
+    const { random } = this.#world;
+    // The addition counts as unsure if it fails.
+    if (this.#instances.length > 0)
+      pick(random, this.#instances)
+        .add()
+        .catch(() => {});
+    await this.#world.pass(ms);
+  }
+
+  async #fill(): Promise<void> {
+    while (this.#instances.length < this.#size) await this.#start();
+  }
+
+  async #start({ isTame = false } = {}): Promise<Instance> {
+    const instance = new Instance(this.#world, `instance ${++this.#started}`, this.#release, isTame);
+    await this.#world.settle(instance.start());
+    this.#instances.push(instance);
+    await this.#world.pass(1);
+    return instance;
+  }
+
+  async #stop(instance: Instance): Promise<void> {
+    this.#instances.splice(this.#instances.indexOf(instance), 1);
+    if (oneIn(this.#world.random, 6)) instance.kill();
+    else await this.#world.settle(instance.close());
+  }
+
+  /** Returns a time from a second up to a limit. Each magnitude is as likely as any other. */
+  #duration(msMax: number): number {
+    return Math.round(1_000 * (msMax / 1_000) ** (randomBelow(this.#world.random, 1_001) / 1_000));
+  }
+}

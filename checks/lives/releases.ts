@@ -1,0 +1,52 @@
+/** The code of a service, which each release changes: its jobs, and the schema of its value. */
+import type { StandardSchema } from '@quorate/client';
+import { oneIn, pick, type Random, randomBelow } from '@quorate/ports/internal';
+import type { JobKind } from './chronicle.ts';
+import { drawSpec, type Spec, ZONES } from './cron-oracle.ts';
+
+export interface Release {
+  readonly number: number;
+  readonly jobs: ReadonlyMap<JobKind, Spec>;
+  /** The counters of the shared value that it knows. */
+  readonly fields: readonly string[];
+}
+
+export type Counters = Record<string, number>;
+
+export function firstRelease(random: Random, timeZone: string): Release {
+  const jobs = Array.from({ length: 2 + randomBelow(random, 4) }, (_, index) => drawJob(random, `job 0.${index}`, timeZone));
+  const tenants = Array.from({ length: oneIn(random, 20) ? 2 ** randomBelow(random, 9) : 0 }, (_, index): [JobKind, Spec] => [
+    { name: `tenant ${index}`, catchUp: false, rerun: false, oddOneIn: 2 ** 31 },
+    drawSpec(random, timeZone, 'sparse'),
+  ]);
+  return { number: 0, jobs: new Map([...jobs, ...tenants]), fields: ['field 0'] };
+}
+
+export function nextRelease(random: Random, { number, jobs, fields }: Release, timeZone: string): Release {
+  const next = new Map(jobs);
+  const some = (): JobKind => pick(random, [...next.keys()].slice(0, 8));
+  if (!oneIn(random, 4)) {
+    const job = some();
+    next.set(job, specFor(random, job, timeZone));
+  }
+  if (oneIn(random, 3)) next.set(...drawJob(random, `job ${number + 1}`, timeZone));
+  if (oneIn(random, 4) && next.size > 1) next.delete(some());
+  return { number: number + 1, jobs: next, fields: [...fields.slice(oneIn(random, 3) ? 1 : 0), `field ${number + 1}`] };
+}
+
+/** Returns a schema that strips the fields which a release does not know, as Zod's do. */
+export function schemaOf({ fields }: Release): StandardSchema<Counters, Counters> {
+  const validate = (value: unknown) => ({ value: Object.fromEntries(fields.map((field) => [field, Object(value)[field] ?? 0])) });
+  return { '~standard': { version: 1, vendor: 'checks', validate } };
+}
+
+function drawJob(random: Random, name: string, timeZone: string): [JobKind, Spec] {
+  const catchUp = pick(random, [false, false, false, true, true, 'all'] as const);
+  const job = { name, catchUp, rerun: oneIn(random, 2), oddOneIn: pick(random, [1, 4, 30, 2 ** 31]) };
+  return [job, specFor(random, job, timeZone)];
+}
+
+function specFor(random: Random, { catchUp }: JobKind, timeZone: string): Spec {
+  // A year of minutes would take too long to catch up.
+  return drawSpec(random, oneIn(random, 5) ? pick(random, ZONES) : timeZone, catchUp === 'all' ? 'sparse' : 'daily');
+}

@@ -28,7 +28,7 @@ export default defineConfig({
   esbuildOptions(options) {
     options.conditions = ['@quorate/source'];
   },
-  onSuccess: () => buildCommand('bench/dist'),
+  onSuccess: async () => void (await buildCommand('bench/dist')),
   clean: true,
   silent: true,
 });

@@ -9,7 +9,7 @@ import { sources } from './declarations.mjs';
  */
 export async function buildCommand(outdir) {
   const { build } = await import('esbuild');
-  await build({
+  const { metafile } = await build({
     entryPoints: ['packages/cli/src/bin.ts'],
     outdir,
     chunkNames: 'command/[name]-[hash]',
@@ -20,7 +20,9 @@ export async function buildCommand(outdir) {
     banner,
     loader: { '.cjs': 'copy' },
     splitting: true,
+    metafile: true,
     alias: sources,
     external: Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).dependencies),
   });
+  return metafile;
 }

@@ -9,18 +9,18 @@ import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
 import { filesIn, folders, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
 import { embedThread } from './embed-thread.mjs';
+import { writeNotices } from './notices.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
 rmSync('dist', { recursive: true, force: true });
-await buildCode();
-await buildCommand('dist/esm');
+await writeNotices('dist', [await buildCode(), await buildCommand('dist/esm')]);
 buildTypes();
 
 async function buildCode() {
   const { build, transform } = await import('esbuild');
   const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-  await build({
+  const { metafile } = await build({
     entryPoints: {
       ...Object.fromEntries(folders.map((name) => [name, `packages/${name}/src/index.ts`])),
       ...Object.fromEntries(subpaths.map(({ folder, name, source }) => [`${folder}-${name}`, source])),
@@ -34,6 +34,7 @@ async function buildCode() {
     loader: { '.cjs': 'copy' },
     plugins: [embedThread],
     splitting: true,
+    metafile: true,
     alias: sources,
     external: Object.keys({ ...dependencies, ...peerDependencies }),
   });
@@ -49,6 +50,7 @@ async function buildCode() {
     });
     writeFileSync(`dist/cjs/${file}`, code);
   }
+  return metafile;
 }
 
 /** Writes the declarations twice, because TypeScript infers ESM or CommonJS from the folder. */

@@ -7,6 +7,7 @@ import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
 import { folders, subpaths, withImports, withInternal, writeDeclarations } from './declarations.mjs';
 import { embedThread } from './embed-thread.mjs';
+import { writeNotices } from './notices.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
@@ -14,7 +15,6 @@ const declarations = 'node_modules/.cache/declarations';
 rmSync(declarations, { recursive: true, force: true });
 writeDeclarations(declarations);
 await Promise.all(folders.map(buildPackage));
-await buildCommand('packages/cli/dist');
 
 /** @param {string} folder */
 async function buildPackage(folder) {
@@ -38,9 +38,10 @@ async function buildPackage(folder) {
   rmSync(join(home, 'dist'), { recursive: true, force: true });
   const entryPoints = imported.map((name) => join(home, 'src', `${name}.ts`));
   const { metafile } = await build({ ...options, entryPoints, format: 'esm', splitting: true, metafile: true });
-  await build({
+  const common = await build({
     ...options,
     entryPoints,
+    metafile: true,
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     // Jest cannot run `import()` in CommonJS.
@@ -52,6 +53,8 @@ async function buildPackage(folder) {
     const { code } = await transform(`export { ${names} } from './internal.cjs';`, { format: 'cjs', platform: 'node' });
     writeFileSync(join(home, 'dist/index.cjs'), code);
   }
+  const command = folder === 'cli' ? [await buildCommand('packages/cli/dist')] : [];
+  await writeNotices(join(home, 'dist'), [metafile, common.metafile, ...command]);
   copyDeclarations(join(declarations, folder, 'src'), join(home, 'dist'), imported);
 }
 

@@ -21,7 +21,8 @@ run(join(root, 'scripts/prepare.mjs'));
 
 const stage = mkdtempSync(join(tmpdir(), 'quorate-tarball-'));
 try {
-  for (const path of ['dist/esm', 'dist/cjs', 'README.md', 'LICENSE']) cpSync(join(root, path), join(stage, path), { recursive: true });
+  for (const path of ['dist/esm', 'dist/cjs', 'dist/THIRD-PARTY-NOTICES.txt', 'README.md', 'LICENSE'])
+    cpSync(join(root, path), join(stage, path), { recursive: true });
   const manifest = { ...manifestIn('.'), version: manifestIn('packages/quorate').version };
   for (const field of ['scripts', 'devDependencies', 'private']) delete manifest[field];
   writeFileSync(join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);

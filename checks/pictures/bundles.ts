@@ -5,7 +5,7 @@
  * import would need a loader in every tool, and `Function.toString` has the helpers of bundlers.
  */
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { browserBundle } from '../harness/browser-bundle.ts';
 
 const TESTKIT = new URL('../../packages/testkit/', import.meta.url);
 
@@ -34,18 +34,11 @@ export async function playgroundPage(): Promise<string> {
 `;
 }
 
-async function bundleForBrowser(entry: string): Promise<string> {
-  const { outputFiles } = await build({
-    entryPoints: [fileURLToPath(new URL(`browser/${entry}`, TESTKIT))],
-    bundle: true,
-    write: false,
-    format: 'esm',
-    target: 'es2022',
+function bundleForBrowser(entry: string): Promise<string> {
+  return browserBundle(new URL(`browser/${entry}`, TESTKIT), {
     // Names are kept, so that stack traces stay readable.
     minifyWhitespace: true,
-    conditions: ['@quorate/source'],
     // The shell uses a few pure functions of @quorate/node. Tree shaking drops all the rest.
     external: ['node:*', 'jks-js', 'node-forge', 'prom-client', 'ws'],
   });
-  return outputFiles.map(({ text }) => text).join('');
 }

@@ -1,8 +1,13 @@
 // Tests what the build takes from other packages. The check `packages` reads the finished tarballs.
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { expect, test } from 'vitest';
-import { sharedThread } from '../../scripts/embed-thread.mjs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { embedThread, sharedThread } from '../../scripts/embed-thread.mjs';
+import { noticesOf } from '../../scripts/notices.mjs';
 
 const { dependencies, peerDependencies } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
 
@@ -13,4 +18,49 @@ test("the server's thread has no copy of a package that is installed with Quorat
   const loaded = Object.values(outputs).flatMap(({ imports }) => imports.map(({ path }) => path).filter((path) => !isBuiltin(path)));
   // A thread in a bundle must borrow each library that it uses. It never reads key stores.
   expect(loaded.sort()).toEqual(['jks-js', 'node-forge', 'prom-client', 'ws']);
+});
+
+describe('the notices of a build', () => {
+  async function noticesIn(folder: string, entry: string): Promise<Record<string, string>> {
+    const options = { absWorkingDir: folder, entryPoints: [entry], plugins: [embedThread] };
+    const { metafile } = await build({ ...options, bundle: true, format: 'esm', metafile: true, write: false });
+    return Object.fromEntries(await noticesOf([metafile], folder));
+  }
+
+  /** Returns a project that uses `@a/outer`, which uses `inner`. It imports `unused` in vain. */
+  function project(innerFiles: Record<string, string>): string {
+    const folder = mkdtempSync(join(tmpdir(), 'notices-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const write = (home: string, name: string, files: Record<string, string>): void => {
+      const manifest = JSON.stringify({ name, version: '1.2.3', license: 'MIT', sideEffects: false });
+      for (const [file, text] of Object.entries({ 'package.json': manifest, ...files })) {
+        mkdirSync(dirname(join(folder, home, file)), { recursive: true });
+        writeFileSync(join(folder, home, file), text);
+      }
+    };
+    write('.', 'ours', { 'main.js': "import { x } from 'unused'; export { outer } from '@a/outer';" });
+    write('node_modules/unused', 'unused', { 'index.js': 'export const x = 1;' });
+    write('node_modules/@a/outer', '@a/outer', { 'index.js': "import { y } from 'inner'; export const outer = y();", LICENSE: 'outer' });
+    write('node_modules/@a/outer/node_modules/inner', 'inner', { 'index.js': 'export const y = () => 2;', ...innerFiles });
+    return folder;
+  }
+
+  test('cover the packages that have code in the output, at any depth', async () => {
+    const folder = project({ 'Licence.md': 'inner\r\nterms\r\n', NOTICE: 'its notice' });
+    const expected = { '@a/outer 1.2.3 (MIT)': 'outer', 'inner 1.2.3 (MIT)': 'inner\nterms\n\nits notice' };
+    expect(await noticesIn(folder, 'main.js')).toEqual(expected);
+  });
+
+  test('are refused if a package has no licence file', async () => {
+    await expect(noticesIn(project({ NOTICE: 'no terms' }), 'main.js')).rejects.toThrow(/^inner .* has no licence file/);
+  });
+
+  test.each([
+    ['dashboard/src/http/generated-page.ts', ['diff', 'preact', 'uplot']],
+    ['service/src/places/thread-code.ts', ['@noble/hashes']],
+  ])('cover the code in the strings of %s', async (file, names) => {
+    const notices = await noticesIn(fileURLToPath(new URL('../../packages', import.meta.url)), `./${file}`);
+    expect(Object.keys(notices).map((title) => title.split(' ')[0])).toEqual(expect.arrayContaining(names));
+    for (const text of Object.values(notices)) expect(text).toMatch(/Copyright.*WARRANT/s);
+  });
 });

@@ -23,7 +23,7 @@ const stage = mkdtempSync(join(tmpdir(), 'quorate-tarball-'));
 try {
   for (const path of ['dist/esm', 'dist/cjs', 'dist/THIRD-PARTY-NOTICES.txt', 'README.md', 'LICENSE'])
     cpSync(join(root, path), join(stage, path), { recursive: true });
-  const manifest = { ...manifestIn('.'), version: manifestIn('packages/quorate').version };
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   for (const field of ['scripts', 'devDependencies', 'private']) delete manifest[field];
   writeFileSync(join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   runTool(stage, 'npm', ['pack', '--loglevel=error']);
@@ -33,9 +33,4 @@ try {
   console.log(target);
 } finally {
   rmSync(stage, { recursive: true, force: true });
-}
-
-/** @param {string} folder */
-function manifestIn(folder) {
-  return JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
 }

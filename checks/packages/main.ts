@@ -22,7 +22,7 @@ import { tryMachineGuide } from './machine-guide.ts';
 import { tryManagers } from './managers.ts';
 import { tryManual } from './manual.ts';
 import { checkNotices } from './notices.ts';
-import { install, sizeOf } from './project.ts';
+import { checkVersion, install, sizeOf } from './project.ts';
 import { tryReadme } from './readme.ts';
 import { type Runner, tryRunner } from './runners.ts';
 import { SERVICE_DEPENDENCIES, tryServices } from './services.ts';
@@ -73,7 +73,11 @@ async function tryAllTogether(packages: Packed): Promise<void> {
     { ...packages, '@types/node': '20', 'fast-check': '4', ...types },
     packages,
   );
-  for (const name of Object.keys(packages)) checkNotices(join(folder, 'node_modules', name));
+  const said = await run(folder, 'npx', '--no-install', 'quorate', '--version');
+  for (const name of Object.keys(packages)) {
+    checkVersion(join(folder, 'node_modules', name), said);
+    checkNotices(join(folder, 'node_modules', name));
+  }
   const names = JSON.stringify([...Object.keys(packages), '@quorate/testkit/fast-check']);
   await run(folder, process.execPath, '--input-type=module', '--eval', `for (const name of ${names}) await import(name);`);
   await run(folder, process.execPath, '--eval', `for (const name of ${names}) require(name);`);
@@ -99,7 +103,7 @@ async function tryConnectAlone(packages: Packed): Promise<void> {
 async function trySinglePackage(): Promise<void> {
   const tools = { webpack: '5', jest: '30', bun: '1' };
   const { folder, seconds } = await install(join(work, 'single'), { quorate: `file:${tarball}`, ...IMPORTED, ...tools });
-  await run(folder, 'npx', '--no-install', 'quorate', 'version');
+  checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   console.log(`The tarball has the licences of all that is built in: ${checkNotices(join(folder, 'node_modules/quorate')).join(', ')}.`);
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);

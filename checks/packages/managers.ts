@@ -4,7 +4,8 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'nod
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { run } from '../../scripts/run.ts';
-import { install } from './project.ts';
+import { checkNotices } from './notices.ts';
+import { checkVersion, install } from './project.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -35,7 +36,7 @@ const BUILDER = 'Yarn 1';
 /** Writes through an ensemble on TCP, and loads the parts that have dependencies. */
 const PROGRAM = `import { Ensemble } from 'quorate';
 import { connect, listen, startServer } from 'quorate/node';
-import 'quorate/service';
+import { openCoordinator } from 'quorate/service';
 
 const ensemble = await Ensemble.start({ servers: 3 });
 const listener = await listen(ensemble, { port: 0 });
@@ -44,6 +45,9 @@ await client.create('/config', 'blue');
 console.log((await client.getData('/config')).data.toString());
 const server = await startServer({ memory: true, client: { port: 0 }, webSocket: { port: 0 }, metrics: { port: 0 } });
 for (const part of [server, client, listener, ensemble]) await part.close();
+// The server's thread must find the libraries too. The closed listener has left a free port.
+const member = { name: 'shop', dataDir: 'data', listen: listener.address, members: [listener.address], founders: 1 };
+await (await openCoordinator({ join: { ...member, server: { webSocket: { port: 0 }, metrics: { port: 0 } } } })).close();
 `;
 
 interface Line {
@@ -90,7 +94,12 @@ export async function tryManagers(work: string, tarball: string, { alwaysBuild }
     await type(`nice -n 19 ${command.replaceAll('URL', `git+${pathToFileURL(repository).href}`).replaceAll('COMMIT', commit)}`);
     const seconds = Math.round((performance.now() - begun) / 1000);
     assert.match(await type(`${node} main.mjs`), /^blue$/m);
-    await type(node === 'node' ? 'node_modules/.bin/quorate version' : 'yarn quorate version');
+    const printed = await type(node === 'node' ? 'node_modules/.bin/quorate version' : 'yarn quorate version');
+    // Yarn 4 keeps the package in an archive.
+    if (node === 'node') {
+      checkVersion(join(project, 'node_modules/quorate'), printed);
+      checkNotices(join(project, 'node_modules/quorate'));
+    }
     console.log(`${manager} installs from ${source} in ${seconds} s, and the package works.`);
   }
 }

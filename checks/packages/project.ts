@@ -1,8 +1,10 @@
 /** Creates projects like a user's: empty folders in which packages are installed. */
+import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Packed } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
+import { versionOf } from '../../scripts/version.ts';
 
 export interface Project {
   readonly folder: string;
@@ -18,6 +20,11 @@ export async function install(folder: string, dependencies: Readonly<Record<stri
   const begun = performance.now();
   await run(folder, 'npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', '--loglevel=error');
   return { folder, seconds: Math.round((performance.now() - begun) / 1000) };
+}
+
+/** Asserts that a package's manifest has the version that `quorate --version` has printed. */
+export function checkVersion(packageFolder: string, printed: string): void {
+  assert.equal(/-quorate-(\S+),/.exec(printed)?.[1], versionOf(packageFolder), `the command and ${packageFolder} name one version`);
 }
 
 /** Returns how many packages are installed, and how large they are. */

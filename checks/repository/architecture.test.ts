@@ -8,7 +8,6 @@ const folders = Object.keys(packages);
 
 interface Manifest {
   readonly name: string;
-  readonly version: string;
   readonly exports: Readonly<Record<string, unknown>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly peerDependencies?: Readonly<Record<string, string>>;
@@ -73,10 +72,6 @@ describe('ARCHITECTURE.md, .config/architecture.js and packages/ agree', () => {
     const allowed = [...imports.map(npmName), ...libraries];
     expect(Object.keys({ ...dependencies, ...peerDependencies }).filter((dependency) => !allowed.includes(dependency))).toEqual([]);
     expect(readFileSync(join(root, 'packages', folder, 'tsconfig.json'), 'utf8')).toContain(`"../../.config/tsconfig.${kind}.json"`);
-  });
-
-  test('on one version for all', () => {
-    expect(new Set(folders.map((folder) => manifestOf(folder).version)).size).toBe(1);
   });
 
   test('on an order: a package imports only those above it in the table, so there is no cycle', () => {

@@ -9,11 +9,12 @@ import * as deployments from '../deployments/mutants.ts';
 import * as flood from '../flood/mutants.ts';
 import type { Mutant } from '../harness/mutant.ts';
 import { patchedFiles } from '../harness/patch.ts';
+import * as rules from '../rules/mutants.ts';
 import * as storage from '../storage/mutants.ts';
 import { MUTANTS } from './catalogue.ts';
 
 export const MUTANTS_OF_ALL_CHECKS: readonly Mutant[] = [
-  ...new Set([MUTANTS, crash.MUTANTS, crash.FLUSH_MUTANTS, flood.MUTANTS, storage.MUTANTS, deployments.MUTANTS].flat()),
+  ...new Set([MUTANTS, crash.MUTANTS, crash.FLUSH_MUTANTS, flood.MUTANTS, storage.MUTANTS, deployments.MUTANTS, rules.MUTANTS].flat()),
 ];
 
 const ROOT = resolve(import.meta.dirname, '../..');

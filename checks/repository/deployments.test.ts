@@ -1,10 +1,11 @@
-import type { Server } from '@quorate/server';
+import type { Server, Storage } from '@quorate/server';
 import { picture } from '@quorate/testkit';
 import { expect, test, vi } from 'vitest';
 import type { ONE_AT_A_TIME } from '../deployments/deployments.ts';
 import { CALM, drawHistory, OPERATIONS, type OperationName, play, shrink } from '../deployments/history.ts';
 import type { Pod } from '../deployments/pod.ts';
 import { Service } from '../deployments/service.ts';
+import { Volume } from '../deployments/volume.ts';
 import { World } from '../deployments/world.ts';
 
 test.each(Object.keys(OPERATIONS) as OperationName[])('a service gets through: %s', (name) => {
@@ -37,6 +38,33 @@ test('nobody is ready while a slow spare has yet to take an absent vote', () => 
   const asked = service.pods[0] as Pod;
   world.play(service.ask(asked));
   expect(asked.instance.config.voters).toContain(spare.instance.server?.sid);
+});
+
+test("a spare that answers, but cannot synchronize, gets no absent voter's vote until it has", () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const volume = new Volume();
+  let isStalled = true;
+  const open = volume.storage.bind(volume);
+  volume.storage = (clock, latencyMs) => {
+    const store = open(clock, latencyMs);
+    const saveCurrentEpoch: Storage['saveCurrentEpoch'] = (epoch, done) =>
+      isStalled ? void clock.setTimer(100, () => saveCurrentEpoch(epoch, done)) : store.saveCurrentEpoch(epoch, done);
+    return { ...store, saveCurrentEpoch };
+  };
+  const spare = service.start(random, { volume });
+  const { instance: leader } = voters.find(({ isLeading }) => isLeading) as Pod;
+  voters.find(({ isLeading }) => !isLeading)?.kill();
+  const before = leader.config.voters;
+  world.clock.advance(20_000);
+  const { sid } = spare.instance.server as Server;
+  expect(leader.directory.isPresent(volume.identity?.id ?? '')).toBe(true);
+  expect(leader.config).toMatchObject({ voters: before, observers: [sid] });
+  isStalled = false;
+  world.play(service.joined(spare));
+  expect(leader.config.voters).toContain(sid);
 });
 
 test('the leader closes the channel of a removed instance that does not close it', () => {

@@ -16,6 +16,7 @@ import type { Mutant } from '../harness/mutant.ts';
 import { inParallel } from '../harness/parallel.ts';
 import { checkThatAllFit, patchedFiles } from '../harness/patch.ts';
 import { MUTANTS, mutantOf } from '../mutants/catalogue.ts';
+import * as own from './mutants.ts';
 
 const JOBS_MAX = 2;
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -94,7 +95,8 @@ class Runner {
 
 const { values } = parseArgs({ options: { only: { type: 'string', multiple: true, default: [] } } });
 const ids = values.only.flatMap((list) => list.split(','));
-const mutants = (ids.length === 0 ? MUTANTS : ids.map(mutantOf)).filter(({ rule, test }) => (rule ?? test) !== undefined);
+const chosen = ids.map((id) => own.MUTANTS.find((mutant) => mutant.id === id) ?? mutantOf(id));
+const mutants = (ids.length === 0 ? [...MUTANTS, ...own.MUTANTS] : chosen).filter(({ rule, test }) => (rule ?? test) !== undefined);
 checkThatAllFit(mutants);
 
 const faults: string[] = [];

@@ -1,8 +1,9 @@
 /** The contract suites on a real directory, and locking between real processes. */
 
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LogStorage } from '@quorate/log';
@@ -11,6 +12,7 @@ import { type Disk, DiskError, type DiskFile, realClock } from '@quorate/ports';
 import { diskContract, storageContract } from '@quorate/testkit';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
+import { isLocked } from '../src/store/lock-probe.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-disk-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -75,13 +77,41 @@ describe('FileDisk', () => {
     expect(readFileSync(join(directory, 'a'))).toHaveLength(0);
   });
 
-  test('takes over the lock of a killed process', async () => {
-    const directory = nextPlace();
+  async function lockInChild(directory: string): Promise<ChildProcess> {
     const program = await bundle(new URL('support/lock-holder.ts', import.meta.url), { folder: root });
     const holder = spawn(process.execPath, [program, directory], { stdio: ['pipe', 'pipe', 'inherit'] });
     onTestFinished(() => void holder.kill('SIGKILL'));
     const [said] = (await once(holder.stdout, 'data')) as [Buffer];
     expect(said.toString()).toBe('locked\n');
+    return holder;
+  }
+
+  test('leaves the lock to a frozen process, however often it is asked for', async () => {
+    const directory = nextPlace();
+    const holder = await lockInChild(directory);
+    holder.kill('SIGSTOP');
+    // The kernel accepts probes for the frozen process, until its queue is full.
+    const expectLocked = async (): Promise<void> => {
+      expect(await lock(FileDisk.open(directory))).toMatchObject({ code: 'LOCKED' });
+      expect([await isLocked(directory), readdirSync(directory)]).toEqual([true, ['lock-1']]);
+    };
+    await expectLocked();
+    for (let isFull = false; !isFull; ) {
+      const probe = connect(join(directory, 'lock-1'));
+      isFull = await once(probe, 'connect').then(
+        () => false,
+        () => true,
+      );
+      probe.destroy();
+    }
+    await expectLocked();
+    holder.kill('SIGCONT');
+    await expectLocked();
+  });
+
+  test('takes over the lock of a killed process', async () => {
+    const directory = nextPlace();
+    const holder = await lockInChild(directory);
     const disk = FileDisk.open(directory);
     expect(await lock(disk)).toMatchObject({ code: 'LOCKED' });
     holder.kill('SIGKILL');

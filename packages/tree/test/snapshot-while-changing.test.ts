@@ -1,6 +1,6 @@
 import { finish, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol/internal';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';
 import { PieceReader } from '../src/internal.js';
@@ -54,7 +54,7 @@ test('a snapshot shows the tree as of its start, although txns are applied betwe
         expect(Uint8Array.from(one.got)).toEqual(one.expected);
       }
     }),
-    { numRuns: runs(100) },
+    { numRuns: runs(100), seed: 1 },
   );
 }, 30_000);
 
@@ -73,8 +73,29 @@ test('pages show the tree as of their start, although txns are applied between t
       }
       expect(finish(DataTree.readPages(new PieceReader([...got, ...pages]))).serialize()).toEqual(expected);
     }),
-    { numRuns: runs(100) },
+    { numRuns: runs(100), seed: 1 },
   );
+});
+
+// Only the first change after the start finds a page shared, so each kind of change must be first.
+describe.each<[string, Parameters<typeof apply>[1]]>([
+  ['a create in a freed row', { type: OpCode.create, path: '/new', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 3 }],
+  ['a first child', { type: OpCode.create, path: '/leaf/new', data: null, acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion: 1 }],
+  ['a delete', { type: OpCode.delete, path: '/leaf' }],
+  ['a setData', { type: OpCode.setData, path: '/leaf', data: Uint8Array.of(9), version: 1 }],
+  ['a setACL', { type: OpCode.setACL, path: '/leaf', acl: READ_ACL_UNSAFE, version: 1 }],
+])('if the first change is %s', (_, change) => {
+  test('a snapshot of either form has the bytes that it would have had without it', () => {
+    for (const start of [(tree: DataTree) => tree.pages(), (tree: DataTree) => tree.snapshot(100)]) {
+      const tree = new DataTree();
+      for (const [path, parentCVersion] of Object.entries({ '/gone': 1, '/gone/child': 1, '/leaf': 2 }))
+        apply(tree, { type: OpCode.create, path, data: Uint8Array.of(1), acl: OPEN_ACL_UNSAFE, ephemeral: false, parentCVersion });
+      for (const path of ['/gone/child', '/gone']) apply(tree, { type: OpCode.delete, path });
+      const [expected, pieces] = [[...start(tree)], start(tree)];
+      apply(tree, change);
+      expect([...pieces]).toEqual(expected);
+    }
+  });
 });
 
 function takePiece({ pieces, got, max }: { pieces: Generator<Uint8Array>; got: number[]; max: number }): boolean {

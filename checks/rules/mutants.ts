@@ -1,0 +1,53 @@
+/** Faults that no simulator finds. Each names the test that must fail. */
+import type { Mutant } from '../harness/mutant.ts';
+
+const COMMON = { origin: 'this code', level: 'server' } as const;
+
+export const MUTANTS: readonly Mutant[] = [
+  {
+    ...COMMON,
+    id: 'frozen-holder-is-dead',
+    title: 'a process takes the lock of a frozen one, whose queue of connections is full',
+    test: { file: 'packages/node/test/file-disk.test.ts', name: 'leaves the lock to a frozen process' },
+    edits: [{ file: 'packages/node/src/store/directory-lock.ts', find: "['ECONNREFUSED', ", replace: "['EAGAIN', 'ECONNREFUSED', " }],
+  },
+  {
+    ...COMMON,
+    id: 'answering-spare-is-ready',
+    title: 'a spare counts as synchronized as soon as it answers',
+    test: { file: 'checks/repository/deployments.test.ts', name: 'a spare that answers, but cannot synchronize' },
+    edits: [
+      {
+        file: 'packages/node/src/instance/autopilot.ts',
+        find: "if (directory.isPresent(id)) return 'JOINING';",
+        replace: "if (directory.isPresent(id)) return this.#server.config.voters.includes(sid) ? 'JOINING' : 'READY';",
+      },
+    ],
+  },
+  {
+    ...COMMON,
+    id: 'connection-stays-allowed',
+    title: 'one yes of allowChanges holds for the whole connection',
+    test: { file: 'packages/dashboard/test/one-connection.test.ts', name: 'allowChanges decides anew' },
+    edits: [
+      {
+        file: 'packages/dashboard/src/dashboard.ts',
+        find: 'if ((await allowChanges(request)) !== true)',
+        replace: 'if ((Object(request).socket.mayChange ||= await allowChanges(request)) !== true)',
+      },
+    ],
+  },
+  {
+    ...COMMON,
+    id: 'shared-row-is-zeroed',
+    title: 'a freed row is zeroed in a page that a snapshot shares',
+    test: { file: 'packages/tree/test/snapshot-while-changing.test.ts', name: 'if the first change is a create in a freed row' },
+    edits: [
+      {
+        file: 'packages/tree/src/row-pages.ts',
+        find: 'const { longs, ints } = this.pageToChange(row);',
+        replace: 'const { longs, ints } = this.page(row);',
+      },
+    ],
+  },
+];

@@ -83,6 +83,7 @@ const GROUPS = {
   },
   'What is shipped': {
     packages: { shows: 'the packed packages install and work', needs: 'npm run build, the npm registry' },
+    frameworks: { shows: 'a coordinator works in Next.js, Vite, Jest, Vitest, Bun and Deno', needs: 'Linux, the npm registry' },
     upgrade: {
       shows: 'a rolling restart from an earlier release loses no write and no session',
       needs: 'the git history, the npm registry',

@@ -36,8 +36,8 @@ afterAll(() => rmSync(place, { recursive: true, force: true }));
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
   for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
-  const flags = ['--import', './scripts/from-source.mjs', join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
-  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: root, encoding: 'utf8', timeout: 170_000 });
+  const flags = ['--import', join(root, 'scripts/from-source.mjs'), join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
+  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: place, encoding: 'utf8', timeout: 170_000 });
   expect(stderr).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);
   return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));

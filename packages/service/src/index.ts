@@ -10,3 +10,4 @@ export type { Value } from './coordinator/value.js';
 export { type CoordinatorOptions, openCoordinator } from './open-coordinator.js';
 export type { Where } from './places/open-place.js';
 export { runCoordinator } from './run-coordinator.js';
+export { sharedCoordinator } from './shared-coordinator.js';

@@ -8,7 +8,7 @@ import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';
 import type { Context } from './coordinator/context.js';
-import { Coordinator } from './coordinator/coordinator.js';
+import { Coordinator, type Settings } from './coordinator/coordinator.js';
 import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
 import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
@@ -16,10 +16,14 @@ import { Tasks } from './coordinator/tasks.js';
 import { Schedules } from './cron/schedules.js';
 import { safeLogger } from './logger.js';
 import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
+import { hostLogger } from './places/host-logger.js';
 import { openPlace, type Where } from './places/open-place.js';
+import { parseWhere } from './places/where.js';
 import { taskScopes } from './scopes.js';
 import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
+
+export const ROOT = '/quorate';
 
 const CLOSE_TIMEOUT_MS = 5_000;
 
@@ -56,9 +60,21 @@ export interface CoordinatorOptions extends AbortOptions {
  * coordinator.job('report', '0 3 * * *', async ({ signal }) => sendReport({ signal }));
  */
 export async function openCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
-  checkCoordinatorOptions(options);
-  const { root = '/quorate', acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, minFencingToken, signal } = options;
-  const logger = safeLogger(options.logger);
+  checkCoordinatorOptions('openCoordinator', options);
+  return (await assemble(where, options, { replacesByName: false })).coordinator;
+}
+
+export interface Assembly {
+  readonly coordinator: Coordinator;
+  /** Gives a further registry the metrics, if the coordinator has any. */
+  showMetricsIn(registry: NonNullable<CoordinatorOptions['registry']>): void;
+}
+
+/** Opens a coordinator whose options are checked. */
+export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Settings, 'replacesByName'>): Promise<Assembly> {
+  const { root = ROOT, acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, minFencingToken, signal } = options;
+  const { kind } = parseWhere(where);
+  const logger = kind === 'file' || kind === 'join' ? hostLogger(safeLogger(options.logger)) : safeLogger(options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
   let opened: Coordinator | undefined;
   const tasks = new Tasks();
@@ -92,13 +108,13 @@ export async function openCoordinator(where: Where, options: CoordinatorOptions 
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
-    const coordinator = new Coordinator(context, place, locks, closeTimeoutMs);
+    const coordinator = new Coordinator(context, place, locks, { ...manner, closeTimeoutMs });
     const { successSeconds, terms } = telemetry;
     const gauged = (): Gauged => ({ ...locks.counts, isReady: coordinator.health.isReady, successSeconds, terms });
     if (metricsModule) metrics = new metricsModule.Metrics(registry as Registry, gauged);
     onAbort(sessions.ended, telemetry.close);
     opened = coordinator;
-    return coordinator;
+    return { coordinator, showMetricsIn: (further) => metrics?.showIn(further as Registry) };
   } catch (error) {
     await sessions?.close(new RecipeError('DISPOSED', 'the coordinator could not be opened', { cause: error }));
     await place.close();
@@ -111,8 +127,8 @@ function afterFlush(): Promise<void> {
   return new Promise((resolve) => nextTick(resolve));
 }
 
-function checkCoordinatorOptions(options: CoordinatorOptions): void {
-  checkOptions('openCoordinator', options, [
+export function checkCoordinatorOptions(caller: string, options: CoordinatorOptions): void {
+  checkOptions(caller, options, [
     'root',
     'acl',
     'logger',

@@ -4,6 +4,7 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
 import { type Identity, parseIdentity, randomId } from '../instance/identity.js';
+import { ignoreInGit } from '../places/git-ignore.js';
 import { completed, formatStore, recovered, withStore } from '../server-parts.js';
 import { tampered } from '../store/disk-errors.js';
 import { LockedDirectory, sync } from '../store/locked-directory.js';
@@ -39,6 +40,7 @@ export class InstanceFiles {
     const files = new InstanceFiles(await LockedDirectory.open(resolve(dataDir)), name);
     try {
       await files.#load();
+      ignoreInGit(dataDir);
       return files;
     } catch (error) {
       await files.close();

@@ -9,6 +9,7 @@ import { startWatchedServer } from '../start-server.js';
 import { readStore } from '../store/read-store.js';
 import { interruptedCommand } from './directory-place.js';
 import { damageAdvice, interruptionAdvice } from './file-advice.js';
+import { ignoreInGit } from './git-ignore.js';
 import { readablePart } from './readable-part.js';
 
 /** Sessions expire at a tick, so a short one frees the locks of a frozen process on time. */
@@ -35,6 +36,7 @@ export async function startFileServer(
   const dataDir = join(directory, STORE);
   // The data is as private as the socket, even in a directory that other users can enter.
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+  ignoreInGit(directory);
   let hasServed = false;
   const config = {
     dataDir,

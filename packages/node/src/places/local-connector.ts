@@ -21,6 +21,8 @@ class PatientConnection implements Connection {
   readonly #options: SocketOptions | undefined;
   readonly #handler: ConnectionHandler;
   #connection: Connection | undefined;
+  /** The directory, while a dial is under way. Deno hands its path to the system only later. */
+  #sockets: SocketDirectory | undefined;
   #timer: Timer | undefined;
   #dialsLeft = DIALS_MAX;
 
@@ -38,34 +40,36 @@ class PatientConnection implements Connection {
   close(): void {
     this.#timer?.cancel();
     this.#connection?.close();
+    this.#sockets?.close();
   }
 
   abort(): void {
     this.#timer?.cancel();
     this.#connection?.abort?.();
+    this.#sockets?.close();
   }
 
   #dial(): void {
-    let sockets: SocketDirectory | undefined;
     try {
-      sockets = new SocketDirectory(this.#directory, this.#options);
+      const sockets = new SocketDirectory(this.#directory, this.#options);
+      this.#sockets = sockets;
       this.#connection = unixConnector(sockets.clients).connect(0, {
         onOpen: () => {
+          sockets.close();
           this.#dialsLeft = 0;
           this.#handler.onOpen();
         },
         onMessage: (message) => this.#handler.onMessage(message),
         onClose: (reason) => {
+          sockets.close();
           if (this.#dialsLeft-- > 0) this.#timer = realClock.setTimer(REDIAL_MS, () => this.#dial());
           // Without a reason, the client would suspect a limit that this socket does not have.
           else this.#handler.onClose(reason ?? new Error(`the server in ${this.#directory} has closed the connection`));
         },
       });
     } catch (error) {
+      this.#sockets?.close();
       this.#timer = realClock.setTimer(0, () => this.#handler.onClose(error as Error));
-    } finally {
-      // Node has handed the path to the system by now.
-      sockets?.close();
     }
   }
 }

@@ -1,7 +1,8 @@
 /** The folder in which the processes of a machine meet. Only their user can enter it. */
 import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { LockedDirectory } from '../store/locked-directory.js';
+import { ignoreInGit } from './git-ignore.js';
 
 /** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
 const PATH_BYTES_MAX = 90;
@@ -54,6 +55,7 @@ export class SocketDirectory {
    * Returns undefined if another process has the lock.
    */
   async lock(): Promise<LockedDirectory | undefined> {
+    ignoreInGit(dirname(this.path));
     let lock: LockedDirectory | undefined;
     try {
       lock = await LockedDirectory.open(this.path);

@@ -5,7 +5,8 @@ import { allowManyListeners } from '@quorate/ports/internal';
 import { checkBoolean, checkFunction, checkOption, joinPath } from '@quorate/protocol/internal';
 import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
-import { Candidate, type Leadership, type Term } from './candidate.js';
+import type { Leadership, Term } from './candidate.js';
+import { Candidates } from './candidates.js';
 import type { Context } from './context.js';
 import type { Job } from './jobs/job.js';
 import type { JobRun } from './jobs/job-run.js';
@@ -45,31 +46,37 @@ export interface CloseOptions {
 /** The answer to a readiness probe. */
 export type Health = { readonly isReady: true; readonly reason?: undefined } | { readonly isReady: false; readonly reason: string };
 
+export interface Settings {
+  readonly closeTimeoutMs: number;
+  /** True if a job, a leader or a machine takes the place of an earlier one of its name. */
+  readonly replacesByName: boolean;
+}
+
 /** Jobs, locks, leaders and values among the instances of a service. `openCoordinator` makes it. */
 export class Coordinator implements AsyncDisposable {
   readonly locks: LockManager;
   readonly #context: Context;
   readonly #place: Place;
-  readonly #closeTimeoutMs: number;
+  readonly #settings: Settings;
   readonly #locks: LockTable;
-  readonly #leaders: LockTable;
   readonly #machines: Machines;
   readonly #jobs: Jobs;
   readonly #closing = new AbortController();
-  readonly #candidates = new Set<Candidate>();
+  readonly #candidates: Candidates;
   /** The open values by name and schema. */
   readonly #values = new Map<string, Map<object, { readonly value: AsyncDisposable; readonly opened: Promise<unknown> }>>();
+  readonly #namedListeners = new Map<string, () => void>();
   #valueCount = 0;
   #closed: Promise<void> | undefined;
 
   /** @internal */
-  constructor(context: Context, place: Place, locks: LockTable, closeTimeoutMs: number) {
+  constructor(context: Context, place: Place, locks: LockTable, settings: Settings) {
     this.#context = context;
     this.#place = place;
-    this.#closeTimeoutMs = closeTimeoutMs;
+    this.#settings = settings;
     this.#locks = locks;
-    this.#leaders = new LockTable(context, joinPath(context.root, 'leaders'));
-    this.#machines = new Machines(context);
+    this.#candidates = new Candidates(context, new LockTable(context, joinPath(context.root, 'leaders')));
+    this.#machines = new Machines(context, { replace: settings.replacesByName });
     this.#jobs = new Jobs(context);
     this.locks = lockManager(context, locks);
     allowManyListeners(this.#closing.signal);
@@ -117,7 +124,7 @@ export class Coordinator implements AsyncDisposable {
     if (rerun !== undefined) checkBoolean('rerun', rerun);
     const schedule = this.#context.scheduleOf(expression, timeZone);
     this.#checkOpen();
-    return this.#jobs.add(name, { schedule, expression, timeZone, catchUp, rerun }, task);
+    return this.#jobs.add(name, { schedule, expression, timeZone, catchUp, rerun }, task, { replace: this.#settings.replacesByName });
   }
 
   /**
@@ -128,10 +135,7 @@ export class Coordinator implements AsyncDisposable {
     checkName('a leadership', name);
     checkFunction('the task of a leader', task);
     this.#checkOpen();
-    const candidate = new Candidate(this.#context, this.#leaders, name, task);
-    this.#candidates.add(candidate);
-    void candidate.stopped.then(() => this.#candidates.delete(candidate));
-    return candidate;
+    return this.#candidates.add(name, task, { replace: this.#settings.replacesByName });
   }
 
   /**
@@ -172,7 +176,7 @@ export class Coordinator implements AsyncDisposable {
   async close(options: CloseOptions = {}): Promise<void> {
     checkOptions('close', options, ['timeoutMs']);
     checkOptionalMs('timeoutMs', options.timeoutMs);
-    this.#closed ??= Promise.resolve().then(() => this.#close(options.timeoutMs ?? this.#closeTimeoutMs));
+    this.#closed ??= Promise.resolve().then(() => this.#close(options.timeoutMs ?? this.#settings.closeTimeoutMs));
     return this.#closed;
   }
 
@@ -194,7 +198,7 @@ export class Coordinator implements AsyncDisposable {
       bySchema.delete(schema);
       if (bySchema.size === 0) this.#values.delete(name);
     };
-    const value = new LiveValue(this.#context, { name, schema, initial, onClose });
+    const value = new LiveValue(this.#context, { name, schema, initial, onClose, namedListeners: this.#namedListeners });
     const opened = value.open();
     opened.catch(() => value.close()).catch(() => {});
     this.#valueCount++;
@@ -205,7 +209,7 @@ export class Coordinator implements AsyncDisposable {
   async #close(timeoutMs: number): Promise<void> {
     const { sessions, tasks, logger } = this.#context;
     const reason = closedError();
-    const loops = [this.#jobs.close(reason), ...[...this.#candidates].map((each) => each.withdraw())];
+    const loops = [this.#jobs.close(reason), this.#candidates.withdraw()];
     this.#closing.abort(reason);
     // A task that is finishing may need another lock, so requests are refused only after it.
     const finished = Promise.all([...loops, tasks.ended()]).then(() => {

@@ -17,13 +17,16 @@ export interface ReplicaOptions extends MachineOptions, AbortOptions {}
 export class Machines {
   readonly #context: Context;
   /** The replicas that are open or opening, by their definition. */
-  readonly #replicas = new Map<object, Promise<MachineReplica>>();
+  readonly #replicas = new Map<Machine, Promise<MachineReplica>>();
   /** The reasons why replicas have stopped, by name, until their machine is opened again. */
   readonly #failures = new Map<string, string>();
   readonly #closing = new AbortController();
+  readonly #replaces: boolean;
 
-  constructor(context: Context) {
+  /** @param replace if true, there is one replica for each name, with the latest version given. */
+  constructor(context: Context, { replace }: { readonly replace: boolean }) {
     this.#context = context;
+    this.#replaces = replace;
   }
 
   /** The reason why a replica has stopped; undefined if none has. */
@@ -38,7 +41,9 @@ export class Machines {
     signal?.throwIfAborted();
     this.#closing.signal.throwIfAborted();
     this.#context.sessions.ended.throwIfAborted();
-    const opened = this.#replicas.get(machine) ?? this.#start(machine, limits);
+    const namesake = this.#replaces ? [...this.#replicas.keys()].findLast(({ name }) => name === machine.name) : undefined;
+    const found = this.#replicas.get(namesake ?? machine);
+    const opened = found === undefined || isLater(machine, namesake ?? machine) ? this.#start(machine, limits, found) : found;
     return (await withSignals([signal, this.#closing.signal], (either) => unlessAborted(opened, { signal: either }))) as MachineReplica<
       State,
       C
@@ -51,7 +56,7 @@ export class Machines {
     await Promise.allSettled([...this.#replicas.values()].map(async (opened) => (await opened).close()));
   }
 
-  #start(machine: Machine, limits: MachineOptions): Promise<MachineReplica> {
+  #start(machine: Machine, limits: MachineOptions, former: Promise<MachineReplica> | undefined): Promise<MachineReplica> {
     const { sessions, root, acl, instance, logger, telemetry } = this.#context;
     const { name } = machine;
     if (this.#replicas.size >= REPLICAS_MAX)
@@ -63,7 +68,9 @@ export class Machines {
       sessions.ended.throwIfAborted();
       return sessions.client;
     };
-    const opened = telemetry.detached(() => openMachine(current, path, machine, options));
+    const open = (): Promise<MachineReplica> => telemetry.detached(() => openMachine(current, path, machine, options));
+    // A version begins only when no replica lacks it.
+    const opened = former?.then((replica) => replica.close()).then(open, open) ?? open();
     this.#replicas.set(machine, opened);
     const live = async (replica: MachineReplica): Promise<void> => {
       this.#failures.delete(name);
@@ -77,4 +84,8 @@ export class Machines {
     opened.then((replica) => live(replica).then(forget), forget);
     return opened;
   }
+}
+
+function isLater(a: Machine, b: Machine): boolean {
+  return (a.version - b.version || (a.correction ?? 0) - (b.correction ?? 0)) > 0;
 }

@@ -12,7 +12,7 @@ import {
   type VersionedValue,
   withSignals,
 } from '@quorate/recipes/internal';
-import { type AbortOptions, signalOf } from './arguments.js';
+import { type AbortOptions, checkName, checkOptions, signalOf } from './arguments.js';
 import type { Context } from './context.js';
 import { quoted, znodeName } from './names.js';
 
@@ -60,8 +60,12 @@ export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
    * @throws the error of the function, or as `set`.
    */
   update(change: (value: Previous<T, Input>) => Input | Promise<Input>, options?: AbortOptions): Promise<T>;
-  /** Calls `listener` after each change of `current`, until the returned function is called. */
-  onChange(listener: (value: T) => unknown): () => void;
+  /**
+   * Calls `listener` after each change of `current`, until the returned function is called.
+   *
+   * @param options a `name` ends this value's earlier listener of that name, under any schema.
+   */
+  onChange(listener: (value: T) => unknown, options?: { readonly name?: string | undefined }): () => void;
   /** Stops following the value, and ends the loops over it. */
   close(): Promise<void>;
 }
@@ -71,6 +75,8 @@ export interface ValueParts<T, Input> {
   readonly schema: StandardSchema<Input, T>;
   readonly initial: Input | undefined;
   readonly onClose: () => void;
+  /** The functions that end the named listeners of all values of the coordinator. */
+  readonly namedListeners: Map<string, () => void>;
 }
 
 export class LiveValue<T, Input> implements Value<T, Input> {
@@ -134,14 +140,21 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     });
   }
 
-  onChange(listener: (value: T) => unknown): () => void {
+  onChange(listener: (value: T) => unknown, options: { readonly name?: string | undefined } = {}): () => void {
     checkFunction('the listener of onChange', listener);
-    const { name } = this.#parts;
+    checkOptions('onChange', options, ['name']);
+    if (options.name !== undefined) checkName('a listener', options.name);
+    const { name, namedListeners } = this.#parts;
     const call = async (value: T): Promise<unknown> => listener(value);
     const report = (err: unknown): void => this.#context.logger.error({ err, value: name }, `a listener of ${quoted(name)} has failed`);
     const bound = bindContext((value: T) => void call(value).catch(report));
     this.#listeners.add(bound);
-    return () => void this.#listeners.delete(bound);
+    if (options.name === undefined) return () => void this.#listeners.delete(bound);
+    const key = JSON.stringify([name, options.name]);
+    const stop = (): void => void (this.#listeners.delete(bound) && namedListeners.delete(key));
+    namedListeners.get(key)?.();
+    namedListeners.set(key, stop);
+    return stop;
   }
 
   [Symbol.asyncIterator](): AsyncIterator<T> {

@@ -1,0 +1,140 @@
+/**
+ * One coordinator for all modules of a process. A bundler may load a module once for each route,
+ * with a copy of this package each, and a development server loads it again at each save.
+ */
+import { createHash } from 'node:crypto';
+import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { unlessAborted } from '@quorate/recipes/internal';
+import type { Coordinator } from './coordinator/coordinator.js';
+import { type Assembly, assemble, type CoordinatorOptions, checkCoordinatorOptions, ROOT } from './open-coordinator.js';
+import { parseWhere, type Where } from './places/where.js';
+
+/** The property of `globalThis` that has the shares, by place and then by root. */
+const SHARES = Symbol.for('quorate.sharedCoordinators');
+
+/** The options that a later call cannot change. */
+const FIXED = ['acl', 'sessionTimeoutMs', 'closeTimeoutMs', 'exitTimeoutMs', 'minFencingToken'] as const;
+
+/** Other releases use this object too, so its members may only be added to. */
+interface Sharing {
+  take(options: CoordinatorOptions): Promise<Coordinator>;
+}
+
+/**
+ * Returns the coordinator that all modules of this process share for a place and a root. The first
+ * call opens it, with its options.
+ *
+ * On this coordinator, `job` and `lead` replace an earlier job or leader of the same name. So a
+ * module may be loaded again. `close` closes it for all, and a call after that opens a new one.
+ *
+ * @throws as `openCoordinator`. The next call tries again.
+ *
+ * @example
+ * const coordinator = await sharedCoordinator(process.env.QUORATE ?? 'file:./coordination');
+ * coordinator.job('report', '0 3 * * *', async ({ signal }) => sendReport({ signal }));
+ */
+export async function sharedCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
+  checkCoordinatorOptions('sharedCoordinator', options);
+  options.signal?.throwIfAborted();
+  const [place, root] = [identityOf(where), options.root ?? ROOT];
+  const global = globalThis as { [SHARES]?: Map<unknown, Map<string, Sharing>> };
+  global[SHARES] ??= new Map();
+  const byPlace = global[SHARES];
+  const byRoot = byPlace.get(place) ?? new Map<string, Sharing>();
+  const forget = (): void => {
+    byRoot.delete(root);
+    if (byRoot.size === 0) byPlace.delete(place);
+  };
+  const share = byRoot.get(root) ?? new Share(where, options, forget);
+  byPlace.set(place, byRoot.set(root, share));
+  return share.take(options);
+}
+
+/** Returns the same value for two ways to name one place. Other credentials make another place. */
+function identityOf(where: Where): unknown {
+  const parsed = parseWhere(where);
+  switch (parsed.kind) {
+    case 'memory':
+      return parsed.address;
+    case 'file':
+      return `file:${resolve(parsed.directory)}`;
+    case 'join':
+      return `join:${resolve(String(parsed.options.dataDir))}`;
+    case 'source':
+      return parsed.source;
+    case 'servers': {
+      const { connect, auth, tls, sasl } = parsed.servers;
+      // Any code can print a global, so it gets no password.
+      return createHash('sha256')
+        .update(JSON.stringify([connect, auth, tls, sasl]))
+        .digest('hex');
+    }
+  }
+}
+
+class Share implements Sharing {
+  readonly #options: CoordinatorOptions;
+  readonly #opened: Promise<Assembly>;
+  readonly #abandoning = new AbortController();
+  readonly #forget: () => void;
+  /** The options whose change was logged. */
+  readonly #ignored = new Set<string>();
+  #waiting = 0;
+  #isOpen = false;
+  #isForgotten = false;
+
+  constructor(where: Where, options: CoordinatorOptions, forget: () => void) {
+    this.#options = { ...options };
+    this.#forget = forget;
+    this.#opened = assemble(where, { ...options, signal: this.#abandoning.signal }, { replacesByName: true });
+    this.#opened.then(
+      ({ coordinator }) => this.#onOpen(coordinator),
+      () => this.#end(),
+    );
+  }
+
+  async take(options: CoordinatorOptions): Promise<Coordinator> {
+    this.#waiting++;
+    try {
+      const assembly = await unlessAborted(this.#opened, options);
+      this.#adopt(assembly, options);
+      return assembly.coordinator;
+    } finally {
+      if (--this.#waiting === 0 && !this.#isOpen) {
+        this.#end();
+        this.#abandoning.abort();
+      }
+    }
+  }
+
+  /** Keeps the coordinator until its end, because tasks may still ask for it during `close`. */
+  #onOpen(coordinator: Coordinator): void {
+    this.#isOpen = true;
+    const { ended } = coordinator.inspection;
+    const end = (): void => {
+      this.#end();
+      // One that has stopped for good still has its place, and nobody else will close it.
+      void coordinator.close();
+    };
+    if (this.#isForgotten || ended.aborted) end();
+    else ended.addEventListener('abort', end);
+  }
+
+  #end(): void {
+    if (!this.#isForgotten) this.#forget();
+    this.#isForgotten = true;
+  }
+
+  #adopt({ coordinator, showMetricsIn }: Assembly, options: CoordinatorOptions): void {
+    const changed: string[] = FIXED.filter((name) => options[name] !== undefined && !isDeepStrictEqual(options[name], this.#options[name]));
+    // Reloaded code has new objects for these two, so only their presence is compared.
+    for (const name of ['logger', 'registry'] as const) if (options[name] && !this.#options[name]) changed.push(name);
+    if (options.registry !== undefined) showMetricsIn(options.registry);
+    for (const option of changed.filter((name) => !this.#ignored.has(name))) {
+      this.#ignored.add(option);
+      const step = 'give every call the same options, and restart the process';
+      coordinator.inspection.logger.warn({ option }, `the shared coordinator is open already, and keeps its first ${option}: ${step}`);
+    }
+  }
+}

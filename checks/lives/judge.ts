@@ -49,7 +49,7 @@ class JobJudge {
     const ofClocks = chronicle.wrongClocks.flatMap(({ fromMs, toMs, skewMs }): Span[] => [
       // A job waits for a near future. It passes over the last times that it did in a far one.
       { fromMs, toMs: skewMs < 2 * DAY_MS ? toMs + Math.max(0, skewMs) : toMs },
-      ...(skewMs < 2 * DAY_MS ? [] : [{ fromMs: fromMs + skewMs - DAY_MS, toMs: toMs + skewMs }]),
+      ...(skewMs < 2 * DAY_MS ? [] : [{ fromMs: fromMs + skewMs, toMs: toMs + skewMs }]),
     ]);
     this.#troubles = [...chronicle.troubles, ...ofClocks].map((trouble) => ({ ...trouble, toMs: trouble.toMs + RECOVERY_MS }));
   }

@@ -1,6 +1,7 @@
 /** The life of a service: releases, weekends, summer time, wrong clocks and accidents. */
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
+import type { Violation } from '@quorate/testkit';
 import { type Chronicle, iso, Violated } from './chronicle.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from './cron-oracle.ts';
 import { Instance } from './instance.ts';
@@ -12,7 +13,7 @@ const EPISODES = 8;
 const YEAR_MS = 366 * DAY_MS;
 
 export interface Outcome {
-  readonly violation: { readonly property: string; readonly message: string } | undefined;
+  readonly violation: Violation | undefined;
   readonly chronicle: Chronicle;
   /** The number of times that had to run at once, and have. */
   readonly owed: number;
@@ -105,7 +106,7 @@ class Life {
     await this.#serve(changeMs + 65 * MINUTE_MS - this.#world.nowMs);
   }
 
-  /** Sets the clock of an instance, of all, or of the whole machine wrong for a while. */
+  /** Sets the clocks of some instances, or of the machine, wrong for a while. Its time may come. */
   async #wrongClock(): Promise<void> {
     const world = this.#world;
     const { random, chronicle, nowMs: fromMs } = world;
@@ -125,6 +126,9 @@ class Life {
     chronicle.note('the clocks are right');
     chronicle.wrongClocks.push({ fromMs, toMs: world.nowMs, skewMs, includesServer });
     await this.#fill();
+    if (skewMs < 2 * DAY_MS || oneIn(random, 2)) return;
+    await this.#serve(10 * MINUTE_MS);
+    await this.#switchOff(fromMs + skewMs - world.nowMs - this.#duration(HOUR_MS));
   }
 
   async #accident(): Promise<void> {

@@ -11,6 +11,7 @@ import { MODE_MUTANTS } from './mode-mutants.ts';
 import { RECIPE_MUTANTS } from './recipe-mutants.ts';
 import { RECONFIG_MUTANTS } from './reconfig-mutants.ts';
 import { SERVER_MUTANTS } from './server-mutants.ts';
+import { SERVICE_MUTANTS } from './service-mutants.ts';
 import { SUCCESSION_MUTANTS } from './succession-mutants.ts';
 
 export const SECTIONS: readonly Section[] = [
@@ -22,6 +23,7 @@ export const SECTIONS: readonly Section[] = [
   { name: 'G. Reconfiguration', mutants: RECONFIG_MUTANTS },
   { name: 'H. Recipes', mutants: RECIPE_MUTANTS },
   { name: 'I. A store that goes back', mutants: GONE_BACK_MUTANTS },
+  { name: 'J. The life of a service', mutants: SERVICE_MUTANTS },
 ];
 
 export const MUTANTS: readonly Mutant[] = SECTIONS.flatMap(({ mutants }) => mutants);

@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { type Level, runSimulated, simulate, type Violation } from '@quorate/testkit';
 import { goneBackScenarios, violationWithSeed } from '../gone-back/scenarios.ts';
 import type { MutantLevel } from '../harness/mutant.ts';
+import { live } from '../lives/life.ts';
 import { allScenarios } from '../recipes/scenarios.ts';
 import { turn } from '../recipes/turn.ts';
 
@@ -19,6 +20,7 @@ export interface SeedWord {
 const [level, from, to] = process.argv.slice(2) as [MutantLevel, string, string];
 
 async function violationOf(seed: number): Promise<Violation | undefined> {
+  if (level === 'lives') return (await live(seed)).violation;
   const goingBack = goneBackScenarios.find(({ name }) => level === `gone-back ${name}`);
   if (goingBack !== undefined) return violationWithSeed(goingBack, seed);
   const scenario = allScenarios.find(({ name }) => level === `recipe ${name}`);

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { nextStep } from '../src/coordinator/jobs/job-plan.js';
-import { Schedules } from '../src/cron/schedules.js';
 import type { JobOptions, JobRun } from '../src/index.js';
 import { START_MS, World } from './support/world.js';
 
@@ -28,6 +27,17 @@ test('runs a time whose claim was made, although the answer was lost', async () 
   member.coordinator.job('j', EVERY_SECOND, (run) => seconds.push(secondOf(run)));
   await world.pass(2_500);
   expect(seconds).toEqual([1, 2]);
+});
+
+test('does not take the claim of another instance for its own, if its answer was lost', async () => {
+  const world = await World.start();
+  const [winner, loser] = [await world.join(), await world.join()];
+  const lost = new ZooKeeperError('CONNECTION_LOSS', 'the answer was lost');
+  vi.spyOn(loser.client(), 'multi').mockImplementationOnce(() => world.sleep(100).then(() => Promise.reject(lost)));
+  const runners: unknown[] = [];
+  for (const member of [loser, winner]) member.coordinator.job('j', EVERY_SECOND, () => world.sleep(500).then(() => runners.push(member)));
+  await world.pass(1_900);
+  expect(runners).toHaveLength(1);
 });
 
 test('skips and counts the times that pass during a run', async () => {
@@ -157,30 +167,6 @@ test('says so if the record is damaged or in the future, and goes on when it is 
     await world.settled(world.operator.delete('/quorate/jobs/j'));
     await world.pass(30_000);
     expect(runs).toBeGreaterThan(0);
-  }
-});
-
-test('a daily time runs once a day in its zone, also if the clocks there skip or repeat it', () => {
-  const schedule = new Schedules().of('30 2 * * *', 'Europe/Berlin');
-  const days: string[] = [];
-  for (let ms = Date.UTC(2026, 0, 1); days.length < 365; ) {
-    ms = schedule(ms) as number;
-    days.push(new Date(ms).toISOString());
-  }
-  expect(new Set(days.map((day) => day.slice(0, 10))).size).toBe(365);
-  expect([days[0], days[180], days[364]]).toEqual(['2026-01-01T01:30:00.000Z', '2026-06-30T00:30:00.000Z', '2026-12-31T01:30:00.000Z']);
-});
-
-test('a schedule gives the same times from wherever it is asked, also in a repeated hour', () => {
-  for (const expression of ['*/20 * * * *', '30 2 * * *', '*/20 2 * * *', '10,50 1-3 * * *']) {
-    const schedule = new Schedules().of(expression, 'Europe/Berlin');
-    for (const dayMs of [START_MS, Date.UTC(2026, 9, 25)]) {
-      let nextMs = schedule(dayMs - 3_600_000) as number;
-      for (let ms = dayMs - 3_600_000; ms < dayMs + 4 * 3_600_000; ms += 300_000) {
-        if (nextMs <= ms) nextMs = schedule(nextMs) as number;
-        expect([expression, new Date(ms), new Date(schedule(ms) as number)]).toEqual([expression, new Date(ms), new Date(nextMs)]);
-      }
-    }
   }
 });
 

@@ -2,7 +2,7 @@
  * Takes a job back from a future to which a wrong clock has sent it.
  *
  * No instance can know whether the clocks were ahead and are right now, or were right and are
- * behind now. So a correction remembers the last times that were done, and the job passes over
+ * behind now. So a correction remembers the last times that have run, and the job passes over
  * them when its clocks get there again.
  */
 import { assert } from '@quorate/protocol/internal';
@@ -14,10 +14,14 @@ import type { JobRecord } from './job-record.js';
  */
 export const FAR_MS = 3 * 3_600_000;
 
-/** Returns a record that is done up to a time, which answers any doubt. */
-export function advanced(record: JobRecord, throughMs: number): JobRecord {
+/**
+ * Returns a record that is done up to a time, which answers any doubt.
+ *
+ * @param runsFromMs the time that runs in this step, or else the next one.
+ */
+export function advanced(record: JobRecord, throughMs: number, runsFromMs = throughMs): JobRecord {
   assert(throughMs >= record.throughMs, 'only a correction takes a job back');
-  const leap = throughMs - record.throughMs > FAR_MS ? { fromMs: record.throughMs, toMs: throughMs } : record.leap;
+  const leap = throughMs - record.throughMs > FAR_MS ? { fromMs: record.throughMs, toMs: runsFromMs } : record.leap;
   return { ...record, throughMs, leap, doubt: undefined };
 }
 
@@ -27,9 +31,10 @@ export function corrected(record: JobRecord, presentMs: number): JobRecord {
   assert(throughMs > presentMs + FAR_MS, 'only a record from the far future is corrected');
   // Another instance may have been a little ahead before the leap.
   const backMs = leap !== undefined && leap.fromMs <= presentMs + FAR_MS ? Math.max(presentMs, leap.fromMs) : presentMs;
+  const isPast = run === undefined || run.scheduledAtMs <= backMs;
+  const lastMs = isPast ? backMs : run.scheduledAtMs;
   // To pass over more would stop the job for long.
-  const fromMs = leap !== undefined && leap.toMs >= throughMs - FAR_MS ? leap.toMs : throughMs;
-  const past = run !== undefined && run.scheduledAtMs <= backMs ? run : undefined;
-  const anew = { throughMs: backMs, leap: { fromMs: backMs, toMs: backMs }, run: past, skips: [], doubt: undefined };
-  return { ...record, ...anew, spent: { fromMs, throughMs } };
+  const fromMs = leap !== undefined && leap.toMs >= lastMs - FAR_MS ? Math.min(leap.toMs, lastMs) : lastMs;
+  const anew = { throughMs: backMs, leap: { fromMs: backMs, toMs: backMs }, run: isPast ? run : undefined, skips: [], doubt: undefined };
+  return { ...record, ...anew, spent: { fromMs, throughMs: lastMs } };
 }

@@ -38,7 +38,7 @@ export interface Birth {
 export function merged(earlier: History, record: JobRecord, schedule: Schedule): History {
   const history = record.spent !== undefined && earlier.throughMs > record.throughMs + FAR_MS ? upTo(earlier, record.throughMs) : earlier;
   const isPast = (success: Success | null | undefined): success is Success =>
-    !!success && (record.spent === undefined || success.endedAtMs < record.spent.fromMs);
+    !!success && (record.spent === undefined || success.endedAtMs < Math.max(record.spent.fromMs, record.throughMs + FAR_MS));
   const successes = [history.success, record.success, successOf(record.run)].filter(isPast);
   return {
     czxid: history.czxid,

@@ -124,7 +124,8 @@ export class JobPlanner {
     assert(throughMs > record.throughMs, 'a step leaves a scheduled time behind');
     assert(throughMs <= nowMs, 'no time is taken before it has come');
     const isLowerBound = record.isLowerBound || skips.some((skip) => skip.isLowerBound) || undefined;
-    const stepped = { ...advanced(record, throughMs), skips, skipped: record.skipped + skipped, isLowerBound };
+    const runsFromMs = step.type === 'run' ? throughMs : schedule(throughMs);
+    const stepped = { ...advanced(record, throughMs, runsFromMs), skips, skipped: record.skipped + skipped, isLowerBound };
     // The record names an earlier schedule for as long as that has times left.
     const next = this.#isOwn(record) || throughMs > this.#sinceMs ? this.#named(stepped) : { ...stepped, nextMs: schedule(throughMs) };
     const notice: Notice | undefined = skipped > 0 ? { type: 'skipped', skips } : undefined;
@@ -145,7 +146,8 @@ export class JobPlanner {
   }
 
   #reschedule(record: JobRecord, fromMs: number): Move {
-    const next = this.#named(advanced(record, Math.max(record.throughMs, fromMs)));
+    const throughMs = Math.max(record.throughMs, fromMs);
+    const next = this.#named(advanced(record, throughMs, this.#rules.schedule(throughMs)));
     return { type: 'write', record: next, notice: { type: 'rescheduled', other: record } };
   }
 
@@ -155,7 +157,7 @@ export class JobPlanner {
     const notice: Notice = { type: 'outranked', other: record };
     const leftMs = this.#leftOfDoubt('schedule', reading, moment);
     if (leftMs === 0) return this.#reschedule(record, moment.nowMs - LOOK_BACK_MS);
-    if (leftMs !== undefined) return { type: 'wait', untilMs: moment.nowMs + leftMs };
+    if (leftMs !== undefined) return { type: 'wait', untilMs: moment.nowMs + leftMs, notice };
     const ownMs = this.#rules.schedule(Math.max(record.throughMs, this.#doubtedAtMs)) ?? Infinity;
     const overdueMs = (this.#storedSchedule(record)(record.throughMs) ?? Infinity) + DOUBT_MS;
     return this.#doubtAt(Math.min(ownMs, overdueMs), { ...record, doubt: 'schedule' }, moment, notice);

@@ -1,0 +1,192 @@
+/** Section J: the life of a service. */
+import type { Mutant } from '../harness/mutant.ts';
+
+const RELEASED = 'Quorate 0.3.0';
+
+export const SERVICE_MUTANTS: readonly Mutant[] = [
+  {
+    id: 'outage-counted-whole',
+    title: 'every time of an outage is counted, in one turn of the event loop',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-plan.ts',
+        find: 'ms <= lastMs && count < COUNTED_MAX && days < COUNTED_DAYS_MAX;',
+        replace: 'ms <= lastMs;',
+      },
+    ],
+    expects: 'NoStall',
+  },
+  {
+    id: 'list-is-interval',
+    title: 'a list or a range of times counts as an interval when the clocks change',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/cron/local-times.ts',
+        find: '!fields.slice(0, 3).some((field) => INTERVAL.test(field));',
+        replace: 'fields.slice(0, 3).every((field) => /^\\d+$/.test(field));',
+      },
+    ],
+    expects: 'Due',
+  },
+  {
+    id: 'future-awaited',
+    title: 'a job waits for the far future to which a wrong clock has sent it',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-planner.ts',
+        find: '    if (isFarAhead) return this.#doubtTime(reading, moment);\n',
+        replace: '',
+      },
+    ],
+    expects: 'Due',
+  },
+  {
+    id: 'schedule-backwards',
+    title: 'a changed schedule applies to times before its release',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-planner.ts',
+        find: 'return this.#reschedule(record, sinceMs);',
+        replace: 'return this.#reschedule(record, record.throughMs);',
+      },
+    ],
+    expects: 'Scheduled',
+  },
+  {
+    id: 'close-is-attempt',
+    title: 'an orderly shutdown uses up an attempt of rerun',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-plan.ts',
+        find: 'attempt - excused < ATTEMPTS_MAX',
+        replace: 'attempt < ATTEMPTS_MAX',
+      },
+    ],
+    expects: 'Attempts',
+  },
+  {
+    id: 'job-stop-waits',
+    title: 'stop() of a job waits for the task that has called it',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job.ts',
+        find: 'return this.#isCalledByRun ? Promise.resolve() : ended;',
+        replace: 'return ended;',
+      },
+    ],
+    expects: 'StopEnds',
+  },
+  {
+    id: 'leader-stop-waits',
+    title: 'stop() of a leadership waits for the task that has called it',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/candidate.ts',
+        find: 'return this.#context.scopes.isWithin(this.#task) ? Promise.resolve() : stopped;',
+        replace: 'return stopped;',
+      },
+    ],
+    expects: 'StopEnds',
+  },
+  {
+    id: 'busy-run-interrupted',
+    title: 'a task that has computed beyond its lease and returned counts as interrupted',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-run.ts',
+        find: 'if (this.#hasSignal && task.wasAborted) ender',
+        replace: 'if (!task.check()) ender',
+      },
+    ],
+    expects: 'Finished',
+  },
+  {
+    id: 'killed-run-unlogged',
+    title: 'nobody logs a run whose instance has died',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-planner.ts',
+        find: "record, notice: { type: 'orphaned', run: run as RunRecord } };",
+        replace: 'record };',
+      },
+    ],
+    expects: 'Reported',
+  },
+  {
+    id: 'update-strips-fields',
+    title: 'an update erases the fields that its schema does not know',
+    origin: RELEASED,
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/recipes/src/shared-value.ts',
+        find: 'await keepUnknown(this.path, data, await change(old), this.#schema)',
+        replace: 'await change(old)',
+      },
+    ],
+    expects: 'FieldsKept',
+  },
+  {
+    id: 'claim-of-anybody',
+    title: 'after a lost answer, any marker counts as the own claim',
+    origin: 'this code',
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-store.ts',
+        find: 'return client.exists(marker, bound);',
+        replace: 'const found = await client.exists(this.path, bound);\n      return found?.numChildren ? found : undefined;',
+      },
+    ],
+    expects: 'Once',
+    test: { file: 'packages/service/test/jobs.test.ts', name: 'does not take the claim of another instance for its own' },
+  },
+  {
+    id: 'doubt-unanswered',
+    title: 'an instance leaves a doubt about its schedule standing',
+    origin: 'this code',
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-planner.ts',
+        find: "doubt === 'schedule' && this.#isOwn(record)",
+        replace: 'false',
+      },
+    ],
+    expects: 'Scheduled',
+    test: { file: 'packages/service/test/job-releases.test.ts', name: 'the schedule of the instance that has started last holds' },
+  },
+  {
+    id: 'slow-clock-corrects',
+    title: 'an instance whose clock is behind takes a job back',
+    origin: 'this code',
+    level: 'lives',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/jobs/job-planner.ts',
+        find: 'leftMs === 0 && record.throughMs > stat.mtime + FAR_MS',
+        replace: 'leftMs === 0',
+      },
+    ],
+    expects: 'Once',
+    test: { file: 'packages/service/test/job-clocks.test.ts', name: 'if an instance is a day behind' },
+  },
+];

@@ -6,12 +6,15 @@ import { iso, type Line, type Run, type Scheduling } from './chronicle.ts';
 import { MINUTE_MS } from './cron-oracle.ts';
 import { Process } from './process.ts';
 import { type Counters, type Release, schemaOf } from './releases.ts';
-import { EXPIRY_MS, SESSION_MS, type World } from './world.ts';
+import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, type World } from './world.ts';
 
 const MINE = new Error('the task fails on purpose');
 
 /** The errors that a life may log: a lost session, and a run that has used up its attempts. */
 const EXPECTED = /has given up|session/;
+
+const LONG_WAYS = ['hang', 'save'] as const;
+const WAYS = [...LONG_WAYS, 'throw', 'work', 'work', 'block', 'stop'] as const;
 
 export class Instance {
   readonly release: Release;
@@ -130,9 +133,11 @@ export class Instance {
   async #misbehave(given: JobRun, run: Run, scheduling: Scheduling, handle: Job): Promise<void> {
     const { random } = this.#world;
     const longMs = randomBelow(random, 2 ** randomBelow(random, 21));
-    const way = pick(random, ['throw', 'work', 'work', 'hang', 'save', 'block', 'stop'] as const);
+    // A run that was interrupted is mostly a long one.
+    const isLong = run.attempt > 1 && !oneIn(random, 5);
+    const way = pick(random, isLong ? LONG_WAYS : WAYS);
     if (way === 'throw') throw MINE;
-    if (way === 'block') return this.block(randomBelow(random, pick(random, [SESSION_MS / 1.6, 2 * SESSION_MS].map(Math.floor))), run);
+    if (way === 'block') return this.block(oneIn(random, 4) ? randomBelow(random, 2 * SESSION_MS) : SAFE_BLOCK_MS, run);
     if (way === 'stop') {
       if (!oneIn(random, 4)) return;
       await this.#sleep(100);

@@ -2,7 +2,7 @@
 import { type Chronicle, iso, type JobKind, overlaps, type Run, type Scheduling, type Span, Violated } from './chronicle.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, type Spec, timesOf } from './cron-oracle.ts';
 import type { Counters } from './releases.ts';
-import { SESSION_MS } from './world.ts';
+import { SAFE_BLOCK_MS } from './world.ts';
 
 /** The time within which a run begins, if its instance must first doubt another schedule. */
 const PROMPT_MS = 15_000;
@@ -107,7 +107,7 @@ class JobJudge {
     const isRepeated = next?.scheduledAtMs === scheduledAtMs && next.attempt > attempt;
     const lines = this.#chronicle.log.filter(({ fields }) => fields.job === this.#job.name && fields.scheduledAt === iso(scheduledAtMs));
     if (end === 'returned' || end === 'threw') {
-      const keptSession = run.toMs - run.fromMs < SESSION_MS / 1.6;
+      const keptSession = run.toMs - run.fromMs <= SAFE_BLOCK_MS;
       const isAlone = !this.#troubles.some((trouble) => trouble.run !== run && overlaps(trouble, run.fromMs, run.toMs + PROMPT_MS));
       const wasRecorded = !this.#schedulings.some(({ toMs }) => toMs >= run.fromMs && toMs <= run.toMs + PROMPT_MS);
       if (keptSession && isAlone && wasRecorded) this.#check(!isRepeated, 'Finished', `repeats ${what}, which has ${end}`);

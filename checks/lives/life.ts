@@ -37,6 +37,7 @@ class Life {
   readonly #size: number;
   readonly #instances: Instance[] = [];
   #release: Release;
+  #released = 0;
   #started = 0;
 
   constructor(world: World) {
@@ -65,7 +66,7 @@ class Life {
   async #rollOut(): Promise<void> {
     const { random, chronicle } = this.#world;
     const before = this.#release;
-    this.#release = nextRelease(random, before, this.#timeZone);
+    this.#release = nextRelease(random, before, ++this.#released, this.#timeZone);
     const jobs = [...this.#release.jobs].slice(0, 8).map(([{ name }, spec]) => `${name}: ${spec.expression} in ${spec.timeZone}`);
     chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
     if (oneIn(random, 3)) {
@@ -93,7 +94,7 @@ class Life {
     for (const instance of [...this.#instances]) await this.#stop(instance);
     await world.pass(Math.min(offMs, EXPIRY_MS));
     world.leap(Math.max(0, untilMs - world.nowMs));
-    if (oneIn(world.random, 3)) this.#release = nextRelease(world.random, this.#release, this.#timeZone);
+    if (oneIn(world.random, 3)) this.#release = nextRelease(world.random, this.#release, ++this.#released, this.#timeZone);
     await this.#fill();
   }
 
@@ -134,11 +135,13 @@ class Life {
   async #accident(): Promise<void> {
     const world = this.#world;
     const { random, chronicle, ensemble, nowMs: fromMs } = world;
-    const kind = pick(random, ['crashes', 'stall', 'outage'] as const);
+    const kind = pick(random, ['crashes', 'restarts', 'stall', 'outage'] as const);
     if (kind === 'stall') return pick(random, this.#instances).block(this.#duration(5 * MINUTE_MS));
-    if (kind === 'crashes') {
+    if (kind !== 'outage') {
       for (let left = 1 + randomBelow(random, 5); left > 0; left--) {
-        for (const instance of oneIn(random, 2) ? this.#instances.splice(0) : this.#instances.splice(0, 1)) instance.kill();
+        for (const instance of this.#instances.splice(0, oneIn(random, 2) ? this.#size : 1))
+          if (kind === 'crashes') instance.kill();
+          else await world.settle(instance.close());
         await this.#fill();
         await this.#serve(this.#duration(4 * MINUTE_MS));
       }

@@ -22,16 +22,16 @@ export function firstRelease(random: Random, timeZone: string): Release {
   return { number: 0, jobs: new Map([...jobs, ...tenants]), fields: ['field 0'] };
 }
 
-export function nextRelease(random: Random, { number, jobs, fields }: Release, timeZone: string): Release {
+export function nextRelease(random: Random, { jobs, fields }: Release, number: number, timeZone: string): Release {
   const next = new Map(jobs);
   const some = (): JobKind => pick(random, [...next.keys()].slice(0, 8));
   if (!oneIn(random, 4)) {
     const job = some();
     next.set(job, specFor(random, job, timeZone));
   }
-  if (oneIn(random, 3)) next.set(...drawJob(random, `job ${number + 1}`, timeZone));
+  if (oneIn(random, 3)) next.set(...drawJob(random, `job ${number}`, timeZone));
   if (oneIn(random, 4) && next.size > 1) next.delete(some());
-  return { number: number + 1, jobs: next, fields: [...fields.slice(oneIn(random, 3) ? 1 : 0), `field ${number + 1}`] };
+  return { number, jobs: next, fields: [...fields.slice(oneIn(random, 3) ? 1 : 0), `field ${number}`] };
 }
 
 /** Returns a schema that strips the fields which a release does not know, as Zod's do. */

@@ -9,6 +9,9 @@ import { WORK_MAX, WorkMeter } from './work-meter.ts';
 const TICK_MS = 10_000;
 export const SESSION_MS = 45_000;
 
+/** A stall that mostly outlasts a lease, and never a session. Pings are a third of that apart. */
+export const SAFE_BLOCK_MS = (2 * SESSION_MS) / 3 - 1_000;
+
 /** The time after which the session of a dead instance has expired. */
 export const EXPIRY_MS = SESSION_MS + 2 * TICK_MS;
 

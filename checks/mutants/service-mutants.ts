@@ -189,4 +189,34 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     expects: 'Once',
     test: { file: 'packages/service/test/job-clocks.test.ts', name: 'if an instance is a day behind' },
   },
+  {
+    id: 'claims-share-name',
+    title: 'the claims of one lock share a name',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/service/src/coordinator/locks/batch.ts', find: 'this.#claimCount++', replace: 'this.#claimCount' }],
+    test: { file: 'packages/service/test/locks.test.ts', name: 'the repeated release of a lock spares the next claim of it' },
+  },
+  {
+    id: 'entry-left-behind',
+    title: 'an entry stays if the answer to its multi is lost',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/locks/batch.ts',
+        find: 'if (!(error instanceof MultiError)) directory.leave(entry);',
+        replace: 'void [error, MultiError];',
+      },
+    ],
+    test: { file: 'packages/service/test/locks.test.ts', name: 'if the answer to its first multi is lost' },
+  },
+  {
+    id: 'writer-joins-readers',
+    title: 'an exclusive request holds beside the shared ones before it',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/service/src/coordinator/locks/entries.ts', find: 'Math.max(1, exclusive)', replace: 'exclusive + 1' }],
+    test: { file: 'packages/service/test/locks.test.ts', name: 'grants in the order of the requests' },
+  },
 ];

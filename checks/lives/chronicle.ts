@@ -1,4 +1,4 @@
-/** What has happened in a life, by the true time. The judge reads nothing else. */
+/** The events of a life, by the true time. The judge reads nothing else. */
 import type { JobOptions } from '@quorate/service';
 import type { Spec } from './cron-oracle.ts';
 

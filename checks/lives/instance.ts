@@ -27,7 +27,10 @@ export class Instance {
   readonly #runs = new Set<Run>();
   #coordinator!: Coordinator;
   #value!: Value<Counters>;
+  /** The ends of the sleeps of its tasks. */
+  readonly #sleeps = new Set<() => void>();
   #isClosing = false;
+  #isDead = false;
 
   constructor(world: World, name: string, release: Release, isTame: boolean) {
     this.#isTame = isTame;
@@ -41,6 +44,7 @@ export class Instance {
     const { chronicle, random } = this.#world;
     const { process, release } = this;
     const log = (fields: Line['fields'], message: string): void => {
+      if (this.#isDead) return;
       chronicle.log.push({ fields, message });
       chronicle.note(`${this.#name} logs: ${message}`);
     };
@@ -108,6 +112,9 @@ export class Instance {
     this.process.kill();
     for (const run of this.#runs) Object.assign(run, { end, toMs: this.#world.nowMs + heldMs });
     this.#runs.clear();
+    // A task that never ended would slow down the promises of all later lives.
+    this.#isDead = true;
+    for (const wake of this.#sleeps) wake();
   }
 
   async #run(given: JobRun, scheduling: Scheduling, handle: Job): Promise<void> {
@@ -157,6 +164,7 @@ export class Instance {
 
   #sleep(ms: number, ...signals: AbortSignal[]): Promise<void> {
     return new Promise((resolve) => {
+      this.#sleeps.add(resolve);
       this.process.setTimer(ms, resolve);
       if (signals.some(({ aborted }) => aborted)) resolve();
       for (const signal of signals) signal.addEventListener('abort', () => resolve());

@@ -1,4 +1,4 @@
-/** Judges a life by the promises of docs/service/jobs.md and values.md. */
+/** Judges a life by the promises of docs/service/jobs.md and docs/service/values.md. */
 import { type Chronicle, iso, type JobKind, overlaps, type Run, type Scheduling, type Span, Violated } from './chronicle.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, type Spec, timesOf } from './cron-oracle.ts';
 import type { Counters } from './releases.ts';

@@ -111,6 +111,8 @@ export interface Job {
   /** True if its time has passed, and no instance has taken it. */
   readonly isOverdue: boolean;
   readonly skipped: number;
+  /** True if more than `skipped` times were skipped. */
+  readonly isLowerBound: boolean;
   readonly lastRun?: JobRun | undefined;
   /** The last scheduled times, if they were skipped and no run has begun since. */
   readonly missed?: Skip | undefined;
@@ -131,8 +133,9 @@ export interface Skip {
   /** The first and the last of them. */
   readonly scheduledAtMs: number;
   readonly lastScheduledAtMs: number;
-  /** Their number. Counting stops at 10,000. */
   readonly count: number;
+  /** True if there were more than `count`. */
+  readonly isLowerBound: boolean;
   /** A reason of `job.history()`, and the same in words. */
   readonly reason: string;
   readonly explanation: string;

@@ -19,7 +19,7 @@ import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
 import { hostLogger } from './places/host-logger.js';
 import { openPlace, type Where } from './places/open-place.js';
 import { parseWhere } from './places/where.js';
-import { taskScopes } from './scopes.js';
+import { TaskScopes } from './scopes.js';
 import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';
 
@@ -102,7 +102,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       instance: { host: hostname(), pid: process.pid },
       logger,
       telemetry,
-      scopes: taskScopes,
+      scopes: new TaskScopes(),
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
       atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,

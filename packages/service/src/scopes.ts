@@ -2,21 +2,21 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Scopes } from './coordinator/context.js';
 
-/**
- * The one storage of all coordinators. Before Node 24, each enabled storage slows down every
- * promise of the process, so it is enabled only while a task runs.
- */
-const storage = new AsyncLocalStorage<object>();
-let running = 0;
+export class TaskScopes implements Scopes {
+  readonly #storage = new AsyncLocalStorage<object>();
+  #count = 0;
 
-export const taskScopes: Scopes = {
   async run<T>(scope: object, task: () => T): Promise<Awaited<T>> {
-    running++;
+    this.#count++;
     try {
-      return await storage.run(scope, task);
+      return await this.#storage.run(scope, task);
     } finally {
-      if (--running === 0) storage.disable();
+      // Before Node 24, an enabled storage slows down every promise of the process.
+      if (--this.#count === 0) this.#storage.disable();
     }
-  },
-  isWithin: (scope) => scope !== undefined && storage.getStore() === scope,
-};
+  }
+
+  isWithin(scope: object | undefined): boolean {
+    return scope !== undefined && this.#storage.getStore() === scope;
+  }
+}

@@ -218,6 +218,18 @@ test('a job whose znode was deleted begins another history', async () => {
   expect(await linesOf(world, job)).toEqual(['3 succeeded', '4 succeeded']);
 });
 
+test('the dashboard takes a new schedule for no missed time', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const job = member.coordinator.job('j', EVERY_SECOND, () => world.sleep(1_500));
+  await world.pass(3_100);
+  await world.settled(job.stop());
+  await world.pass(100);
+  member.coordinator.job('j', '@daily', () => {}, { catchUp: true });
+  await world.pass(3_000);
+  expect(await world.settled(inspectorOf(member).job(RECORD))).toMatchObject({ schedule: '@daily', skipped: 1, missed: undefined });
+});
+
 test('the dashboard warns of a job that has failed, hangs, was missed or is scheduled by nobody', async () => {
   const world = await World.start();
   const [member, leaver] = [await world.join(), await world.join()];

@@ -8,9 +8,6 @@ import { counted, duration, localTime, zonedTime } from './words.js';
 
 const OUTCOMES: Readonly<Record<string, Tone>> = { running: 'blue', succeeded: 'green', failed: 'red', interrupted: 'amber' };
 
-/** The number of skipped times at which an instance stops counting. */
-const COUNTED_MAX = 10_000;
-
 export function Jobs({ rows }: { readonly rows: readonly Job[] }): JSX.Element {
   const columns: Record<string, (job: Job) => ComponentChildren> = {
     Job: ({ path, name }) => <JobLink path={path}>{name}</JobLink>,
@@ -23,7 +20,7 @@ export function Jobs({ rows }: { readonly rows: readonly Job[] }): JSX.Element {
           <When atMs={run.startedAtMs} /> on <bdi>{run.instance}</bdi>
         </>
       ),
-    Outcome: ({ lastRun: run, missed, isHanging, skipped }) => (
+    Outcome: ({ lastRun: run, missed, isHanging, skipped, isLowerBound }) => (
       <>
         {missed && (
           <p>
@@ -32,7 +29,7 @@ export function Jobs({ rows }: { readonly rows: readonly Job[] }): JSX.Element {
         )}
         {run && missed && <small>before that: </small>}
         {run && <Outcome run={run} isHanging={isHanging} />}
-        {skipped > 0 && !missed && <small> · {counted(skipped, 'time')} skipped in all</small>}
+        {skipped > 0 && !missed && <small> · {times(skipped, isLowerBound)} skipped in all</small>}
         {run?.error !== undefined && <pre>{run.error}</pre>}
       </>
     ),
@@ -131,11 +128,10 @@ function Outcome({ run, isHanging }: { readonly run: JobRun; readonly isHanging:
   );
 }
 
-function Skipped({ skip: { count } }: { readonly skip: Skip }): JSX.Element {
+function Skipped({ skip: { count, isLowerBound } }: { readonly skip: Skip }): JSX.Element {
   return (
     <>
-      <Badge tone="amber">skipped</Badge>{' '}
-      {count > 1 && <small>{`${count >= COUNTED_MAX ? 'at least ' : ''}${counted(count, 'time')}`}</small>}
+      <Badge tone="amber">skipped</Badge> {count > 1 && <small>{times(count, isLowerBound)}</small>}
     </>
   );
 }
@@ -163,4 +159,8 @@ function Details({
       )}
     </>
   );
+}
+
+function times(count: number, isLowerBound: boolean): string {
+  return `${isLowerBound ? 'at least ' : ''}${counted(count, 'time')}`;
 }

@@ -69,6 +69,7 @@ function jobOf(record: Fields, { numChildren }: Stat, nowMs: number): Omit<Job, 
     nextAtMs,
     isOverdue: !isRunning && nowMs - (nextAtMs ?? Infinity) > LATE_MS_MAX,
     skipped: numberIn(record.skipped) ?? 0,
+    isLowerBound: record.isLowerBound === true,
     lastRun,
     missed: missedOf(record, lastRun),
     isHanging: nowMs - Math.max(startedAtMs, nextAtMs ?? Infinity) > LATE_MS_MAX || nowMs - startedAtMs > usualMs,
@@ -94,9 +95,11 @@ function runOf(run: Fields, isRunning: boolean): JobRun | undefined {
 
 function missedOf(record: Fields, lastRun: JobRun | undefined): Skip | undefined {
   const throughMs = timeIn(record.throughMs);
-  if (throughMs === undefined || !numberIn(record.skipped) || throughMs <= (lastRun?.scheduledAtMs ?? -Infinity)) return undefined;
-  // Release 0.3.0 records only the last of the times.
-  return skipOf(listIn(record.skips).at(-1) ?? { firstMs: throughMs, lastMs: throughMs });
+  if (throughMs === undefined || !numberIn(record.skipped)) return undefined;
+  // Release 0.3.0 records only the last of the times. Later ones also raise it for a new schedule.
+  const last = record.success === undefined ? { firstMs: throughMs, lastMs: throughMs } : listIn(record.skips).at(-1);
+  const skip = last && skipOf(last);
+  return skip !== undefined && skip.lastScheduledAtMs > (lastRun?.scheduledAtMs ?? -Infinity) ? skip : undefined;
 }
 
 function skipOf(skip: Fields): Skip | undefined {
@@ -104,7 +107,8 @@ function skipOf(skip: Fields): Skip | undefined {
   if (scheduledAtMs === undefined || lastScheduledAtMs === undefined) return undefined;
   const reason = textIn(skip.reason) ?? 'unknown';
   const explanation = [EXPLANATIONS.get(reason) ?? 'no reason was recorded', textIn(skip.cause)].filter(Boolean).join(': ');
-  return { outcome: 'skipped', scheduledAtMs, lastScheduledAtMs, count: numberIn(skip.count) ?? 1, reason, explanation };
+  const amount = { count: numberIn(skip.count) ?? 1, isLowerBound: skip.isLowerBound === true };
+  return { outcome: 'skipped', scheduledAtMs, lastScheduledAtMs, ...amount, reason, explanation };
 }
 
 function listIn(value: unknown): Fields[] {

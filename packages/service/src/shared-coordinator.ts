@@ -2,7 +2,6 @@
  * One coordinator for all modules of a process. A bundler may load a module once for each route,
  * with a copy of this package each, and a development server loads it again at each save.
  */
-import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { unlessAborted } from '@quorate/recipes/internal';
@@ -51,7 +50,7 @@ export async function sharedCoordinator(where: Where, options: CoordinatorOption
   return share.take(options);
 }
 
-/** Returns the same value for two ways to name one place. Other credentials make another place. */
+/** Returns the same value for two ways to name one place. Credentials may be renewed meanwhile. */
 function identityOf(where: Where): unknown {
   const parsed = parseWhere(where);
   switch (parsed.kind) {
@@ -63,13 +62,8 @@ function identityOf(where: Where): unknown {
       return `join:${resolve(String(parsed.options.dataDir))}`;
     case 'source':
       return parsed.source;
-    case 'servers': {
-      const { connect, auth, tls, sasl } = parsed.servers;
-      // Any code can print a global, so it gets no password.
-      return createHash('sha256')
-        .update(JSON.stringify([connect, auth, tls, sasl]))
-        .digest('hex');
-    }
+    case 'servers':
+      return parsed.servers.connect;
   }
 }
 

@@ -1,4 +1,5 @@
 import { defineMachine } from '@quorate/machine';
+import { startServer } from '@quorate/node';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -36,6 +37,14 @@ test('there is one coordinator for each place and root, until it is closed', asy
   expect(duringClose).toBe(a);
   await using next = await sharedCoordinator('memory');
   expect(next.health).toEqual({ isReady: true });
+});
+
+test('renewed credentials make no second coordinator', async () => {
+  await using server = await startServer({ memory: true, client: { host: '127.0.0.1', port: 0 } });
+  await server.ready();
+  const connect = String(server.clientAddress);
+  await using coordinator = await sharedCoordinator({ connect, auth: 'shop:old' });
+  expect(await sharedCoordinator({ connect, auth: 'shop:new' })).toBe(coordinator);
 });
 
 test('a failed open fails all its callers, and the next call tries again', async () => {

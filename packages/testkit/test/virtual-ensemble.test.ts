@@ -103,8 +103,11 @@ describe('while the ensemble rests', () => {
       for (const sid of [1, 2, 3]) ensemble.crash(sid);
       return () => leaseSignal.aborted;
     },
-    'the session of a client that has left expires': async (_, client, other) => {
-      await client.close({ signal: AbortSignal.abort() }).catch(() => {});
+    'the session of a client that has left expires': async (ensemble, client, other) => {
+      const left = new Promise((resolve) => client.onState((state) => state === 'CONNECTING' && resolve(client.close())));
+      ensemble.crash(1);
+      await ensemble.settle(left);
+      await ensemble.settle(ensemble.ready());
       return async () => (await other.exists('/ephemeral')) === undefined;
     },
     'a znode outlives its TTL': async (_, client) => {
@@ -119,6 +122,7 @@ describe('while the ensemble rests', () => {
       const connector = ensemble.connector();
       const silentAtMs = ensemble.clock.now() + 600_000;
       const connect: typeof connector.connect = (index, handler) => {
+        if (ensemble.clock.now() >= silentAtMs) return { send() {}, close() {} };
         const connection = connector.connect(index, handler);
         return { send: (message) => void (ensemble.clock.now() < silentAtMs && connection.send(message)), close() {} };
       };
@@ -131,7 +135,7 @@ describe('while the ensemble rests', () => {
   async function secondsUntil(event: string, mayRest: boolean): Promise<number> {
     await using ensemble = await virtualEnsemble({ containerCheckIntervalMs: 5_000 });
     if (!mayRest) ensemble.connector();
-    const [client, other] = [await ensemble.connect({ sessionTimeoutMs: 60_000 }), await ensemble.connect()];
+    const [client, other] = [await ensemble.connect({ server: 1, sessionTimeoutMs: 60_000 }), await ensemble.connect({ server: 2 })];
     void client.leaseSignal;
     await client.create('/ephemeral', '', { mode: CreateMode.EPHEMERAL });
     await client.create('/container', '', { mode: CreateMode.CONTAINER });
@@ -145,7 +149,7 @@ describe('while the ensemble rests', () => {
 
   test.each(Object.keys(events))('%s as it does with every heartbeat', async (event) => {
     const expected = await secondsUntil(event, false);
-    expect(expected).toBeGreaterThan(0);
+    expect(expected).toBeGreaterThan(1);
     expect(expected).toBeLessThan(1_000);
     // The event meets another phase of the heartbeats, which come every 20 s.
     expect(Math.abs((await secondsUntil(event, true)) - expected)).toBeLessThanOrEqual(20);

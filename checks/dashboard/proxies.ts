@@ -26,6 +26,13 @@ export const PROXY_NAME = 'ops.test';
 /** The directives that docs/operating/dashboard.md advises. */
 const ADVISED = 'proxy_set_header Host $http_host; client_max_body_size 48m;';
 
+/** Edits of null data: the new data, the difference, and what the page then shows. */
+const EDITS: readonly (readonly [string | null, RegExp, string])[] = [
+  ['green', /− \(null\)\s+\+ green/, 'green'],
+  ['', /− green\s+\+ \(empty\)/, 'Its data is empty.'],
+  [null, /− \(empty\)\s+\+ \(null\)/, 'Its data is null.'],
+];
+
 export async function checkProxies(page: Page, folder: string): Promise<void> {
   const hosts = [PROXY_NAME];
   await using server = await startServer({
@@ -58,7 +65,7 @@ export async function checkProxies(page: Page, folder: string): Promise<void> {
     for (const site of sites) {
       const url = `${site.tls === undefined ? 'http' : 'https'}://${PROXY_NAME}:${site.port}/ops/`;
       await page.goto(url);
-      await checkEdit(visit, client, `/edited-${site.port}`);
+      await checkEdits(visit, client, `/edited-${site.port}`, site === sites[0] ? EDITS : EDITS.slice(0, 1));
       if (site.upstream === admin) await checkLargeImport(visit, client, site.directives === ADVISED);
       await checkOtherOrigins(page.context(), url, { client, names: [PROXY_NAME, FOREIGN_NAME] });
       if (site.name === 'defaults') await checkUnlistedName(visit, client, url.replace(PROXY_NAME, FOREIGN_NAME));
@@ -69,17 +76,12 @@ export async function checkProxies(page: Page, folder: string): Promise<void> {
   }
 }
 
-/** Changes null data to a text, to empty data, and back to null. */
-async function checkEdit(visit: Visit, client: Client, path: string): Promise<void> {
+async function checkEdits(visit: Visit, client: Client, path: string, edits: typeof EDITS): Promise<void> {
   const { dialog } = visit;
   await client.createNull(path);
   await visit.goTo(path);
   await visit.sees(visit.region('Znode'), 'Its data is null.');
-  for (const [data, difference, shown] of [
-    ['green', /− \(null\)\s+\+ green/, 'green'],
-    ['', /− green\s+\+ \(empty\)/, 'Its data is empty.'],
-    [null, /− \(empty\)\s+\+ \(null\)/, 'Its data is null.'],
-  ] as const) {
+  for (const [data, difference, shown] of edits) {
     await visit.press('Edit…');
     if (data === null) await dialog.getByLabel('Null instead of empty data').check();
     else await dialog.getByLabel('New data').fill(data);

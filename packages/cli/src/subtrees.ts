@@ -41,15 +41,14 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
     throw new UsageError('export-tree takes HOSTS and PATH, like 127.0.0.1:2181 /config, or another PLACE and PATH');
   const [where, path] = positionals as [string, string];
   checkPath(path);
-  const { exportSubtree } = await import('./dashboard-parts.js');
+  const { exportSubtree, exportText } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
-  const { znodes, nullData = [], ...rest } = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
-  // One line for each znode, so that two exports can be compared.
-  const lines = (list: readonly unknown[]): string => `[${list.map((item) => `\n${JSON.stringify(item)}`).join(',')}\n]`;
-  io.stdout.write(`${JSON.stringify(rest).slice(0, -1)},"nullData":${lines(nullData)},"znodes":${lines(znodes)}}\n`);
-  if (rest.ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${rest.ephemerals}\n`);
-  if (rest.unreadable === undefined) return ExitCode.OK;
-  io.stderr.write(`quorate: ACLs have hidden ${rest.unreadable.length} of the znodes, which "unreadable" lists: log in to export them\n`);
+  const subtree = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
+  for (const piece of exportText(subtree)) io.stdout.write(piece);
+  const { ephemerals, unreadable } = subtree;
+  if (ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${ephemerals}\n`);
+  if (unreadable === undefined) return ExitCode.OK;
+  io.stderr.write(`quorate: ACLs have hidden ${unreadable.length} of the znodes, which "unreadable" lists: log in to export them\n`);
   return ExitCode.FAILED;
 }
 

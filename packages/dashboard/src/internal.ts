@@ -9,6 +9,6 @@ export { isCrossSite, isLoopback, namesKnownHost } from './http/foreign-pages.js
 export { type Host, handlerOf, rawOf } from './http/handler.js';
 export * from './index.js';
 export { Inspector } from './inspector.js';
-export { exportSubtree } from './tree/export-subtree.js';
+export { exportSubtree, exportText } from './tree/export-subtree.js';
 export { importSubtree } from './tree/import-subtree.js';
 export { parseExport } from './tree/parse-export.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { CREATOR_ALL_ACL, CreateMode } from 'quorate';
 import { expect, test } from 'vitest';
-import { exportSubtree } from '../src/tree/export-subtree.js';
+import { exportSubtree, exportText } from '../src/tree/export-subtree.js';
 import { importSubtree } from '../src/tree/import-subtree.js';
 import { parseExport } from '../src/tree/parse-export.js';
 import { inVirtualTime } from './support/virtual.ts';
@@ -22,7 +22,7 @@ test('any subtree comes back byte for byte', () =>
       await client.create('/from');
       const wanted = new Map(drawn.map(([names, bytes]) => [names.map((each) => `/${each}`).join(''), bytes]));
       for (const [path, bytes] of wanted) await client.ensurePath(`/from${path}`).then(() => client.setData(`/from${path}`, bytes));
-      const file = JSON.parse(JSON.stringify(await exportSubtree(client, '/from', OUT)));
+      const file = JSON.parse([...exportText(await exportSubtree(client, '/from', OUT))].join(''));
       const created = 1 + (await client.getAllChildrenNumber('/from'));
       expect(await importSubtree(client, '/to/copy', file, IN)).toEqual({ created, changed: 0, unchanged: 0 });
       expect(await importSubtree(client, '/to/copy', file, IN)).toEqual({ created: 0, changed: 0, unchanged: created });
@@ -116,6 +116,13 @@ test.each<[unknown, string]>([
     expect(await client.exists('/')).toMatchObject({ version: 0, numChildren: 1 });
   }),
 );
+
+test('the text of a large export comes in pieces', () => {
+  const znodes = Array.from({ length: 5 }, (_, index) => ({ path: `/${index}`, text: '😀'.repeat(20_000) }));
+  const subtree = { format: 1, nullData: ['/a', '/b'], znodes, ephemerals: 1 } as const;
+  const pieces = [...exportText(subtree)];
+  expect([pieces.length, JSON.parse(pieces.join(''))]).toEqual([3, subtree]);
+});
 
 test('a file may have a byte order mark or be UTF-16, but Latin-1 is not guessed', () => {
   const wide = Buffer.from('\ufeff["ä"]\r\n', 'utf16le');

@@ -3,10 +3,14 @@
  * page uses only relative addresses, so the handler need not know where it is mounted.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { realClock } from '@quorate/ports';
+import type { Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
+import { exportText } from '../tree/export-subtree.js';
 import { isCrossSite, isProxiedPage } from './foreign-pages.js';
 import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from './request-body.js';
 import { type Call, changes, reads } from './routes.js';
@@ -43,7 +47,8 @@ export interface Host {
 interface Answer {
   readonly status: number;
   readonly type: string;
-  readonly body: string;
+  /** The whole body, or pieces that are pulled as fast as the caller reads. */
+  readonly body: string | Iterable<string>;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -75,8 +80,9 @@ async function respond(host: Host, transfers: Transfers, given: AnyRequest, resp
     failure(host, error, gone.signal),
   );
   if (response.headersSent) return;
-  const described = { 'content-type': `${type}; charset=utf-8`, 'content-length': Buffer.byteLength(body) };
-  response.writeHead(status, { ...HEADERS, ...described, ...headers }).end(body);
+  const described = { ...HEADERS, 'content-type': `${type}; charset=utf-8`, ...headers };
+  if (typeof body === 'string') response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) }).end(body);
+  else await pipeline(Readable.from(body, { highWaterMark: 1 }), response.writeHead(status, described));
 }
 
 export function rawOf(request: AnyRequest): IncomingMessage {
@@ -114,7 +120,8 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTu
     mayInspect: () => host.mayInspect(request),
     mayChange: () => mayChange(host, given),
   };
-  return json(200, await route(call));
+  const found = await route(call);
+  return name === 'export' ? { status: 200, type: 'application/json', body: exportText(found as Subtree) } : json(200, found);
 }
 
 function checkOrigin({ hosts }: Host, { method, headers }: IncomingMessage): void {

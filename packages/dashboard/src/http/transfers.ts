@@ -1,6 +1,6 @@
 /**
- * Lets exports and imports take turns. Each is held in memory several times over, from its first
- * znode until its caller has taken the answer.
+ * Lets exports and imports take turns. Each is held in memory from its first znode until its
+ * caller has taken the answer.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Clock } from '@quorate/ports';

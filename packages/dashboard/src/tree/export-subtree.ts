@@ -71,6 +71,28 @@ export async function exportSubtree(
   };
 }
 
+/** The length at which a piece of an export's text ends. */
+const PIECE_LENGTH = 65_536;
+
+/**
+ * Yields the JSON of an export in pieces, so that its text is never in memory as a whole. Each
+ * znode has a line of its own, so that two exports can be compared.
+ */
+export function* exportText({ nullData = [], znodes, ...rest }: Subtree): Generator<string> {
+  let piece = JSON.stringify(rest).slice(0, -1);
+  for (const [name, list] of Object.entries({ nullData, znodes })) {
+    piece += `,"${name}":[`;
+    for (const [index, item] of list.entries()) {
+      piece += `${index === 0 ? '' : ','}\n${JSON.stringify(item)}`;
+      if (piece.length < PIECE_LENGTH) continue;
+      yield piece;
+      piece = '';
+    }
+    piece += '\n]';
+  }
+  yield `${piece}}\n`;
+}
+
 /** Returns the path of a znode of a subtree in the whole tree. */
 export function below(top: string, path: string): string {
   return path === '/' ? top : joinPath(top, path.slice(1));

@@ -21,7 +21,7 @@ public class ReadJaas {
     Configuration configuration;
     try {
       configuration = Configuration.getInstance("JavaLoginConfig", new URIParameter(file));
-    } catch (NoSuchAlgorithmException refusal) {
+    } catch (NoSuchAlgorithmException | IllegalArgumentException refusal) {
       return "refused";
     }
     StringBuilder line = new StringBuilder();

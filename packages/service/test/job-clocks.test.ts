@@ -98,6 +98,18 @@ test.each([
   expect(world.linesWith(/in the future here/)).toHaveLength(1);
 });
 
+test('a machine that was far behind catches up no time from before the job', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const instance = await world.join();
+  instance.coordinator.job('mail', '0 3 * * *', task, { catchUp: 'all' });
+  for (const skewMs of [0, -30 * DAY_MS, 0]) {
+    setClocks(world, instance, skewMs, true);
+    await world.pass(2 * MINUTE_MS);
+  }
+  expect([times, world.linesWith(/goes on from now/).length]).toEqual([[], 1]);
+});
+
 async function nodeCron(world: SlowWorld, count: number): Promise<(...offsetsMs: number[]) => Promise<boolean[]>> {
   const instances: ReturnType<typeof runCoordinator>[] = [];
   while (instances.length < count) instances.push(runCoordinator((await world.join()).coordinator));

@@ -31,12 +31,13 @@ export function zonedSchedule(times: LocalTimes, zone: TimeZone): Schedule {
 /** Returns the next time, as if the clocks did not change after the stretch. */
 function nextIn(stretch: Stretch, times: LocalTimes, afterMs: number): number {
   const { changeMs, earlierOffsetMs, laterOffsetMs } = stretch;
-  const earlyMs = times.after(afterMs + earlierOffsetMs) - earlierOffsetMs;
+  const earlyMs = afterMs < changeMs ? times.after(afterMs + earlierOffsetMs) - earlierOffsetMs : Infinity;
   if (earlyMs < changeMs || changeMs === Infinity) return earlyMs;
   const keepsTimes = times.isFixed && Math.abs(laterOffsetMs - earlierOffsetMs) < CHANGE_MS_MAX;
   const resumeMs = changeMs + (keepsTimes ? Math.max(earlierOffsetMs, laterOffsetMs) : laterOffsetMs);
   const lateMs = times.after(Math.max(afterMs + laterOffsetMs, resumeMs - 1)) - laterOffsetMs;
-  return keepsTimes ? Math.min(lateMs, nextMadeUp(stretch, times, afterMs)) : lateMs;
+  const mayMakeUp = keepsTimes && afterMs < changeMs + MADE_UP_MAX * SPACING_MS;
+  return mayMakeUp ? Math.min(lateMs, nextMadeUp(stretch, times, afterMs)) : lateMs;
 }
 
 function nextMadeUp({ changeMs, earlierOffsetMs, laterOffsetMs }: Stretch, times: LocalTimes, afterMs: number): number {

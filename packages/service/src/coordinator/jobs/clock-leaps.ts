@@ -31,10 +31,15 @@ export function corrected(record: JobRecord, presentMs: number): JobRecord {
   assert(throughMs > presentMs + FAR_MS, 'only a record from the far future is corrected');
   // Another instance may have been a little ahead before the leap.
   const backMs = leap !== undefined && leap.fromMs <= presentMs + FAR_MS ? Math.max(presentMs, leap.fromMs) : presentMs;
-  const isPast = run === undefined || run.scheduledAtMs <= backMs;
-  const lastMs = isPast ? backMs : run.scheduledAtMs;
+  const past = run !== undefined && run.scheduledAtMs <= backMs ? run : undefined;
+  const anew = { throughMs: backMs, leap: { fromMs: backMs, toMs: backMs }, run: past, skips: [], doubt: undefined };
+  return { ...record, ...anew, spent: spentOf(record) };
+}
+
+function spentOf({ throughMs, leap, run }: JobRecord): JobRecord['spent'] {
+  // A last time that has not run may still do so. The earlier ones must not be caught up.
+  const lastMs = run?.scheduledAtMs === throughMs ? throughMs : throughMs - 1;
   // To pass over more would stop the job for long.
-  const fromMs = leap !== undefined && leap.toMs >= lastMs - FAR_MS ? Math.min(leap.toMs, lastMs) : lastMs;
-  const anew = { throughMs: backMs, leap: { fromMs: backMs, toMs: backMs }, run: isPast ? run : undefined, skips: [], doubt: undefined };
-  return { ...record, ...anew, spent: { fromMs, throughMs: lastMs } };
+  const isBrief = leap !== undefined && leap.toMs >= throughMs - FAR_MS;
+  return { fromMs: isBrief ? Math.min(leap.toMs, throughMs) : throughMs, throughMs: lastMs };
 }

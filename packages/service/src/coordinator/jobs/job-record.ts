@@ -72,7 +72,7 @@ export interface JobRecord {
   readonly doubt?: Doubt | undefined;
   /** The last long step of `throughMs`. No time in between has run. */
   readonly leap?: { readonly fromMs: number; readonly toMs: number } | undefined;
-  /** Times after `throughMs` that have run before a correction (clock-leaps.ts). */
+  /** A correction's promise: from `fromMs` on, the job is done up to its `throughMs`. */
   readonly spent?: { readonly fromMs: number; readonly throughMs: number } | undefined;
 }
 

@@ -1,6 +1,6 @@
 /** The events of a life, by the true time. The judge reads nothing else. */
 import type { JobOptions } from '@quorate/service';
-import type { Spec } from './cron-oracle.ts';
+import type { Spec } from '../harness/cron-oracle.ts';
 
 export interface Span {
   readonly fromMs: number;
@@ -46,15 +46,6 @@ export interface Line {
   readonly fields: { readonly job?: string; readonly scheduledAt?: string; readonly attempt?: number };
 }
 
-export class Violated extends Error {
-  readonly property: string;
-
-  constructor(property: string, message: string) {
-    super(message);
-    this.property = property;
-  }
-}
-
 export class Chronicle {
   readonly schedulings: Scheduling[] = [];
   readonly runs: Run[] = [];
@@ -66,7 +57,6 @@ export class Chronicle {
   /** Lines for people. */
   readonly events: string[] = [];
   readonly #nowMs: () => number;
-  #violated: Violated | undefined;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -74,15 +64,6 @@ export class Chronicle {
 
   note(event: string): void {
     this.events.push(`${iso(this.#nowMs())} ${event}`);
-  }
-
-  /** Records a violation. Tasks cannot throw one, because the coordinator catches their errors. */
-  fail(property: string, message: string): void {
-    this.#violated ??= new Violated(property, message);
-  }
-
-  throwIfFailed(): void {
-    if (this.#violated !== undefined) throw this.#violated;
   }
 }
 

@@ -2,11 +2,11 @@
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
 import { type Coordinator, type Job, type JobRun, openCoordinator, type Value } from '@quorate/service';
-import { iso, type Line, type Run, type Scheduling } from './chronicle.ts';
-import { MINUTE_MS } from './cron-oracle.ts';
-import { Process } from './process.ts';
+import { MINUTE_MS } from '../harness/cron-oracle.ts';
+import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, type World } from '../harness/leaping-world.ts';
+import { Process } from '../harness/virtual-process.ts';
+import { type Chronicle, iso, type Line, type Run, type Scheduling } from './chronicle.ts';
 import { type Counters, type Release, schemaOf } from './releases.ts';
-import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, type World } from './world.ts';
 
 const MINE = new Error('the task fails on purpose');
 
@@ -22,6 +22,7 @@ export class Instance {
   /** True if its tasks simply return. */
   readonly #isTame: boolean;
   readonly #world: World;
+  readonly #chronicle: Chronicle;
   readonly #name: string;
   readonly #schedulings: Scheduling[] = [];
   readonly #runs = new Set<Run>();
@@ -32,7 +33,8 @@ export class Instance {
   #isClosing = false;
   #isDead = false;
 
-  constructor(world: World, name: string, release: Release, isTame: boolean) {
+  constructor(world: World, chronicle: Chronicle, name: string, release: Release, isTame: boolean) {
+    this.#chronicle = chronicle;
     this.#isTame = isTame;
     this.#world = world;
     this.#name = name;
@@ -41,29 +43,29 @@ export class Instance {
   }
 
   async start(): Promise<void> {
-    const { chronicle, random } = this.#world;
+    const { random } = this.#world;
     const { process, release } = this;
     const log = (fields: Line['fields'], message: string): void => {
       if (this.#isDead) return;
-      chronicle.log.push({ fields, message });
-      chronicle.note(`${this.#name} logs: ${message}`);
+      this.#chronicle.log.push({ fields, message });
+      this.#chronicle.note(`${this.#name} logs: ${message}`);
     };
     const error = (fields: { err?: unknown }, message: string): void => {
       if (fields.err === MINE) return;
       log(fields as Line['fields'], message);
-      if (!EXPECTED.test(message)) chronicle.fail('NoErrors', `${message}: ${(fields.err as Error | undefined)?.stack}`);
+      if (!EXPECTED.test(message)) this.#world.fail('NoErrors', `${message}: ${(fields.err as Error | undefined)?.stack}`);
     };
     const connect = (): Promise<Client> =>
       Client.connect({ connector: process.connector(), clock: process, random, sessionTimeoutMs: SESSION_MS });
     this.#coordinator = await openCoordinator({ connect }, { logger: { info: log, warn: log, error } });
     this.#value = await this.#coordinator.value('counters', schemaOf(release), { initial: {} });
-    chronicle.note(`${this.#name} starts with release ${release.number}`);
+    this.#chronicle.note(`${this.#name} starts with release ${release.number}`);
     for (const [job, spec] of release.jobs) {
       const scheduling: Scheduling = { job, spec, fromMs: process.trueMs, toMs: Infinity };
       const options = { timeZone: spec.timeZone, catchUp: job.catchUp, rerun: job.rerun };
       const handle: Job = this.#coordinator.job(job.name, spec.expression, options, (run) => this.#run(run, scheduling, handle));
       this.#schedulings.push(scheduling);
-      chronicle.schedulings.push(scheduling);
+      this.#chronicle.schedulings.push(scheduling);
     }
     const leadership = this.#coordinator.lead('leader', async ({ signal }) => {
       await this.#sleep(randomBelow(random, 60 * MINUTE_MS), signal);
@@ -73,10 +75,10 @@ export class Instance {
 
   /** Adds one to a counter that this release knows. */
   async add(): Promise<void> {
-    const { chronicle, random } = this.#world;
+    const { random } = this.#world;
     const field = pick(random, this.release.fields);
-    const count = chronicle.additions.get(field) ?? { done: 0, unsure: 0 };
-    chronicle.additions.set(field, count);
+    const count = this.#chronicle.additions.get(field) ?? { done: 0, unsure: 0 };
+    this.#chronicle.additions.set(field, count);
     count.unsure++;
     await this.#value.update((now) => ({ ...now, [field]: (now[field] ?? 0) + 1 }));
     count.unsure--;
@@ -97,14 +99,14 @@ export class Instance {
 
   /** Stops the process for a time, as a debugger or a long computation does. */
   block(ms: number, run?: Run): void {
-    const { chronicle, nowMs } = this.#world;
-    chronicle.note(`${this.#name} blocks for ${ms} ms`);
+    const { nowMs } = this.#world;
+    this.#chronicle.note(`${this.#name} blocks for ${ms} ms`);
     this.process.block(ms);
-    chronicle.troubles.push({ fromMs: nowMs, toMs: this.process.trueMs, ...(run && { run }) });
+    this.#chronicle.troubles.push({ fromMs: nowMs, toMs: this.process.trueMs, ...(run && { run }) });
   }
 
   #end(how: string): void {
-    this.#world.chronicle.note(`${this.#name} ${how}`);
+    this.#chronicle.note(`${this.#name} ${how}`);
     for (const scheduling of this.#schedulings) scheduling.toMs = Math.min(scheduling.toMs, this.#world.nowMs);
   }
 
@@ -118,12 +120,12 @@ export class Instance {
   }
 
   async #run(given: JobRun, scheduling: Scheduling, handle: Job): Promise<void> {
-    const { chronicle, random } = this.#world;
+    const { random } = this.#world;
     const { job } = scheduling;
     const { skewMs, trueMs } = this.process;
     const run: Run = { job, scheduledAtMs: given.scheduledAt.getTime(), attempt: given.attempt, skewMs, fromMs: trueMs, toMs: Infinity };
-    chronicle.note(`${this.#name} runs "${job.name}" for ${iso(run.scheduledAtMs)}, attempt ${run.attempt}`);
-    chronicle.runs.push(run);
+    this.#chronicle.note(`${this.#name} runs "${job.name}" for ${iso(run.scheduledAtMs)}, attempt ${run.attempt}`);
+    this.#chronicle.runs.push(run);
     this.#runs.add(run);
     const isBacklog = job.catchUp === 'all' && run.attempt === 1 && this.process.wallNow() - run.scheduledAtMs > MINUTE_MS;
     try {
@@ -157,7 +159,7 @@ export class Instance {
   }
 
   async #expectToEnd(what: string, call: Promise<void>): Promise<void> {
-    const timer = this.process.setTimer(0, () => this.#world.chronicle.fail('StopEnds', `${what} waits for the task that has called it`));
+    const timer = this.process.setTimer(0, () => this.#world.fail('StopEnds', `${what} waits for the task that has called it`));
     await call;
     timer.cancel();
   }

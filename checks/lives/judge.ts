@@ -1,8 +1,9 @@
 /** Judges a life by the promises of docs/service/jobs.md and docs/service/values.md. */
-import { type Chronicle, iso, type JobKind, overlaps, type Run, type Scheduling, type Span, Violated } from './chronicle.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, type Spec, timesOf } from './cron-oracle.ts';
+
+import { DAY_MS, HOUR_MS, MINUTE_MS, type Spec, timesOf } from '../harness/cron-oracle.ts';
+import { SAFE_BLOCK_MS, Violated } from '../harness/leaping-world.ts';
+import { type Chronicle, iso, type JobKind, overlaps, type Run, type Scheduling, type Span } from './chronicle.ts';
 import type { Counters } from './releases.ts';
-import { SAFE_BLOCK_MS } from './world.ts';
 
 /** The time within which a run begins, if its instance must first doubt another schedule. */
 const PROMPT_MS = 15_000;

@@ -2,12 +2,12 @@
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
 import type { Violation } from '@quorate/testkit';
-import { type Chronicle, iso, Violated } from './chronicle.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from './cron-oracle.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from '../harness/cron-oracle.ts';
+import { EXPIRY_MS, Violated, World } from '../harness/leaping-world.ts';
+import { Chronicle, iso } from './chronicle.ts';
 import { Instance } from './instance.ts';
 import { type Ending, judge } from './judge.ts';
 import { firstRelease, nextRelease, type Release } from './releases.ts';
-import { EXPIRY_MS, World } from './world.ts';
 
 const EPISODES = 8;
 const YEAR_MS = 366 * DAY_MS;
@@ -21,9 +21,9 @@ export interface Outcome {
 
 export async function live(seed: number): Promise<Outcome> {
   await using world = new World(seed);
-  const { chronicle } = world;
+  const chronicle = new Chronicle(() => world.nowMs);
   try {
-    const ending = await new Life(world).play();
+    const ending = await new Life(world, chronicle).play();
     return { violation: undefined, chronicle, owed: judge(chronicle, ending) };
   } catch (error) {
     if (!(error instanceof Violated)) throw error;
@@ -33,6 +33,7 @@ export async function live(seed: number): Promise<Outcome> {
 
 class Life {
   readonly #world: World;
+  readonly #chronicle: Chronicle;
   readonly #timeZone: string;
   readonly #size: number;
   readonly #instances: Instance[] = [];
@@ -40,7 +41,8 @@ class Life {
   #released = 0;
   #started = 0;
 
-  constructor(world: World) {
+  constructor(world: World, chronicle: Chronicle) {
+    this.#chronicle = chronicle;
     this.#world = world;
     this.#timeZone = pick(world.random, ZONES);
     this.#size = 1 + randomBelow(world.random, 3);
@@ -64,11 +66,11 @@ class Life {
 
   /** Replaces the instances one by one. A canary may stay for a while, and may be rolled back. */
   async #rollOut(): Promise<void> {
-    const { random, chronicle } = this.#world;
+    const { random } = this.#world;
     const before = this.#release;
     this.#release = nextRelease(random, before, ++this.#released, this.#timeZone);
     const jobs = [...this.#release.jobs].slice(0, 8).map(([{ name }, spec]) => `${name}: ${spec.expression} in ${spec.timeZone}`);
-    chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
+    this.#chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
     if (oneIn(random, 3)) {
       const canary = await this.#start();
       await this.#serve(this.#duration(HOUR_MS));
@@ -99,23 +101,23 @@ class Life {
   }
 
   async #changeClocks(): Promise<void> {
-    const { nowMs, random, chronicle } = this.#world;
+    const { nowMs, random } = this.#world;
     const changeMs = nextChange(this.#timeZone, nowMs + 3 * HOUR_MS);
     if (changeMs === undefined) return this.#switchOff(7 * DAY_MS);
     await this.#switchOff(changeMs - nowMs - 5 * MINUTE_MS - randomBelow(random, 70 * MINUTE_MS));
-    chronicle.note(`${this.#timeZone} changes its clocks at ${iso(changeMs)}`);
+    this.#chronicle.note(`${this.#timeZone} changes its clocks at ${iso(changeMs)}`);
     await this.#serve(changeMs + 65 * MINUTE_MS - this.#world.nowMs);
   }
 
   /** Sets the clocks of some instances, or of the machine, wrong for a while. Its time may come. */
   async #wrongClock(): Promise<void> {
     const world = this.#world;
-    const { random, chronicle, nowMs: fromMs } = world;
+    const { random, nowMs: fromMs } = world;
     const sizeMs = oneIn(random, 2) ? 2 * DAY_MS + this.#duration(YEAR_MS) : this.#duration(DAY_MS);
     const skewMs = oneIn(random, 4) ? -sizeMs : sizeMs;
     const includesServer = oneIn(random, 3);
     const wrong = includesServer || oneIn(random, 2) ? [...this.#instances] : [pick(random, this.#instances)];
-    chronicle.note(`the clocks of ${wrong.length} instances${includesServer ? ' and the server' : ''} go wrong by ${skewMs} ms`);
+    this.#chronicle.note(`the clocks of ${wrong.length} instances${includesServer ? ' and the server' : ''} go wrong by ${skewMs} ms`);
     for (const { process } of wrong) process.skewMs = skewMs;
     if (includesServer) world.serverSkewMs = skewMs;
     await this.#serve(this.#duration(20 * MINUTE_MS));
@@ -124,8 +126,8 @@ class Life {
       if (oneIn(random, 3)) await this.#stop(instance);
       instance.process.skewMs = 0;
     }
-    chronicle.note('the clocks are right');
-    chronicle.wrongClocks.push({ fromMs, toMs: world.nowMs, skewMs, includesServer });
+    this.#chronicle.note('the clocks are right');
+    this.#chronicle.wrongClocks.push({ fromMs, toMs: world.nowMs, skewMs, includesServer });
     await this.#fill();
     if (skewMs < 2 * DAY_MS || oneIn(random, 2)) return;
     await this.#serve(10 * MINUTE_MS);
@@ -134,7 +136,7 @@ class Life {
 
   async #accident(): Promise<void> {
     const world = this.#world;
-    const { random, chronicle, ensemble, nowMs: fromMs } = world;
+    const { random, ensemble, nowMs: fromMs } = world;
     const kind = pick(random, ['crashes', 'restarts', 'stall', 'outage'] as const);
     if (kind === 'stall') return pick(random, this.#instances).block(this.#duration(5 * MINUTE_MS));
     if (kind !== 'outage') {
@@ -147,14 +149,14 @@ class Life {
       }
       return;
     }
-    chronicle.note('the server is down');
+    this.#chronicle.note('the server is down');
     ensemble.crash(1);
     await world.pass(this.#duration(10 * MINUTE_MS));
     if (oneIn(random, 3)) world.leap(this.#duration(YEAR_MS));
     ensemble.restart(1);
     await world.settle(ensemble.ready());
-    chronicle.note('the server is up');
-    chronicle.troubles.push({ fromMs, toMs: world.nowMs });
+    this.#chronicle.note('the server is up');
+    this.#chronicle.troubles.push({ fromMs, toMs: world.nowMs });
   }
 
   /** Lets a tame instance finish what is open, and reads the store. */
@@ -190,7 +192,7 @@ class Life {
   }
 
   async #start({ isTame = false } = {}): Promise<Instance> {
-    const instance = new Instance(this.#world, `instance ${++this.#started}`, this.#release, isTame);
+    const instance = new Instance(this.#world, this.#chronicle, `instance ${++this.#started}`, this.#release, isTame);
     await this.#world.settle(instance.start());
     this.#instances.push(instance);
     await this.#world.pass(1);

@@ -1,8 +1,8 @@
 /** The code of a service, which each release changes: its jobs, and the schema of its value. */
 import type { StandardSchema } from '@quorate/client';
 import { oneIn, pick, type Random, randomBelow } from '@quorate/ports/internal';
+import { drawSpec, type Spec, ZONES } from '../harness/cron-oracle.ts';
 import type { JobKind } from './chronicle.ts';
-import { drawSpec, type Spec, ZONES } from './cron-oracle.ts';
 
 export interface Release {
   readonly number: number;

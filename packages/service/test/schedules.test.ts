@@ -2,7 +2,7 @@ import { SeededRandom } from '@quorate/ports';
 import { Cron } from 'croner';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DAY_MS, drawSpec, HOUR_MS, nextChange, timesOf, ZONES } from '../../../checks/lives/cron-oracle.ts';
+import { DAY_MS, drawSpec, HOUR_MS, nextChange, timesOf, ZONES } from '../../../checks/harness/cron-oracle.ts';
 import { Schedules } from '../src/cron/schedules.js';
 
 const schedules = new Schedules();

@@ -1,12 +1,12 @@
 /** A world with long sessions, in which hours are cheap, clocks can be wrong and processes die. */
 import { Client } from 'quorate';
 import { onTestFinished } from 'vitest';
-import { Process } from '../../../../checks/lives/process.ts';
-import { SESSION_MS, World } from '../../../../checks/lives/world.ts';
+import { SESSION_MS, World } from '../../../../checks/harness/leaping-world.ts';
+import { Process } from '../../../../checks/harness/virtual-process.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
 
-export { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../checks/lives/cron-oracle.ts';
-export { EXPIRY_MS, SESSION_MS } from '../../../../checks/lives/world.ts';
+export { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../checks/harness/cron-oracle.ts';
+export { EXPIRY_MS, SESSION_MS } from '../../../../checks/harness/leaping-world.ts';
 
 /** Half a second after midnight UTC. */
 export const START_MS = Date.UTC(2027, 0, 1) + 500;

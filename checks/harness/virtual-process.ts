@@ -2,8 +2,8 @@
 import type { Connection, Connector } from '@quorate/client';
 import { type Clock, oneIn, type Timer } from '@quorate/ports';
 import { OpCode } from '@quorate/protocol';
+import type { World } from './leaping-world.ts';
 import { CALL } from './work-meter.ts';
-import type { World } from './world.ts';
 
 export class Process implements Clock {
   /** The time by which its wall clock is ahead. */

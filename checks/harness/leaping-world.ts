@@ -1,8 +1,7 @@
 /** An ensemble in virtual time, which can leap over the months in which nothing runs. */
+import { setImmediate } from 'node:timers/promises';
 import { type Clock, type Random, SeededRandom, VirtualClock } from '@quorate/ports';
 import { Ensemble } from 'quorate';
-import { turn } from '../recipes/turn.ts';
-import { Chronicle } from './chronicle.ts';
 import { WORK_MAX, WorkMeter } from './work-meter.ts';
 
 /** Heartbeats are most of the cost of virtual time, so sessions are long. */
@@ -15,10 +14,18 @@ export const SAFE_BLOCK_MS = (2 * SESSION_MS) / 3 - 1_000;
 /** The time after which the session of a dead instance has expired. */
 export const EXPIRY_MS = SESSION_MS + 2 * TICK_MS;
 
+export class Violated extends Error {
+  readonly property: string;
+
+  constructor(property: string, message: string) {
+    super(message);
+    this.property = property;
+  }
+}
+
 export class World implements AsyncDisposable {
   readonly clock = new VirtualClock(0);
   readonly meter = new WorkMeter();
-  readonly chronicle = new Chronicle(() => this.nowMs);
   readonly random: Random;
   ensemble!: Ensemble;
   /** The time by which the wall clock of the server is ahead. */
@@ -26,6 +33,7 @@ export class World implements AsyncDisposable {
   /** The rarity of a connection that ends at a multi. */
   cutsOneIn = 2 ** 31;
   #leapedMs = 0;
+  #violated: Violated | undefined;
 
   constructor(seed: number) {
     this.random = new SeededRandom(seed);
@@ -47,6 +55,11 @@ export class World implements AsyncDisposable {
     this.ensemble = await this.settle(Ensemble.start({ servers: 1, tickTimeMs: TICK_MS, clock: serverClock, random }));
   }
 
+  /** Makes `settle` throw. A task cannot, because the coordinator catches its errors. */
+  fail(property: string, message: string): void {
+    this.#violated ??= new Violated(property, message);
+  }
+
   leap(ms: number): void {
     this.#leapedMs += ms;
   }
@@ -61,11 +74,11 @@ export class World implements AsyncDisposable {
     const end = (): boolean => (isDone = true);
     promise.then(end, end);
     for (const limitMs = this.clock.now() + expectedMs + 3_600_000; ; this.clock.step()) {
-      await turn();
+      await setImmediate();
       const work = Math.round(this.meter.take());
-      if (work > WORK_MAX) this.chronicle.fail('NoStall', `one turn of the event loop has done ${work} units of work`);
-      if (this.clock.now() > limitMs) this.chronicle.fail('Progress', 'a call has not ended within an hour');
-      this.chronicle.throwIfFailed();
+      if (work > WORK_MAX) this.fail('NoStall', `one turn of the event loop has done ${work} units of work`);
+      if (this.clock.now() > limitMs) this.fail('Progress', 'a call has not ended within an hour');
+      if (this.#violated !== undefined) throw this.#violated;
       if (isDone) return promise;
     }
   }

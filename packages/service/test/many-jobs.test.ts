@@ -1,5 +1,6 @@
 /** Many jobs, and long outages. The world fails if one turn of the event loop does much work. */
 import { expect, test, vi } from 'vitest';
+import { WORK_MAX } from '../../../checks/harness/work-meter.ts';
 import { JOBS_MAX } from '../src/coordinator/jobs/jobs.js';
 import { STEPS_MAX } from '../src/coordinator/jobs/step-queue.js';
 import { DAY_MS, MINUTE_MS, SlowWorld } from './support/slow-world.js';
@@ -44,6 +45,21 @@ test('jobs that are due together all run, a few at a time, however long that tak
   expect([new Set(runs), world.linesWith(/tenant/)]).toEqual([new Set([1]), []]);
   expect(calls.most).toBeLessThanOrEqual(STEPS_MAX);
   expect((await world.settle(client.getChildren('/quorate/job-history'))).children).toHaveLength(runs.length);
+});
+
+test('close() tells and aborts each running task in a turn of its own', async () => {
+  const world = await SlowWorld.open();
+  const instance = await world.join();
+  let aborts = 0;
+  const listener = (): void => world.meter.add(WORK_MAX / 2 + aborts++);
+  for (let index = 0; index < 10; index++)
+    instance.coordinator.job(`tenant ${index}`, '* * * * *', ({ signal, stopping }) => {
+      for (const each of [signal, stopping]) each.addEventListener('abort', listener);
+      return new Promise(() => {});
+    });
+  await world.pass(MINUTE_MS);
+  await world.switchOff(0, instance);
+  expect(aborts).toBe(20);
 });
 
 test('jobs that wait ask the servers nothing, share a timer, and leave no watch when they stop', async () => {

@@ -16,6 +16,7 @@ import { LockTable } from './locks/lock-table.js';
 import { Machines, type ReplicaOptions } from './machines.js';
 import { quoted } from './names.js';
 import type { Place } from './place.js';
+import { inTurns } from './turns.js';
 import { LiveValue, type Value } from './value.js';
 
 /** The time that aborted tasks get to end before their holds are given up, in milliseconds. */
@@ -219,7 +220,7 @@ export class Coordinator implements AsyncDisposable {
     if (!(await this.#within(timeoutMs, finished))) {
       if (tasks.size > 0) logger.warn({ tasks: tasks.size }, `tasks were still running ${timeoutMs} ms after close(), and are aborted`);
       this.#locks.close(reason);
-      tasks.abort(reason);
+      await inTurns(sessions.clock, tasks.running, (task) => task.abort(reason));
       await this.#within(GRACE_MS, finished);
     }
     await Promise.all([this.#machines.close(reason), sessions.close(reason)]);

@@ -80,6 +80,10 @@ export class Tasks {
     for (const ended of [...this.#running.values()]) await ended;
   }
 
+  get running(): Task[] {
+    return [...this.#running.keys()];
+  }
+
   abort(reason: unknown): void {
     for (const task of this.#running.keys()) task.abort(reason);
   }

@@ -4,7 +4,8 @@ import { dateOf } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { isCausedBy, type Task } from '../tasks.js';
-import { type Failure, failureOf, textOf } from './failure.js';
+import { inTurn } from '../turns.js';
+import { failureOf, textOf } from './failure.js';
 import { LATE_MS_MAX } from './job-plan.js';
 import type { RunRecord } from './job-record.js';
 
@@ -34,6 +35,11 @@ interface RunOptions {
   readonly task: Task;
   /** Begins to watch the claim. It is called if the task asks for its signal. */
   guard(): void;
+}
+
+/** The error of a task, which may be any value. */
+interface Thrown {
+  readonly err: unknown;
 }
 
 export class Run {
@@ -69,34 +75,49 @@ export class Run {
 
   /** Runs the task. Never rejects. */
   async perform(work: (run: JobRun) => unknown): Promise<void> {
-    const { sessions, logger, telemetry, scopes } = this.#context;
+    const { sessions, telemetry, scopes } = this.#context;
     const { name, record, nextMs, task } = this.#options;
     assert(this.#ended === undefined, 'a claim is run once');
-    const subject = `the job ${quoted(name)}`;
-    const fields = { job: name, scheduledAt: dateOf(record.scheduledAtMs).toISOString() };
-    const warn = (): unknown => task.wasAborted || logger.warn(fields, `${subject} is still running, and holds up its next time`);
+    const warn = (): unknown => task.wasAborted || this.#log('warn', 'is still running, and holds up its next time');
     const overdue = nextMs === undefined ? undefined : sessions.clock.setTimer(nextMs + LATE_MS_MAX - record.startedAtMs, warn);
     overdue?.unref?.();
-    let failure: Failure | undefined;
-    /** The signal that has ended the task. */
-    let ender: AbortSignal | undefined;
+    let thrown: Thrown | undefined;
     try {
       await telemetry.observe('job', name, () => scopes.run(this, () => work(this.#argument())));
-      // A task that has returned is done, unless it can have seen an abort and returned early.
-      if (this.#hasSignal && task.wasAborted) ender = task.signal;
     } catch (err) {
-      failure = failureOf(err);
-      const stopping = this.#stopping?.signal;
-      if (task.wasAborted) ender = task.signal;
-      else if (stopping !== undefined && isCausedBy(stopping, err)) [ender, this.#isExcused] = [stopping, true];
-      if (ender === undefined || !isCausedBy(ender, err)) logger.error({ err, ...fields }, `${subject} has failed`);
+      thrown = { err };
     }
     overdue?.cancel();
-    if (ender !== undefined) logger.warn({ ...fields, reason: textOf(ender.reason) }, `${subject} was interrupted`);
+    const ender = this.#enderOf(thrown);
+    // Thousands of tasks may end at one abort.
+    await inTurn(sessions.clock, () => this.#conclude(thrown, ender));
+  }
+
+  /** Returns the signal that has ended the task, if one has. */
+  #enderOf(thrown: Thrown | undefined): AbortSignal | undefined {
+    const { task } = this.#options;
+    // A task that has returned is done, unless it can have seen an abort and returned early.
+    if (task.wasAborted && (thrown !== undefined || this.#hasSignal)) return task.signal;
+    const stopping = this.#stopping?.signal;
+    return thrown !== undefined && stopping !== undefined && isCausedBy(stopping, thrown.err) ? stopping : undefined;
+  }
+
+  #conclude(thrown: Thrown | undefined, ender: AbortSignal | undefined): void {
+    const { record, task } = this.#options;
+    const failure = thrown && failureOf(thrown.err);
+    if (thrown !== undefined && !(ender !== undefined && isCausedBy(ender, thrown.err))) this.#log('error', 'has failed', thrown);
+    if (ender !== undefined) this.#log('warn', 'was interrupted', { reason: textOf(ender.reason) });
+    if (ender !== undefined && ender === this.#stopping?.signal) this.excuse();
     const outcome = ender ? 'interrupted' : failure ? 'failed' : 'succeeded';
     const cause = failure?.cause ?? (ender && failureOf(ender.reason).error);
-    this.#ended = { ...record, ...failure, cause, outcome, endedAtMs: sessions.clock.wallNow() };
+    this.#ended = { ...record, ...failure, cause, outcome, endedAtMs: this.#context.sessions.clock.wallNow() };
     task.end();
+  }
+
+  #log(level: 'warn' | 'error', what: string, fields: object = {}): void {
+    const { name, record } = this.#options;
+    const scheduledAt = dateOf(record.scheduledAtMs).toISOString();
+    this.#context.logger[level]({ ...fields, job: name, scheduledAt }, `the job ${quoted(name)} ${what}`);
   }
 
   /** Returns what the task is given. The signals are costly, so they are made on demand. */

@@ -9,6 +9,7 @@ import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { quoted, znodeName } from '../names.js';
+import { inTurn } from '../turns.js';
 import type { Agenda } from './agenda.js';
 import { HistoryKeeper } from './history-keeper.js';
 import { logIfGivenUp, logNotice } from './job-log.js';
@@ -17,7 +18,7 @@ import type { JobRecord, RunRecord } from './job-record.js';
 import { type JobRun, Run } from './job-run.js';
 import { type Claim, JobStore, type StoredJob } from './job-store.js';
 import { entriesOf, type PastRun, pastRunOf, type SkippedTimes } from './past-runs.js';
-import { inTurn, type Stepper, type StepQueue } from './step-queue.js';
+import type { Stepper, StepQueue } from './step-queue.js';
 
 /** The pause after a step has failed, in milliseconds. */
 const RETRY_MS = 30_000;

@@ -3,6 +3,7 @@ import { assert } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
+import { inTurns } from '../turns.js';
 import { Agenda } from './agenda.js';
 import { type Job, type JobHost, ScheduledJob } from './job.js';
 import type { NamedRules } from './job-planner.js';
@@ -64,7 +65,9 @@ export class Jobs {
   /** Starts no further run. Resolves when the runs here have ended, and are recorded. */
   async close(reason: RecipeError): Promise<void> {
     this.#halt(reason);
-    await Promise.all([...this.#active].map((job) => job.close(reason)));
+    const ends: Promise<void>[] = [];
+    await inTurns(this.#host.context.sessions.clock, [...this.#active], (job) => ends.push(job.close(reason)));
+    await Promise.all(ends);
   }
 
   #halt(reason: RecipeError): void {

@@ -2,7 +2,7 @@
  * Lets jobs take their steps, a few at a time. So the work between two turns of the event loop, and
  * the number of calls that wait for a server, do not grow with the number of jobs.
  */
-import { bindContext, type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports';
 import { assert } from '@quorate/protocol/internal';
 import { Fifo } from '@quorate/server/internal';
 
@@ -103,9 +103,4 @@ export class StepQueue {
       this.#pump();
     });
   }
-}
-
-/** Runs work as a deferred task. Between those, the real clock lets the event loop turn. */
-export function inTurn<T>(clock: Clock, work: () => T): Promise<T> {
-  return new Promise((resolve) => clock.defer(bindContext(() => resolve((async () => work())()))));
 }

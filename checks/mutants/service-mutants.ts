@@ -110,8 +110,8 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/service/src/coordinator/jobs/job-run.ts',
-        find: 'if (this.#hasSignal && task.wasAborted) ender',
-        replace: 'if (!task.check()) ender',
+        find: 'task.wasAborted && (thrown !== undefined || this.#isAware)',
+        replace: '!task.check()',
       },
     ],
     expects: 'Finished',

@@ -61,6 +61,26 @@ test.each<[string, Compute, string[]]>([
   ['returns', (_, compute) => compute(), ['succeeded']],
   ['returns, with its signal at hand', ({ signal }, compute) => [signal, compute()], ['succeeded']],
   ['then waits, without a signal', (_, compute, wait) => Promise.resolve(compute()).then(wait), ['succeeded']],
+  [
+    'then waits, and has last looked at its signal before',
+    ({ signal }, compute, wait) => Promise.resolve([signal.aborted, compute()]).then(wait),
+    ['succeeded'],
+  ],
+  [
+    'returns because a listener tells it to',
+    ({ signal }, compute) => new Promise((resolve) => [signal.addEventListener('abort', resolve), compute()]),
+    ['running', 'interrupted'],
+  ],
+  [
+    'returns because a signal that follows its own has aborted',
+    async ({ signal }, compute, wait) => {
+      const either = AbortSignal.any([signal]);
+      compute();
+      await wait();
+      return either.aborted;
+    },
+    ['succeeded', 'interrupted'],
+  ],
   ['throws', (_, compute) => Promise.resolve(compute()).then(() => Promise.reject(new Error('no'))), ['failed']],
   ['returns because its signal has aborted', ({ signal }, compute) => [compute(), signal.aborted], ['succeeded', 'interrupted']],
 ])('a task that computes beyond its lease and %s has the outcomes %3$j', async (_, task, outcomes) => {

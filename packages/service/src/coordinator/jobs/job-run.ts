@@ -1,6 +1,9 @@
 /** One run of a job's task in this instance, and the judgement of its outcome. */
+import { checkedController } from '@quorate/client/internal';
 import { assert } from '@quorate/protocol/internal';
+import { onAbort } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
+import { listenerProbe } from '../../signal-listeners.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { isCausedBy, type Task } from '../tasks.js';
@@ -45,7 +48,10 @@ interface Thrown {
 export class Run {
   readonly #context: Context;
   readonly #options: RunOptions;
-  #hasSignal = false;
+  /** The signal that the task is given, once it has asked for it. */
+  #given: AbortSignal | undefined;
+  /** True if the task may know that its signal has aborted. */
+  #isAware = false;
   #stopping: AbortController | undefined;
   #stopped: { readonly reason: unknown } | undefined;
   #isExcused = false;
@@ -96,8 +102,8 @@ export class Run {
   /** Returns the signal that has ended the task, if one has. */
   #enderOf(thrown: Thrown | undefined): AbortSignal | undefined {
     const { task } = this.#options;
-    // A task that has returned is done, unless it can have seen an abort and returned early.
-    if (task.wasAborted && (thrown !== undefined || this.#hasSignal)) return task.signal;
+    // A task that has returned is done, unless it may have returned early because of an abort.
+    if (task.wasAborted && (thrown !== undefined || this.#isAware)) return task.signal;
     const stopping = this.#stopping?.signal;
     return thrown !== undefined && stopping !== undefined && isCausedBy(stopping, thrown.err) ? stopping : undefined;
   }
@@ -138,10 +144,20 @@ export class Run {
   }
 
   #signal(): AbortSignal {
+    if (this.#given !== undefined) return this.#given;
     const { task, guard } = this.#options;
-    if (!this.#hasSignal && !task.wasAborted) guard();
-    this.#hasSignal = true;
-    return task.signal;
+    const controller = checkedController(
+      () => task.check(),
+      () => (this.#isAware = true),
+    );
+    const mayHaveListeners = listenerProbe(controller.signal);
+    onAbort(task.signal, (reason) => {
+      this.#isAware ||= mayHaveListeners();
+      controller.abort(reason);
+    });
+    if (!task.wasAborted) guard();
+    this.#given = controller.signal;
+    return this.#given;
   }
 
   #stoppingSignal(): AbortSignal {

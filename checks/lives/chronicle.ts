@@ -24,7 +24,7 @@ export interface Run extends Span {
   readonly scheduledAtMs: number;
   readonly attempt: number;
   /** The time by which the clock of its instance was ahead. */
-  readonly skewMs: number;
+  skewMs: number;
   /** The way in which the task has ended, as it knows itself. */
   end?: 'returned' | 'threw' | 'aborted' | 'closed' | 'killed';
 }

@@ -47,10 +47,17 @@ class JobJudge {
     this.#ending = ending;
     this.#schedulings = chronicle.schedulings.filter((scheduling) => scheduling.job === job);
     this.#runs = chronicle.runs.filter((run) => run.job === job);
+    // A time may be claimed just before a clock is corrected, and run just after.
+    for (const { toMs, skewMs } of chronicle.wrongClocks)
+      for (const run of this.#runs) if (run.fromMs >= toMs && run.fromMs <= toMs + PROMPT_MS) run.skewMs ||= skewMs;
+    /** Returns the time that a job may wait, because a run has held up its correction. */
+    const waitMs = (rightAtMs: number): number =>
+      this.#runs.some((run) => overlaps(run, rightAtMs + MINUTE_MS, rightAtMs + MINUTE_MS)) ? 3 * HOUR_MS : 0;
     const ofClocks = chronicle.wrongClocks.flatMap(({ fromMs, toMs, skewMs }): Span[] => [
-      // A job waits for a near future. It passes over the last times that it did in a far one.
-      { fromMs, toMs: skewMs < 2 * DAY_MS ? toMs + Math.max(0, skewMs) : toMs },
-      ...(skewMs < 2 * DAY_MS ? [] : [{ fromMs: fromMs + skewMs, toMs: toMs + skewMs }]),
+      // A job waits for a near future, and one that catches up may get no further. It passes over
+      // the last times that it did in a far one.
+      { fromMs, toMs: toMs + (skewMs < 2 * DAY_MS ? Math.max(0, skewMs) : job.catchUp === 'all' ? 3 * HOUR_MS : 0) },
+      ...(skewMs < 2 * DAY_MS ? [] : [{ fromMs: fromMs + skewMs - waitMs(toMs), toMs: toMs + skewMs }]),
     ]);
     this.#troubles = [...chronicle.troubles, ...ofClocks].map((trouble) => ({ ...trouble, toMs: trouble.toMs + RECOVERY_MS }));
   }

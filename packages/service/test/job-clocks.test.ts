@@ -31,6 +31,20 @@ test.each<[number, JobOptions['catchUp'], boolean]>([
   expect((await world.settle(job.history()))[0]?.scheduledAt).toEqual(new Date('2027-01-01T00:20Z'));
 });
 
+test('a job goes on after a clock was ahead only for a moment, in which the job has looked', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const { coordinator, process } = await world.join();
+  coordinator.job('other', '@yearly', () => {});
+  await world.pass(1_000);
+  process.skewMs = 400 * DAY_MS;
+  coordinator.job('poll', EVERY_5_MINUTES, task);
+  await world.pass(1_000);
+  process.skewMs = 0;
+  await world.pass(6 * MINUTE_MS);
+  expect(times).toEqual(['01 00:05']);
+});
+
 test('a record of release 0.3.0 from the far future is corrected', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();
@@ -67,6 +81,18 @@ test('a time that a wrong clock has only skipped runs when it comes', async () =
   instance.process.skewMs = 0;
   await world.pass(4 * HOUR_MS);
   expect([times, world.linesWith(/skipped/).length]).toEqual([['01 04:00'], 1]);
+});
+
+test('a run of the far future that was interrupted is not repeated under a right clock', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const wrong = await world.join({ skewMs: DAY_MS });
+  wrong.coordinator.job('poll', EVERY_5_MINUTES, () => new Promise(() => {}), { rerun: true });
+  await world.pass(6 * MINUTE_MS);
+  await world.switchOff(0, wrong);
+  (await world.join()).coordinator.job('poll', EVERY_5_MINUTES, task, { rerun: true });
+  await world.pass(5 * MINUTE_MS);
+  expect(times).toEqual(['01 00:10']);
 });
 
 test('no time runs twice while one instance is ahead, and the job goes on when that is gone', async () => {

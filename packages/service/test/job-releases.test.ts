@@ -57,18 +57,23 @@ test.each(['closes', 'is killed'])('the schedule of the instance that has starte
   );
 });
 
-test('after a rollback from a yearly schedule, the next time runs', async () => {
-  const world = await SlowWorld.open();
-  const { times, task } = recorder();
-  (await world.join()).coordinator.job('mail', '10 * * * *', task);
-  await world.pass(1_000);
-  const canary = await world.join();
-  canary.coordinator.job('mail', '@yearly', task);
-  await world.pass(1_000);
-  await world.switchOff(0, canary);
-  await world.pass(11 * MINUTE_MS);
-  expect(times).toEqual(['01 00:10']);
-});
+test.each([false, true])(
+  'after a rollback from a yearly schedule, the next time runs; another instance starts just then: %j',
+  async (starts) => {
+    const world = await SlowWorld.open();
+    const { times, task } = recorder();
+    (await world.join()).coordinator.job('mail', '10 * * * *', task);
+    await world.pass(1_000);
+    const canary = await world.join();
+    canary.coordinator.job('mail', '@yearly', task);
+    await world.pass(1_000);
+    await world.switchOff(0, canary);
+    await world.pass(10 * MINUTE_MS);
+    if (starts) (await world.join()).coordinator.job('mail', '10 * * * *', task);
+    await world.pass(MINUTE_MS);
+    expect(times).toEqual(['01 00:10']);
+  },
+);
 
 test('a schedule that this release cannot read is replaced', async () => {
   const world = await SlowWorld.open();

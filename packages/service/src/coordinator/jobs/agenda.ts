@@ -33,6 +33,8 @@ export class Agenda<T> {
     this.delete(entry);
     const group = this.#groups.get(atMs) ?? this.#addGroup(atMs);
     this.#places.set(entry, { atMs, group: group.add(entry) });
+    // The time may come from a clock that is wrong only between two rings.
+    this.#watchClock();
   }
 
   delete(entry: T): void {
@@ -68,17 +70,24 @@ export class Agenda<T> {
   }
 
   #arm(): void {
-    const { clock, onSetBack } = this.#options;
-    const [nowMs, firstMs, offsetMs] = [clock.wallNow(), this.#times.at(-1), this.#offsetMs];
+    const { clock } = this.#options;
+    const firstMs = this.#times.at(-1);
     this.#timer?.cancel();
-    this.#offsetMs = nowMs - clock.now();
-    if (firstMs !== undefined) this.#timer = clock.setTimer(Math.max(0, Math.min(firstMs - nowMs, SLEEP_MS_MAX)), () => this.#ring());
-    if (offsetMs - this.#offsetMs >= SET_BACK_MS_MIN) onSetBack();
+    if (firstMs === undefined) return;
+    this.#timer = clock.setTimer(Math.max(0, Math.min(firstMs - clock.wallNow(), SLEEP_MS_MAX)), () => this.#ring());
+  }
+
+  #watchClock(): void {
+    const { clock, onSetBack } = this.#options;
+    const earlierMs = this.#offsetMs;
+    this.#offsetMs = clock.wallNow() - clock.now();
+    if (earlierMs - this.#offsetMs >= SET_BACK_MS_MIN) onSetBack();
   }
 
   /** Releases one time. After a stall, many may be due. */
   #ring(): void {
     const { clock, onDue } = this.#options;
+    this.#watchClock();
     const firstMs = this.#times.at(-1) ?? Infinity;
     const group = firstMs <= clock.wallNow() ? this.#groups.get(firstMs) : undefined;
     if (group !== undefined) {

@@ -107,14 +107,14 @@ export class JobPlanner {
     if (lost !== undefined) return writeBack(lost);
     const { run, spent, doubt } = record;
     if (reading.isOrphaned) return { type: 'write', record, notice: { type: 'orphaned', run: run as RunRecord } };
-    if (this.#rules.rerun && run !== undefined && isRepeated(run)) return repeat(record, run);
     const isFarAhead = record.throughMs > nowMs + FAR_MS;
     if (doubt === 'time' ? !isFarAhead : doubt === 'schedule' && this.#isOwn(record))
       return { type: 'write', record: { ...record, doubt: undefined } };
     if (isFarAhead) return this.#doubtTime(reading, moment);
+    if (this.#rules.rerun && run !== undefined && isRepeated(run)) return repeat(record, run);
     if (spent !== undefined && nowMs >= spent.fromMs) return { type: 'write', record: this.#pastSpent(record, spent.throughMs) };
     if (this.#isOwn(record)) return this.#follow(record, this.#rules.schedule, moment);
-    return this.#isLatest ? this.#takeOver(record, moment) : this.#doubtSchedule(reading, moment);
+    return this.#isLatest ? this.#takeOver(reading, moment) : this.#doubtSchedule(reading, moment);
   }
 
   #follow(record: JobRecord, schedule: Schedule, { nowMs, queuedMs, outage }: Moment): Move {
@@ -134,7 +134,11 @@ export class JobPlanner {
   }
 
   /** Follows the stored schedule up to the start of this instance, and its own from then on. */
-  #takeOver(record: JobRecord, moment: Moment): Move {
+  #takeOver(reading: Reading, moment: Moment): Move {
+    const { record } = reading;
+    // An earlier doubter goes first, because one of its times may be due.
+    const leftMs = this.#leftOfDoubt('schedule', reading, moment) ?? 0;
+    if (leftMs > 0) return { type: 'wait', untilMs: moment.nowMs + leftMs };
     if (record.schedule === undefined) return { type: 'write', record: this.#named(record) };
     const [stored, sinceMs] = [this.#storedSchedule(record), this.#sinceMs];
     if ((stored(record.throughMs) ?? Infinity) > sinceMs) return this.#reschedule(record, sinceMs);

@@ -2,7 +2,7 @@
 
 import { DAY_MS, HOUR_MS, MINUTE_MS, type Spec, timesOf } from '../harness/cron-oracle.ts';
 import { SAFE_BLOCK_MS, Violated } from '../harness/leaping-world.ts';
-import { type Chronicle, iso, type JobKind, overlaps, type Run, type Scheduling, type Span } from './chronicle.ts';
+import { type Chronicle, iso, type JobKind, type Line, overlaps, type Run, type Scheduling, type Span } from './chronicle.ts';
 import type { Counters } from './releases.ts';
 
 /** The time within which a run begins, if its instance must first doubt another schedule. */
@@ -66,19 +66,35 @@ class JobJudge {
     const seen = new Map<string, Run>();
     for (const [index, run] of this.#runs.entries()) {
       const key = `${run.scheduledAtMs} ${run.attempt}`;
-      this.#judgeRepetition(run, seen.get(key));
+      const isExcused = this.#followsTwoWrongClocks(run);
+      if (!isExcused) this.#judgeRepetition(run, seen.get(key));
       seen.set(key, run);
       this.#judgeOverlap(run, this.#runs[index - 1]);
-      if (run.attempt === 1 && run.skewMs === 0) this.#judgeTime(run);
+      if (run.attempt === 1 && run.skewMs === 0 && !isExcused) this.#judgeTime(run);
       if (this.#ending.records.has(this.#job)) this.#judgeEnd(run, this.#runs[index + 1]);
     }
     this.#judgeCount();
     const owed = new Set(this.#schedulings.flatMap((scheduling) => this.#owedBy(scheduling)));
     for (const ms of owed) {
       const isPrompt = (seen.get(`${ms} 1`)?.fromMs ?? Infinity) <= ms + PROMPT_MS;
-      this.#check(isPrompt, 'Due', `has not run at ${iso(ms)}`);
+      // An instance whose clock was ahead may have claimed the time, and ended before its run.
+      const isLost = (): boolean =>
+        this.#chronicle.wrongClocks.length > 0 && this.#linesOf(ms).some(({ message }) => message.includes('has died'));
+      this.#check(isPrompt || isLost(), 'Due', `has not run at ${iso(ms)}`);
     }
     return owed.size;
+  }
+
+  /** Returns true for a time that was done when a clock went far off, while the job was ahead. */
+  #followsTwoWrongClocks({ fromMs, scheduledAtMs }: Run): boolean {
+    const { wrongClocks } = this.#chronicle;
+    const far = wrongClocks.filter((wrong) => wrong.fromMs <= fromMs && Math.abs(wrong.skewMs) > 3 * HOUR_MS);
+    return far.some((second) =>
+      wrongClocks.some(
+        ({ toMs, skewMs }) =>
+          toMs < second.fromMs && toMs + skewMs >= Math.max(second.fromMs, scheduledAtMs) && scheduledAtMs < second.fromMs + 3 * HOUR_MS,
+      ),
+    );
   }
 
   /** A time runs again only if a clock was wrong by hours, and no right one could tell. */
@@ -113,7 +129,7 @@ class JobJudge {
     const { scheduledAtMs, attempt, end } = run;
     const what = `its run for ${iso(scheduledAtMs)}, attempt ${attempt}`;
     const isRepeated = next?.scheduledAtMs === scheduledAtMs && next.attempt > attempt;
-    const lines = this.#chronicle.log.filter(({ fields }) => fields.job === this.#job.name && fields.scheduledAt === iso(scheduledAtMs));
+    const lines = this.#linesOf(scheduledAtMs);
     if (end === 'returned' || end === 'threw') {
       const keptSession = run.toMs - run.fromMs <= SAFE_BLOCK_MS;
       const isAlone = !this.#troubles.some((trouble) => trouble.run !== run && overlaps(trouble, run.fromMs, run.toMs + PROMPT_MS));
@@ -178,6 +194,10 @@ class JobJudge {
     const replaces = (other: Scheduling): boolean =>
       other.fromMs > scheduling.toMs && this.#latestAt(other.fromMs + 1) === other && other.fromMs < ms;
     return scheduling.fromMs < ms && !this.#schedulings.some(replaces);
+  }
+
+  #linesOf(scheduledAtMs: number): Line[] {
+    return this.#chronicle.log.filter(({ fields }) => fields.job === this.#job.name && fields.scheduledAt === iso(scheduledAtMs));
   }
 
   get #hasOtherSchedules(): boolean {

@@ -39,18 +39,18 @@ it('finds its signal aborted before any call resolves, and its late write is ref
   const store = new Store();
   const held = await settled(new Lock(sleeper, '/locks/a').acquire());
   expect(store.write(held.fencingToken)).toBe(true);
-  // A program may keep the signal like this. It does not read `held.signal` again, so only the
-  // library can make it abort.
-  const { signal } = held;
+  // Reading the signal would make it look at the clock. Only the library can call a listener.
+  let isAborted = false;
+  held.signal.addEventListener('abort', () => (isAborted = true));
   const seen: string[] = [];
   for (const call of [sleeper.sync(), sleeper.getData('/locks/a'), sleeper.exists('/b')]) {
-    const note = (): void => void seen.push(signal.aborted ? 'aborted' : 'safe');
+    const note = (): void => void seen.push(isAborted ? 'aborted' : 'safe');
     call.then(note, note);
   }
   process.pause();
   const next = await settled(new Lock(other, '/locks/a').acquire());
   expect(store.write(next.fencingToken)).toBe(true);
-  expect([seen, signal.aborted]).toEqual([[], false]);
+  expect([seen, isAborted]).toEqual([[], false]);
 
   process.resume();
   for (let i = 0; i < 200; i++) {

@@ -1,6 +1,6 @@
 /** An ensemble in virtual time, and coordinators that use it. */
 import { type Client, type ClientOptions, Client as Clients, type Clock, Ensemble, SeededRandom, VirtualClock } from 'quorate';
-import { onTestFinished, vi } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { RestorableStores, type StoreCopy } from '../../../../checks/harness/restorable-stores.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
 
@@ -54,7 +54,10 @@ export class World {
     const log: string[] = [];
     const note = (_: object, message: string): void => void log.push(message);
     let client!: Client;
+    let onConnect!: () => void;
+    const connecting = new Promise<void>((resolve) => (onConnect = resolve));
     const connect = async (): Promise<Client> => {
+      onConnect();
       const settings = {
         connector: this.ensemble.connector(),
         clock: this.#clockOf(skewMs),
@@ -66,7 +69,7 @@ export class World {
     };
     const opening = openCoordinator({ connect }, { logger: { info() {}, warn: note, error: note }, ...options });
     // The metrics load in real time, during which the clock must stand still.
-    if (options.registry !== undefined) await vi.dynamicImportSettled();
+    await Promise.race([connecting, opening]);
     const coordinator = await this.settled(opening);
     const member = { coordinator, log, client: () => client, expire: () => void this.ensemble.expireSession(client) };
     this.#members.push(member);

@@ -13,6 +13,11 @@
  *     --quick           a short run
  *     --rounds 10 --ms 1000 --warmup-ms 10000 --json FILE
  *
+ * For `locks`:
+ *
+ *     --locks file,lockfile   some of redlock, redis, etcd, lockfile, coordinator, recipe,
+ *                             one-write and file
+ *
  * For `tasks`:
  *
  *     --rows rate,start   some of rate, start, batch and backlog
@@ -39,6 +44,7 @@ import { apache, type Contestant, etcd, quorate, quorateAt } from './compare/con
 import { compareEmbeddedReads, compareIdleness } from './compare/embedded.js';
 import { compareFreeze, compareStartAndKill } from './compare/lifetimes.js';
 import { compareLocks } from './compare/locks/compare-locks.js';
+import { LOCKS } from './compare/locks/entrants.js';
 import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
 import { compareRates, type RateRow } from './compare/rates.js';
@@ -97,6 +103,7 @@ async function compare(): Promise<boolean> {
       'warmup-ms': { type: 'string' },
       znodes: { type: 'string' },
       rows: { type: 'string' },
+      locks: { type: 'string' },
       queues: { type: 'string' },
       waiting: { type: 'string' },
       json: { type: 'string' },
@@ -114,6 +121,7 @@ async function compare(): Promise<boolean> {
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new RangeError(`unknown part or workload '${unknown}'; choose from ${known.join(', ')}`);
   const peers = values.peer ?? (names.every((name) => WITH_OWN_PEERS.includes(name)) ? [] : ['zookeeper']);
+  const locks = someOf('locks', values.locks, LOCKS);
   const taskOptions = {
     rows: someOf('rows', values.rows, ROWS),
     queues: someOf('queues', values.queues, QUEUES),
@@ -133,7 +141,7 @@ async function compare(): Promise<boolean> {
   for (const name of names) await RATES[name]?.(contest, partOptions);
   if (names.some((name) => name in EVENTS)) contest.printHead('less is better');
   for (const name of names) await EVENTS[name]?.(contest, partOptions);
-  if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options)));
+  if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options, locks)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);
   return true;

@@ -1,18 +1,26 @@
 /** Measures how often a service can take and release a lock (bench/peers/README.md). */
+import { temporaryFolder } from '../builds.js';
 import { Child } from '../child.js';
 import { Cluster, type Launcher } from '../cluster.js';
 import { Contest, type ContestOptions, type Results } from '../contest.js';
 import { processorMs } from '../processes.js';
-import { type LockEntrant, lockPeers, locksOf } from './entrants.js';
+import { type LockEntrant, type LockName, lockPeers, locksOf } from './entrants.js';
 import type { Cycles, LockLoad, LockOrder, Opening } from './order.js';
 
 const LOADS: Readonly<Record<string, LockLoad>> = {
+  'requests 5 ms apart, without the pauses': { callers: 1, names: 'new', pauseMs: 5 },
   'one caller, one name': { callers: 1, names: 'one' },
   'one caller, new names': { callers: 1, names: 'new' },
   '100 callers, new names': { callers: 100, names: 'new' },
   '10 callers, one name': { callers: 10, names: 'one' },
   '3 clients with a caller each, one name': { callers: 3, names: 'one', isSpread: true },
 };
+
+/** The libraries that fail instead of waiting, or do not lock at all. */
+const IMPATIENT: readonly LockName[] = ['etcd', 'lockfile', 'one-write'];
+
+/** The libraries whose servers need time for a JIT compiler. */
+const COMPILED: readonly LockName[] = ['coordinator', 'recipe', 'file'];
 
 interface Figures {
   readonly perSecond: number;
@@ -21,22 +29,36 @@ interface Figures {
 }
 
 /** Prints the tables, and returns their rows. */
-export async function compareLocks(options: ContestOptions): Promise<Contest['rows']> {
-  const contestants = [...lockPeers(), ...options.contestants.flatMap(locksOf)];
-  const contest = new Contest({ ...options, contestants });
+export async function compareLocks(options: ContestOptions, chosen: readonly LockName[]): Promise<Contest['rows']> {
+  const entrants = [...lockPeers(chosen), ...options.contestants.flatMap((contestant) => locksOf(contestant, chosen))];
+  const withServers = entrants.filter(({ servers }) => servers !== undefined);
+  const onOneMachine = entrants.filter(({ servers }) => servers === undefined);
+  return [
+    ...(await compare('with servers', { ...options, contestants: withServers })),
+    ...(await compare('on one machine', { ...options, contestants: onOneMachine })),
+  ];
+}
+
+async function compare(where: string, options: ContestOptions<LockEntrant>): Promise<Contest['rows']> {
+  if (options.contestants.length === 0) return [];
+  const contest = new Contest(options);
   const clusters = new Map<Launcher, Cluster>();
   const callers = new Map<LockEntrant, Callers>();
   try {
-    for (const entrant of contestants) {
-      const cluster = clusters.get(entrant.launcher) ?? (await Cluster.create(entrant.launcher, entrant.setup));
-      if (!clusters.has(entrant.launcher)) cluster.start();
-      clusters.set(entrant.launcher, cluster);
-      await cluster.serving();
+    for (const entrant of options.contestants) {
+      const { servers } = entrant;
+      if (servers !== undefined && !clusters.has(servers.launcher)) {
+        const created = await Cluster.create(servers.launcher, servers.setup);
+        clusters.set(servers.launcher, created);
+        created.start();
+      }
+      const cluster = servers && clusters.get(servers.launcher);
+      await cluster?.serving();
       const started = new Callers(entrant, cluster);
       callers.set(entrant, started);
       await started.warmUp(options.warmupMs);
     }
-    await printTables(contest, (entrant, order) => (callers.get(entrant) as Callers).measure(order));
+    await printTables(contest, where, (entrant, order) => (callers.get(entrant) as Callers).measure(order));
   } finally {
     for (const each of callers.values()) await each.stop();
     for (const cluster of clusters.values()) await cluster[Symbol.asyncDispose]();
@@ -44,47 +66,53 @@ export async function compareLocks(options: ContestOptions): Promise<Contest['ro
   return contest.rows;
 }
 
-async function printTables(contest: Contest<LockEntrant>, measure: (entrant: LockEntrant, order: LockOrder) => Promise<Figures>) {
+async function printTables(
+  contest: Contest<LockEntrant>,
+  where: string,
+  measure: (entrant: LockEntrant, order: LockOrder) => Promise<Figures>,
+) {
   const { contestants, timeMs } = contest.options;
   const measured = new Map<string, Results<Figures, LockEntrant>>();
-  contest.printHead('lock and release');
+  contest.printHead(`lock and release ${where}`);
   for (const [title, load] of Object.entries(LOADS)) {
     const able = contestants.filter((entrant) => isAble(entrant, load));
+    if (able.length === 0) continue;
     const results = await contest.rounds(able, (entrant) => measure(entrant, { ...load, timeMs: timeMs / 2 }));
     contest.printRow(title, '/s', results, ({ perSecond }) => perSecond);
     measured.set(title, results);
   }
-  contest.printHead('processor time of callers and servers per cycle');
+  contest.printHead(`processor time of callers and servers per cycle ${where}`);
   for (const [title, results] of measured) contest.printRow(title, ' µs', results, ({ cpuUs }) => cpuUs);
 }
 
-/** Returns false if callers compete, and the entrant cannot make them wait. */
-function isAble({ library }: LockEntrant, { callers, names }: LockLoad): boolean {
-  return (library !== 'etcd' && library !== 'none') || callers === 1 || names === 'new';
+/** Returns false if callers compete, and the entrant cannot make them wait or has only one client. */
+function isAble({ library, servers }: LockEntrant, { callers, names, isSpread }: LockLoad): boolean {
+  if (isSpread && servers === undefined) return false;
+  return !IMPATIENT.includes(library) || callers === 1 || names === 'new';
 }
 
 /** The process in which the callers of one entrant run. */
 class Callers {
   readonly #entrant: LockEntrant;
-  readonly #cluster: Cluster;
+  readonly #cluster: Cluster | undefined;
   readonly #child: Child;
 
-  constructor(entrant: LockEntrant, cluster: Cluster) {
+  constructor(entrant: LockEntrant, cluster: Cluster | undefined) {
     this.#entrant = entrant;
     this.#cluster = cluster;
     this.#child = new Child(entrant.name, entrant.command);
   }
 
-  /** Connects, and runs each load. Only Quorate's servers need time for a JIT compiler. */
+  /** Connects, and runs each load. */
   async warmUp(warmupMs: number): Promise<void> {
-    await this.#child.ask({ ports: this.#cluster.ports } satisfies Opening);
+    await this.#child.ask({ ports: this.#cluster?.ports ?? [], folder: temporaryFolder() } satisfies Opening);
     const loads = Object.values(LOADS).filter((load) => isAble(this.#entrant, load));
-    const totalMs = this.#entrant.library === 'quorate' ? 1.5 * warmupMs : warmupMs / 3;
+    const totalMs = COMPILED.includes(this.#entrant.library) ? 1.5 * warmupMs : warmupMs / 3;
     for (const load of loads) await this.#child.ask({ ...load, timeMs: totalMs / loads.length } satisfies LockOrder);
   }
 
   async measure(order: LockOrder): Promise<Figures> {
-    const pids = [...this.#cluster.pids, this.#child.pid];
+    const pids = [...(this.#cluster?.pids ?? []), this.#child.pid];
     const processorBefore = processorMs(pids);
     const { count, elapsedMs } = await this.#child.ask<Cycles>(order);
     return { perSecond: (count * 1_000) / elapsedMs, cpuUs: ((processorMs(pids) - processorBefore) * 1_000) / count };

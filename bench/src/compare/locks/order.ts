@@ -2,7 +2,10 @@
 
 /** The first message. The process answers when it is connected. */
 export interface Opening {
+  /** The ports of the servers; none for locks among the processes of one machine. */
   readonly ports: readonly number[];
+  /** An empty folder. */
+  readonly folder: string;
 }
 
 export interface LockLoad {
@@ -10,6 +13,8 @@ export interface LockLoad {
   readonly names: 'one' | 'new';
   /** True if the callers are spread over three clients, which then compete. */
   readonly isSpread?: boolean;
+  /** The pause of a single caller after each cycle. It is not part of `elapsedMs`. */
+  readonly pauseMs?: number;
 }
 
 export interface LockOrder extends LockLoad {

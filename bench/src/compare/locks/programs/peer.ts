@@ -23,6 +23,15 @@ const libraries: Readonly<Record<string, Open>> = {
     const client = new Etcd3({ hosts: `127.0.0.1:${ports[index]}` });
     return (name, task) => client.lock(name).do(task);
   },
+
+  async lockfile(opening) {
+    const { lock } = requirePeer('proper-lockfile');
+    return async (name, task) => {
+      const release = await lock(`${opening.folder}/${name}`, { realpath: false });
+      await task();
+      await release();
+    };
+  },
 };
 
 function connectToRedis(port: number): unknown {

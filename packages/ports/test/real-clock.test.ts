@@ -41,6 +41,20 @@ test('an endless chain of deferred tasks does not starve the event loop', async 
   expect(links).toBeGreaterThan(0);
 });
 
+test('the event loop gets a turn after each slice of a task that reads the clock', async () => {
+  const order: string[] = [];
+  await new Promise<void>((resolve) => {
+    const slice = (): void => {
+      for (const endMs = realClock.now() + 5; realClock.now() < endMs; );
+      order.push('slice');
+      setImmediate(() => order.push('loop'));
+      realClock.defer(order.length < 16 ? slice : resolve);
+    };
+    realClock.defer(slice);
+  });
+  expect(order.join()).not.toContain('slice,slice');
+});
+
 test('a large batch of deferred tasks runs in order over several turns', async () => {
   const ran: number[] = [];
   let turns = 0;

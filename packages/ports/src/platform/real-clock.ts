@@ -27,13 +27,15 @@ function createRealClock(): Clock {
   let scheduled = false;
   let turnStart = 0;
   let turnOpen = false;
-  let late = false;
+  /** The last reading of the clock, by anybody. A task that works in slices reads it itself. */
+  let lastNow = 0;
+
+  const now = (): number => (lastNow = time.monotonicNow());
 
   const openTurn = (): void => {
     if (turnOpen) return;
     turnOpen = true;
-    late = false;
-    turnStart = time.monotonicNow();
+    turnStart = now();
     macrotask(() => {
       turnOpen = false;
     });
@@ -46,9 +48,7 @@ function createRealClock(): Clock {
    */
   const isLate = (): boolean => {
     looks++;
-    if (looks % TASKS_PER_LOOK !== 0) return late;
-    late = time.monotonicNow() - turnStart > TURN_MS_MAX;
-    return late;
+    return (looks % TASKS_PER_LOOK === 0 ? now() : lastNow) - turnStart > TURN_MS_MAX;
   };
 
   /**
@@ -83,7 +83,7 @@ function createRealClock(): Clock {
   };
 
   return {
-    now: time.monotonicNow,
+    now,
     wallNow: time.wallNow,
     setTimer: (delayMs, task) => new RealTimer(delayMs, task),
     defer(task) {

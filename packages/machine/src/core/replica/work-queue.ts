@@ -17,6 +17,8 @@ const STEP_BYTES = 32 * 1024;
 /** A lane gets one more slice in each turn for every so many bytes of waiting entries. */
 const BACKLOG_BYTES_PER_SLICE = 8 * 1024 * 1024;
 const SLICES_MAX = 16;
+/** The longest pause of the trailing copy after a step that has exceeded its slice. */
+const PAUSE_MS_MAX = 50;
 
 interface Slice {
   readonly ms: number;
@@ -92,8 +94,12 @@ export class WorkQueue {
   #isScheduled = false;
   #isStopped = false;
   #sliceEndMs = 0;
+  #pauseEndMs = Number.NEGATIVE_INFINITY;
   #pause: Timer | undefined;
-  /** True if the trailing copy pauses after each slice. A call needs many turns of the loop. */
+  /**
+   * True if the trailing copy pauses after each slice, for as long as it has exceeded it. A call
+   * needs many turns of the loop, and while the garbage collector marks, every step is slow.
+   */
   pauses = false;
 
   constructor(clock: Clock, events: WorkEvents) {
@@ -122,9 +128,11 @@ export class WorkQueue {
       const startMs = this.#clock.now();
       this.#runLane(this.live, LIVE_SLICE, startMs);
       if (this.trailing.isIdle) return;
-      // The trailing copy gets more time than the live one, or it could never catch up.
       const nowMs = this.#clock.now();
+      if (nowMs < this.#pauseEndMs) return;
+      // The trailing copy gets more time than the live one, or it could never catch up.
       this.#runLane(this.trailing, TRAILING_SLICE, nowMs + (nowMs - startMs));
+      if (this.pauses) this.#pauseEndMs = this.#clock.now() + Math.min(this.overrunMs, PAUSE_MS_MAX);
     } catch (error) {
       this.#events.onFailure(error);
     }
@@ -146,8 +154,9 @@ export class WorkQueue {
       this.#events.onFailure(error);
     }
     if (this.live.isIdle && this.trailing.isIdle) return;
-    if (!this.live.isIdle || !this.pauses || !this.isTurnOver()) return this.schedule();
-    this.#pause ??= this.#clock.setTimer(0, () => {
+    const pauseMs = this.#pauseEndMs - this.#clock.now();
+    if (!this.live.isIdle || !this.pauses || (pauseMs <= 0 && !this.isTurnOver())) return this.schedule();
+    this.#pause ??= this.#clock.setTimer(Math.max(0, Math.ceil(pauseMs)), () => {
       this.#pause = undefined;
       this.schedule();
     });

@@ -78,11 +78,11 @@ function contenderOf(variant: keyof typeof VARIANTS, build: Build, commit?: stri
   return { name, command: [process.execPath, build.pathOf('machines/replica'), variant] };
 }
 
-/** Alternates, so that other load on the machine affects all contenders. */
+/** Alternates in both directions, so that other load and leftover work affect all contenders. */
 async function takeTurns(groups: readonly Group[], outstanding: number, { timeMs, rounds }: MachineBenchOptions): Promise<Series[]> {
   const load = { bytes: COMMAND_BYTES, outstanding };
-  // Warm up the JIT compilers.
-  for (const group of groups) await group.measure({ ...load, timeMs: timeMs / 2 });
+  // With one command outstanding, the JIT compilers need about ten thousand commands.
+  for (const group of groups) await group.measure({ ...load, timeMs: outstanding === 1 ? timeMs : timeMs / 2 });
   const series = groups.map((group) => ({
     group,
     name: group.name,
@@ -91,7 +91,7 @@ async function takeTurns(groups: readonly Group[], outstanding: number, { timeMs
     costsUs: [] as number[],
   }));
   for (let round = 0; round < rounds; round++)
-    for (const { group, rates, costsUs } of series) {
+    for (const { group, rates, costsUs } of round % 2 === 0 ? series : series.toReversed()) {
       const usedMs = group.processorMs;
       const rate = await group.measure({ ...load, timeMs: timeMs / rounds });
       rates.push(rate);

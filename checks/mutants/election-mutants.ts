@@ -151,8 +151,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
       { file: LEARNERS, find: '      counts: false,\n', replace: '      counts: true,\n' },
       {
         file: LEADING,
-        find: '    this.#term.learners.add(from, channel);\n  }\n',
-        replace: '    this.#term.learners.add(from, channel);\n    this.#advance();\n  }\n',
+        find: '    if (this.state.rests) this.#scheduleHalfTick();\n  }\n',
+        replace: '    if (this.state.rests) this.#scheduleHalfTick();\n    this.#advance();\n  }\n',
       },
     ],
   },

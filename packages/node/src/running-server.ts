@@ -385,6 +385,7 @@ export class RunningServer {
     const { sid, config } = this;
     if (config.version === this.#configVersion) return;
     this.#configVersion = config.version;
+    this.#watchWaiting();
     this.#wasMember ||= this.#isMember;
     for (const kind of ['client', 'secureClient'] as const) {
       const port = config.addresses?.get(sid)?.[kind]?.port;
@@ -401,6 +402,7 @@ export class RunningServer {
   }
 
   #onStatus(): void {
+    this.#watchWaiting();
     this.#noteConfig();
     const { status } = this;
     this.#log.info(status, 'status');
@@ -415,8 +417,11 @@ export class RunningServer {
   /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */
   #watchWaiting(): void {
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
-    this.#waitingTimer = setTick(this.#clock, tickTimeMs, () => {
-      this.#watchWaiting();
+    if (this.#closed !== undefined) return;
+    this.#waitingTimer ??= setTick(this.#clock, tickTimeMs, () => {
+      this.#waitingTimer = undefined;
+      // A lone server that serves has nothing to wait for until its status or its members change.
+      if (!this.#server.status.serving || membersOf(this.config).length > 1) this.#watchWaiting();
       this.#noteConfig();
       const { status } = this;
       const { waitingFor: text } = status;

@@ -124,6 +124,12 @@ export class Member implements Application, QuickRestart {
     this.#front.tick();
   }
 
+  /** Prepares to leave out the ticks before `untilMs`. Returns the time at which one is needed. */
+  rest(untilMs: number): number {
+    const leadership = this.#status.serving && this.#front.isQuiet ? this.#leadership : undefined;
+    return leadership?.rest(untilMs) ?? Number.NEGATIVE_INFINITY;
+  }
+
   /** Stops leading and closes every connection. */
   stop(): void {
     this.#leader.leadership = undefined;

@@ -2,7 +2,7 @@
  * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
  * does no I/O itself; the clock, transport and storage are passed in.
  */
-import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports';
 import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
@@ -35,6 +35,7 @@ import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
 import type { ChosenOptions } from './options/chosen-options.js';
 import { configReader } from './state/config-reader.js';
 import type { WatchEntry, WatchSummary } from './state/watch-events.js';
+import { Ticker } from './ticker.js';
 import { TurnClock } from './turn-clock.js';
 
 export interface ServerOptions extends ChosenOptions {
@@ -104,7 +105,7 @@ export class Server {
   readonly reporter: Reporter;
   readonly #replica: Replica;
   readonly #member: Member;
-  #timer: Timer | undefined;
+  readonly #ticker: Ticker;
   /** The servers that have sent a vote since this server lost its leader. */
   readonly #heard = new Set<Sid>();
   #stopped = false;
@@ -124,6 +125,13 @@ export class Server {
     const server = this;
     const isStandalone = membersOf(options.config).length === 1 && (standaloneEnabled || !reconfigEnabled);
     const turnClock = new TurnClock(clock);
+    const isAlone = (): boolean => membersOf(this.config).every((member) => member === sid);
+    this.#ticker = new Ticker({
+      clock,
+      tickTimeMs: this.#tickTimeMs,
+      tick: () => this.#tick(),
+      rest: (untilMs) => (isAlone() ? this.#member.rest(untilMs) : Number.NEGATIVE_INFINITY),
+    });
     this.#member = new Member({
       sid,
       // The replica and its application need each other, so the replica is looked up lazily.
@@ -141,7 +149,8 @@ export class Server {
       clock: turnClock,
       ids: new SessionIds({ sid, wallMs: clock.wallNow() }),
       tickTimeMs: this.#tickTimeMs,
-      isAlone: () => membersOf(this.config).every((member) => member === sid),
+      isAlone,
+      onActivity: () => this.#ticker.wake(),
       hearsQuorum: () => hasQuorum(this.config, (peer) => peer === sid || this.#heard.has(peer)),
       minSessionTimeoutMs,
       maxSessionTimeoutMs,
@@ -174,6 +183,7 @@ export class Server {
       onConfig: options.onConfig,
       onStatus: (status) => {
         if (status.serving) this.#heard.clear();
+        this.#ticker.wake();
         this.reporter.observe();
         options.onStatus?.(status);
       },
@@ -379,7 +389,7 @@ export class Server {
   /** Reads the storage and joins the ensemble. */
   start(): void {
     this.#replica.start();
-    this.#setTimer();
+    this.#ticker.start();
   }
 
   /**
@@ -397,7 +407,7 @@ export class Server {
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;
-    this.#timer?.cancel();
+    this.#ticker.stop();
     try {
       this.#replica.stop();
     } finally {
@@ -454,18 +464,14 @@ export class Server {
     return this.#member.front.expireLocal(session);
   }
 
-  #setTimer(): void {
-    this.#timer = setTick(this.#options.clock, this.#tickTimeMs, () => {
-      if (this.#stopped) return;
-      this.#setTimer();
-      try {
-        this.#member.tick();
-        this.reporter.tick();
-        this.#replica.snapshotIfIdle();
-      } catch (error) {
-        this.#fail(error as Error);
-      }
-    });
+  #tick(): void {
+    try {
+      this.#member.tick();
+      this.reporter.tick();
+      this.#replica.snapshotIfIdle();
+    } catch (error) {
+      this.#fail(error as Error);
+    }
   }
 
   /** Stops the whole server, because a part that kept running could give wrong answers. */

@@ -14,6 +14,9 @@ import { assert } from '@quorate/protocol';
 /** The probes of one session between two looks. A dying process may end the first two. */
 const PROBES_PER_LOOK_MAX = 3;
 
+/** The looks that follow a handshake without delay. Its session exists only after a flush. */
+const LOOKS_AFTER_HANDSHAKE = 20;
+
 /** A moment by two clocks that the processes of a machine share. Either may be set or reset. */
 export interface MachineTime {
   readonly wallMs: number;
@@ -64,6 +67,7 @@ export class RollCall {
   private readonly probing = new Set<bigint>();
   /** The sessions that were open at the last look, with the probes left until the next one. */
   private probesLeft = new Map<bigint, number>();
+  private eagerLooks = 0;
   private effects: RollCallEffect[] = [];
 
   constructor({ epoch, sessions, inherited, now }: RollCallOptions) {
@@ -83,8 +87,15 @@ export class RollCall {
     return effects;
   }
 
+  /** True if the next look may come late: each session has a probe, and none is about to begin. */
+  get isSettled(): boolean {
+    if (this.eagerLooks > 0) return false;
+    return [...this.probesLeft.keys()].every((session) => this.probing.has(session) && !this.silences.has(session));
+  }
+
   /** Reviews the open sessions. The caller does so before it serves, and then once in a tick. */
   look(sessions: OpenSessions, now: MachineTime): void {
+    this.eagerLooks = Math.max(0, this.eagerLooks - 1);
     this.probesLeft = new Map();
     for (const [session, timeoutMs] of sessions) {
       this.probesLeft.set(session, PROBES_PER_LOOK_MAX);
@@ -96,8 +107,9 @@ export class RollCall {
     }
   }
 
-  /** Notes that a client asks to resume a session. The server has not answered it yet. */
+  /** Notes that a client asks for a session, new or old. The server has not answered it yet. */
   heard(session: bigint): void {
+    this.eagerLooks = LOOKS_AFTER_HANDSHAKE;
     if (this.silences.delete(session)) this.store();
   }
 

@@ -17,6 +17,9 @@ import { assert } from '@quorate/protocol';
 /** The maximum number of ticks between calls of `look`. A longer gap means the server stalled. */
 const TICKS_OF_A_STALL = 2;
 
+/** The most sessions with which a rest is worth a look at each. The pings of more leave no time. */
+const RESTING_SESSIONS_MAX = 100;
+
 /**
  * A session, as the tracker keeps it. Callers may read and set its `owner`. Only the tracker uses
  * the other fields.
@@ -181,6 +184,20 @@ export class SessionTracker<Owner = number> {
       this.moveTo(session, session.reprieved === true ? Math.min(restarted, session.expiresAt + delayMs) : restarted);
       session.reprieved = true;
     }
+  }
+
+  /**
+   * Announces that the next `look` may come as late as `untilMs`, which is no stall then. Returns
+   * that time, or an earlier one. A stall within a rest goes unnoticed, so a rest ends when any
+   * session has used half of its timeout. A client that runs pings after a third.
+   */
+  rest(untilMs: number): number {
+    if (this.sessions.size > RESTING_SESSIONS_MAX) return Number.NEGATIVE_INFINITY;
+    let endMs = untilMs;
+    for (const { closing, expiresAt, timeoutMs } of this.sessions.values())
+      if (!closing) endMs = Math.min(endMs, expiresAt - this.tickMs - timeoutMs / 2);
+    if (this.lastLookMs !== undefined) this.lastLookMs = Math.max(this.lastLookMs, endMs - this.tickMs);
+    return endMs;
   }
 
   /** Gives every session that is not closing its full timeout again, counted from now. */

@@ -111,3 +111,28 @@ describe('a silence across several servers', () => {
     );
   });
 });
+
+describe('the looks may come late', () => {
+  const look = (rollCall: RollCall, times: number): void => {
+    for (let i = 0; i < times; i++) rollCall.look(SESSIONS, at(0));
+  };
+
+  it('only after each session was heard, and its handshake has had time', () => {
+    const rollCall = probing();
+    look(rollCall, 100);
+    expect(rollCall.isSettled).toBe(false);
+    rollCall.heard(7n);
+    look(rollCall, 1);
+    expect(rollCall.isSettled).toBe(false);
+    look(rollCall, 100);
+    expect(rollCall.isSettled).toBe(true);
+  });
+
+  it('only while each session has a probe', () => {
+    const rollCall = probing();
+    rollCall.heard(7n);
+    look(rollCall, 100);
+    rollCall.probeEnded(7n, { ...LOST, isOriginal: false });
+    expect(rollCall.isSettled).toBe(false);
+  });
+});

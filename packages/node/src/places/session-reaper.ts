@@ -9,10 +9,10 @@ import { Probe, removeLifeSigns } from './life-sign.js';
 import { readSilences, storeSilences } from './silence-file.js';
 import { SocketDirectory } from './socket-directory.js';
 
-/** The time between two looks at the sessions. The end of a probe is noticed without one. */
+/** The time between two looks at the sessions, until they are settled. */
 const LOOK_MS = 50;
 
-/** The time between two removals of the files of ended sessions. */
+/** The time between two removals of the files of ended sessions. Each comes with a look. */
 const TIDY_MS = 5_000;
 
 const SILENCE_FILE = 'silent.json';
@@ -23,7 +23,8 @@ export class SessionReaper implements Acceptor, Disposable {
   readonly #sockets: SocketDirectory;
   readonly #rollCall: RollCall;
   readonly #probes = new Map<bigint, Probe>();
-  readonly #timers: readonly NodeJS.Timeout[];
+  readonly #tidying: NodeJS.Timeout;
+  #nextLook: NodeJS.Timeout | undefined;
   /** The machine's uptime is costly to read, so the monotonic clock continues it. */
   readonly #uptimeOffsetMs = uptime() * 1_000 - performance.now();
   /** The record that must replace the stored one before the next handshake is answered. */
@@ -38,7 +39,10 @@ export class SessionReaper implements Acceptor, Disposable {
     this.#sockets = new SocketDirectory(directory);
     const inherited = readSilences(this.#sockets.pathOf(SILENCE_FILE));
     this.#rollCall = new RollCall({ epoch: server.status.epoch, sessions: server.sessions, inherited, now: this.#now });
-    this.#timers = [setInterval(() => this.#look(), LOOK_MS), setInterval(() => this.#tidy(), TIDY_MS)];
+    this.#tidying = setInterval(() => {
+      this.#look();
+      this.#tidy();
+    }, TIDY_MS);
     this.#look();
   }
 
@@ -64,7 +68,8 @@ export class SessionReaper implements Acceptor, Disposable {
   [Symbol.dispose](): void {
     if (this.#isDisposed) return;
     this.#isDisposed = true;
-    for (const timer of this.#timers) clearInterval(timer);
+    clearInterval(this.#tidying);
+    clearTimeout(this.#nextLook);
     for (const probe of this.#probes.values()) probe.cancel();
     this.#tidy();
     this.#sockets.close();
@@ -75,6 +80,8 @@ export class SessionReaper implements Acceptor, Disposable {
   }
 
   #look(): void {
+    clearTimeout(this.#nextLook);
+    this.#nextLook = undefined;
     this.#rollCall.look(this.#server.sessions, this.#now);
     this.#perform();
   }
@@ -101,6 +108,7 @@ export class SessionReaper implements Acceptor, Disposable {
       else if (effect.type === 'probe') this.#probe(effect.session);
       else this.#expire(effect.session, effect.reason);
     }
+    if (!this.#rollCall.isSettled) this.#nextLook ??= setTimeout(() => this.#look(), LOOK_MS);
   }
 
   #probe(session: bigint): void {

@@ -14,6 +14,7 @@ export type SessionOpening = Omit<ConnectedSessionOptions, 'port'>;
 
 export class Clients {
   readonly #clock: Clock;
+  readonly #onActivity: (() => void) | undefined;
   readonly #ports = new Set<ClientPort>();
   /** Ports without a session, and the time at which each connected. */
   readonly #joining = new Map<ClientPort, number>();
@@ -26,8 +27,9 @@ export class Clients {
   readonly #later = new Set<ClientPort>();
   #busy = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, onActivity?: () => void) {
     this.#clock = clock;
+    this.#onActivity = onActivity;
   }
 
   get size(): number {
@@ -37,6 +39,11 @@ export class Clients {
   /** A copy of the list of ports, so it is safe to close them while iterating. */
   get ports(): readonly ClientPort[] {
     return [...this.#ports];
+  }
+
+  /** True if no handshake is under way, no link is paused, and no session was active. */
+  get isQuiet(): boolean {
+    return this.#joining.size === 0 && this.#paused.size === 0 && this.#touched.length === 0;
   }
 
   get busy(): boolean {
@@ -55,6 +62,7 @@ export class Clients {
   add(port: ClientPort): void {
     this.#ports.add(port);
     this.#joining.set(port, this.#clock.now());
+    this.#onActivity?.();
   }
 
   /** Attaches a session to a port, which then processes its buffered messages. */
@@ -96,6 +104,7 @@ export class Clients {
     if (session.touched) return;
     session.touched = true;
     this.#touched.push(session);
+    this.#onActivity?.();
   }
 
   setPaused(port: ClientPort, paused: boolean): void {

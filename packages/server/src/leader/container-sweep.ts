@@ -75,6 +75,11 @@ export class ContainerSweep {
     this.#spentMs = nowMs;
   }
 
+  /** The time before which `take` finds nothing to do. */
+  get dueMs(): number {
+    return this.#found.length > 0 ? this.#spentMs : this.#nextCheckMs;
+  }
+
   /** Returns the znodes to delete now. Called every tick. */
   take(tree: DataTree, { nowMs, wallMs }: SweepTime): readonly string[] {
     if (this.#found.length === 0 && nowMs >= this.#nextCheckMs) {

@@ -277,6 +277,11 @@ export class Leadership {
     for (const path of this.#sweep.take(this.#options.database.tree, { nowMs, wallMs })) this.#deleteContainer(path, wallMs);
   }
 
+  /** Prepares to leave out the ticks before `untilMs`. Returns the time at which one is needed. */
+  rest(untilMs: number): number {
+    return this.#tracker.rest(Math.min(untilMs, this.#sweep.dueMs));
+  }
+
   #expireBatch(nowMs: number): void {
     const sessions = this.#tracker.expired(nowMs, EXPIRY_BATCH_MAX);
     this.#options.counts.sessionsExpired += sessions.length;

@@ -91,6 +91,8 @@ export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
   readonly onReadOnly: () => void;
   /** Called when a write of a connected client is answered or loses its connection. */
   readonly onWrite?: ((outcome: WriteOutcome) => void) | undefined;
+  /** Called when a client connects, and at the first message of a session after each tick. */
+  readonly onActivity?: (() => void) | undefined;
   readonly onFailure: (error: Error) => void;
 }
 
@@ -120,7 +122,7 @@ export class ClientFront {
   constructor(options: ClientFrontOptions) {
     this.#options = options;
     const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
-    this.#clients = new Clients(clock);
+    this.#clients = new Clients(clock, options.onActivity);
     this.#admission = new Admission(options, clock);
     this.#backups = new BackupReads(clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
@@ -175,6 +177,11 @@ export class ClientFront {
 
   get localSessionCount(): number {
     return this.#localSessions.size;
+  }
+
+  /** True if the next tick has nothing to do for the clients, unless `onActivity` comes first. */
+  get isQuiet(): boolean {
+    return this.#clients.isQuiet && this.#localSessions.size === 0;
   }
 
   get isReadOnly(): boolean {

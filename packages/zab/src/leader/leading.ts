@@ -86,6 +86,7 @@ export class Leading implements Role {
 
   onLearnerOpened(from: Sid, channel: ChannelId): void {
     this.#term.learners.add(from, channel);
+    if (this.state.rests) this.#scheduleHalfTick();
   }
 
   onLearnerClosed(channel: ChannelId): void {
@@ -298,6 +299,7 @@ export class Leading implements Role {
   #deliver(): void {
     this.#peer.deliver();
     this.#barrier.answer();
+    if (this.state.rests && this.#peer.membership.isDynamic) this.#scheduleHalfTick();
     if (this.state.reconfigured) this.#succession.pauseIfReconfigured();
     this.#succession.drain();
   }
@@ -356,10 +358,17 @@ export class Leading implements Role {
       if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);
     }
     this.#barrier.beginRound();
-    this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    this.#scheduleHalfTick();
     this.#callAbsentMembers();
     this.#pauseIfDue();
     this.#checkQuorum();
+  }
+
+  /** Sets the timer of the next heartbeat, unless there is nobody to send it to or to wait for. */
+  #scheduleHalfTick(): void {
+    const { membership, config, timing } = this.#peer;
+    this.state.rests = this.state.established && this.state.learners.size === 0 && !membership.isDynamic && membersOf(config).length === 1;
+    if (!this.state.rests) this.#peer.setTimer('tick', timing.tickTimeMs / 2);
   }
 
   #pauseIfDue(): void {

@@ -34,6 +34,8 @@ export interface TermState extends ReadBarrierState {
   pausing: boolean;
   /** True if a change of the quorums has been committed in this epoch, which must then end. */
   reconfigured: boolean;
+  /** True while the heartbeat is off, because this leader has no other member and no learner. */
+  rests: boolean;
   /** The requested hand-over, if any. If `to` is undefined, any voter may take over. */
   handOver: { readonly to: Sid | undefined } | undefined;
   /** In HANDOVER: the next leader. */
@@ -55,6 +57,7 @@ export function newTermState(elected: Vote): TermState {
     established: false,
     pausing: false,
     reconfigured: false,
+    rests: false,
     handOver: undefined,
     successor: 0,
     pendingHistoryWrites: 0,

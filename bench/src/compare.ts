@@ -6,6 +6,7 @@
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
  *                       Default: writes memory start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
+ *     weight            what a coordinator costs its process, beside an empty script
  *     --peer NAME       zookeeper (default), etcd, a commit of this repository, or the path of
  *                       another build of our command
  *     --node 24         runs everything on this version of Node, fetched from the npm registry
@@ -51,6 +52,7 @@ import { compareRates, type RateRow } from './compare/rates.js';
 import { compareRestart } from './compare/restart.js';
 import { compareTasks, ROWS } from './compare/tasks/compare-tasks.js';
 import { QUEUES } from './compare/tasks/entrants.js';
+import { compareWeight } from './compare/weight/compare-weight.js';
 
 interface PartOptions {
   readonly znodes: number;
@@ -81,7 +83,7 @@ const RATES: Parts = {
 const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that do not need ZooKeeper. */
-const WITH_OWN_PEERS = ['locks', 'tasks'];
+const WITH_OWN_PEERS = ['locks', 'tasks', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
@@ -143,6 +145,7 @@ async function compare(): Promise<boolean> {
   for (const name of names) await EVENTS[name]?.(contest, partOptions);
   if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options, locks)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
+  if (names.includes('weight')) contest.rows.push(...(await compareWeight(contest.options)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);
   return true;
 }

@@ -15,7 +15,7 @@ export class Child {
     return this.#process.pid as number;
   }
 
-  ask<Answer>(message: object): Promise<Answer> {
+  ask<Answer>(message: object | string): Promise<Answer> {
     return new Promise((resolve, reject) => {
       const fail = (): void => reject(new Error(`the process of ${this.#name} has ended`));
       this.#process.once('exit', fail).once('message', (answer) => {

@@ -1,0 +1,63 @@
+/** The package as a user installs it. A bundle would hide what its files cost to load. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { built, temporaryFolder } from '../builds.js';
+
+const ROOT = built('../..');
+
+/** The part of each program that answers for its usage. */
+const USAGE = `
+process.on('disconnect', () => process.exit());
+process.on('message', (question) => {
+  if (question !== 'usage') return;
+  const { userCPUTime, systemCPUTime, voluntaryContextSwitches: wakeUps } = process.resourceUsage();
+  process.send({ atMs: performance.now(), processorMs: (userCPUTime + systemCPUTime) / 1000, wakeUps, bytes: process.memoryUsage.rss() });
+});
+process.send('ready');`;
+
+/** A service that takes one lock. Asked to hold, it answers once it has a lock that it keeps. */
+const SERVICE = `
+import { openCoordinator } from 'quorate/service';
+const logger = { info() {}, warn() {}, error: (_, message) => console.error(message) };
+const { locks } = await openCoordinator(JSON.parse(process.argv[2]), { logger });
+await locks.request('first', () => {});
+process.on('message', (question) => {
+  if (question === 'hold') locks.request('kept', () => new Promise(() => process.send('held')));
+});`;
+
+export interface Usage {
+  readonly atMs: number;
+  readonly processorMs: number;
+  readonly wakeUps: number;
+  readonly bytes: number;
+}
+
+export interface Installation {
+  /** The path of the service's program. */
+  readonly program: string;
+  /** The sizes of the files of the package `quorate`, without its dependencies. */
+  readonly sizes: readonly number[];
+}
+
+/** Returns the path of a program that only answers. */
+export function emptyScript(): string {
+  const program = join(temporaryFolder(), 'empty.mjs');
+  writeFileSync(program, USAGE);
+  return program;
+}
+
+/** Builds and installs the package of a commit, or of the working tree. */
+export function install(commit?: string): Installation {
+  const folder = temporaryFolder();
+  const run = (program: string, ...args: string[]): void => void execFileSync(program, args, { cwd: folder, stdio: 'pipe' });
+  const tarball = join(folder, 'quorate.tgz');
+  if (commit === undefined) run(process.execPath, join(ROOT, 'scripts/tarball.mjs'), tarball);
+  writeFileSync(join(folder, 'package.json'), '{}');
+  run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', commit === undefined ? tarball : `git+file://${ROOT}#${commit}`);
+  const program = join(folder, 'service.mjs');
+  writeFileSync(program, SERVICE + USAGE);
+  const home = join(folder, 'node_modules/quorate');
+  const entries = readdirSync(home, { recursive: true, encoding: 'utf8' }).map((name) => statSync(join(home, name)));
+  return { program, sizes: entries.filter((entry) => entry.isFile()).map(({ size }) => size) };
+}

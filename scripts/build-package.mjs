@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
 import { filesIn, folders, sources, subpaths, withImports, writeDeclarations } from './declarations.mjs';
+import { directImports } from './direct-imports.mjs';
 import { embedThread } from './embed-thread.mjs';
 import { writeNotices } from './notices.mjs';
 
@@ -32,7 +33,7 @@ async function buildCode() {
     bundle: true,
     banner,
     loader: { '.cjs': 'copy' },
-    plugins: [embedThread],
+    plugins: [embedThread, directImports],
     splitting: true,
     metafile: true,
     alias: sources,

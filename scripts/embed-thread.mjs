@@ -62,8 +62,10 @@ function buildThread(root) {
     target: 'es2022',
     bundle: true,
     alias: sources,
-    // Names and lines stay, so that a stack trace can be read.
+    // Each process keeps this text. Names stay, so that a stack trace can be read.
     minifySyntax: true,
+    minifyWhitespace: true,
+    lineLimit: 200,
     // A copy in a string would be out of the reach of `npm update` and `npm audit`.
     external: Object.keys({ ...dependencies, ...peerDependencies }),
     // A script's own `require` would look for them in the working directory.

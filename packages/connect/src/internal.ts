@@ -12,6 +12,7 @@ export { gssapiAcceptor, gssapiInitiator } from './sasl/gssapi.js';
 export { JaasFile, type JavaProperties, readJaas } from './sasl/jaas-file.js';
 export { defaultRealm } from './sasl/kerberos-settings.js';
 export { CLIENT_PORT_NAMES, saslAcceptor, saslInitiator } from './sasl/mechanisms.js';
-export { connectBy, unixConnector } from './tcp-connector.js';
+export { unixConnector } from './socket-connection.js';
+export { connectBy } from './tcp-connector.js';
 export { identityOf, renewed, type TlsPart, withCurrentTls } from './tls-files.js';
 export { tlsOptionsOf } from './tls-options.js';

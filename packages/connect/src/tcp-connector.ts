@@ -12,22 +12,19 @@ import {
   Client,
   type ClientOptions,
   CONNECT_TIMEOUT_MS,
-  type Connection,
-  type ConnectionHandler,
   type Connector,
   parseConnectString,
   RESPONSE_BYTES_MAX,
   type ServerAddress,
-  ServerMessageReader,
 } from '@quorate/client/internal';
 import { realRandom, type SaslMechanism } from '@quorate/ports';
-import { type ClientMessage, encodeClientMessage, hostPort, writeClientMessage } from '@quorate/protocol/internal';
+import { hostPort } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
-import { FrameWriter } from './frame-writer.js';
 import { HostAddresses } from './host-addresses.js';
 import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import { clientMechanism, type SaslLogin } from './sasl/client-login.js';
+import { SocketConnection } from './socket-connection.js';
 import type { RenewableTls } from './tls-files.js';
 import { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
 
@@ -158,7 +155,7 @@ interface TcpConnector extends Connector {
 }
 
 /** The user of a socket that is being opened. */
-export type Carrier = Pick<TcpConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
+export type Carrier = Pick<SocketConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
 
 export function isTcpConnector(connector: Connector): connector is TcpConnector {
   return 'places' in connector;
@@ -189,7 +186,7 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
     addressAt,
     dial: (address, carrier) => connections.open(address, carrier),
     connect(index, handler) {
-      const connection = new TcpConnection(handler, responseBytesMax);
+      const connection = new SocketConnection(handler, responseBytesMax);
       const address = addressAt(index);
       if (address === undefined) connections.openService(service as string, connection);
       else connections.open(address, connection);
@@ -218,7 +215,7 @@ class TcpConnections {
   }
 
   /** Opens a connection to one of the servers of a service. */
-  openService(service: string, connection: TcpConnection): void {
+  openService(service: string, connection: SocketConnection): void {
     this.#resolver
       .services(service)
       .then((records) => {
@@ -274,95 +271,5 @@ function secureContexts(tls: ConnectorTls): () => ConnectionOptions {
     if (options !== used) secureContext = createSecureContext(options);
     used = options;
     return { secureContext, checkServerIdentity: options.checkServerIdentity };
-  };
-}
-
-class TcpConnection implements Connection {
-  host: string | undefined;
-  readonly #reader: ServerMessageReader;
-  /** Undefined until the server's address is known. */
-  #socket: Socket | undefined;
-  #writer: FrameWriter | undefined;
-  /** Undefined once the client has closed the connection or has been notified of its end. */
-  #handler: ConnectionHandler | undefined;
-
-  constructor(handler: ConnectionHandler, responseBytesMax: number) {
-    this.#handler = handler;
-    this.#reader = new ServerMessageReader(responseBytesMax);
-  }
-
-  get isClosed(): boolean {
-    return this.#handler === undefined;
-  }
-
-  /**
-   * Attaches the socket.
-   *
-   * @param opened the event after which the socket is writable.
-   */
-  carry(socket: Socket, opened: 'connect' | 'secureConnect'): void {
-    this.#socket = socket;
-    this.#writer = new FrameWriter(socket);
-    let reason: Error | undefined;
-    socket.on(opened, () => this.#handler?.onOpen());
-    socket.on('data', (chunk) => {
-      try {
-        this.#read(chunk);
-      } catch (error) {
-        socket.destroy(error as Error);
-      }
-    });
-    socket.on('error', (error) => {
-      reason = error;
-    });
-    socket.on('close', () => this.fail(reason));
-  }
-
-  /** Notifies the client that the connection has closed or could not be opened. */
-  fail(reason: Error | undefined): void {
-    const handler = this.#handler;
-    this.#handler = undefined;
-    handler?.onClose(reason);
-  }
-
-  send(message: ClientMessage): void {
-    if (this.#handler === undefined || this.#writer === undefined) return;
-    this.#reader.noteSent(message);
-    const { frames } = this.#writer;
-    if (message.kind === 'request') writeClientMessage(frames, message);
-    else frames.raw(encodeClientMessage(message));
-  }
-
-  close(): void {
-    this.#handler = undefined;
-    this.#writer?.flush();
-    this.#socket?.destroySoon();
-  }
-
-  /** Closes the connection immediately and drops unsent bytes. */
-  abort(): void {
-    this.#handler = undefined;
-    this.#socket?.destroy();
-  }
-
-  #read(chunk: Uint8Array): void {
-    this.#reader.push(chunk);
-    while (this.#handler !== undefined) {
-      const message = this.#reader.next();
-      if (message === undefined) return;
-      this.#handler.onMessage(message);
-    }
-  }
-}
-
-/** Creates a connector to a server on this machine that listens on a Unix socket. */
-export function unixConnector(path: string): Connector {
-  return {
-    servers: 1,
-    connect(_index, handler) {
-      const connection = new TcpConnection(handler, RESPONSE_BYTES_MAX);
-      connection.carry(connectSocket({ path }), 'connect');
-      return connection;
-    },
   };
 }

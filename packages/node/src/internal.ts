@@ -19,6 +19,7 @@ export { damageAdvice, fileWord, interruptionAdvice, restoreAdvice, shellWord } 
 export { hostFile } from './places/file-host.js';
 export { startFileServer } from './places/file-server.js';
 export { directoryOf } from './places/file-url.js';
+export { ignoreInGit } from './places/git-ignore.js';
 export { type GuestHost, hostAsGuest } from './places/guest-host.js';
 export { hasHost } from './places/host-lock.js';
 export { showLifeSign } from './places/life-sign.js';

@@ -10,8 +10,8 @@ import { z } from 'zod';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { Sessions } from '../src/coordinator/sessions.js';
 import { openCoordinator } from '../src/index.js';
-import { diskWatch } from '../src/places/thread/disk-watch.js';
-import { afterFailure, STARTING } from '../src/places/thread/host-view.js';
+import { diskWatch } from '../src/places/disk-watch.js';
+import { afterFailure, STARTING } from '../src/places/host-view.js';
 import { World } from './support/world.js';
 
 const PATIENCE = { timeout: 60_000 };

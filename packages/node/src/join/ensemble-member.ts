@@ -39,6 +39,8 @@ export class EnsembleMember {
   #closed: Promise<void> | undefined;
   /** The last reason why the instance has waited, until it is ready. */
   #reason: string | undefined;
+  #onReadiness: (() => void) | undefined;
+  #wasReady = false;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
 
   private constructor(settings: JoinSettings, files: InstanceFiles) {
@@ -62,6 +64,9 @@ export class EnsembleMember {
           log.noteWaiting(reason);
           // A step that waits for the disk gives no reason.
           this.#reason = reason ?? (this.#instance.server?.status.serving === true ? undefined : this.#reason);
+          if (this.#wasReady === this.isReady) return;
+          this.#wasReady = this.isReady;
+          this.#onReadiness?.();
         },
         onRequest: (text, call) =>
           answerRequest(text, call, { name: settings.name, instance: this.#instance, outlook: () => this.outlook }),
@@ -166,6 +171,11 @@ export class EnsembleMember {
    */
   retire(): Promise<void> {
     return new Promise((resolve) => this.#instance.retire(() => resolve()));
+  }
+
+  /** @internal Calls `listener` at each step that finds `isReady` changed. */
+  watchReadiness(listener: () => void): void {
+    this.#onReadiness = listener;
   }
 
   /** @internal Notes a client that takes zxids for tokens. Returns true once it may be served. */

@@ -11,7 +11,7 @@ const ASK_EVERY_MS = 1_000;
 /** The time after which a host counts as stopped. It reports to each new connection at once. */
 const SILENT_MS = 2_000;
 
-/** The fields of a host's report (packages/service/src/places/thread/host-view.ts) that matter. */
+/** The fields of a host's report (packages/service/src/places/host-view.ts) that matter. */
 const REPORT = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
 
 type HostReport = Pick<Outlook, 'problem' | 'report'> & { readonly isServing: boolean };

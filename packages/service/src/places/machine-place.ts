@@ -1,15 +1,16 @@
 /** `file:` and `join`: a server that the processes of one machine share. */
 import { resolve } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
 import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
-import { type JoinOptions, localConnector, retireOnSignals, showLifeSign } from '@quorate/node/internal';
-import { ZooKeeperError } from 'quorate';
+import { type JoinOptions, localConnector, retireOnSignals, showLifeSign, Volume } from '@quorate/node/internal';
+import { ZooKeeperError } from '@quorate/protocol';
 import type { Place, SessionOptions } from '../coordinator/place.js';
 import { safeLogger } from '../logger.js';
+import { diskWatch } from './disk-watch.js';
 import { type ExitOptions, leaveOnExit } from './exit-listener.js';
 import { newStage } from './exit-stage.js';
-import { type SplitJoin, splitJoin } from './portable-join.js';
+import type { SplitJoin } from './portable-join.js';
 import { ServerThread } from './server-thread.js';
-import { code } from './thread-code.js';
 
 /** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
 const FILE_SESSION_TIMEOUT_MS = 5_000;
@@ -33,7 +34,7 @@ export function openFile(directory: string, { signal, ...rest }: OpenOptions): P
 }
 
 export async function openJoin(options: JoinOptions, { logger, signal, closeUser, ...rest }: OpenOptions): Promise<Place> {
-  const split = await splitJoin(options);
+  const split = await (await import('./portable-join.js')).splitJoin(options);
   const place = new MachinePlace(resolve(options.dataDir), { ...rest, logger: options.log ?? logger }, { ...split, options });
   if (options.handleSigterm !== false) place.handleSignals(closeUser);
   return place.open([signal, options.signal]);
@@ -44,6 +45,7 @@ class MachinePlace implements Place {
   readonly #directory: string;
   readonly #join: JoinOptions | undefined;
   readonly #thread: ServerThread;
+  readonly #suspect: () => string | undefined;
   readonly #clients = new Set<Client>();
   readonly #cleanUps: (() => void)[] = [];
   readonly #ignoreExit: (() => void) | undefined;
@@ -57,8 +59,8 @@ class MachinePlace implements Place {
     const [stage, log] = [newStage(), safeLogger(logger)];
     this.#directory = directory;
     this.#join = join?.options;
+    this.#suspect = diskWatch(directory, new Volume(directory));
     this.#thread = new ServerThread({
-      code,
       directory,
       join: join && { ...join.portable, options: { ...join.portable.options, dataDir: directory } },
       minFencingToken,
@@ -66,6 +68,8 @@ class MachinePlace implements Place {
       log,
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],
     });
+    // Only on Linux does the host notice the end of a worker thread whose process lives on.
+    if (!isMainThread && process.platform !== 'linux') this.#thread.keep();
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
     const sessions = () => [...this.#clients].map(({ session }) => session);
     this.#ignoreExit = exit && leaveOnExit({ ...exit, stage, log, sessions, tell: (message) => this.#thread.tell(message.type, message) });
@@ -100,7 +104,7 @@ class MachinePlace implements Place {
   }
 
   get suspicion(): string | undefined {
-    return this.#thread.suspicion;
+    return this.#suspect();
   }
 
   async connect({ sessionTimeoutMs, logger, signal }: SessionOptions): Promise<Client> {
@@ -146,6 +150,7 @@ class MachinePlace implements Place {
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
       logger?.warn({ err, directory: this.#directory }, message);
+      this.#thread.keep();
     }
   }
 

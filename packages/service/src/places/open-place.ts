@@ -1,10 +1,8 @@
 /** Turns the `where` of a coordinator into a place. */
 import type { ClientLogger } from '@quorate/client';
-import { openEnsemble } from '@quorate/node';
 import type { Place } from '../coordinator/place.js';
 import type { ExitOptions } from './exit-listener.js';
 import { givenPlace } from './given-place.js';
-import { ServersPlace } from './servers-place.js';
 import { parseWhere, type Where } from './where.js';
 
 export type { Where };
@@ -28,16 +26,14 @@ export async function openPlace(where: Where, options: PlaceOptions): Promise<Pl
       "minFencingToken is for file: and join: give it to Quorate's servers instead, as in quorate serve --min-fencing-token",
     );
   options.signal?.throwIfAborted();
+  // Each place is loaded on demand, because loading is most of a start.
   switch (parsed.kind) {
-    case 'memory': {
-      const ensemble = await openEnsemble(parsed.address, { signal: options.signal });
-      return { connect: (session) => ensemble.connect(session), close: () => ensemble.close() };
-    }
+    case 'memory':
+      return (await import('./memory-place.js')).openMemory(parsed.address, options.signal);
     case 'servers':
-      return new ServersPlace(parsed.servers);
+      return new (await import('./servers-place.js')).ServersPlace(parsed.servers);
     case 'source':
       return givenPlace(parsed.source);
-    // These two are loaded on demand, because they bring the code of the server's thread.
     case 'file':
       return (await import('./machine-place.js')).openFile(parsed.directory, options);
     case 'join':

@@ -1,18 +1,28 @@
-/** The service's end of the thread that runs the server, or stands by to run it. */
+/**
+ * The service's end of the thread that runs the server, or stands by to run it. A guest of `file:`
+ * has that thread only while it needs it.
+ */
 import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { lendLibraries, librariesPath, type Outlook } from '@quorate/node/internal';
+import { realClock, type Timer } from '@quorate/ports';
 import { Stage, setStage } from './exit-stage.js';
-import { STARTING } from './thread/host-view.js';
-import type { FromThread, ThreadData, ThreadStatus, ToThread } from './thread/messages.js';
+import { STARTING, type Status } from './host-view.js';
+import { lookOut } from './lookout.js';
+import type { FromThread, ThreadData, ToThread } from './thread/messages.js';
 
 const RESTART_PAUSE_MS = 500;
+
+/**
+ * The time after which a guest loads the thread's code. That must not delay its start. It cannot
+ * wait for a take-over either, because a deployment may have removed the file by then.
+ */
+const PRELOAD_AFTER_MS = 500;
 
 /** The name of the thread in a debugger. */
 const NAME = 'quorate';
 
 export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt'> {
-  readonly code: string;
   readonly log: ClientLogger;
   /** Asks the service's resolver for the members. */
   resolve(): Promise<readonly string[]>;
@@ -22,10 +32,15 @@ export class ServerThread {
   /** Resolves when a server first serves. Rejects if one fails before that. */
   readonly opened: Promise<void>;
   readonly #options: ServerThreadOptions;
-  #status: ThreadStatus = { isServing: false, problem: STARTING };
+  #status: Status = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
   #worker: Worker | undefined;
-  #restart: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
+  #lookout: AbortController | undefined;
+  /** True if the thread must exist even while another process is the host. */
+  #isKept: boolean;
+  /** True if the thread was told to end, because it is not needed. */
+  #isDismissed = false;
   #closed: Promise<void> | undefined;
   /** The last message of each kind that a restarted thread must get again. */
   readonly #standing = new Map<string, ToThread>();
@@ -35,15 +50,12 @@ export class ServerThread {
     this.opened = new Promise((resolve, reject) => {
       this.#opening = { resolve, reject };
     });
-    this.#start();
+    this.#isKept = options.join !== undefined;
+    void this.#run();
   }
 
   get problem(): string | undefined {
     return this.#status.problem;
-  }
-
-  get suspicion(): string | undefined {
-    return this.#status.suspicion;
   }
 
   get outlook(): Outlook {
@@ -57,10 +69,17 @@ export class ServerThread {
     this.#worker?.postMessage(message);
   }
 
+  /** Keeps the thread from now on, because only it can end the sessions at an exit. */
+  keep(): void {
+    this.#isKept = true;
+    this.#lookout?.abort();
+  }
+
   /** Resolves when the thread has ended. */
   close(): Promise<void> {
     this.#closed ??= new Promise((resolve) => {
-      clearTimeout(this.#restart);
+      this.#timer?.cancel();
+      this.#lookout?.abort();
       this.#opening?.reject(new Error('this instance is stopping'));
       if (this.#worker === undefined) return resolve();
       this.#worker.once('exit', () => resolve());
@@ -69,8 +88,27 @@ export class ServerThread {
     return this.#closed;
   }
 
-  #start(): void {
-    const { code, directory, join, minFencingToken, stage } = this.#options;
+  /** Starts the thread, as soon as it is needed. */
+  async #run(): Promise<void> {
+    const { directory, log } = this.#options;
+    if (!this.#isKept) {
+      this.#lookout = new AbortController();
+      this.#timer = realClock.setTimer(PRELOAD_AFTER_MS, () => void loadCode().catch(() => {}));
+      const onSilence = (problem: string): void => log.error({ directory }, problem);
+      await lookOut(directory, { onStatus: (status) => this.#onStatus(status), onSilence }, this.#lookout.signal);
+      this.#timer.cancel();
+    }
+    if (this.#closed !== undefined) return;
+    try {
+      const code = await loadCode();
+      if (this.#closed === undefined) this.#start(code);
+    } catch (error) {
+      this.#onExit(error as Error);
+    }
+  }
+
+  #start(code: string): void {
+    const { directory, join, minFencingToken, stage } = this.#options;
     const workerData: ThreadData = {
       directory,
       join,
@@ -96,11 +134,12 @@ export class ServerThread {
     const { log, directory, resolve } = this.#options;
     switch (message.type) {
       case 'status':
-        this.#status = message;
-        if (!message.isServing) return;
-        this.#opening?.resolve();
-        this.#opening = undefined;
-        return;
+        if (this.#isDismissed) return;
+        if (message.isSpare && !this.#isKept) {
+          this.#isDismissed = true;
+          worker.postMessage({ type: 'close' } satisfies ToThread);
+        }
+        return this.#onStatus(message);
       case 'log':
         Atomics.sub(unreadLines, 0, 1);
         return log[message.level](message.fields, message.message);
@@ -121,13 +160,28 @@ export class ServerThread {
     }
   }
 
+  #onStatus(status: Status): void {
+    this.#status = status;
+    if (!status.isServing) return;
+    this.#opening?.resolve();
+    this.#opening = undefined;
+  }
+
   #onExit(err: Error): void {
     this.#worker = undefined;
     setStage(this.#options.stage, Stage.ABSENT);
     if (this.#closed !== undefined) return;
+    if (this.#isDismissed) {
+      this.#isDismissed = false;
+      return void this.#run();
+    }
     if (this.#opening !== undefined) return this.#opening.reject(err);
     this.#status = { isServing: false, problem: `the thread of the server has died: ${err.message}` };
     this.#options.log.error({ err, directory: this.#options.directory }, `${this.problem}; it is started again`);
-    this.#restart = setTimeout(() => this.#start(), RESTART_PAUSE_MS);
+    this.#timer = realClock.setTimer(RESTART_PAUSE_MS, () => void this.#run());
   }
+}
+
+async function loadCode(): Promise<string> {
+  return (await import('./thread-code.js')).code;
 }

@@ -91,15 +91,16 @@ test.concurrent.each<[Plan['ending'], string, number, Partial<Plan>?]>([
 ])('%s in a %s of file: frees its lock, and keeps the status %i', async (ending, role, code, more) => {
   const where = `file:${newDirectory()}`;
   const host = role === 'guest' ? await open(where) : undefined;
-  expect(await start({ wheres: [where], ending, ...more }).ended).toEqual({ code, lines: [ABORTED] });
-  expect(await (host ?? (await open(where))).isFree()).toBe(true);
+  expect(await start({ wheres: [where], ending, showsLife: host !== undefined, ...more }).ended).toEqual({ code, lines: [ABORTED] });
+  if (host === undefined) expect(await (await open(where)).isFree()).toBe(true);
+  else await until('the host has freed the lock', host.isFree);
 });
 
-test.concurrent('a guest whose host has died takes over, to end its session', async () => {
+test.concurrent('the next host ends the session of a guest that has exited without a host', async () => {
   const where = `file:${newDirectory()}`;
   const host = start({ wheres: [where], ending: 'an exit at SIGTERM', options: { root: '/other' } });
   await host.holds();
-  const guest = start({ wheres: [where], ending: 'an exit at SIGTERM' });
+  const guest = start({ wheres: [where], ending: 'an exit at SIGTERM', showsLife: true });
   await guest.holds();
   host.child.kill('SIGKILL');
   guest.child.kill('SIGTERM');
@@ -113,9 +114,8 @@ test.concurrent.each<[string, Partial<Plan>, string[], boolean]>([
   ['exitTimeoutMs: 0 keeps the lock', { options: { exitTimeoutMs: 0 } }, [], false],
 ])('%s', async (_, plan, lines, isFree) => {
   const where = `file:${newDirectory()}`;
-  const host = await open(where);
   expect(await start({ wheres: [where], ending: 'process.exit()', ...plan }).ended).toEqual({ code: 7, lines });
-  expect(await host.isFree()).toBe(isFree);
+  expect(await (await open(where)).isFree()).toBe(isFree);
 });
 
 test.concurrent('two of three voters exit in one process, and the third goes on without their locks', async () => {

@@ -1,14 +1,19 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { tlsFiles } from '@quorate/connect';
+import { SocketDirectory } from '@quorate/node/internal';
+import { VirtualClock } from '@quorate/ports';
 import { CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { HostView, SILENT_MS } from '../../src/places/host-view.js';
+import { patienceMs } from '../../src/places/lookout.js';
 import { openPlace, type Where } from '../../src/places/open-place.js';
-import { HostView, SILENT_LOOKS_MAX } from '../../src/places/thread/host-view.js';
 
 // From its sources, each thread would load for more than a second.
 vi.mock('../../src/places/thread-code.js', async () => {
@@ -126,15 +131,76 @@ test.each([
   await expect(open({ join: options })).rejects.toThrow(message);
 });
 
+test('guests have no thread, and after a take-over only the new host has one', async () => {
+  const where = `file:${newDirectory()}`;
+  const host = await open(where);
+  const guests = [await open(where), await open(where), await open(where)];
+  expect(guests.map(({ thread }) => thread)).toEqual([undefined, undefined, undefined]);
+  const client = await guests[2]?.place.connect(SESSION);
+  const running = new Set<Worker>();
+  const onWorker = (worker: Worker): void => void running.add(worker.once('exit', () => running.delete(worker)));
+  process.on('worker', onWorker);
+  onTestFinished(() => void process.off('worker', onWorker));
+
+  await host.place.close();
+  await expect.poll(() => client?.exists('/'), PATIENCE).toBeDefined();
+  // On a slow machine, later guests start threads too. Those end again.
+  await expect
+    .poll(() => [running.size, ...guests.map(({ place }) => place.problem)], PATIENCE)
+    .toEqual([1, undefined, undefined, undefined]);
+  expect(guests.flatMap(({ errors }) => errors)).toEqual([]);
+});
+
+/** Plays a host that sends one report to each guest. */
+async function reportingHost(directory: string, report: object): Promise<() => void> {
+  const sockets = new SocketDirectory(directory);
+  const lock = await sockets.lock();
+  const guests: Socket[] = [];
+  const server = createServer((socket) => {
+    guests.push(socket.on('error', () => {}));
+    socket.write(`${JSON.stringify({ pid: 7, purpose: 'file:', isServing: true, ...report })}\n`);
+  });
+  await once(server.listen(sockets.reports), 'listening');
+  const end = (): void => {
+    server.close();
+    for (const socket of guests) socket.destroy();
+    void lock?.release();
+  };
+  onTestFinished(end);
+  return end;
+}
+
+test('beside a host of 0.3.0, a guest keeps a thread, which can end its session at an exit', async () => {
+  const directory = newDirectory();
+  await reportingHost(directory, {});
+  expect((await open(`file:${directory}`)).thread).toBeDefined();
+});
+
+test('a later guest takes over if those before it do not', async () => {
+  const directory = newDirectory();
+  const end = await reportingHost(directory, { rank: 2 });
+  const { place, thread } = await open(`file:${directory}`);
+  expect(thread).toBeUndefined();
+  end();
+  expect(await (await place.connect(SESSION)).exists('/')).toBeDefined();
+});
+
+test('each wave of guests is twice as large as the last', () => {
+  expect([0, 1, 2, 3, 4, 7, 8].map(patienceMs)).toEqual([0, 250, 500, 500, 750, 750, 1_000]);
+});
+
 test('a silent host is a problem until it reports again', () => {
-  const view = new HostView('file:');
+  const clock = new VirtualClock();
+  const problems: (string | undefined)[] = [];
+  const view = new HostView({ purpose: 'file:', clock, onStatus: ({ problem }) => problems.push(problem), onSilence() {} });
   const report = JSON.stringify({ pid: 7, purpose: 'file:', isServing: true });
   view.hear(report);
-  for (let looks = 0; looks < SILENT_LOOKS_MAX; looks++) view.look();
-  expect(view.status.problem).toBeUndefined();
-  view.look();
-  expect(view.status.problem).toMatch(/process 7 .* does not answer/);
+  clock.advance(SILENT_MS - 1);
   view.hear(report);
-  expect(view.status.problem).toBeUndefined();
+  clock.advance(SILENT_MS - 1);
+  expect(problems).toEqual([undefined, undefined]);
+  clock.advance(10 * SILENT_MS);
+  view.hear(report);
+  expect(problems.slice(2)).toEqual([expect.stringMatching(/process 7 .* does not answer/), undefined]);
   expect(() => view.hear('HTTP/1.1 400')).toThrow(/another program/);
 });

@@ -10,6 +10,8 @@ export interface Plan {
   readonly ending: keyof typeof ENDINGS | 'an exit during the opening';
   readonly options?: CoordinatorOptions;
   readonly isInWorker?: boolean;
+  /** True for a guest, which has no thread. The host ends its session. */
+  readonly showsLife?: boolean;
 }
 
 const plan: Plan = JSON.parse(String(process.argv[2]));
@@ -53,7 +55,7 @@ function removeNotes(folder: string): void {
   for (const name of readdirSync(folder)) if (name.endsWith('.json')) rmSync(join(folder, name), { force: true });
 }
 
-async function run({ wheres, ending, options }: Plan): Promise<void> {
+async function run({ wheres, ending, options, showsLife }: Plan): Promise<void> {
   const warn = (_: object, message: string): void => {
     if (message.includes('exitTimeoutMs')) print(message);
     if (ending === 'an exit during the opening' && message.startsWith('waiting')) process.exit(7);
@@ -61,7 +63,7 @@ async function run({ wheres, ending, options }: Plan): Promise<void> {
   const logger = { info() {}, warn, error() {} };
   coordinators.push(...(await Promise.all(wheres.map((where) => openCoordinator(where, { logger, ...options })))));
   await Promise.all(coordinators.map((coordinator, index) => hold(coordinator, `lock-${index}`)));
-  for (const where of wheres) if (typeof where === 'string') removeNotes(join(where.slice('file:'.length), 'local'));
+  for (const where of wheres) if (typeof where === 'string' && showsLife !== true) removeNotes(join(where.slice('file:'.length), 'local'));
   void ENDINGS[ending as keyof typeof ENDINGS]();
   if (ending.match(/SIGTERM|signal/)) print('holds');
 }

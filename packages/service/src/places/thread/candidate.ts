@@ -5,8 +5,7 @@
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
  * the lock from a living host, so there are never two servers on one store.
  */
-import { connect, createServer, type Socket } from 'node:net';
-import { createInterface } from 'node:readline';
+import { createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type LockedDirectory,
@@ -17,12 +16,17 @@ import {
   SocketDirectory,
   screeningPlainUsers,
 } from '@quorate/node/internal';
-import { afterFailure, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-view.js';
+import { realClock } from '@quorate/ports';
+import { followHost } from '../follow-host.js';
+import { afterFailure, FILE_PURPOSE, HostView, REPORT_MS, type Report, STARTING, type Status } from '../host-view.js';
 import type { Hosted } from './hosted.js';
 
 /** The longest pause after a lost race. It is random, because both racers may have backed off. */
 const RACE_PAUSE_MS_MAX = 10;
 const RESTART_PAUSE_MS = 1_000;
+
+/** The time between two reports of a host that has a problem, and between two races against it. */
+const TROUBLE_MS = 100;
 
 /** The time for which a closing host serves on, so that the others can take what it has held. */
 const LINGER_MS = 100;
@@ -34,43 +38,53 @@ export interface CandidateOptions {
   start(signal: AbortSignal): Promise<Hosted>;
   /** Adds to the status of this process's server what the server itself knows. */
   explain(status: Status): Status;
-  onStatus(status: Status): void;
+  onStatus(status: Status & Pick<Report, 'rank'>): void;
   onFailure(error: Error): void;
 }
 
 export class Candidate {
   readonly #options: CandidateOptions;
   readonly #closing = new AbortController();
-  #view: HostView;
+  readonly #view: HostView;
   #hosted: Hosted | undefined;
-  #isHost = false;
+  /** Sends a report, while this process is the host. */
+  #report: (() => void) | undefined;
   #isRetired = false;
   /** The last failure, until a server serves again. */
   #failure: string | undefined;
 
   constructor(options: CandidateOptions) {
     this.#options = options;
-    this.#view = new HostView(options.purpose);
+    this.#view = new HostView({
+      purpose: options.purpose,
+      clock: realClock,
+      onStatus: (status) => this.#publish(status),
+      onSilence: (problem) => options.log.error({ directory: options.directory }, problem),
+    });
   }
 
   /** Hosts or stands by until `close`. Never rejects. */
   async run(): Promise<void> {
     const { signal } = this.#closing;
-    const looks = setInterval(() => this.#isHost || this.#look(), REPORT_MS);
     while (!signal.aborted) {
       try {
         const sockets = new SocketDirectory(this.#options.directory);
         await this.#takeTurn(sockets).finally(() => sockets.close());
       } catch (error) {
         if (signal.aborted) break;
-        this.#view = new HostView(this.#options.purpose);
+        this.#view.forget();
         this.#failure = `the server in ${this.#options.directory} has failed: ${(error as Error).message}`;
         this.#options.onFailure(error as Error);
         this.#publish({ isServing: false, problem: undefined });
         await sleep(RESTART_PAUSE_MS, undefined, { signal }).catch(() => {});
       }
     }
-    clearInterval(looks);
+    this.#view.forget();
+  }
+
+  /** Reports at once, because `explain` has news. */
+  refresh(): void {
+    this.#report?.();
   }
 
   async retire(): Promise<void> {
@@ -85,51 +99,19 @@ export class Candidate {
   async #takeTurn(sockets: SocketDirectory): Promise<void> {
     const lock = await sockets.lock();
     if (lock === undefined) return this.#standBy(sockets);
-    this.#isHost = true;
+    this.#view.forget();
     try {
       await this.#host(sockets, lock);
     } finally {
-      this.#isHost = false;
       await lock.release();
     }
   }
 
   async #standBy({ reports }: SocketDirectory): Promise<void> {
-    const { signal } = this.#closing;
-    if (signal.aborted) return;
-    const socket = connect({ path: reports });
-    const leave = (): void => void socket.destroy();
-    signal.addEventListener('abort', leave);
-    let wasHeard = false;
-    try {
-      await new Promise<void>((resolve, reject) => {
-        socket.on('error', () => {}).on('close', () => resolve());
-        const lines = createInterface({ input: socket }).on('error', () => {});
-        lines.on('line', (line) => {
-          try {
-            this.#view.hear(line);
-            wasHeard = true;
-            this.#publish(this.#view.status);
-          } catch (error) {
-            reject(error);
-          }
-        });
-      });
-    } finally {
-      signal.removeEventListener('abort', leave);
-      leave();
-    }
-    if (wasHeard) this.#view = new HostView(this.#options.purpose);
+    const last = await followHost(reports, this.#view, this.#closing.signal);
+    if (last !== undefined) this.#publish({ isServing: false, problem: STARTING });
     // The holder of the lock is starting or ending, or it was stopped just then.
-    else await sleep(this.#view.isSilent ? REPORT_MS : Math.random() * RACE_PAUSE_MS_MAX);
-  }
-
-  #look(): void {
-    const wasSilent = this.#view.isSilent;
-    this.#view.look();
-    const { status, isSilent } = this.#view;
-    if (isSilent && !wasSilent) this.#options.log.error({ directory: this.#options.directory }, String(status.problem));
-    this.#publish(status);
+    else await sleep(this.#view.isSilent ? TROUBLE_MS : Math.random() * RACE_PAUSE_MS_MAX);
   }
 
   async #host(sockets: SocketDirectory, lock: LockedDirectory): Promise<void> {
@@ -139,25 +121,42 @@ export class Candidate {
     let listener: AsyncDisposable | undefined;
     let reports: OwnSocket | undefined;
     let end: ((error?: Error) => void) | undefined;
+    let timer: NodeJS.Timeout | undefined;
+    /** The guests behind the first, at the close. The first starts its thread while this one serves. */
+    let waiting: ReadonlySet<Socket> | undefined;
+    const rankOf = (socket: Socket, index: number): number | undefined => {
+      if (purpose !== FILE_PURPOSE) return undefined;
+      if (waiting === undefined) return index;
+      return waiting.has(socket) ? index + 1 : undefined;
+    };
     const report = (): void => {
       const status = this.#options.explain({ isServing: end !== undefined, problem: end === undefined ? STARTING : undefined });
-      const line = `${JSON.stringify({ ...status, pid: process.pid, purpose } satisfies Report)}\n`;
-      // A stopped process reads nothing, and needs only the newest report when it continues.
-      for (const socket of others) if (socket.writableLength === 0) socket.write(line);
+      // A resting server wakes at the same multiples of the time.
+      const calmMs = REPORT_MS - ((performance.now() + TROUBLE_MS) % REPORT_MS) + TROUBLE_MS;
+      clearTimeout(timer);
+      timer = setTimeout(report, status.problem === undefined ? calmMs : TROUBLE_MS);
+      for (const [index, socket] of [...others].entries()) {
+        const line: Report = { ...status, pid: process.pid, purpose, rank: rankOf(socket, index) };
+        // A stopped process reads nothing, and needs only the newest report when it continues.
+        if (socket.writableLength === 0) socket.write(`${JSON.stringify(line)}\n`);
+      }
       this.#publish(status);
       const loss = lock.loss() ?? (reports?.isAt() === false ? new Error(`the sockets in ${lock.path} were deleted`) : undefined);
       if (loss !== undefined) end?.(loss);
     };
     const reporter = createServer((socket) => {
-      others.add(socket.on('error', () => {}).on('close', () => others.delete(socket)));
+      others.add(socket);
+      // The guests behind this one move up.
+      socket.on('error', () => {}).on('close', () => others.delete(socket) && this.refresh());
       socket.resume();
-      report();
+      this.refresh();
     });
-    const timer = setInterval(report, REPORT_MS);
+    this.#report = report;
     const onClosing = (): void => end?.();
     signal.addEventListener('abort', onClosing);
     try {
       reports = await listenOwned(reporter, sockets.reports);
+      report();
       const hosted = await start(signal);
       this.#hosted = hosted;
       listener = await listenUnix(screeningPlainUsers(hosted), sockets.clients);
@@ -170,22 +169,24 @@ export class Candidate {
         report();
       });
       if (failure !== undefined) throw failure;
+      waiting = new Set([...others].slice(1));
+      report();
       if (others.size > 0) await sleep(LINGER_MS);
       // A member may take a while to leave, and serves the other processes until then.
       await hosted.close();
     } finally {
       signal.removeEventListener('abort', onClosing);
-      clearInterval(timer);
+      clearTimeout(timer);
+      this.#report = undefined;
       await listener?.[Symbol.asyncDispose]();
       await this.#hosted?.close();
       this.#hosted = undefined;
-      this.#view = new HostView(purpose);
       void reports?.close();
       for (const socket of others) socket.destroy();
     }
   }
 
-  #publish(status: Status): void {
+  #publish(status: Status & Pick<Report, 'rank'>): void {
     if (status.isServing) this.#failure = undefined;
     this.#options.onStatus(afterFailure(status, this.#failure));
   }

@@ -1,14 +1,22 @@
 /** The member of `{ join }`. */
 import { type EnsembleMember, type JoinOptions, joinWatched, type Logger } from '@quorate/node/internal';
-import type { Status } from './host-view.js';
+import type { Status } from '../host-view.js';
 import type { Hosted } from './hosted.js';
 
 /** The member of a thread, from its start to its end. It is known long before it is ready. */
 export class MemberWatch {
   #member: EnsembleMember | undefined;
 
+  readonly #onNews: () => void;
+
+  /** @param onNews is called when the member becomes ready, or ceases to be. */
+  constructor(onNews: () => void) {
+    this.#onNews = onNews;
+  }
+
   readonly follow = (member: EnsembleMember): void => {
     this.#member = member;
+    member.watchReadiness(this.#onNews);
     void member.ended.then(() => {
       if (this.#member === member) this.#member = undefined;
     });

@@ -1,11 +1,10 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import { type JoinOptions, type Logger, threadLibraries, Volume } from '@quorate/node/internal';
-import { Candidate } from './candidate.js';
-import { diskWatch } from './disk-watch.js';
+import { type JoinOptions, type Logger, threadLibraries } from '@quorate/node/internal';
+import { FILE_PURPOSE } from '../host-view.js';
+import { Candidate, type CandidateOptions } from './candidate.js';
 import { runUntilExit } from './exit-orders.js';
-import type { Status } from './host-view.js';
 import { hostMember, MemberWatch } from './hosted-member.js';
 import { hostServer } from './hosted-server.js';
 import type { FromThread, PortableJoin, ThreadData, ThreadStatus, ToThread } from './messages.js';
@@ -29,10 +28,10 @@ const options = join && restored(join);
 const libraries = threadLibraries(installedAt, (lender) =>
   port.postMessage({ type: 'borrow', port: lender } satisfies FromThread, [lender]),
 );
-const watch = new MemberWatch();
-const candidate = new Candidate({
+const watch = new MemberWatch(() => candidate.refresh());
+const candidate: Candidate = new Candidate({
   directory,
-  purpose: options === undefined ? 'file:' : `the member of "${options.name}" at ${options.listen}`,
+  purpose: options === undefined ? FILE_PURPOSE : `the member of "${options.name}" at ${options.listen}`,
   log,
   start: (signal) =>
     options === undefined
@@ -49,15 +48,14 @@ listen(({ type }) => {
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 
 /** Returns a function that posts a status if it is news. A report alone is news only at times. */
-function statusPoster(): (status: Status) => void {
-  const suspect = diskWatch(directory, new Volume(directory));
+function statusPoster(): CandidateOptions['onStatus'] {
   let last: ThreadStatus | undefined;
   let postedAtMs = 0;
-  return ({ isServing, problem, report }) => {
-    const suspicion = suspect();
+  return ({ isServing, problem, report, rank }) => {
+    const isSpare = rank !== undefined;
     const hasNewReport = report !== undefined && performance.now() - postedAtMs >= REPORT_POST_MS;
-    if (isServing === last?.isServing && problem === last.problem && suspicion === last.suspicion && !hasNewReport) return;
-    last = { isServing, problem, report, suspicion };
+    if (isServing === last?.isServing && problem === last.problem && isSpare === last.isSpare && !hasNewReport) return;
+    last = { isServing, problem, report, isSpare };
     postedAtMs = performance.now();
     post({ type: 'status', ...last });
   };

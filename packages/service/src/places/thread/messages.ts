@@ -3,7 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
 import type { JoinOptions } from '@quorate/node';
-import type { Status } from './host-view.js';
+import type { Status } from '../host-view.js';
 
 /** The data with which a thread starts. */
 export interface ThreadData {
@@ -38,8 +38,8 @@ export type ToThread =
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };
 
 export interface ThreadStatus extends Status {
-  /** A likely cause of any trouble, which is no trouble by itself. */
-  readonly suspicion?: string | undefined;
+  /** True if the thread stands by for a host whose guests need no thread. */
+  readonly isSpare: boolean;
 }
 
 export type FromThread =

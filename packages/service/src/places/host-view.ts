@@ -1,0 +1,113 @@
+/** The view that a guest has of the host, from its reports. */
+import type { ServerReport } from '@quorate/node/internal';
+import type { Clock, Timer } from '@quorate/ports';
+
+/** The time between two reports of a host that has no news. A guest of 0.3.0 waits 2 s for one. */
+export const REPORT_MS = 1_000;
+
+/** The time without a report after which the host counts as stopped. */
+export const SILENT_MS = 2_400;
+
+/** The last part of that time. It has a timer of its own, so that a paused guest reads first. */
+const LAST_LOOK_MS = 100;
+
+export interface Status {
+  /** True if clients can connect. */
+  readonly isServing: boolean;
+  readonly problem: string | undefined;
+  /** The view of a member that has a problem. Its server may take no client. */
+  readonly report?: ServerReport | undefined;
+}
+
+export const STARTING = 'the server is starting';
+
+/** Adds the last failure to the status of the server that was started after it. */
+export function afterFailure(status: Status, failure: string | undefined): Status {
+  if (failure === undefined) return status;
+  const { problem = STARTING } = status;
+  return { ...status, problem: problem === STARTING ? failure : `${failure}. It was started again: ${problem}` };
+}
+
+/** One line of JSON from the host. Other releases read it too, so fields may only be added. */
+export interface Report extends Status {
+  readonly pid: number;
+  /** The kind of server. A process that would run another kind must not share the directory. */
+  readonly purpose: string;
+  /**
+   * The number of guests that have come before this one. It is missing if this guest needs a thread:
+   * the host is a member, is closing, or runs 0.3.0, which does not notice that a guest has ended.
+   */
+  readonly rank?: number | undefined;
+}
+
+/** The purpose of `file:`. */
+export const FILE_PURPOSE = 'file:';
+
+export interface HostViewOptions {
+  readonly purpose: string;
+  readonly clock: Clock;
+  /** Receives each report, and the status of a host that has fallen silent. */
+  onStatus(status: Status & Pick<Report, 'rank'>): void;
+  onSilence(problem: string): void;
+}
+
+export class HostView {
+  readonly #options: HostViewOptions;
+  #report: Report | undefined;
+  #timer: Timer | undefined;
+  #isSilent = false;
+
+  constructor(options: HostViewOptions) {
+    this.#options = options;
+  }
+
+  get isSilent(): boolean {
+    return this.#isSilent;
+  }
+
+  /** Begins to wait for a report, unless this view is waiting already. */
+  expect(): void {
+    const { clock } = this.#options;
+    this.#timer ??= clock.setTimer(SILENT_MS - LAST_LOOK_MS, () => {
+      this.#timer = clock.setTimer(LAST_LOOK_MS, () => this.#onSilence());
+    });
+  }
+
+  /** @throws TypeError if the line is no report, or the host runs something else. */
+  hear(line: string): Report {
+    const { purpose, onStatus } = this.#options;
+    const report = parse(line);
+    if (typeof report?.purpose !== 'string') throw new TypeError('another program uses this directory: choose another one');
+    if (report.purpose !== purpose)
+      throw new TypeError(`process ${report.pid} uses this directory for ${report.purpose}: choose another one for ${purpose}`);
+    this.forget();
+    this.#report = report;
+    this.expect();
+    onStatus(report);
+    return report;
+  }
+
+  /** Forgets the host, and waits for no report. */
+  forget(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#report = undefined;
+    this.#isSilent = false;
+  }
+
+  #onSilence(): void {
+    const host = this.#report === undefined ? 'the process' : `process ${this.#report.pid}`;
+    const problem = `${host} that runs the server does not answer: if it is stopped, continue it or end it`;
+    this.#isSilent = true;
+    this.#options.onSilence(problem);
+    this.#options.onStatus({ isServing: false, problem });
+  }
+}
+
+function parse(line: string): Report | undefined {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}

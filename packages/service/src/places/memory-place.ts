@@ -1,0 +1,8 @@
+/** `memory`: servers in this thread, without files. */
+import { openEnsemble } from '@quorate/node';
+import type { Place } from '../coordinator/place.js';
+
+export async function openMemory(address: string, signal: AbortSignal | undefined): Promise<Place> {
+  const ensemble = await openEnsemble(address, { signal });
+  return { connect: (session) => ensemble.connect(session), close: () => ensemble.close() };
+}

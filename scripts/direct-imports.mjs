@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { sources } from './declarations.mjs';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+
+/**
+ * An import of values from another package, as Biome formats it. Three packages stay whole, because
+ * a service needs nearly all of them, and each further chunk takes time to load.
+ */
+const IMPORT = /^import \{([^}]*)\} from '(@quorate\/(?!protocol|ports|client)[^']+|quorate)';/gm;
+const RE_EXPORT = /^export (?:\*|\{([^}]*)\}) from '([^']+)';/gm;
+
+/**
+ * Makes each import from another package name the file that defines the value. esbuild assigns a
+ * file to every entry point that reaches it. Through an `index.ts`, `quorate/service` would reach,
+ * and so load, all of the server.
+ * @type {import('esbuild').Plugin}
+ */
+export const directImports = {
+  name: 'direct-imports',
+  setup(build) {
+    /** @type {Map<string, Exports>} */
+    const known = new Map();
+    build.onLoad({ filter: /[\\/]packages[\\/][^\\/]+[\\/]src[\\/].*\.ts$/ }, ({ path }) => ({
+      loader: 'ts',
+      contents: readFileSync(path, 'utf8').replace(IMPORT, (_, list, specifier) =>
+        namesIn(list)
+          .map(([name, local]) => {
+            const [file, original] = definitionOf(fileOf(specifier, path), name, known);
+            return `import { ${original} as ${local} } from ${JSON.stringify(file)};`;
+          })
+          .join(' '),
+      ),
+    }));
+  },
+};
+
+/** @typedef {ReadonlyMap<string, readonly [file: string, name: string]>} Exports */
+
+/**
+ * Follows re-exports, and returns the last file with the value's name in it.
+ * @param {string} file @param {string} name @param {Map<string, Exports>} known
+ * @returns {readonly [file: string, name: string]}
+ */
+function definitionOf(file, name, known) {
+  const next = reExportsOf(file, known).get(name);
+  return next === undefined ? [file, name] : definitionOf(...next, known);
+}
+
+/** @param {string} file @param {Map<string, Exports>} known @returns {Exports} */
+function reExportsOf(file, known) {
+  const found =
+    known.get(file) ??
+    new Map(
+      [...readFileSync(file, 'utf8').matchAll(RE_EXPORT)].flatMap(([, list, specifier = '']) => {
+        if (!specifier.endsWith('.js') && sources[specifier] === undefined) return [];
+        const from = fileOf(specifier, file);
+        if (list === undefined) return [...reExportsOf(from, known)];
+        return namesIn(list).map(([name, exported]) => /** @type {const} */ ([exported, [from, name]]));
+      }),
+    );
+  known.set(file, found);
+  return found;
+}
+
+/** Parses `a, type B, c as d`, and leaves out the types. @param {string} list */
+function namesIn(list) {
+  return [...list.replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '').matchAll(/(type )?([\w$]+)(?: as ([\w$]+))?/g)]
+    .filter(([, type]) => type === undefined)
+    .map(([, , name = '', alias = name]) => /** @type {const} */ ([name, alias]));
+}
+
+/** @param {string} specifier @param {string} importer */
+function fileOf(specifier, importer) {
+  const source = sources[specifier];
+  return source === undefined ? resolve(dirname(importer), specifier.replace(/\.js$/, '.ts')) : resolve(ROOT, source);
+}

@@ -1,5 +1,6 @@
 /** Jobs whose schedule is an interval or a single time. */
-import { expect, test } from 'vitest';
+import { ZooKeeperError } from 'quorate';
+import { expect, test, vi } from 'vitest';
 import type { JobOptions, JobSchedule } from '../src/index.js';
 import { linesOf } from './support/job-lines.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS, recorder, SlowWorld, START_MS } from './support/slow-world.js';
@@ -61,6 +62,35 @@ test('another Date runs if it is after all that the job has done, and otherwise 
   await world.settle((await world.join()).coordinator.job('launch', at('01T00:00:30'), task).runNow());
   await world.pass(1);
   expect(times).toEqual(['01 00:00', '01 14:00', '04 00:03']);
+});
+
+test('a past Date that is caught up with the times of the schedule before runs, and no warning denies that', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const old = await world.join();
+  old.coordinator.job('launch', '0 3 * * *', task);
+  await world.pass(1);
+  await world.switchOff(20 * HOUR_MS, old);
+  (await world.join()).coordinator.job('launch', at('01T14:00'), task);
+  await world.pass(1_000);
+  expect(times).toEqual(['01 14:00']);
+  expect(world.linesWith(/does not run/)).toEqual([]);
+});
+
+test.each(['stalls', 'loses a write'])('a Date runs after a rollback, although its instance %s at that time', async (trouble) => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const old = await world.join();
+  old.coordinator.job('launch', at('01T00:02'), task);
+  await world.pass(1);
+  const canary = await world.join();
+  canary.coordinator.job('launch', '@yearly', task);
+  await world.pass(MINUTE_MS);
+  await world.settle(canary.coordinator.close());
+  if (trouble === 'stalls') old.process.block(5 * MINUTE_MS);
+  else vi.spyOn(old.client, 'setData').mockRejectedValueOnce(new ZooKeeperError('CONNECTION_LOSS', 'the connection was cut'));
+  await world.pass(10 * MINUTE_MS);
+  expect(times).toEqual(['01 00:02']);
 });
 
 test.each<[unknown, unknown, RegExp]>([

@@ -201,6 +201,35 @@ test('a request is served although another time is due at each look', async () =
   expect((await linesOf(world, job)).filter((line) => line.includes('requested'))).toHaveLength(1);
 });
 
+test('a request is served during a pause, although another time is to be skipped at each look', async () => {
+  const world = await SlowWorld.open();
+  const instance = await world.join();
+  const setData = instance.client.setData.bind(instance.client);
+  vi.spyOn(instance.client, 'setData').mockImplementation((...args) => world.sleep(instance, 150).then(() => setData(...args)));
+  const { times, task } = recorder();
+  const job = instance.coordinator.job('poll', { everyMs: 100 }, task);
+  await world.settle(job.pause());
+  await world.pass(1_000);
+  await world.settle(job.runNow());
+  await world.pass(1_000);
+  expect(times).toHaveLength(1);
+});
+
+test('a write that the servers refuse is not repeated at once', async () => {
+  const world = await SlowWorld.open();
+  const instance = await world.join();
+  await world.settle(instance.coordinator.job('poll', { everyMs: MINUTE_MS }, () => {}).pause());
+  const refusal = new ZooKeeperError('QUOTA_EXCEEDED', 'the quota is used up');
+  const setData = vi
+    .spyOn(instance.client, 'setData')
+    .mockImplementation(() => world.sleep(instance, 10).then(() => Promise.reject(refusal)));
+  await world.pass(MINUTE_MS + 10_000);
+  expect(world.linesWith(/^error/)).toEqual([expect.stringMatching(/cannot be scheduled, and will be tried again/)]);
+  setData.mockRestore();
+  await world.pass(30_000);
+  expect(await linesOf(world, instance.coordinator.job('poll'))).toEqual(['00:01:00 paused x1']);
+});
+
 test('requests that never end take turns with a backlog', async () => {
   const world = await SlowWorld.open();
   const first = await world.join();

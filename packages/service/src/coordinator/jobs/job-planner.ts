@@ -86,6 +86,8 @@ export class JobPlanner {
   #isLatest = true;
   /** The time of this instance's last doubt. */
   #doubtedAtMs = -Infinity;
+  /** A doubt that counts once it is written. */
+  #doubting: { readonly record: JobRecord; readonly atMs: number } | undefined;
   /** The doubt in the record, and the monotonic time at which this instance has first seen it. */
   #standing: { readonly mzxid: number; readonly connection: object; readonly sinceMs: number } | undefined;
 
@@ -104,6 +106,7 @@ export class JobPlanner {
   /** Notes a record that this instance has written. */
   wrote(record: JobRecord): void {
     this.#newest = record;
+    if (record === this.#doubting?.record) this.#doubtedAtMs = this.#doubting.atMs;
     if (this.#isOwn(record)) this.#isLatest = false;
   }
 
@@ -149,6 +152,7 @@ export class JobPlanner {
     const { record, isPaused, isRequested } = reading;
     const { run } = record;
     if (!isRequested) return this.#bySchedule(reading, moment);
+    // During a pause, a short interval may have another time to skip at every look.
     const move = isPaused ? undefined : this.#bySchedule(reading, moment);
     const busyUntilMs = run?.isRequested ? -Infinity : (run?.endedAtMs ?? -Infinity) + BACKLOG_MS;
     if (move?.type === 'write' || (move?.type === 'claim' && move.run.scheduledAtMs >= busyUntilMs)) return move;
@@ -236,7 +240,7 @@ export class JobPlanner {
   #doubtAt(atMs: number, record: JobRecord, { nowMs }: Moment, notice: Notice | undefined): Move {
     const untilMs = Math.max(atMs, this.#doubtedAtMs + DOUBT_INTERVAL_MS);
     if (untilMs > nowMs) return { type: 'wait', untilMs, notice };
-    this.#doubtedAtMs = nowMs;
+    this.#doubting = { record, atMs: nowMs };
     return { type: 'write', record };
   }
 

@@ -195,8 +195,10 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   async #write(client: Client, before: StoredJob, { record, notice }: Extract<Move, { type: 'write' }>): Promise<void> {
+    const isWritten = await this.store.write(client, record, before);
+    // A write that the servers refuse must not be repeated at once.
     this.#wake();
-    if (!(await this.store.write(client, record, before))) return;
+    if (!isWritten) return;
     this.#planner.wrote(record);
     this.#tell(notice);
     if (notice?.type === 'skipped' || notice?.type === 'corrected') await this.#keep(before, record);

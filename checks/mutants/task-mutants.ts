@@ -30,6 +30,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'tasks faults',
     edits: [{ file: `${FOLDER}/tasks.ts`, find: 'onAbort(this.#lease, this.abort);', replace: 'onAbort(undefined, this.abort);' }],
+    test: { file: 'packages/service/test/tasks.test.ts', name: 'is told before its session can expire' },
     survives: 'these tasks read `signal.aborted`, which looks at the lease by itself',
   },
   {

@@ -1,6 +1,7 @@
-/** The signals of locks, leaders and jobs. */
+/** The signals of locks, leaders, jobs, queues and limiters. */
 import { getEventListeners } from 'node:events';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
 import { Tasks } from '../src/coordinator/tasks.js';
 import type { Coordinator } from '../src/index.js';
 import { World } from './support/world.js';
@@ -12,14 +13,24 @@ function stall(world: World): () => void {
   return () => spy.mockRestore();
 }
 
-type Work = (given: { readonly signal: AbortSignal }) => void;
+type Work = (given: { readonly signal: AbortSignal }) => unknown;
+
+async function workOnTask(coordinator: Coordinator, work: Work): Promise<void> {
+  const queue = await coordinator.queue('a', z.string());
+  await queue.add('task');
+  queue.work(work);
+}
+
+const STARTS: [string, (coordinator: Coordinator, work: Work) => unknown][] = [
+  ['lock', ({ locks }, work) => locks.request('a', work)],
+  ['leader', (coordinator, work) => coordinator.lead('a', work)],
+  ['job', (coordinator, work) => coordinator.job('a', '* * * * * *', work)],
+  ['queue', workOnTask],
+  ['limiter', (coordinator, work) => coordinator.limiter('a', { atOnce: 1 }).run(work)],
+];
 
 describe('a task', () => {
-  it.each<[string, (coordinator: Coordinator, work: Work) => unknown]>([
-    ['lock', ({ locks }, work) => locks.request('a', work)],
-    ['leader', (coordinator, work) => coordinator.lead('a', work)],
-    ['job', (coordinator, work) => coordinator.job('a', '* * * * * *', work)],
-  ])('of a %s finds its destructured signal aborted after a stall', async (_, start) => {
+  it.each(STARTS)('of a %s finds its destructured signal aborted after a stall', async (_, start) => {
     const world = await World.start();
     const { coordinator } = await world.join();
     const seen = new Promise((resolve) =>
@@ -31,6 +42,29 @@ describe('a task', () => {
       }),
     );
     expect(await world.settled(seen)).toEqual([false, true, 'CONNECTION_LOSS']);
+  });
+
+  it.each(STARTS)('of a %s that only listens to its signal is told before its session can expire', async (_, start) => {
+    const world = await World.start();
+    const { coordinator, client } = await world.join();
+    const { sessionTimeoutMs } = client();
+    let toldMs = Infinity;
+    await world.settled(
+      new Promise<void>((resolve) => {
+        const work: Work = async ({ signal }) => {
+          resolve();
+          await world.sleep(Infinity, signal);
+          toldMs = Math.min(toldMs, world.nowMs);
+        };
+        // The call may reject because of the lost connection.
+        Promise.resolve(start(coordinator, work)).catch(() => {});
+      }),
+    );
+    const lostMs = world.nowMs;
+    world.ensemble.crash(1);
+    await world.pass(sessionTimeoutMs);
+    expect(toldMs - lostMs).toBeLessThan(sessionTimeoutMs);
+    world.ensemble.restart(1);
   });
 
   it('was not aborted by a stall until somebody looks', async () => {

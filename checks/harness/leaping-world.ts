@@ -1,6 +1,7 @@
 /** An ensemble in virtual time, which can leap over the months in which nothing runs. */
 import { setImmediate } from 'node:timers/promises';
 import { type Clock, type Random, SeededRandom, VirtualClock } from '@quorate/ports';
+import { OpCode } from '@quorate/protocol';
 import { Ensemble } from 'quorate';
 import { WORK_MAX, WorkMeter } from './work-meter.ts';
 
@@ -30,8 +31,10 @@ export class World implements AsyncDisposable {
   ensemble!: Ensemble;
   /** The time by which the wall clock of the server is ahead. */
   serverSkewMs = 0;
-  /** The rarity of a connection that ends at a multi. */
+  /** The rarity of a connection that ends at a request. */
   cutsOneIn = 2 ** 31;
+  /** The requests at which it may end. */
+  cutsAt: readonly number[] = [OpCode.multi];
   #leapedMs = 0;
   #violated: Violated | undefined;
 

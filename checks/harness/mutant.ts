@@ -8,6 +8,7 @@ import type { Level } from '@quorate/testkit';
 export type MutantLevel =
   | Level
   | 'lives'
+  | 'lives with options'
   | `tasks ${'faults' | 'lives'}`
   | `machine ${'zab' | 'client'}`
   | `${Level} ${'reconfig' | 'founding'}`

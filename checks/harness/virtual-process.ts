@@ -1,13 +1,15 @@
 /** The operating system of one instance: a clock that can be wrong, and a process that can stop. */
 import type { Connection, Connector } from '@quorate/client';
 import { type Clock, oneIn, type Timer } from '@quorate/ports';
-import { OpCode } from '@quorate/protocol';
+import type { Request } from '@quorate/protocol';
 import type { World } from './leaping-world.ts';
 import { CALL } from './work-meter.ts';
 
 export class Process implements Clock {
   /** The time by which its wall clock is ahead. */
   skewMs = 0;
+  /** Is told of each request that it sends. */
+  onRequest: ((request: Request) => void) | undefined;
   readonly #world: World;
   readonly #connections = new Set<Connection>();
   #isDead = false;
@@ -60,9 +62,9 @@ export class Process implements Clock {
     for (const connection of this.#connections) connection.close();
   }
 
-  /** Returns a connector whose connections may end before a multi arrives, or before its answer. */
+  /** Returns a connector whose connections may end before a write arrives, or before its answer. */
   connector(): Connector {
-    const { ensemble, random, meter, cutsOneIn } = this.#world;
+    const { ensemble, random, meter, cutsOneIn, cutsAt } = this.#world;
     const inner = ensemble.connector();
     const connect: Connector['connect'] = (index, handler) => {
       let isOpen = true;
@@ -80,8 +82,9 @@ export class Process implements Clock {
       const send: Connection['send'] = (message) => {
         meter.add(CALL);
         if (!isOpen) return;
-        const isCut =
-          'request' in message && 'type' in message.request && message.request.type === OpCode.multi && oneIn(random, cutsOneIn);
+        const request = 'request' in message && 'type' in message.request ? message.request : undefined;
+        if (request !== undefined) this.onRequest?.(request);
+        const isCut = request !== undefined && cutsAt.includes(request.type) && oneIn(random, cutsOneIn);
         if (!isCut || oneIn(random, 2)) this.#run(() => connection.send(message));
         if (!isCut) return;
         close();

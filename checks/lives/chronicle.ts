@@ -1,13 +1,13 @@
 /** The events of a life, by the true time. The judge reads nothing else. */
-import type { JobOptions } from '@quorate/service';
-import type { Spec } from '../harness/cron-oracle.ts';
+import type { JobOptions, RetryOptions } from '@quorate/service';
+import type { Timetable } from './timetables.ts';
 
 export interface Span {
   readonly fromMs: number;
   toMs: number;
 }
 
-export interface JobKind extends Required<Pick<JobOptions, 'catchUp' | 'rerun'>> {
+export interface JobKind extends Required<Pick<JobOptions, 'catchUp' | 'rerun'>>, RetryOptions {
   readonly name: string;
   /** The rarity of a run that does not simply return. */
   readonly oddOneIn: number;
@@ -16,17 +16,37 @@ export interface JobKind extends Required<Pick<JobOptions, 'catchUp' | 'rerun'>>
 /** The time for which one instance has scheduled a job. */
 export interface Scheduling extends Span {
   readonly job: JobKind;
-  readonly spec: Spec;
+  readonly timetable: Timetable;
+}
+
+/** A call for all instances, and the time within which it may have taken effect. */
+export interface Order extends Span {
+  readonly job: JobKind;
+  readonly kind: 'runNow' | 'pause' | 'resume';
+  /** True if the call has resolved. */
+  isDone: boolean;
+}
+
+/** The last try of an instance to begin a run of a job. */
+export interface Claim {
+  readonly job: JobKind;
+  readonly sentMs: number;
+  readonly isRequested: boolean;
 }
 
 export interface Run extends Span {
   readonly job: JobKind;
   readonly scheduledAtMs: number;
   readonly attempt: number;
+  readonly isRequested: boolean;
+  /** The time at which its instance has sent the claim. */
+  readonly claimedMs: number;
   /** The time by which the clock of its instance was ahead. */
   skewMs: number;
   /** The way in which the task has ended, as it knows itself. */
-  end?: 'returned' | 'threw' | 'aborted' | 'closed' | 'killed';
+  end?: 'returned' | 'threw' | 'timedOut' | 'aborted' | 'closed' | 'killed';
+  /** The pause that its error has asked for. It is infinite for no further attempt. */
+  pauseMs?: number;
 }
 
 /** A time in which nothing is promised to run. */
@@ -49,6 +69,9 @@ export interface Line {
 export class Chronicle {
   readonly schedulings: Scheduling[] = [];
   readonly runs: Run[] = [];
+  readonly orders: Order[] = [];
+  /** The claims whose instance has ended before any run. Another one may have been first. */
+  readonly lostClaims: Claim[] = [];
   readonly troubles: Trouble[] = [];
   readonly wrongClocks: WrongClock[] = [];
   readonly log: Line[] = [];
@@ -65,6 +88,10 @@ export class Chronicle {
   note(event: string): void {
     this.events.push(`${iso(this.#nowMs())} ${event}`);
   }
+}
+
+export function hasFailed({ end }: Run): boolean {
+  return end === 'threw' || end === 'timedOut';
 }
 
 export function overlaps(span: Span, fromMs: number, toMs: number): boolean {

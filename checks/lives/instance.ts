@@ -1,11 +1,22 @@
 /** One instance of a service, whose tasks do what people's tasks do. */
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
-import { type Coordinator, type Job, type JobRun, openCoordinator, type Value } from '@quorate/service';
+import { isZooKeeperError, OpCode, type Request } from '@quorate/protocol';
+import { isRecipeError } from '@quorate/recipes';
+import {
+  type Coordinator,
+  type Job,
+  type JobHandle,
+  type JobRun,
+  NonRetriableError,
+  openCoordinator,
+  RetryAfterError,
+  type Value,
+} from '@quorate/service';
 import { MINUTE_MS } from '../harness/cron-oracle.ts';
 import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, type World } from '../harness/leaping-world.ts';
 import { Process } from '../harness/virtual-process.ts';
-import { type Chronicle, iso, type Line, type Run, type Scheduling } from './chronicle.ts';
+import { type Chronicle, type Claim, iso, type JobKind, type Line, type Order, type Run, type Scheduling } from './chronicle.ts';
 import { type Counters, type Release, schemaOf } from './releases.ts';
 
 const MINE = new Error('the task fails on purpose');
@@ -15,6 +26,9 @@ const EXPECTED = /has given up|session/;
 
 const LONG_WAYS = ['hang', 'save'] as const;
 const WAYS = [...LONG_WAYS, 'throw', 'work', 'work', 'block', 'stop'] as const;
+
+/** The ways of a job with `attempts`, which are there to be used up. */
+const FAILING_WAYS = [...LONG_WAYS, 'throw', 'throw', 'throw', 'throw', 'work', 'later', 'never'] as const;
 
 export class Instance {
   readonly release: Release;
@@ -26,6 +40,11 @@ export class Instance {
   readonly #name: string;
   readonly #schedulings: Scheduling[] = [];
   readonly #runs = new Set<Run>();
+  readonly #jobs = new Map<JobKind, Job>();
+  /** The last claim for each job, unless its run has begun. */
+  readonly #claims = new Map<JobKind, Claim>();
+  /** The orders that have no outcome yet. */
+  readonly #orders = new Set<Order>();
   #coordinator!: Coordinator;
   #value!: Value<Counters>;
   /** The ends of the sleeps of its tasks. */
@@ -40,6 +59,7 @@ export class Instance {
     this.#name = name;
     this.release = release;
     this.process = new Process(world);
+    this.process.onRequest = (request) => this.#noteClaim(request);
   }
 
   async start(): Promise<void> {
@@ -51,7 +71,7 @@ export class Instance {
       this.#chronicle.note(`${this.#name} logs: ${message}`);
     };
     const error = (fields: { err?: unknown }, message: string): void => {
-      if (fields.err === MINE) return;
+      if (endOf(fields.err) !== undefined) return;
       log(fields as Line['fields'], message);
       if (!EXPECTED.test(message)) this.#world.fail('NoErrors', `${message}: ${(fields.err as Error | undefined)?.stack}`);
     };
@@ -60,10 +80,12 @@ export class Instance {
     this.#coordinator = await openCoordinator({ connect }, { logger: { info: log, warn: log, error } });
     this.#value = await this.#coordinator.value('counters', schemaOf(release), { initial: {} });
     this.#chronicle.note(`${this.#name} starts with release ${release.number}`);
-    for (const [job, spec] of release.jobs) {
-      const scheduling: Scheduling = { job, spec, fromMs: process.trueMs, toMs: Infinity };
-      const options = { timeZone: spec.timeZone, catchUp: job.catchUp, rerun: job.rerun };
-      const handle: Job = this.#coordinator.job(job.name, spec.expression, options, (run) => this.#run(run, scheduling, handle));
+    for (const [job, timetable] of release.jobs) {
+      const scheduling: Scheduling = { job, timetable, fromMs: process.trueMs, toMs: Infinity };
+      const { catchUp, rerun, attempts, backoff, timeoutMs } = job;
+      const options = { timeZone: timetable.timeZone, catchUp, rerun, attempts, backoff, timeoutMs };
+      const handle: Job = this.#coordinator.job(job.name, timetable.schedule, options, (run) => this.#run(run, scheduling, handle));
+      this.#jobs.set(job, handle);
       this.#schedulings.push(scheduling);
       this.#chronicle.schedulings.push(scheduling);
     }
@@ -83,6 +105,27 @@ export class Instance {
     await this.#value.update((now) => ({ ...now, [field]: (now[field] ?? 0) + 1 }));
     count.unsure--;
     count.done++;
+  }
+
+  /** Returns the job that it schedules, or else a mere handle of that. */
+  handleOf(job: JobKind): JobHandle {
+    return (oneIn(this.#world.random, 2) && this.#jobs.get(job)) || this.#coordinator.job(job.name);
+  }
+
+  /** Gives an order. Never rejects. */
+  async order(job: JobKind, kind: Order['kind']): Promise<void> {
+    const order: Order = { job, kind, fromMs: this.#world.nowMs, toMs: Infinity, isDone: false };
+    this.#chronicle.note(`${this.#name} calls ${kind}() of "${job.name}"`);
+    this.#chronicle.orders.push(order);
+    this.#orders.add(order);
+    try {
+      await this.handleOf(job)[kind]();
+      order.isDone = true;
+    } catch (error) {
+      const isExpected = this.#isClosing || isZooKeeperError(error, 'NO_NODE');
+      if (!isExpected) this.#world.fail('NoErrors', `${kind}() has failed: ${(error as Error).stack}`);
+    }
+    if (this.#orders.delete(order)) order.toMs = this.process.trueMs;
   }
 
   async close(): Promise<void> {
@@ -114,17 +157,35 @@ export class Instance {
     this.process.kill();
     for (const run of this.#runs) Object.assign(run, { end, toMs: this.#world.nowMs + heldMs });
     this.#runs.clear();
+    for (const order of this.#orders) order.toMs = this.#world.nowMs + 1;
+    this.#orders.clear();
+    this.#chronicle.lostClaims.push(...this.#claims.values());
     // A task that never ended would slow down the promises of all later lives.
     this.#isDead = true;
     for (const wake of this.#sleeps) wake();
+  }
+
+  /** Notes a write that begins a run (docs/reference/data-formats.md). A task is not told why. */
+  #noteClaim(request: Request): void {
+    const write = request.type === OpCode.multi ? request.ops[0] : undefined;
+    if (write?.type !== OpCode.setData) return;
+    const job = [...this.#jobs.keys()].find(({ name }) => write.path === `/quorate/jobs/${encodeURIComponent(name)}`);
+    const run = job && JSON.parse(Buffer.from(write.data ?? []).toString()).run;
+    if (job !== undefined && run.outcome === 'running' && ![...this.#runs].some((other) => other.job === job))
+      this.#claims.set(job, { job, sentMs: this.process.trueMs, isRequested: run.isRequested === true });
   }
 
   async #run(given: JobRun, scheduling: Scheduling, handle: Job): Promise<void> {
     const { random } = this.#world;
     const { job } = scheduling;
     const { skewMs, trueMs } = this.process;
-    const run: Run = { job, scheduledAtMs: given.scheduledAt.getTime(), attempt: given.attempt, skewMs, fromMs: trueMs, toMs: Infinity };
-    this.#chronicle.note(`${this.#name} runs "${job.name}" for ${iso(run.scheduledAtMs)}, attempt ${run.attempt}`);
+    const { sentMs: claimedMs, isRequested } = this.#claims.get(job) as Claim;
+    this.#claims.delete(job);
+    const times = { scheduledAtMs: given.scheduledAt.getTime(), claimedMs, skewMs, fromMs: trueMs, toMs: Infinity };
+    const run: Run = { job, attempt: given.attempt, isRequested, ...times };
+    this.#chronicle.note(
+      `${this.#name} runs "${job.name}" for ${iso(run.scheduledAtMs)}, attempt ${run.attempt}${isRequested ? ', on request' : ''}`,
+    );
     this.#chronicle.runs.push(run);
     this.#runs.add(run);
     const isBacklog = job.catchUp === 'all' && run.attempt === 1 && this.process.wallNow() - run.scheduledAtMs > MINUTE_MS;
@@ -132,7 +193,7 @@ export class Instance {
       if (!this.#isTame && !isBacklog && oneIn(random, job.oddOneIn)) await this.#misbehave(given, run, scheduling, handle);
       run.end ??= 'returned';
     } catch (error) {
-      run.end ??= error === MINE ? 'threw' : this.#isClosing ? 'closed' : 'aborted';
+      run.end ??= endOf(error) ?? (this.#isClosing ? 'closed' : 'aborted');
       throw error;
     } finally {
       if (this.#runs.delete(run)) run.toMs = this.process.trueMs;
@@ -144,8 +205,13 @@ export class Instance {
     const longMs = randomBelow(random, 2 ** randomBelow(random, 21));
     // A run that was interrupted is mostly a long one.
     const isLong = run.attempt > 1 && !oneIn(random, 5);
-    const way = pick(random, isLong ? LONG_WAYS : WAYS);
+    const isFailing = run.job.attempts !== undefined && !oneIn(random, 4);
+    const way = pick(random, isFailing ? FAILING_WAYS : isLong ? LONG_WAYS : WAYS);
     if (way === 'throw') throw MINE;
+    if (way === 'later' || way === 'never') {
+      run.pauseMs = way === 'later' ? randomBelow(random, 3 * MINUTE_MS) : Infinity;
+      throw way === 'later' ? new RetryAfterError(way, run.pauseMs, { cause: MINE }) : new NonRetriableError(way, { cause: MINE });
+    }
     if (way === 'block') return this.block(oneIn(random, 4) ? randomBelow(random, 2 * SESSION_MS) : SAFE_BLOCK_MS, run);
     if (way === 'stop') {
       if (!oneIn(random, 4)) return;
@@ -172,4 +238,10 @@ export class Instance {
       for (const signal of signals) signal.addEventListener('abort', () => resolve());
     });
   }
+}
+
+/** Returns the end of a run that has failed on purpose; undefined for any other error. */
+function endOf(error: unknown): Run['end'] {
+  if (error === MINE || (error as Error | undefined)?.cause === MINE) return 'threw';
+  return isRecipeError(error, 'TIMEOUT') ? 'timedOut' : undefined;
 }

@@ -1,15 +1,23 @@
 /** The life of a service: releases, weekends, summer time, wrong clocks and accidents. */
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
+import { OpCode } from '@quorate/protocol';
 import type { Violation } from '@quorate/testkit';
 import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from '../harness/cron-oracle.ts';
 import { EXPIRY_MS, Violated, World } from '../harness/leaping-world.ts';
 import { Chronicle, iso } from './chronicle.ts';
 import { Instance } from './instance.ts';
-import { type Ending, judge } from './judge.ts';
-import { firstRelease, nextRelease, type Release } from './releases.ts';
+import type { Ending } from './job-life.ts';
+import { judge } from './judge.ts';
+import { firstRelease, nextRelease, type Release, withOptions } from './releases.ts';
 
 const EPISODES = 8;
+
+/** The number of episodes of a life with options, and the longest time between its orders. */
+const EPISODES_WITH_OPTIONS = 3;
+const ORDER_MS = 8 * MINUTE_MS;
+
+const ORDERS = ['runNow', 'runNow', 'runNow', 'pause', 'resume', 'resume'] as const;
 const YEAR_MS = 366 * DAY_MS;
 
 export interface Outcome {
@@ -19,11 +27,12 @@ export interface Outcome {
   readonly owed: number;
 }
 
-export async function live(seed: number): Promise<Outcome> {
+/** @param hasOptions if true, jobs also have intervals, single times, retries and orders. */
+export async function live(seed: number, { hasOptions = false } = {}): Promise<Outcome> {
   await using world = new World(seed);
   const chronicle = new Chronicle(() => world.nowMs);
   try {
-    const ending = await new Life(world, chronicle).play();
+    const ending = await new Life(world, chronicle, hasOptions).play();
     return { violation: undefined, chronicle, owed: judge(chronicle, ending) };
   } catch (error) {
     if (!(error instanceof Violated)) throw error;
@@ -34,6 +43,7 @@ export async function live(seed: number): Promise<Outcome> {
 class Life {
   readonly #world: World;
   readonly #chronicle: Chronicle;
+  readonly #hasOptions: boolean;
   readonly #timeZone: string;
   readonly #size: number;
   readonly #instances: Instance[] = [];
@@ -41,7 +51,8 @@ class Life {
   #released = 0;
   #started = 0;
 
-  constructor(world: World, chronicle: Chronicle) {
+  constructor(world: World, chronicle: Chronicle, hasOptions: boolean) {
+    this.#hasOptions = hasOptions;
     this.#chronicle = chronicle;
     this.#world = world;
     this.#timeZone = pick(world.random, ZONES);
@@ -55,9 +66,13 @@ class Life {
     world.leap(Date.UTC(2025, 0, 1) + randomBelow(random, YEAR_MS / 1_000) * 1_000 + 1 + randomBelow(random, 999));
     await world.start();
     world.cutsOneIn = pick(random, [10, 100, 2 ** 31]);
+    if (this.#hasOptions) {
+      world.cutsAt = [OpCode.multi, OpCode.create, OpCode.create2, OpCode.delete];
+      this.#release = withOptions(random, this.#release, undefined, world.nowMs);
+    }
     await this.#fill();
     const episodes = [this.#rollOut, this.#rollOut, this.#switchOff, this.#changeClocks, this.#wrongClock, this.#accident, this.#accident];
-    for (let count = 0; count < EPISODES; count++) {
+    for (let count = 0; count < (this.#hasOptions ? EPISODES_WITH_OPTIONS : EPISODES); count++) {
       await this.#serve(5 * MINUTE_MS + this.#duration(30 * MINUTE_MS));
       await pick(random, episodes).call(this);
     }
@@ -68,9 +83,7 @@ class Life {
   async #rollOut(): Promise<void> {
     const { random } = this.#world;
     const before = this.#release;
-    this.#release = nextRelease(random, before, ++this.#released, this.#timeZone);
-    const jobs = [...this.#release.jobs].slice(0, 8).map(([{ name }, spec]) => `${name}: ${spec.expression} in ${spec.timeZone}`);
-    this.#chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
+    this.#change();
     if (oneIn(random, 3)) {
       const canary = await this.#start();
       await this.#serve(this.#duration(HOUR_MS));
@@ -89,6 +102,14 @@ class Life {
     while (this.#instances.length > this.#size) await this.#stop(this.#instances[0] as Instance);
   }
 
+  #change(): void {
+    const { random, nowMs } = this.#world;
+    const next = nextRelease(random, this.#release, ++this.#released, this.#timeZone);
+    this.#release = this.#hasOptions ? withOptions(random, next, this.#release, nowMs) : next;
+    const jobs = [...this.#release.jobs].slice(0, 8).map(([job, timetable]) => `${job.name}: ${timetable.name}`);
+    this.#chronicle.note(`release ${this.#release.number} has ${jobs.join('; ')}`);
+  }
+
   /** Switches the service off for a second or a year, and perhaps changes it meanwhile. */
   async #switchOff(offMs = this.#duration(YEAR_MS)): Promise<void> {
     const world = this.#world;
@@ -96,7 +117,7 @@ class Life {
     for (const instance of [...this.#instances]) await this.#stop(instance);
     await world.pass(Math.min(offMs, EXPIRY_MS));
     world.leap(Math.max(0, untilMs - world.nowMs));
-    if (oneIn(world.random, 3)) this.#release = nextRelease(world.random, this.#release, ++this.#released, this.#timeZone);
+    if (oneIn(world.random, 3)) this.#change();
     await this.#fill();
   }
 
@@ -166,17 +187,21 @@ class Life {
     await world.pass(5 * MINUTE_MS);
     for (const instance of [...this.#instances]) await this.#stop(instance);
     const last = await this.#start({ isTame: true });
+    const ordered = this.#hasOptions ? [...this.#release.jobs.keys()] : [];
+    for (const job of ordered) await world.settle(last.order(job, 'resume'));
     await world.pass(5 * MINUTE_MS);
     const endMs = world.nowMs;
+    const histories: Ending['histories'] = new Map();
+    for (const job of ordered) histories.set(job, await world.settle(last.handleOf(job).history()));
     await world.settle(last.close());
     const client = await world.settle(Client.connect({ connector: world.ensemble.connector(), clock: world.clock, random: world.random }));
     const read = async (path: string) => JSON.parse(String((await world.settle(client.getData(`/quorate/${path}`))).data));
     const records: Ending['records'] = new Map();
     for (const job of this.#release.jobs.keys()) records.set(job, await read(`jobs/${encodeURIComponent(job.name)}`));
-    return { endMs, records, counters: await read('values/counters') };
+    return { endMs, records, histories, counters: await read('values/counters') };
   }
 
-  /** Lets time pass, in which an instance changes the shared value. */
+  /** Lets time pass, in which an instance changes the shared value, and some give orders. */
   async #serve(ms: number): Promise<void> {
     const { random } = this.#world;
     // The addition counts as unsure if it fails.
@@ -184,7 +209,21 @@ class Life {
       pick(random, this.#instances)
         .add()
         .catch(() => {});
-    await this.#world.pass(ms);
+    let leftMs = ms;
+    while (this.#hasOptions && this.#instances.length > 0) {
+      const gapMs = this.#duration(ORDER_MS) + (oneIn(random, 2) ? randomBelow(random, ORDER_MS) : 0);
+      if (gapMs >= leftMs) break;
+      await this.#world.pass(gapMs);
+      leftMs -= gapMs;
+      this.#order(pick(random, this.#instances));
+    }
+    await this.#world.pass(leftMs);
+  }
+
+  #order(instance: Instance): void {
+    const { random } = this.#world;
+    const [job, kind] = [pick(random, [...instance.release.jobs.keys()]), pick(random, ORDERS)];
+    instance.process.defer(() => void instance.order(job, kind));
   }
 
   async #fill(): Promise<void> {

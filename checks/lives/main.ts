@@ -1,9 +1,10 @@
 /**
  * `npm run check lives`: a service lives through releases, outages from a second to a year, both
- * changes of the clocks, wrong clocks, and tasks that throw, block, hang or stop their job. Other
- * lives have a queue and a limiter, and tasks that kill their instance.
+ * changes of the clocks, wrong clocks, and tasks that throw, block, hang or stop their job. In a
+ * second life for each seed, jobs have intervals, single times, retries and time limits, and are
+ * paused and asked to run. A third has a queue and a limiter, and tasks that kill their instance.
  *
- *     --seeds N   plays N lives; 100 if absent
+ *     --seeds N   plays the lives of N seeds; 100 if absent
  *     --seed N    the first seed; 1 if absent
  *     --only NAME plays only the lives with `jobs`, or only those with `tasks`
  *     --events    prints what has happened in each life
@@ -28,22 +29,26 @@ await command(async () => {
   const [lives, first] = [whole('seeds', values.seeds, 1), whole('seed', values.seed, 0)];
   const { only, events = false } = values;
   if (![undefined, 'jobs', 'tasks'].includes(only)) throw new RangeError(`--only must be jobs or tasks, not "${only}"`);
-  const jobsPass = only === 'tasks' || (await playJobs(first, lives, events));
-  return (only === 'jobs' || (await playTasks(first, lives, events))) && jobsPass;
+  const results: boolean[] = [];
+  if (only !== 'tasks') for (const hasOptions of [false, true]) results.push(await playJobs(first, lives, { hasOptions, events }));
+  if (only !== 'jobs') results.push(await playTasks(first, lives, events));
+  return results.every(Boolean);
 });
 
-async function playJobs(first: number, lives: number, showsEvents: boolean): Promise<boolean> {
-  const totals = { runs: 0, owed: 0, failed: 0 };
+async function playJobs(first: number, lives: number, { hasOptions, events }: Record<'hasOptions' | 'events', boolean>): Promise<boolean> {
+  const totals = { runs: 0, owed: 0, orders: 0, failed: 0 };
   for (let seed = first; seed < first + lives; seed++) {
-    const { violation, chronicle, owed } = await live(seed);
-    if (showsEvents) console.log(chronicle.events.join('\n'));
+    const { violation, chronicle, owed } = await live(seed, { hasOptions });
+    if (events) console.log(chronicle.events.join('\n'));
     totals.runs += chronicle.runs.length;
     totals.owed += owed;
+    totals.orders += chronicle.orders.length;
     if (violation === undefined) continue;
     totals.failed++;
     console.log(`${violation.property}: ${violation.message}\n  npm run check lives -- --only jobs --seed ${seed} --seeds 1 --events`);
   }
-  console.log(`${lives} lives, ${totals.failed} failed: ${totals.runs} runs, of which the oracle demanded ${totals.owed} on time`);
+  const kind = hasOptions ? ` with options and ${totals.orders} orders` : '';
+  console.log(`${lives} lives${kind}, ${totals.failed} failed: ${totals.runs} runs, of which the oracle demanded ${totals.owed} on time`);
   return totals.failed === 0;
 }
 

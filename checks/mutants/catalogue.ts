@@ -5,6 +5,7 @@ import { ACCESS_MUTANTS } from './access-mutants.ts';
 import { DOCUMENT_MUTANTS } from './document-mutants.ts';
 import { ELECTION_MUTANTS } from './election-mutants.ts';
 import { GONE_BACK_MUTANTS } from './gone-back-mutants.ts';
+import { JOB_OPTION_MUTANTS } from './job-option-mutants.ts';
 import { LOG_MUTANTS } from './log-mutants.ts';
 import { MACHINE_MUTANTS } from './machine-mutants.ts';
 import { MENDING_MUTANTS } from './mending-mutants.ts';
@@ -25,7 +26,7 @@ export const SECTIONS: readonly Section[] = [
   { name: 'G. Reconfiguration', mutants: RECONFIG_MUTANTS },
   { name: 'H. Recipes', mutants: RECIPE_MUTANTS },
   { name: 'I. A store that goes back', mutants: GONE_BACK_MUTANTS },
-  { name: 'J. The life of a service', mutants: SERVICE_MUTANTS },
+  { name: 'J. The life of a service', mutants: [...SERVICE_MUTANTS, ...JOB_OPTION_MUTANTS] },
   { name: 'K. Replicated state machines', mutants: MACHINE_MUTANTS },
   { name: 'L. Queues and limits', mutants: TASK_MUTANTS },
 ];

@@ -24,6 +24,7 @@ const [level, from, to] = process.argv.slice(2) as [MutantLevel, string, string]
 
 async function violationOf(seed: number): Promise<Violation | undefined> {
   if (level === 'lives') return (await live(seed)).violation;
+  if (level === 'lives with options') return (await live(seed, { hasOptions: true })).violation;
   if (level === 'tasks lives') return (await liveWithTasks(seed)).violation;
   if (level === 'tasks faults') return violationOfTasks(seed);
   if (level.startsWith('machine ')) return (await runSeed(level === 'machine zab' ? 'zab' : 'client', seed)).violation;

@@ -6,7 +6,7 @@ import { openSync, writeSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openCoordinator, type TaskRun } from '@quorate/service';
 import { Journal, nowMs } from './journal.ts';
-import { CONCURRENCY, KILLER, LIMIT, type Mark } from './task-marks.ts';
+import { CONCURRENCY, KILLER, LIMIT, type Mark, SESSION_MS } from './task-marks.ts';
 
 /** The rarity of a task that has a key, and of one that makes a limited call. */
 const KEYED_ONE_IN = 2;
@@ -18,7 +18,7 @@ const NUMBER = { '~standard': { version: 1, vendor: 'check', validate: (value: u
 const journal = new Journal(String(process.env.JOURNAL));
 const marks = openSync(`${journal.path}.${process.pid}`, 'a');
 const coordinator = await openCoordinator(JSON.parse(String(process.env.WHERE)), {
-  sessionTimeoutMs: Number(process.env.SESSION_TIMEOUT_MS) || undefined,
+  sessionTimeoutMs: SESSION_MS,
   closeTimeoutMs: 30_000,
   logger: { info() {}, warn() {}, error: (_, message) => journal.note({ type: 'complains', message }) },
 });
@@ -33,9 +33,14 @@ async function work(run: TaskRun<number>): Promise<void> {
   const { data, signal } = run;
   mark('start', run);
   if (data === KILLER) process.kill(process.pid, 'SIGKILL');
-  if (data % LIMITED_ONE_IN === 0) await limiter.run((permit) => call(run, permit.signal), { signal });
-  else await pause(1);
-  signal.throwIfAborted();
+  try {
+    if (data % LIMITED_ONE_IN === 0) await limiter.run((permit) => call(run, permit.signal), { signal });
+    else await pause(1);
+    signal.throwIfAborted();
+  } catch (error) {
+    if (signal.aborted) mark('aborted', run);
+    throw error;
+  }
   mark('end', run);
 }
 

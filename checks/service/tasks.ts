@@ -7,7 +7,8 @@ import { startApache } from '../harness/apache.ts';
 import { bundle } from '../harness/bundle.ts';
 import { until } from '../harness/until.ts';
 import { Fleet, type Instance, type Setting } from './fleet.ts';
-import { judgePermits, judgeRuns, KILLER, readMarks } from './task-marks.ts';
+import { nowMs } from './journal.ts';
+import { type Fault, judgePermits, judgeRuns, KILLER, readMarks } from './task-marks.ts';
 import type { WorkerOrders } from './task-worker.ts';
 
 export const PLACES = ['memory', 'file', 'join', 'quorate', 'apache'] as const;
@@ -15,9 +16,6 @@ export type Place = (typeof PLACES)[number];
 
 /** The number of tasks between two faults, and of those that may wait before more are added. */
 const ROUND = 2_000;
-
-/** A dead process keeps its tasks for this long, unless it is on `file:`. */
-const SESSION = { SESSION_TIMEOUT_MS: '6000' };
 
 type Worker = Instance<WorkerOrders>;
 
@@ -39,9 +37,8 @@ export async function tryTasks(setting: Setting, place: Place, count: number): P
 class Campaign {
   readonly #fleet: Fleet;
   readonly #wheres: readonly unknown[];
-  readonly #killed = new Set<number>();
+  readonly #faults: Fault[] = [];
   #workers: Worker[] = [];
-  #restarts = 0;
 
   constructor(fleet: Fleet, wheres: readonly unknown[]) {
     this.#fleet = fleet;
@@ -52,7 +49,7 @@ class Campaign {
   async run(count: number): Promise<string> {
     const { journal } = this.#fleet;
     const { length } = this.#wheres;
-    this.#workers = await this.#fleet.start<WorkerOrders>(this.#wheres, SESSION);
+    this.#workers = await this.#fleet.start<WorkerOrders>(this.#wheres);
     for (let round = 0; round * ROUND < count; round++) {
       const numbers = Array.from({ length: Math.min(ROUND, count - round * ROUND) }, (_, index) => round * ROUND + index);
       await this.#worker(round + 1).order('add', numbers);
@@ -65,12 +62,15 @@ class Campaign {
     await Promise.all(this.#workers.map((worker) => worker.close()));
 
     const marks = readMarks(journal);
-    const { killed, aborted } = judgeRuns(marks, total, this.#killed);
+    const suicides = marks.filter(({ type, task }) => type === 'start' && task === KILLER);
+    const all = [...this.#faults, ...suicides.map(({ pid, atMs }) => ({ pid, atMs, isKill: true }))];
+    const { killed, aborted } = judgeRuns(marks, total, all);
     judgePermits(marks);
     const complaints = journal.all('complains').filter(({ message }) => !message.includes(`"task ${KILLER}"`));
     assert.deepEqual(complaints, []);
-    const faults = `${this.#killed.size} kills and ${this.#restarts} restarts`;
-    return `${total} tasks through ${faults}: none is missing; ${killed} runs of killed processes and ${aborted} aborted ones were repeated`;
+    const kills = all.filter(({ isKill }) => isKill).length;
+    const faults = `${kills} kills and ${all.length - kills} restarts`;
+    return `${total} tasks through ${faults}: none is missing; ${killed} runs that a kill has met and ${aborted} aborted ones were repeated`;
   }
 
   /** Adds a task that kills its process, among others. Returns the number of those. */
@@ -87,16 +87,19 @@ class Campaign {
     for (;;) {
       await until('the task has failed', () => this.#worker(index).hasEnded || this.#fleet.journal.all('complains').length > 0);
       if (!this.#worker(index).hasEnded) return;
-      await this.#replace(index, { kills: true });
+      await this.#restart(index);
     }
   }
 
   async #replace(index: number, { kills }: { readonly kills: boolean }): Promise<void> {
     const worker = this.#worker(index);
-    if (kills) this.#killed.add(Number(worker.pid));
-    else this.#restarts++;
+    this.#faults.push({ pid: Number(worker.pid), isKill: kills, atMs: nowMs() });
     await (kills ? worker.end('SIGKILL') : worker.close());
-    this.#workers.splice(index, 1, ...(await this.#fleet.start<WorkerOrders>([this.#wheres[index]], SESSION)));
+    await this.#restart(index);
+  }
+
+  async #restart(index: number): Promise<void> {
+    this.#workers.splice(index, 1, ...(await this.#fleet.start<WorkerOrders>([this.#wheres[index]])));
   }
 
   #drain(): Promise<void> {

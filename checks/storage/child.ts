@@ -2,6 +2,7 @@
 import { LogStorage } from '@quorate/log';
 import { InvariantError } from '@quorate/protocol';
 import { ContractError, StorageFaults } from '@quorate/testkit';
+import { keepLocks } from './locks.ts';
 import { damageCopies } from './matrix.ts';
 import { keepTree } from './pages.ts';
 import type { StorageOrder } from './parts.ts';
@@ -29,6 +30,7 @@ async function runOrder({ part, seed }: StorageOrder): Promise<Tally> {
     if (part === 'rot') rot(await faults(seed, 10, 4096).files(), seed, tally);
     if (part === 'matrix') damageCopies(seed, tally);
     if (part === 'pages') keepTree(seed, tally);
+    if (part === 'locks') keepLocks(seed, tally);
     if (part === 'faults') await faults(seed, 10).failEachCall();
   } catch (error) {
     if (error instanceof ContractError) tally.failures.push(error.message);

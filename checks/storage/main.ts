@@ -12,6 +12,7 @@
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command, whole } from '../harness/command-line.ts';
+import { LOCK_LIVES } from './locks.ts';
 import { COMBINATIONS } from './matrix.ts';
 import { MUTANTS } from './mutants.ts';
 import { LIVES } from './pages.ts';
@@ -26,6 +27,7 @@ const PARTS: readonly Part[] = [
   { name: 'faults', counted: FAILED_CALLS, enough: 3_000 },
   { name: 'matrix', counted: COMBINATIONS, enough: 4_096 },
   { name: 'pages', counted: LIVES, enough: 5_000 },
+  { name: 'locks', counted: LOCK_LIVES, enough: 3_000 },
 ];
 
 const FAILURES_SHOWN = 3;

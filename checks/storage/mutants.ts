@@ -11,11 +11,15 @@ function edit(file: string, find: string, replace: string): Edit {
   return { file: `${LOG}${file}.ts`, find, replace };
 }
 
+function rule(find: string, replace: string): Edit {
+  return { file: 'packages/server/src/leader/volatile-txns.ts', find, replace };
+}
+
 export const MUTANTS: readonly Mutant[] = [
   mutant(
     'append-unflushed',
     'an append completes when it is written',
-    edit('segment-writer', `    yield* wait<void>((done) => this.#file.flush(done));\n    segment.end`, '    segment.end'),
+    edit('lane', 'if (!this.#areVolatile(runs.length))', 'if (runs.length === 0)'),
   ),
   mutant(
     'segment-name-unflushed',
@@ -107,5 +111,63 @@ export const MUTANTS: readonly Mutant[] = [
     edit('tasks', `    this.#failure = error;\n`, ''),
     edit('tasks', `    this.#concerned.clear();\n    this.#end();`, '    this.#concerned.clear();'),
     edit('lane', '  fail(error: Error): void {', '  fail(error: Error): void {\n    this.#working = false;'),
+  ),
+  mutant(
+    'volatile-batch',
+    'a batch stays unflushed if its first append is volatile',
+    edit('lane', 'lasting === -1 || lasting >= count', 'lasting !== 0'),
+  ),
+  mutant('volatile-run', 'a run stays unflushed if its last txn is volatile', {
+    file: 'packages/server/src/leader/leadership.ts',
+    find: 'if (isLasting) this.#lastLasting = header.zxid;',
+    replace: 'this.#lastLasting = isLasting ? header.zxid : makeZxid(0, 0);',
+  }),
+  mutant(
+    'volatile-reported',
+    'a record reports unflushed records before it as durable',
+    edit('segment-writer', 'durableTo: this.#flushed.offset', 'durableTo: start'),
+  ),
+  mutant(
+    'volatile-noted',
+    'a note reports unflushed records as durable',
+    edit('segment-writer', 'const end = this.#flushed;', 'const end = this.segment.end;'),
+  ),
+  mutant(
+    'volatile-segment-end',
+    'a segment is closed before its volatile records are flushed',
+    edit('log-storage', 'yield* writer?.flush() ?? [];', ''),
+  ),
+  mutant(
+    'volatile-below-snapshot',
+    'a snapshot counts before the log below it is flushed',
+    edit('log-storage', 'yield* this.#writer?.flushThrough(zxid) ?? [];', ''),
+  ),
+  mutant('volatile-tokens', 'an epoch continues the tokens of the last txn that it finds', {
+    file: 'packages/server/src/fencing/token-spans.ts',
+    find: 'tokenOf(before, last) + VOLATILE_TXNS_MAX',
+    replace: 'tokenOf(before, last) + 1',
+  }),
+  mutant(
+    'volatile-unbounded',
+    'any number of txns in a row are volatile',
+    rule('counterOf(zxid) % VOLATILE_TXNS_MAX === 1', 'counterOf(zxid) === 1'),
+  ),
+  mutant(
+    'volatile-sequence',
+    'a sequential ephemeral is volatile',
+    rule('op.flags === CreateMode.EPHEMERAL &&', '(op.flags & CreateMode.EPHEMERAL) > 0 &&'),
+  ),
+  mutant('volatile-data', 'a znode with data is volatile', rule('(op.data?.length ?? 0) > 0', '(op.data?.length ?? 0) < 0')),
+  mutant('volatile-part', 'a multi is volatile if one of its operations is', rule('request.ops.every(', 'request.ops.some(')),
+  mutant(
+    'volatile-anywhere',
+    'an ephemeral below a persistent znode is volatile',
+    rule('parent === undefined || isBareContainer(parent)', 'parent !== null'),
+  ),
+  mutant('volatile-version', 'a change of a container is volatile', rule('return op.type === OpCode.delete;', 'return true;')),
+  mutant(
+    'volatile-persistent',
+    'a change of a persistent znode in a container is volatile',
+    rule('changes.sessionOf(node.ephemeralOwner) !== 0n && ', ''),
   ),
 ];

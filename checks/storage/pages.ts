@@ -120,7 +120,7 @@ function nextTxn({ tree }: Database, random: Random): Txn {
 }
 
 /** Flips a bit of the newest snapshot, cuts it, or turns its words around. */
-function withSpoiledSnapshot(files: Map<string, Uint8Array>, random: Random): Map<string, Uint8Array> {
+export function withSpoiledSnapshot(files: Map<string, Uint8Array>, random: Random): Map<string, Uint8Array> {
   const names = [...files.keys()].filter((name) => name.startsWith('snapshot'));
   const name = names.sort().at(-1) as string;
   const bytes = Buffer.from(files.get(name) as Uint8Array);

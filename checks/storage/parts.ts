@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { inParallel } from '../harness/parallel.ts';
 import type { Tally } from './tally.ts';
 
-export type PartName = 'power' | 'rot' | 'faults' | 'matrix' | 'pages';
+export type PartName = 'power' | 'rot' | 'faults' | 'matrix' | 'pages' | 'locks';
 
 export interface StorageOrder {
   readonly part: PartName;

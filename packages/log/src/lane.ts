@@ -1,6 +1,7 @@
 /**
  * The writes to the log (*orders*). They run one at a time, so a crash always leaves a prefix of
- * them. Appends that arrive during a flush are written and flushed together afterwards.
+ * them. Appends that arrive during a flush are written and flushed together afterwards. Volatile
+ * appends are only written, and the next order of another kind flushes them.
  */
 import type { Clock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
@@ -12,7 +13,7 @@ import { type Steps, wait } from './steps.js';
 import type { Tasks } from './tasks.js';
 
 export type Order =
-  | { readonly run: Run; readonly done: Completion }
+  | { readonly run: Run; readonly isVolatile: boolean; readonly done: Completion }
   | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
 
 interface Waiting {
@@ -24,8 +25,11 @@ interface Waiting {
 interface LaneHost {
   readonly clock: Pick<Clock, 'defer'>;
   readonly tasks: Tasks;
+  /** Writes a batch. */
   append(batch: Batch): Steps<void>;
-  /** Returns the steps that note that everything is safe; undefined if no segment is open. */
+  /** Returns the steps that flush what is written; undefined if no segment is open. */
+  flush(): Steps<void> | undefined;
+  /** Returns the steps that note what is safe; undefined if no segment is open. */
   note(): Steps<void> | undefined;
 }
 
@@ -76,8 +80,9 @@ export class Lane {
     while (this.#orders.length > 0) {
       const first = this.#orders[0] as Order;
       const runs = this.#nextRuns();
+      if (first.run !== undefined) yield* this.#host.append(batchOf(runs));
+      if (!this.#areVolatile(runs.length)) yield* this.#host.flush() ?? [];
       if (first.run === undefined) yield* first.steps();
-      else yield* this.#host.append(batchOf(runs));
       this.#complete(Math.max(1, runs.length));
       if (this.#orders.length === 0) yield* this.#noteWhenIdle();
     }
@@ -96,7 +101,13 @@ export class Lane {
     return runs;
   }
 
-  /** Writes a note that everything is safe, unless a new order comes in the next turn. */
+  /** Returns true if the lane begins with this many volatile appends, and at least one. */
+  #areVolatile(count: number): boolean {
+    const lasting = this.#orders.findIndex((order) => order.run === undefined || !order.isVolatile);
+    return count > 0 && (lasting === -1 || lasting >= count);
+  }
+
+  /** Writes a note of what is safe, unless a new order comes in the next turn. */
   *#noteWhenIdle(): Steps<void> {
     yield* wait<void>((done) => this.#host.clock.defer(done));
     if (this.#orders.length === 0) yield* this.#host.note() ?? [];

@@ -106,7 +106,13 @@ export class LogStorage implements Storage {
       onFailure: (error) => this.#lane.fail(error),
       onEnd: () => disk.close(),
     });
-    this.#lane = new Lane({ clock, tasks: this.#tasks, append: (batch) => this.#append(batch), note: () => this.#writer?.note() });
+    this.#lane = new Lane({
+      clock,
+      tasks: this.#tasks,
+      append: (batch) => this.#append(batch),
+      flush: () => this.#writer?.flush(),
+      note: () => this.#writer?.note(),
+    });
   }
 
   /**
@@ -176,11 +182,11 @@ export class LogStorage implements Storage {
 
   // The log lane
 
-  append(run: Run, done: Completion): void {
+  append(run: Run, done: Completion, isVolatile = false): void {
     assert(run.payloads.length > 0, 'a run is never empty');
     assert(follows(this.#tail, run.zxid), 'the log has no holes');
     this.#tail = lastZxidOf(run);
-    this.#order({ run, done });
+    this.#order({ run, isVolatile, done });
   }
 
   truncate(zxid: Zxid, done: Completion): void {
@@ -228,6 +234,8 @@ export class LogStorage implements Storage {
     assert(!this.#damaged, 'a damaged log is cut before it is continued');
     let writer = this.#writer;
     if (writer === undefined || !writer.hasRoomFor(batch)) {
+      // The next manifest names the end of this segment.
+      yield* writer?.flush() ?? [];
       const next = yield* this.#newWriter(this.#lastZxid, batch);
       yield* this.#restructure(() => {
         this.#segments.push(next.segment);
@@ -280,7 +288,10 @@ export class LogStorage implements Storage {
   *#writeSegment(base: Zxid, runs: readonly Run[]): Steps<SegmentWriter> {
     const all = batchOf(runs);
     const writer = yield* this.#newWriter(base, all);
-    for (const batch of partsOf(all)) yield* writer.append(batch);
+    for (const batch of partsOf(all)) {
+      yield* writer.append(batch);
+      yield* writer.flush();
+    }
     yield* writer.note();
     return writer;
   }
@@ -390,6 +401,7 @@ export class LogStorage implements Storage {
     }
     // The snapshot fits only the history that the earlier orders produce.
     yield* this.#lane.untilCompleted(pending.after);
+    yield* this.#writer?.flushThrough(zxid) ?? [];
     if (!pending.superseded) yield* this.#restructure(() => this.#keepSnapshot(entry, pending));
     if (this.#snapshots.includes(entry)) return;
     this.#space.discard([fileName('snapshot', entry.id)]);

@@ -5,6 +5,7 @@ import { lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, RECORD_BYTES_MAX } from './limits.js';
+import type { SegmentEnd } from './manifest.js';
 import { type Place, recordBytes, writeRecord } from './record.js';
 import { Segment } from './segment.js';
 import { encodeSegmentHeader, noteOffset, SEGMENT_HEAD_BYTES } from './segment-header.js';
@@ -33,6 +34,8 @@ export class SegmentWriter {
   readonly segment: Segment;
   readonly #file: DiskFile;
   readonly #reserved: number;
+  /** The place up to which the segment is known to be flushed. */
+  #flushed: SegmentEnd;
   /** The offset in the last note. */
   #notedTo: number;
   #nextNote: NoteSlot = 0;
@@ -41,6 +44,7 @@ export class SegmentWriter {
     this.#file = file;
     this.#reserved = reserved;
     this.segment = new Segment(id, base);
+    this.#flushed = this.segment.end;
     this.#notedTo = this.segment.end.offset;
   }
 
@@ -62,7 +66,7 @@ export class SegmentWriter {
     return this.segment.end.offset + bytes <= this.#reserved;
   }
 
-  /** Writes a batch at the end of the segment, in one call, and flushes it. */
+  /** Writes a batch at the end of the segment, in one call. */
   *append({ records, bytes: length }: Batch): Steps<void> {
     const { segment } = this;
     const start = segment.end.offset;
@@ -72,19 +76,33 @@ export class SegmentWriter {
     for (const { zxid, payloads } of records) {
       segment.pass({ offset: place.offset, chain: place.chain, zxid: last });
       last = lastZxidOf({ zxid, payloads });
-      place = writeRecord(bytes, start, segment.id, place, { zxid, payloads, durableTo: start });
+      place = writeRecord(bytes, start, segment.id, place, { zxid, payloads, durableTo: this.#flushed.offset });
     }
     yield* wait<void>((done) => this.#file.write(start, bytes, done));
-    yield* wait<void>((done) => this.#file.flush(done));
     segment.end = { offset: place.offset, chain: place.chain, zxid: last };
   }
 
+  /** Flushes what is written. No append may begin meanwhile. */
+  *flush(): Steps<void> {
+    yield* this.flushThrough(this.segment.end.zxid);
+    this.#flushed = this.segment.end;
+  }
+
   /**
-   * Writes a note that everything so far is safe, unless the last note says so already. The note is
-   * not flushed. Until the next flush, a loss of power may remove it.
+   * Flushes the written txns up to a zxid. Appends may go on meanwhile, so their records do not
+   * report this flush.
+   */
+  *flushThrough(zxid: Zxid): Steps<void> {
+    if (this.#flushed.zxid < zxid) yield* wait<void>((done) => this.#file.flush(done));
+  }
+
+  /**
+   * Writes a note of what is flushed, unless the last note says so already. The note itself is not
+   * flushed. Until the next flush, a loss of power may remove it.
    */
   *note(): Steps<void> {
-    const { id, end } = this.segment;
+    const { id } = this.segment;
+    const end = this.#flushed;
     if (this.#notedTo === end.offset) return;
     this.#notedTo = end.offset;
     const slot = this.#nextNote;

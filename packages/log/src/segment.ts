@@ -13,7 +13,7 @@ export interface Landmark extends Place {
 export class Segment {
   readonly id: number;
   readonly base: Zxid;
-  /** The end of that part of the segment which is flushed. */
+  /** The end of that part of the segment which is written. */
   end: SegmentEnd;
   readonly #landmarks: Landmark[];
 

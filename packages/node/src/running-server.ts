@@ -70,6 +70,7 @@ export interface EarlyParts {
   /** The advice if the only voter has lost its store; by default that for a separate server. */
   readonly adviceIfLost?: string;
   readonly tokens?: TokenPolicy;
+  readonly hasVolatileTxns?: boolean;
 }
 
 /** A running server. */
@@ -109,7 +110,7 @@ export class RunningServer {
   constructor(
     config: ServerConfig,
     transport: Transport,
-    { timings, store, watch, surroundings, adviceIfLost = BEGIN_ANEW, tokens }: EarlyParts = {},
+    { timings, store, watch, surroundings, adviceIfLost = BEGIN_ANEW, tokens, hasVolatileTxns }: EarlyParts = {},
   ) {
     const { sid = 1, log = silent } = config;
     this.sid = sid;
@@ -122,7 +123,7 @@ export class RunningServer {
     this.#adviceIfLost = adviceIfLost;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
-    this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens });
+    this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens, hasVolatileTxns });
     const volume = config.dataDir === undefined ? undefined : new Volume(config.dataDir);
     this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: volume?.space() } }));
     watch?.(this.#server);

@@ -49,6 +49,7 @@ export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader
   readonly containerNeverUsedMaxMs: number;
   readonly reconfig?: ReconfigPolicy | undefined;
   readonly tokens?: TokenKeeper | undefined;
+  readonly hasVolatileTxns?: boolean | undefined;
   readonly onConfig?: ((config: Config) => void) | undefined;
   readonly onStatus: (status: Status) => void;
   readonly onSessionEnd?: ((end: SessionEnd) => void) | undefined;
@@ -109,6 +110,11 @@ export class Member implements Application, QuickRestart {
 
   accept(link: ClientLink): ClientPort {
     return this.#front.accept(link);
+  }
+
+  /** Returns true if a power loss may take a run that this server has proposed. */
+  isVolatile({ zxid }: Run): boolean {
+    return this.#leadership?.isVolatileFrom(zxid) === true;
   }
 
   /** Expires a session now. Returns false unless this server leads and the session is open. */
@@ -296,6 +302,7 @@ export class Member implements Application, QuickRestart {
       saslAcls: sasl !== undefined && sasl.inAcls !== false,
       reconfig: this.#options.reconfig,
       tokens: this.#options.tokens,
+      hasVolatileTxns: this.#options.hasVolatileTxns,
       scheduleHandOver: this.#options.scheduleHandOver,
       tell: (to, message) => this.#leader.tell(to, message),
     });

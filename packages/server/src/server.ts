@@ -3,7 +3,7 @@
  * does no I/O itself; the clock, transport and storage are passed in.
  */
 import type { Clock } from '@quorate/ports';
-import { ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { assert, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
 import {
@@ -52,6 +52,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly founding?: FoundingOptions;
   /** @internal */
   readonly tokens?: TokenPolicy | undefined;
+  /** @internal True to skip the flush of locks. All clients must end with this server's machine. */
+  readonly hasVolatileTxns?: boolean | undefined;
   /** @internal True if the owners of `/` are administrators. */
   readonly trustsRootOwners?: boolean | undefined;
   /** Overrides of Zab's limits, for tests. */
@@ -124,6 +126,8 @@ export class Server {
     const onFailure = (error: Error): void => this.#fail(error);
     const server = this;
     const isStandalone = membersOf(options.config).length === 1 && (standaloneEnabled || !reconfigEnabled);
+    const { hasVolatileTxns = false } = options;
+    assert(!hasVolatileTxns || (isStandalone && !reconfigEnabled), 'only a server that stays alone has volatile txns');
     const turnClock = new TurnClock(clock);
     const isAlone = (): boolean => membersOf(this.config).every((member) => member === sid);
     this.#ticker = new Ticker({
@@ -180,6 +184,7 @@ export class Server {
         isQuorumReady: (config) => this.#replica.isQuorumReady(config),
       },
       tokens: tokens && new TokenKeeper(tokens, minFencingToken),
+      hasVolatileTxns,
       onConfig: options.onConfig,
       onStatus: (status) => {
         if (status.serving) this.#heard.clear();
@@ -213,6 +218,7 @@ export class Server {
       application: this.#member,
       quickRestart: this.#member,
       copyBytes: false,
+      isVolatile: hasVolatileTxns ? (run) => this.#member.isVolatile(run) : undefined,
       afterEpoch: epochOf(Math.max(minFencingToken, tokens?.beginsAtClock === true ? clockToken(clock.wallNow()) : 0) as Zxid),
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,

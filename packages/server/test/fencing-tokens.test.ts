@@ -7,6 +7,7 @@ import { clockToken, epochAfterLoss, RESTORE_EPOCHS_MIN, TOKEN_FLOOR_MAX } from 
 import { lastTokenIn } from '../src/fencing/token-keeper.ts';
 import { decodeSpans, encodeSpans, NO_SPANS, offsetOf, SPANS_MAX, TOKENS_PATH, tokenOf, withSpan } from '../src/fencing/token-spans.ts';
 import type { Server, ServerOptions } from '../src/index.ts';
+import { VOLATILE_TXNS_MAX } from '../src/leader/volatile-txns.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 const NOW_MS = Date.UTC(2027, 0, 1);
@@ -130,7 +131,7 @@ describe('spans', () => {
   test('end after a restore of data that was ahead of the clock', () => {
     const epoch = epochOf(clockToken(NOW_MS) as Zxid) + 5;
     const start = { last: makeZxid(epoch, 9), wallMs: NOW_MS, minToken: 0 };
-    expect(offsetOf(NO_SPANS, { ...start, first: makeZxid(epoch + 1, 1) })).toBe(2 ** 32 - 9);
+    expect(offsetOf(NO_SPANS, { ...start, first: makeZxid(epoch + 1, 1) })).toBe(2 ** 32 - 8 - VOLATILE_TXNS_MAX);
     expect(offsetOf(NO_SPANS, { ...start, first: makeZxid(epoch + RESTORE_EPOCHS_MIN, 1) })).toBe(0);
   });
 });

@@ -55,7 +55,7 @@ export async function startFileServer(
     },
   } as const;
   // Any start may be that of an old copy of the directory.
-  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers }, watch });
+  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers }, hasVolatileTxns: true, watch });
   try {
     await server.ready({ signal });
   } catch (error) {

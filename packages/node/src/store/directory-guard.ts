@@ -45,9 +45,9 @@ export class DirectoryGuard {
     return this.#tampering;
   }
 
-  /** Checks the contents, unless that has only just been done. */
+  /** Checks the entries, because no flush may follow. Checks the contents unless it just has. */
   checkBeforeWrite(): DiskError | undefined {
-    return performance.now() - this.#readAtMs < TRUST_MS ? this.#tampering : this.checkContents();
+    return performance.now() - this.#readAtMs < TRUST_MS ? this.checkEntries() : this.checkContents();
   }
 
   #mayHaveChanged(): boolean {

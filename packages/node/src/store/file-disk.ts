@@ -22,7 +22,7 @@ const ZEROS = new Uint8Array(ZEROS_BYTES);
 /** A file that every store has once it has data. */
 const DATA_FILE = 'manifest-a';
 
-/** The most unflushed bytes for which a write or a flush may block the event loop. */
+/** The most bytes that a write or a flush may have if it blocks the event loop. */
 const BLOCKING_BYTES_MAX = 16 * 1024;
 
 export interface FileDiskOptions {
@@ -286,7 +286,7 @@ class File implements DiskFile {
     const write = (): void => {
       for (let at = 0; at < bytes.length; ) at += fs.writeSync(this.#descriptor, bytes, at, bytes.length - at, offset + at);
     };
-    const budget = this.#budget;
+    const budget = this.#budgetFor(bytes.length);
     if (budget === undefined) return this.#writeFrom(bytes, 0, offset, callback);
     betweenPeerFlushes(() => {
       const error = budget.spend(write);
@@ -334,7 +334,7 @@ class File implements DiskFile {
   }
 
   #flush(callback: Callback<undefined>): void {
-    const budget = this.#budget;
+    const budget = this.#budgetFor(this.#unflushedBytes);
     this.#unflushedBytes = 0;
     if (budget === undefined) return fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
     const flush = (): void => fs.fdatasyncSync(this.#descriptor);
@@ -342,9 +342,9 @@ class File implements DiskFile {
     schedule(() => callback(budget.spend(flush), undefined));
   }
 
-  /** The budget of the current call; undefined if the thread pool has to do the work. */
-  get #budget(): BlockingBudget | undefined {
-    return this.#unflushedBytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
+  /** Returns the budget of the current call; undefined if the thread pool has to do the work. */
+  #budgetFor(bytes: number): BlockingBudget | undefined {
+    return bytes <= BLOCKING_BYTES_MAX ? this.#owner.budget() : undefined;
   }
 
   close(): void {

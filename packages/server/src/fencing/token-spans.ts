@@ -10,6 +10,7 @@
  * takes the zxid itself is ordered after all tokens before it.
  */
 import { assert, decodeUtf8, encodeUtf8, epochOf, type Zxid } from '@quorate/protocol/internal';
+import { VOLATILE_TXNS_MAX } from '../leader/volatile-txns.js';
 import { clockToken, RESTORE_EPOCHS_MIN } from './first-epoch.js';
 
 export const TOKENS_PATH = '/zookeeper/fencing';
@@ -49,7 +50,8 @@ export interface EpochStart {
 
 /** Returns by how much the tokens of a new epoch lie below its zxids. */
 export function offsetOf(before: TokenSpans, { last, first, wallMs, minToken }: EpochStart): number {
-  const next = tokenOf(before, last) + 1;
+  // A power loss may have taken txns after the last one, whose tokens are in use.
+  const next = tokenOf(before, last) + VOLATILE_TXNS_MAX;
   const isRestored = epochOf(first) - epochOf(last) >= RESTORE_EPOCHS_MIN;
   // The history that a restore has lost was ahead of the clock too, by an unknown amount.
   if (isRestored && next > clockToken(wallMs)) return 0;

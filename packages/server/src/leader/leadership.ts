@@ -51,6 +51,7 @@ import {
 } from './prepare.js';
 import type { QuotaPolicy } from './quota.js';
 import { addsForeignSid, checkReconfig, type ReconfigPolicy } from './reconfig.js';
+import { isVolatile } from './volatile-txns.js';
 
 export interface LeadershipOptions {
   readonly epoch: number;
@@ -72,6 +73,8 @@ export interface LeadershipOptions {
   readonly reconfig?: ReconfigPolicy | undefined;
   /** The keeper of fencing tokens. Without it, each zxid is its own token. */
   readonly tokens?: TokenKeeper | undefined;
+  /** True if some txns are volatile. */
+  readonly hasVolatileTxns?: boolean | undefined;
   /** Makes a hand-over begin after this turn. Returns false if no server can take over. */
   readonly scheduleHandOver?: (() => boolean) | undefined;
   /** Sends a session message to a server, which may be this one. */
@@ -112,6 +115,8 @@ export class Leadership {
   readonly #prepared = new Fifo<Prepared>();
   /** Invariant: lastProposed >= database.lastZxid. */
   #lastProposed: Zxid;
+  /** The last txn that is not volatile. */
+  #lastLasting: Zxid;
   readonly #writer = new JuteWriter();
   #epoch: number;
   /** How many sessions have moved in this epoch. */
@@ -133,7 +138,7 @@ export class Leadership {
     this.#epoch = epoch;
     this.#changes = new PendingChanges(database.tree);
     this.#tracker = new SessionTracker(tickTimeMs);
-    this.#lastProposed = database.lastZxid;
+    this.#lastProposed = this.#lastLasting = database.lastZxid;
     const nowMs = clock.now();
     this.#tracker.look(nowMs);
     this.#sweep = new ContainerSweep({
@@ -332,6 +337,11 @@ export class Leadership {
     this.#propose(NO_SESSION, NO_CXID, errorTxn(ErrorCode.OK));
   }
 
+  /** Returns true if the proposals from this zxid on are all volatile. */
+  isVolatileFrom(zxid: Zxid): boolean {
+    return this.#lastLasting < zxid;
+  }
+
   /** Removes and returns this leader's proposal for `zxid`, which is being delivered. */
   takePrepared(zxid: Zxid): Prepared | undefined {
     const first = this.#prepared.peek();
@@ -411,7 +421,8 @@ export class Leadership {
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
     const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, saslAcls };
-    this.#propose(session, cxid, prepare(this.#changes, request, context), time);
+    const isLasting = this.#options.hasVolatileTxns !== true || !isVolatile(this.#changes, request, context.zxid);
+    this.#propose(session, cxid, prepare(this.#changes, request, context), time, isLasting);
   }
 
   #reviewTokens(): void {
@@ -424,13 +435,14 @@ export class Leadership {
     if (request !== undefined) this.#proposeWrite({ session: NO_SESSION, cxid: NO_CXID, authIds: OWN_IDS, request }, request);
   }
 
-  #propose(clientId: bigint, cxid: number, txn: Txn, time = this.#options.clock.wallNow()): void {
+  #propose(clientId: bigint, cxid: number, txn: Txn, time = this.#options.clock.wallNow(), isLasting = true): void {
     const { broadcast } = this.#options;
     const header: TxnHeader = { clientId, cxid, zxid: broadcast.nextZxid, time, type: txn.type };
     assert(header.zxid > this.#lastProposed, 'proposals ascend');
     const digest = this.#changes.digest();
     this.#prepared.push({ header, txn, digest });
     this.#lastProposed = header.zxid;
+    if (isLasting) this.#lastLasting = header.zxid;
     const encoded = encodeTxn(header, txn, digest, this.#writer);
     // A server of 0.2.0 stops at a version that skips a number, unless Apache's rules apply to it.
     const payload = this.#changes.versionSkippedAt === header.zxid ? markApacheTxn(encoded) : encoded;

@@ -3,6 +3,7 @@ import type { Clock } from '@quorate/ports';
 import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input } from '../io.js';
 import type { Limits } from '../limits.js';
+import type { Run } from '../log.js';
 import type { Config, Sid } from '../membership/config.js';
 import type { Application, QuickRestart, Reconfiguration } from './application.js';
 import type { Rejection } from './channels.js';
@@ -36,6 +37,8 @@ export interface ReplicaOptions {
   readonly founding?: FoundingOptions | undefined;
   /** @internal An epoch that every epoch of this server as the leader exceeds. Default: 0. */
   readonly afterEpoch?: number;
+  /** @internal Returns true if a power loss may take a run. It is only for a lone server. */
+  readonly isVolatile?: ((run: Run) => boolean) | undefined;
   /**
    * True if payloads and pieces of snapshots are copied, so that the application may reuse its
    * buffers. Set it to false if the application never changes such bytes. Default: true.

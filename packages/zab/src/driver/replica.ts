@@ -475,7 +475,7 @@ export class Replica {
     switch (effect.type) {
       // The effects that every txn needs come first.
       case 'append':
-        this.#storage.append(effect.run, this.#onCompleted);
+        this.#storage.append(effect.run, this.#onCompleted, this.#options.isVolatile?.(effect.run));
         return;
       case 'sendToLearner':
         this.#channels.sendToLearner(effect.channel, effect.message);

@@ -21,7 +21,11 @@ import type { Run } from '../log.js';
 export interface Storage {
   /** Reads the stored state. Called once, before any other method. */
   recover(done: (result: StoredImage | Error) => void): void;
-  append(run: Run, done: Completion): void;
+  /**
+   * @param isVolatile true if the call may complete as soon as it would survive the end of the
+   * process. Only the server of `file:` says so, and a store may ignore it.
+   */
+  append(run: Run, done: Completion, isVolatile?: boolean): void;
   /**
    * Removes every entry above `zxid`, and any damaged data above it, including a damaged snapshot.
    * `zxid` is an entry of the log or the zxid of the snapshot below the log.

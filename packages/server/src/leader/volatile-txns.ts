@@ -1,0 +1,47 @@
+/**
+ * Decides which txns the server of `file:` answers without a flush
+ * (docs/decisions/locks-without-a-flush.md).
+ *
+ * A power loss ends all clients of that server. A txn is *volatile* if it changes only what the end
+ * of their sessions removes anyway, and hands out no number but its zxid.
+ */
+import { CONTAINER_OWNER, CreateMode, counterOf, type MultiOp, OpCode, type Zxid } from '@quorate/protocol/internal';
+import type { ChangeRecord, PendingChanges } from './pending-changes.js';
+import type { TreeWrite } from './prepare.js';
+
+/** A bound on the volatile txns in a row, and so on the zxids that a power loss takes. */
+export const VOLATILE_TXNS_MAX = 256;
+
+/**
+ * Returns true if a request makes a volatile txn. Call it before the request is prepared.
+ *
+ * The first txn of an epoch is never volatile. So the next epoch knows every epoch that has given
+ * out fencing tokens.
+ */
+export function isVolatile(changes: PendingChanges, request: TreeWrite, zxid: Zxid): boolean {
+  if (counterOf(zxid) % VOLATILE_TXNS_MAX === 1 || request.type === OpCode.setACL || request.type === OpCode.reconfig) return false;
+  return request.type === OpCode.multi ? request.ops.every((op) => isVolatileOp(changes, op)) : isVolatileOp(changes, request);
+}
+
+/** A znode that is missing makes the operation fail, unless a volatile one before it creates it. */
+function isVolatileOp(changes: PendingChanges, op: MultiOp): boolean {
+  if (op.type === OpCode.check) return true;
+  if (op.type !== OpCode.delete && (op.data?.length ?? 0) > 0) return false;
+  if (op.type !== OpCode.delete && op.type !== OpCode.setData)
+    return op.flags === CreateMode.CONTAINER || (op.flags === CreateMode.EPHEMERAL && isInContainer(changes, op.path));
+  const node = changes.find(op.path);
+  if (node === undefined) return true;
+  if (isBareContainer(node)) return op.type === OpCode.delete;
+  return node.dataLength === 0 && changes.sessionOf(node.ephemeralOwner) !== 0n && isInContainer(changes, op.path);
+}
+
+/** A persistent parent counts its children for ever, and a recipe may rely on that count. */
+function isInContainer(changes: PendingChanges, path: string): boolean {
+  const parent = changes.find(path.slice(0, Math.max(1, path.lastIndexOf('/'))));
+  return parent === undefined || isBareContainer(parent);
+}
+
+/** Returns true for a container without data. */
+function isBareContainer({ ephemeralOwner, dataLength }: ChangeRecord): boolean {
+  return ephemeralOwner === CONTAINER_OWNER && dataLength === 0;
+}

@@ -22,6 +22,9 @@ const PRELOAD_AFTER_MS = 500;
 /** The name of the thread in a debugger. */
 const NAME = 'quorate';
 
+/** Without this option, Node parses the code twice, to find out whether it is an ES module. */
+const EXEC_ARGV = 'bun' in process.versions || 'deno' in process.versions ? [] : ['--input-type=commonjs'];
+
 export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt'> {
   readonly log: ClientLogger;
   /** Asks the service's resolver for the members. */
@@ -119,7 +122,7 @@ export class ServerThread {
     };
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
-    const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: [] });
+    const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: EXEC_ARGV });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, workerData));
     worker.on('error', (error) => {

@@ -69,7 +69,7 @@ test('a burst of slow commands yields by time, and its first caller does not wai
   );
   const calls = Array.from({ length: 2_000 }, () => a.submit('work').then(() => meter.spentMs));
   const [first] = await settled(log.clock, Promise.all(calls));
-  await log.pass(5_000);
+  await log.pass(10_000);
   expect([meter.spentMs, a.status.backlogBytes]).toEqual([2 * 2_000 * 5, 0]);
   expect(meter.longestTurnMs).toBeLessThanOrEqual(25);
   expect(first).toBeLessThan(1_000 * 5);

@@ -1,7 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
-import { nextTick, realClock } from '@quorate/ports/internal';
+import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
 import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
@@ -105,6 +105,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       scopes: new TaskScopes(),
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
       atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
+      inNextTurn: clock === realClock ? macrotask : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));

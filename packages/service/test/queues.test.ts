@@ -297,6 +297,13 @@ describe('add refuses', () => {
     expect(await world.settled(queue.counts())).toEqual(NOTHING);
   });
 
+  test('what exceeds the tasksMax of its own object, among the tasks of others in the same turn', async () => {
+    const { world, queue, member } = await start();
+    const strict = await world.settled(member.coordinator.queue('q', z.string(), { tasksMax: 1 }));
+    const outcomes = await world.settled(Promise.allSettled([queue.add('a'), strict.add('b'), queue.add('c')]));
+    expect(outcomes).toMatchObject([{ status: 'fulfilled' }, { reason: { code: 'FULL' } }, { status: 'fulfilled' }]);
+  });
+
   test('what exceeds bytesMax, until there is room', async () => {
     const { world, queue } = await start({ bytesMax: 1_000 });
     const data = 'x'.repeat(600);

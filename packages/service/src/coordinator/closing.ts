@@ -2,10 +2,17 @@
 import type { Clock } from '@quorate/ports';
 
 /** The time that aborted tasks get to end before their holds are given up, in milliseconds. */
-export const GRACE_MS = 50;
+const GRACE_MS = 50;
 
 /** The least time that replicas get to leave their machines, in milliseconds. */
 export const LEAVE_MS = 1_000;
+
+/** Waits for tasks. If they take too long, it aborts them, and waits a moment more. */
+export async function finishOrAbort(clock: Clock, timeoutMs: number, finished: Promise<unknown>, abort: () => unknown): Promise<void> {
+  if (await within(clock, timeoutMs, finished)) return;
+  await abort();
+  await within(clock, GRACE_MS, finished);
+}
 
 /** Returns true if work that never rejects ends in time. */
 export function within(clock: Clock, ms: number, work: Promise<unknown>): Promise<boolean> {

@@ -88,6 +88,8 @@ export interface Context {
   readonly scheduleOf: ScheduleOf;
   /** Runs a task after the callbacks of promises that are due, and before `untilSent` ends. */
   readonly atEndOfTurn: (task: () => void) => void;
+  /** Runs a task after those, and after the sockets have had their turn. */
+  readonly inNextTurn: (task: () => void) => void;
   /** Waits until the calls so far have left this process. It waits for no server. */
   readonly untilSent: () => Promise<void> | undefined;
 }

@@ -7,7 +7,7 @@ import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
 import type { Leadership, Term } from './candidate.js';
 import { Candidates } from './candidates.js';
-import { GRACE_MS, LEAVE_MS, within } from './closing.js';
+import { finishOrAbort, LEAVE_MS, within } from './closing.js';
 import type { Context } from './context.js';
 import type { Job } from './jobs/job.js';
 import { type JobHandle, SharedJob } from './jobs/job-handle.js';
@@ -97,8 +97,8 @@ export class Coordinator implements AsyncDisposable {
 
   /** The readiness of this instance to be granted something. Reading it asks no server. */
   get health(): Health {
-    const problem = this.#context.sessions.problem ?? this.#machines.problem ?? this.#queues.problem ?? this.#limiters.problem;
-    const reason = this.#closed === undefined ? problem : 'the coordinator was closed';
+    if (this.#closed !== undefined) return { isReady: false, reason: 'the coordinator was closed' };
+    const reason = this.#context.sessions.problem ?? this.#machines.problem ?? this.#queues.problem ?? this.#limiters.problem;
     return reason === undefined ? { isReady: true } : { isReady: false, reason };
   }
 
@@ -286,12 +286,11 @@ export class Coordinator implements AsyncDisposable {
       refuse();
       return tasks.ended();
     });
-    if (!(await within(sessions.clock, timeoutMs, finished))) {
+    await finishOrAbort(sessions.clock, timeoutMs, finished, () => {
       if (tasks.size > 0) logger.warn({ tasks: tasks.size }, `tasks were still running ${timeoutMs} ms after close(), and are aborted`);
       refuse();
-      await inTurns(sessions.clock, tasks.running, (task) => task.abort(reason));
-      await within(sessions.clock, GRACE_MS, finished);
-    }
+      return inTurns(sessions.clock, tasks.running, (task) => task.abort(reason));
+    });
     // A replica needs its session to tell the others that it leaves.
     const groups = [this.#queues, this.#limiters];
     const left = Promise.all([this.#machines.close(reason), ...groups.map((each) => each.leave(reason))]);

@@ -6,6 +6,7 @@ import { Group } from '../members/group.js';
 import type { Registered } from '../members/registry.js';
 import { quoted, znodeName } from '../names.js';
 import { obeyQueueOrder, summarizeQueue } from '../summaries/queue-summary.js';
+import { Intake } from './intake.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import type { QueueState } from './machine/state.js';
 import { QueueLog } from './queue-log.js';
@@ -25,11 +26,9 @@ export class OpenQueue implements Registered {
   readonly group: Group<QueueState, QueueCommands>;
   readonly log: QueueLog;
   readonly isolated: Isolation;
-  /** The size of the tasks whose `add` has no outcome yet. */
-  unsentBytes = 0;
+  readonly intake: Intake;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
-  #batch: { flush(): void } | undefined;
 
   constructor(context: Context, name: string, isolated: Isolation) {
     const path = joinPath(joinPath(context.root, 'queues'), znodeName(name));
@@ -41,14 +40,9 @@ export class OpenQueue implements Registered {
     this.group = new Group(context, { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting }, (left) =>
       this.log.death(left),
     );
+    this.intake = new Intake(context, this.group);
     const { replica } = this.group;
     context.telemetry.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
-  }
-
-  /** Sends the tasks that any other producer has gathered, so that all calls keep their order. */
-  beginBatch(batch?: { flush(): void }): void {
-    if (batch !== this.#batch) this.#batch?.flush();
-    this.#batch = batch;
   }
 
   /** @param replace if true, the earlier workers are stopped. */
@@ -68,7 +62,7 @@ export class OpenQueue implements Registered {
   }
 
   async leave(reason: RecipeError): Promise<void> {
-    this.beginBatch();
+    this.intake.flush();
     await Promise.all([...[...this.#workers].map((worker) => worker.leave(reason)), this.group.replica.flushed()]);
   }
 }

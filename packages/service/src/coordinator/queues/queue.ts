@@ -6,10 +6,12 @@ import { type AbortOptions, checkOptions, KEY_LENGTH_MAX, signalOf } from '../ar
 import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';
+import { take } from '../take.js';
+import type { AddedTask } from './intake.js';
 import { type QueueState, TASK_STATES, type TaskState } from './machine/state.js';
-import { find, firstOf } from './machine/tasks.js';
+import { find } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
-import { type AddedTask, type AddOptions, Producer, type ProducerSettings } from './producer.js';
+import { type AddOptions, Producer, type ProducerSettings } from './producer.js';
 import { countsOf, infoOf, type TaskCounts, type TaskInfo } from './views.js';
 import type { Duty, QueueWorker, TaskRun, WorkOptions } from './worker.js';
 
@@ -87,7 +89,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
   /** Makes a call after the tasks that were added before it. */
   const call = async <Result>(signal: AbortSignal | undefined, begin: () => Promise<Result>): Promise<Result> => {
     signal?.throwIfAborted();
-    queue.beginBatch();
+    queue.intake.flush();
     return unlessAborted(begin(), { signal }).catch(sessions.explain);
   };
   const read = <Result>(signal: AbortSignal | undefined, query: (state: QueueState) => Result): Promise<Result> =>
@@ -133,7 +135,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
       checkOptions('list', options, ['limit', 'signal']);
       const { limit = 100, signal } = options;
       checkWhole('limit', limit, 1, LIST_MAX);
-      return read(signal, (state) => firstOf(state[at].values(), limit).map((task) => infoOf(task, at)));
+      return read(signal, (state) => take(state[at].values(), limit).map((task) => infoOf(task, at)));
     },
   };
 }

@@ -2,7 +2,7 @@
 import type { StandardSchema } from '@quorate/client';
 import { onAbort, pause, RecipeError } from '@quorate/recipes/internal';
 import { checkOptionalMs, checkOptions } from '../arguments.js';
-import { GRACE_MS, LEAVE_MS, within } from '../closing.js';
+import { finishOrAbort, LEAVE_MS, within } from '../closing.js';
 import type { Context } from '../context.js';
 import type { Bounds } from '../limits/limit.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
@@ -103,11 +103,10 @@ export class Worker implements QueueWorker {
     const reason = new RecipeError('DISPOSED', `the worker of ${this.#queue.group.site.subject} was stopped`);
     this.retire(reason);
     const idle = Promise.all([...this.#shifts].map((shift) => shift.idle()));
-    if (!(await within(clock, timeoutMs, idle))) {
+    await finishOrAbort(clock, timeoutMs, idle, () => {
       this.#queue.log.overdue(timeoutMs);
       for (const shift of this.#shifts) shift.abort(reason);
-      await within(clock, GRACE_MS, idle);
-    }
+    });
     await within(clock, Math.max(timeoutMs, LEAVE_MS), this.leave(reason));
   }
 

@@ -1,12 +1,12 @@
 /** The summary of a limiter for the dashboard. */
 import type { Bounds } from '../limits/limit.js';
 import type { LimiterState } from '../limits/limiter-machine.js';
-import { firstOf } from '../queues/machine/tasks.js';
+import { take } from '../take.js';
 import { listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from './summary.js';
 
 /** @param limit that of this instance's last call. The state has none. */
 export function summarizeLimiter(name: string, limit: Bounds | undefined, { buckets, members, lastNumber }: LimiterState): Summary {
-  const scanned = firstOf(buckets, SCAN_MAX);
+  const scanned = take(buckets, SCAN_MAX);
   const sum = (field: 'running' | 'waiting'): number => scanned.reduce((total, [, bucket]) => total + bucket[field], 0);
   scanned.sort(([, a], [, b]) => b.waiting - a.waiting || b.running - a.running || b.spent - a.spent);
   return {

@@ -3,8 +3,9 @@ import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal'
 import { known } from '../members/chain.js';
 import type { QueueCommands } from '../queues/machine/queue-machine.js';
 import type { QueueState, StoredTask } from '../queues/machine/state.js';
-import { firstOf, idOf } from '../queues/machine/tasks.js';
+import { idOf } from '../queues/machine/tasks.js';
 import { countsOf, oldestAtMs } from '../queues/views.js';
+import { take } from '../take.js';
 import type { Obey } from './orders.js';
 import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from './summary.js';
 
@@ -20,7 +21,7 @@ const SUBMIT_OPTIONS = { timeoutMs: 5_000 };
 export function summarizeQueue(name: string, state: QueueState): Summary {
   const { members, isPaused, bounds, bytes } = state;
   const workers = listOf(members, ([member, { host, pid, slots, runs }]) => ({ member, host, pid, slots, running: runs.size }));
-  const newestOf = (tasks: Map<number, StoredTask>) => firstOf(tasks.values(), SCAN_MAX).slice(-LIST_MAX).reverse();
+  const newestOf = (tasks: Map<number, StoredTask>) => take(tasks.values(), SCAN_MAX).slice(-LIST_MAX).reverse();
   return {
     fields: {
       name: name.slice(0, NAME_LENGTH_MAX),
@@ -54,7 +55,7 @@ export const obeyQueueOrder: Obey<QueueState, QueueCommands> = async (opened, { 
   }
   checkOneOf('the state', state as string, ['failed', 'rejected']);
   checkWhole('the count', count as number, 1, ORDER_TASKS_MAX);
-  const ids = firstOf(opened.state[state as 'failed' | 'rejected'].values(), count as number).map(idOf);
+  const ids = take(opened.state[state as 'failed' | 'rejected'].values(), count as number).map(idOf);
   return (await Promise.all(ids.map(change))).filter(Boolean).length;
 };
 
@@ -62,7 +63,7 @@ export const obeyQueueOrder: Obey<QueueState, QueueCommands> = async (opened, { 
 function longestRuns({ members, running }: QueueState): { task: StoredTask; host: string; pid: number }[] {
   return [...members.values()]
     .flatMap(({ runs, host, pid }) =>
-      firstOf(runs, LIST_MAX).map(([token, { number }]) => ({ token, task: known(running, number), host, pid })),
+      take(runs, LIST_MAX).map(([token, { number }]) => ({ token, task: known(running, number), host, pid })),
     )
     .sort((a, b) => a.token - b.token);
 }

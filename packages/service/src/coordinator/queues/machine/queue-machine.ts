@@ -5,10 +5,11 @@
 import { defineMachine } from '@quorate/machine';
 import type { Leaving } from '../../members/roll.js';
 import type { Failure } from '../../runs/failure.js';
+import { take } from '../../take.js';
 import { dequeue, enqueue, freeKey } from './lines.js';
 import { assign, bury, endRuns, giveBack, noteStarts, onWorkersChanged } from './runs.js';
 import { type Due, emptyQueue, moreOf, type QueueContext, type QueueState, type TaskOptions, type WorkerSettings } from './state.js';
-import { countOf, defer, drop, find, firstOf, forgetIds, idOf, isIdTaken, keepFailed, keepId, STEP_ENTRIES, sizeOf } from './tasks.js';
+import { countOf, defer, drop, find, forgetIds, idOf, isIdTaken, keepFailed, keepId, STEP_ENTRIES, sizeOf } from './tasks.js';
 
 /**
  * A task to add. One without options is only the JSON of its data. Beside `atMs`, the delay counts
@@ -198,7 +199,7 @@ export const queueMachine = defineMachine({
 
     /** Lets the oldest rejected tasks wait again. */
     reoffer(state, count: number, { now, after }: QueueContext) {
-      for (const task of firstOf(state.rejected.values(), Math.min(count, STEP_ENTRIES))) {
+      for (const task of take(state.rejected.values(), Math.min(count, STEP_ENTRIES))) {
         state.rejected.delete(task.number);
         enqueue(state, task, now);
       }

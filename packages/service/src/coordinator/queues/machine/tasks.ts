@@ -1,4 +1,5 @@
 /** The way of a task into a queue and out of it, and the ids by which it is known. */
+import { take } from '../../take.js';
 import { freeKey } from './lines.js';
 import { type QueueContext, type QueueState, type StoredTask, TASK_STATES, type TaskOptions, type TaskState } from './state.js';
 
@@ -69,7 +70,7 @@ export function keepFailed(state: QueueState, task: StoredTask, failedMax: numbe
   task.atMs = now;
   failed.set(task.number, task);
   const excess = Math.max(0, Math.min(failed.size - failedMax, STEP_ENTRIES));
-  for (const oldest of firstOf(failed.values(), excess)) {
+  for (const oldest of take(failed.values(), excess)) {
     failed.delete(oldest.number);
     drop(state, oldest);
   }
@@ -85,7 +86,7 @@ export function keepId({ usedIds }: QueueState, { more }: StoredTask, { now, aft
   usedIds.set(id, now + idLifetimeMs);
   // Finding the first entry of a Map passes over the deleted ones, so many are dropped at once.
   if (usedIds.size < USED_IDS_MAX + STEP_ENTRIES) return false;
-  const oldest = firstOf(usedIds.entries(), STEP_ENTRIES);
+  const oldest = take(usedIds.entries(), STEP_ENTRIES);
   for (const [each] of oldest) usedIds.delete(each);
   return oldest.some(([, untilMs]) => untilMs > now);
 }
@@ -98,10 +99,4 @@ export function forgetIds({ usedIds }: QueueState, { now, after }: QueueContext)
     if (delayMs > 0 || dropped++ === STEP_ENTRIES) return after(delayMs, 'forget', undefined, { key: 'forget' });
     usedIds.delete(id);
   }
-}
-
-export function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
-  const first: Item[] = [];
-  if (count > 0) for (const item of items) if (first.push(item) === count) break;
-  return first;
 }

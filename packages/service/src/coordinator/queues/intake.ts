@@ -1,0 +1,89 @@
+/** Sends the new tasks of a queue to its machine: those of one turn together, and in order. */
+import { RecipeError } from '@quorate/recipes';
+import type { Context } from '../context.js';
+import type { Group } from '../members/group.js';
+import { Batch } from './batch.js';
+import type { Capacity, NewTask, QueueCommands, Verdict } from './machine/queue-machine.js';
+import type { QueueState } from './machine/state.js';
+import { OWN_ID_PREFIX } from './machine/tasks.js';
+
+/** The size of the tasks that share a command. */
+const BATCH_BYTES = 32 * 1024;
+
+export interface AddedTask {
+  /** The id that was given, or one that the queue has chosen. */
+  readonly id: string;
+  /** False if the queue knew the id, and has added nothing. */
+  readonly isNew: boolean;
+}
+
+export interface Addition {
+  readonly task: NewTask;
+  readonly bytes: number;
+  /** The limits of its producer. Tasks share a command only if this is the same object. */
+  readonly capacity: Capacity;
+  resolve(added: AddedTask): void;
+  reject(error: unknown): void;
+}
+
+export class Intake {
+  readonly #group: Group<QueueState, QueueCommands>;
+  readonly #inNextTurn: Context['inNextTurn'];
+  readonly #batch: Batch<Addition>;
+  /** The size of the tasks whose `add` has no outcome yet. */
+  #unsettledBytes = 0;
+
+  constructor({ atEndOfTurn, inNextTurn }: Context, group: Group<QueueState, QueueCommands>) {
+    this.#group = group;
+    this.#inNextTurn = inNextTurn;
+    this.#batch = new Batch(atEndOfTurn, (all) => this.#sendAll(all));
+  }
+
+  /** @throws RecipeError FULL */
+  add(addition: Addition): void {
+    const { bytesMax } = addition.capacity;
+    if (this.#unsettledBytes + addition.bytes > bytesMax) {
+      const fact = `tasks of ${this.#unsettledBytes} bytes are on their way to ${this.#group.site.subject}, and bytesMax is ${bytesMax}`;
+      throw new RecipeError('FULL', `${fact}: await some before the next`);
+    }
+    this.#unsettledBytes += addition.bytes;
+    this.#batch.add(addition);
+  }
+
+  /** Sends the tasks so far, so that a later command comes after them. */
+  flush(): void {
+    this.#batch.flush();
+  }
+
+  #sendAll(all: readonly Addition[]): void {
+    let [from, bytes] = [0, 0];
+    for (const [at, { capacity, bytes: own }] of all.entries()) {
+      bytes += own;
+      const next = all[at + 1];
+      if (next?.capacity === capacity && bytes + next.bytes <= BATCH_BYTES) continue;
+      void this.#send(all.slice(from, at + 1), capacity, bytes);
+      [from, bytes] = [at + 1, 0];
+    }
+  }
+
+  async #send(batch: readonly Addition[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
+    try {
+      const verdicts = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), tasksMax, bytesMax });
+      // Workers go first. Their slots wait for the log, and the producers then work in that time.
+      await new Promise<void>(this.#inNextTurn);
+      for (const [at, addition] of batch.entries()) this.#settle(addition, verdicts[at] as Verdict);
+    } catch (error) {
+      for (const { reject } of batch) reject(error);
+    } finally {
+      this.#unsettledBytes -= bytes;
+    }
+  }
+
+  #settle({ task, capacity, resolve, reject }: Addition, verdict: Verdict): void {
+    const id = typeof task === 'string' ? undefined : task.id;
+    if (typeof verdict === 'number' || verdict === 'KNOWN')
+      return resolve({ id: id ?? OWN_ID_PREFIX + verdict, isNew: verdict !== 'KNOWN' });
+    const fact = `${this.#group.site.subject} has reached its ${verdict} of ${capacity[verdict]}`;
+    reject(new RecipeError('FULL', `${fact}: add workers, remove failed and rejected tasks, or raise that option`));
+  }
+}

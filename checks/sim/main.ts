@@ -17,7 +17,7 @@ const USAGE = `Simulates ensembles under random faults, and checks the servers a
 Simulation:
   --from N          start at seed N instead of 1
   --level zab       the protocol alone, without clients (default: server)
-  --servers N       the number of voters (default: 3 or 5, depending on the seed)
+  --servers N       the number of voters (default: 3 or 5, depending on the seed). A lone one rests
   --clients N       the number of clients
   --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
   --log-disks       run the real store on every simulated disk
@@ -96,7 +96,7 @@ function readOptions(): Options | undefined {
     minutes: minutes === undefined ? undefined : positive('minutes', minutes),
     seed: optionalWhole('seed', values.seed, 0),
     from: whole('from', values.from, 0),
-    servers: optionalWhole('servers', values.servers, 3),
+    servers: optionalWhole('servers', values.servers, 1),
     level,
     jobs: whole('jobs', values.jobs, 1),
     events: optionalWhole('events', values.events, 1),

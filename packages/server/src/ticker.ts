@@ -4,7 +4,7 @@
  */
 import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
 
-/** A rest ends at a multiple of this time. Duties that take seconds need no deadline of their own. */
+/** A rest ends at a multiple of this time. A login or a backup may time out that much later. */
 export const REST_MS = 1_000;
 
 export interface TickerOptions {

@@ -1,6 +1,7 @@
 /** A lone server leaves out its ticks. No session may notice that. */
 import { VirtualClock } from '@quorate/ports';
-import { OpCode, Xid } from '@quorate/protocol/internal';
+import { OPEN_ACL_UNSAFE, OpCode, Xid } from '@quorate/protocol/internal';
+import type { Transport } from '@quorate/zab';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { REST_MS } from '../src/ticker.ts';
@@ -89,3 +90,40 @@ test('a connection without a handshake ends the rest, and is closed on time', ()
   ensemble.run(6 * TICK_MS);
   expect(close).toHaveBeenCalled();
 });
+
+test('an empty container is deleted at the next check, whenever that falls', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 3 * TICK_MS, max: 3 * REST_MS }), (containerCheckIntervalMs) => {
+      const ensemble = new TestEnsemble(1, { containerCheckIntervalMs, maxSessionTimeoutMs: 4 * TIMEOUT_MS }).ready();
+      const client = ensemble.client(ensemble.leader, { timeOut: 4 * TIMEOUT_MS });
+      client.send({ type: OpCode.createContainer, path: '/box', data: new Uint8Array(), acl: OPEN_ACL_UNSAFE, flags: 4 });
+      client.create('/box/item');
+      client.delete('/box/item');
+      ensemble.settle();
+      expect(ensemble.leader.tree.find('/box')).toBeDefined();
+      ensemble.run(containerCheckIntervalMs + TICK_MS);
+      expect(ensemble.leader.tree.find('/box')).toBeUndefined();
+    }),
+  );
+});
+
+test.each([
+  ['a learner connects', ({ network }: TestEnsemble) => void stranger(network).open(1, { onMessage() {}, onClose() {} })],
+  ['its members may change', ({ leader }: TestEnsemble) => leader.recordConfig()],
+])('the heartbeat of a lone leader resumes when %s', (_, change) => {
+  const ensemble = lone();
+  ensemble.run(REST_MS);
+  let beats = 0;
+  ensemble.onEffect = (_sid, effect) => void (beats += Number(effect.type === 'setTimer' && effect.name === 'tick'));
+  ensemble.run(REST_MS);
+  expect(beats).toBe(0);
+  change(ensemble);
+  ensemble.run(2 * TICK_MS);
+  expect(beats).toBeGreaterThan(2);
+});
+
+function stranger(network: TestEnsemble['network']): Transport {
+  const transport = network.transport(2);
+  transport.start({ onNotification() {}, onChannel: () => ({ onMessage() {}, onClose() {} }) });
+  return transport;
+}

@@ -31,8 +31,10 @@ export class ServerMachine implements Machine {
   readonly #sometimes: Sometimes;
   #ends: Set<ServerEnd> = new Set();
   #serves = false;
-  /** The time of the last tick since the server's status changed. */
+  /** The time of the last tick since the status changed; undefined if a lone leader rests. */
   #lastTickMs: number | undefined;
+  /** True from a tick until the timer of the next one is set. */
+  #hasTicked = false;
 
   constructor(context: MachineContext, wire: ClientWire, sometimes: Sometimes) {
     const { knobs, sid, config, transport, storage, process, onInput, onEffect, onFailure } = context;
@@ -51,6 +53,7 @@ export class ServerMachine implements Machine {
       },
       onEffect: (effect) => {
         if (effect.type === 'heartbeatReceived') this.#wire.checker.onToldOf(sid, effect.payload);
+        if (effect.type === 'setTimer' && effect.name === 'tick') this.#onTickSet();
         onEffect(effect);
       },
       onStatus: () => this.#onStatus(),
@@ -142,12 +145,19 @@ export class ServerMachine implements Machine {
     if (this.#serves && this.status.state === 'LOOKING') this.#wire.hold(this.sid);
     this.#serves = this.status.serving;
     this.#lastTickMs = undefined;
+    this.#hasTicked = false;
+  }
+
+  #onTickSet(): void {
+    if (this.#hasTicked) this.#lastTickMs = this.#context.process.now();
+    this.#hasTicked = false;
   }
 
   #onInput(input: Input): void {
     if (input.type === 'timer' && input.name === 'tick') {
       this.#noticeStall();
-      this.#lastTickMs = this.#context.process.now();
+      this.#lastTickMs = undefined;
+      this.#hasTicked = true;
     } else if (input.type === 'propose') {
       this.#noticeStall();
       for (const payload of input.payloads) this.#onProposed(payload);

@@ -14,7 +14,7 @@ const RE_EXPORT = /^export (?:\*|\{([^}]*)\}) from '([^']+)';/gm;
 
 /**
  * Makes each import from another package name the file that defines the value. esbuild assigns a
- * file to every entry point that reaches it. Through an `index.ts`, `quorate/service` would reach,
+ * file to every entry point that reaches it. Through the indexes, `quorate/service` would reach,
  * and so load, all of the server.
  * @type {import('esbuild').Plugin}
  */

@@ -6,6 +6,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { sources } from '../../scripts/declarations.mjs';
+import { directImports } from '../../scripts/direct-imports.mjs';
 import { embedThread, sharedThread } from '../../scripts/embed-thread.mjs';
 import { noticesOf } from '../../scripts/notices.mjs';
 
@@ -18,6 +20,29 @@ test("the server's thread has no copy of a package that is installed with Quorat
   const loaded = Object.values(outputs).flatMap(({ imports }) => imports.map(({ path }) => path).filter((path) => !isBuiltin(path)));
   // A thread in a bundle must borrow each library that it uses. It never reads key stores.
   expect(loaded.sort()).toEqual(['jks-js', 'node-forge', 'prom-client', 'ws']);
+});
+
+test('a guest of file: loads nothing of a server', async () => {
+  const { metafile } = await build({
+    absWorkingDir: fileURLToPath(new URL('../..', import.meta.url)),
+    entryPoints: ['service', 'node'].map((name) => `packages/${name}/src/index.ts`),
+    ...{ bundle: true, splitting: true, format: 'esm', platform: 'node', outdir: 'dist', write: false, metafile: true },
+    alias: sources,
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
+    plugins: [embedThread, directImports],
+  });
+  const outputs = Object.entries(metafile.outputs);
+  const loaded = new Set(
+    outputs.filter(([, { entryPoint = '' }]) => /service\/src\/(?:index|places\/machine-place)\.ts$/.test(entryPoint)),
+  );
+  expect(loaded.size).toBe(2);
+  for (const [, { imports }] of loaded)
+    for (const output of outputs)
+      if (imports.some(({ path, kind }) => path === output[0] && kind === 'import-statement')) loaded.add(output);
+  const files = [...loaded].flatMap(([, { inputs }]) => Object.keys(inputs));
+  expect(files.filter((file) => /^packages\/(?:log|tree|dashboard)\/|\/(?:peer|server|thread-code|tcp-connector)\.ts$/.test(file))).toEqual(
+    [],
+  );
 });
 
 describe('the notices of a build', () => {

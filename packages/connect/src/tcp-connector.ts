@@ -5,7 +5,7 @@
  * Host names and SRV records are resolved again for every connection, and their servers are tried
  * in turn.
  */
-import { connect as connectSocket, isIP, type Socket } from 'node:net';
+import { connect as connectSocket, isIP } from 'node:net';
 import { type ConnectionOptions, connect as connectTls, createSecureContext } from 'node:tls';
 import {
   type CallOptions,

@@ -21,7 +21,7 @@ const IDLE_WARMUP_FACTOR = 3;
 
 const MB = 1e6;
 
-interface Program extends Entrant, Pick<Installation, 'program'>, Partial<Pick<Installation, 'sizes'>> {}
+interface Program extends Entrant, Pick<Installation, 'program'>, Partial<Omit<Installation, 'program'>> {}
 
 interface Times {
   readonly hostMs: number;
@@ -44,9 +44,14 @@ export async function compareWeight(options: ContestOptions): Promise<Contest['r
   contest.printHead('what a coordinator costs its process');
   await compareTimes(contest, empty);
   await compareIdleness(contest, empty, services);
-  const sizes = new Map(services.map((service) => [service, [service.sizes ?? []]]));
-  contest.printRow('the installed package', ' MB', sizes, (files) => files.reduce((sum, size) => sum + size, 0) / MB);
-  contest.printRow('its files', '', sizes, (files) => files.length);
+  for (const [title, key] of [
+    ['the installed package', 'sizes'],
+    ['the same with its dependencies', 'allSizes'],
+  ] as const) {
+    const sizes = new Map(services.map((service) => [service, [service[key] ?? []]]));
+    contest.printRow(title, ' MB', sizes, (files) => files.reduce((sum, size) => sum + size, 0) / MB);
+    contest.printRow(`${title}: files`, '', sizes, (files) => files.length);
+  }
   return contest.rows;
 }
 

@@ -1,6 +1,6 @@
 /** The package as a user installs it. A bundle would hide what its files cost to load. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { built, temporaryFolder } from '../builds.js';
 
@@ -38,6 +38,8 @@ export interface Installation {
   readonly program: string;
   /** The sizes of the files of the package `quorate`, without its dependencies. */
   readonly sizes: readonly number[];
+  /** The same with its dependencies. */
+  readonly allSizes: readonly number[];
 }
 
 /** Returns the path of a program that only answers. */
@@ -57,7 +59,10 @@ export function install(commit?: string): Installation {
   run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', commit === undefined ? tarball : `git+file://${ROOT}#${commit}`);
   const program = join(folder, 'service.mjs');
   writeFileSync(program, SERVICE + USAGE);
-  const home = join(folder, 'node_modules/quorate');
-  const entries = readdirSync(home, { recursive: true, encoding: 'utf8' }).map((name) => statSync(join(home, name)));
-  return { program, sizes: entries.filter((entry) => entry.isFile()).map(({ size }) => size) };
+  return { program, sizes: sizesIn(join(folder, 'node_modules/quorate')), allSizes: sizesIn(join(folder, 'node_modules')) };
+}
+
+function sizesIn(folder: string): number[] {
+  const entries = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => lstatSync(join(folder, name)));
+  return entries.filter((entry) => entry.isFile()).map(({ size }) => size);
 }

@@ -10,15 +10,19 @@ import { SocketDirectory, type SocketOptions } from './socket-directory.js';
 const REDIAL_MS = 5;
 const DIALS_MAX = 200;
 
+/** One in this many dials is made while no server is known to run. Many would slow its start. */
+const BLIND_DIAL_EVERY = 20;
+
 /** @param outlook returns what this process knows of the server, if it follows its reports. */
 export function localConnector(directory: string, outlook?: () => Outlook, options?: SocketOptions): Connector {
-  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler, options), outlook };
+  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler, options, outlook), outlook };
 }
 
 /** A connection that waits briefly for a server that is starting. */
 class PatientConnection implements Connection {
   readonly #directory: string;
   readonly #options: SocketOptions | undefined;
+  readonly #outlook: (() => Outlook) | undefined;
   readonly #handler: ConnectionHandler;
   #connection: Connection | undefined;
   /** The directory, while a dial is under way. Deno hands its path to the system only later. */
@@ -26,9 +30,10 @@ class PatientConnection implements Connection {
   #timer: Timer | undefined;
   #dialsLeft = DIALS_MAX;
 
-  constructor(directory: string, handler: ConnectionHandler, options: SocketOptions | undefined) {
+  constructor(directory: string, handler: ConnectionHandler, options: SocketOptions | undefined, outlook?: () => Outlook) {
     this.#directory = directory;
     this.#options = options;
+    this.#outlook = outlook;
     this.#handler = handler;
     this.#dial();
   }
@@ -49,6 +54,12 @@ class PatientConnection implements Connection {
     this.#sockets?.close();
   }
 
+  #redial(): void {
+    if (this.#dialsLeft % BLIND_DIAL_EVERY === 0 || this.#outlook?.().isRunning !== false) return this.#dial();
+    this.#dialsLeft--;
+    this.#timer = realClock.setTimer(REDIAL_MS, () => this.#redial());
+  }
+
   #dial(): void {
     try {
       const sockets = new SocketDirectory(this.#directory, this.#options);
@@ -62,7 +73,7 @@ class PatientConnection implements Connection {
         onMessage: (message) => this.#handler.onMessage(message),
         onClose: (reason) => {
           sockets.close();
-          if (this.#dialsLeft-- > 0) this.#timer = realClock.setTimer(REDIAL_MS, () => this.#dial());
+          if (this.#dialsLeft-- > 0) this.#timer = realClock.setTimer(REDIAL_MS, () => this.#redial());
           // Without a reason, the client would suspect a limit that this socket does not have.
           else this.#handler.onClose(reason ?? new Error(`the server in ${this.#directory} has closed the connection`));
         },

@@ -34,7 +34,7 @@ export interface Report extends Status {
   /** The kind of server. A process that would run another kind must not share the directory. */
   readonly purpose: string;
   /**
-   * The number of guests that have come before this one. It is missing if this guest needs a thread:
+   * The number of guests that came before this one. It is missing if this guest needs a thread:
    * the host is a member, is closing, or runs 0.3.0, which does not notice that a guest has ended.
    */
   readonly rank?: number | undefined;

@@ -7,11 +7,11 @@ import { realClock } from '@quorate/ports';
 import { followHost } from './follow-host.js';
 import { FILE_PURPOSE, HostView, type HostViewOptions, STARTING } from './host-view.js';
 
-/** The time that a thread usually needs to take the lock. */
-const HEAD_START_MS = 250;
+/** The time in which a thread takes the lock, even on a busy machine. */
+const HEAD_START_MS = 500;
 
 /** The time between two looks for the next host. */
-const LOOK_MS = 25;
+const LOOK_MS = 50;
 
 /**
  * Returns how long a guest leaves the take-over to those before it. Threads that start together

@@ -37,6 +37,7 @@ export class ServerThread {
   readonly #options: ServerThreadOptions;
   #status: Status = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
+  #code: string | undefined;
   #worker: Worker | undefined;
   #timer: Timer | undefined;
   #lookout: AbortController | undefined;
@@ -96,18 +97,23 @@ export class ServerThread {
     const { directory, log } = this.#options;
     if (!this.#isKept) {
       this.#lookout = new AbortController();
-      this.#timer = realClock.setTimer(PRELOAD_AFTER_MS, () => void loadCode().catch(() => {}));
+      this.#timer = realClock.setTimer(PRELOAD_AFTER_MS, () => void this.#loadCode().catch(() => {}));
       const onSilence = (problem: string): void => log.error({ directory }, problem);
       await lookOut(directory, { onStatus: (status) => this.#onStatus(status), onSilence }, this.#lookout.signal);
       this.#timer.cancel();
     }
     if (this.#closed !== undefined) return;
     try {
-      const code = await loadCode();
+      const code = await this.#loadCode();
       if (this.#closed === undefined) this.#start(code);
     } catch (error) {
       this.#onExit(error as Error);
     }
+  }
+
+  async #loadCode(): Promise<string> {
+    this.#code ??= (await import('./thread-code.js')).code;
+    return this.#code;
   }
 
   #start(code: string): void {
@@ -183,8 +189,4 @@ export class ServerThread {
     this.#options.log.error({ err, directory: this.#options.directory }, `${this.problem}; it is started again`);
     this.#timer = realClock.setTimer(RESTART_PAUSE_MS, () => void this.#run());
   }
-}
-
-async function loadCode(): Promise<string> {
-  return (await import('./thread-code.js')).code;
 }

@@ -186,7 +186,7 @@ test('a later guest takes over if those before it do not', async () => {
 });
 
 test('each wave of guests is twice as large as the last', () => {
-  expect([0, 1, 2, 3, 4, 7, 8].map(patienceMs)).toEqual([0, 250, 500, 500, 750, 750, 1_000]);
+  expect([0, 1, 2, 3, 4, 7, 8].map(patienceMs)).toEqual([0, 500, 1_000, 1_000, 1_500, 1_500, 2_000]);
 });
 
 test('a silent host is a problem until it reports again', () => {

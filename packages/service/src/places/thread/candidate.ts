@@ -122,7 +122,7 @@ export class Candidate {
     let reports: OwnSocket | undefined;
     let end: ((error?: Error) => void) | undefined;
     let timer: NodeJS.Timeout | undefined;
-    /** The guests behind the first, at the close. The first starts its thread while this one serves. */
+    /** The guests behind the first, at the close. The first starts its thread meanwhile. */
     let waiting: ReadonlySet<Socket> | undefined;
     const rankOf = (socket: Socket, index: number): number | undefined => {
       if (purpose !== FILE_PURPOSE) return undefined;

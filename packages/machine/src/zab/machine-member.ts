@@ -23,6 +23,11 @@ export interface MemberStatus extends MachineStatus {
 /**
  * A replica that is itself a member of a Zab ensemble, on any `Transport`, `Storage` and `Clock`.
  * It starts when it is constructed. With a virtual clock and a seeded `random` it is deterministic.
+ *
+ * @example
+ * const voters = [1, 2, 3];
+ * const member = new MachineMember(counter, { sid: 1, voters, clock, transport, storage });
+ * await member.submit('add', 5);
  */
 export class MachineMember<State = unknown, C = unknown> extends MachineReplica<State, C> {
   readonly #log: ZabLog;

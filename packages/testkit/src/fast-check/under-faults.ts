@@ -16,6 +16,13 @@ type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
  * @returns the last run.
  * @throws ViolationError with the shrunk run as code; TypeError for invalid arguments; Error if
  * each call of a machine's command threw a TypeError or a ReferenceError.
+ *
+ * @example
+ * await underFaults(faultSchedules(), {
+ *   machine: counter,
+ *   commands: { add: fc.nat(50) },
+ *   invariant: ({ count }) => count >= 0,
+ * });
  */
 export function underFaults<State, C>(schedules: Schedules, options: MachineFaultOptions<State, C>): Promise<MachineRun>;
 export function underFaults(schedules: Schedules, options: FaultOptions): Promise<FaultRun>;
@@ -35,6 +42,12 @@ export async function underFaults(schedules: Schedules, options: FaultOptions | 
  * Runs exactly this schedule, once, in virtual time.
  *
  * @throws ViolationError if a rule is violated; TypeError for invalid arguments.
+ *
+ * @example
+ * await replay([{ atMs: 100, type: 'crash', server: 'leader', forMs: 2_000 }], {
+ *   machine: counter,
+ *   calls: [{ atMs: 90, replica: 1, command: 'add', args: 5 }],
+ * });
  */
 export function replay<State, C>(schedule: FaultSchedule, options: MachineFaultOptions<State, C>): Promise<MachineRun>;
 export function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun>;

@@ -65,6 +65,12 @@ export interface VirtualReplicas<State = unknown, C = unknown> extends TestRepli
  * Starts the replicas of a machine in memory and in real time, and resolves when all are ready.
  *
  * @throws TypeError if the machine or an option is invalid.
+ *
+ * @example
+ * await using group = await testReplicas(counter);
+ * await group.replica(1).submit('add', 5);
+ * group.crash(1);
+ * console.log(await group.replica(2).read((state) => state.count)); // 5
  */
 export async function testReplicas<State, C>(
   machine: Machine<State, C>,
@@ -76,8 +82,13 @@ export async function testReplicas<State, C>(
 }
 
 /**
- * Does the same in virtual time. Calls that need no time can simply be awaited. Elections and
- * timeouts happen during `advance` and `settle`.
+ * Starts the replicas of a machine in memory and in virtual time. Calls that need no time can
+ * simply be awaited. Elections and timeouts happen during `advance` and `settle`.
+ *
+ * @example
+ * await using group = await virtualReplicas(boxOffice);
+ * await group.replica(1).submit('hold', { seat: 'A1', buyer: 'ann', seconds: 600 });
+ * await group.advance(601_000); // The timer of the hold fires.
  */
 export async function virtualReplicas<State, C>(
   machine: Machine<State, C>,

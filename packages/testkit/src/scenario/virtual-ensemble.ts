@@ -38,6 +38,13 @@ const TIMING = { tickTimeMs: 2_000, syncLimit: 5 };
  * reconnections and timeouts happen during `advance` and `settle`.
  *
  * @param options as for `Ensemble.start`, but `tickTimeMs` is 2,000 and `syncLimit` 5 if absent.
+ *
+ * @example
+ * const ensemble = await virtualEnsemble();
+ * const hold = await new Lock(await ensemble.connect(), '/lock').acquire();
+ * await ensemble.advance(600_000);
+ * console.log(hold.signal.aborted); // false
+ * await ensemble.close();
  */
 export async function virtualEnsemble(options: VirtualEnsembleOptions = {}): Promise<VirtualEnsemble> {
   if ('clock' in options) throw new TypeError('a virtual ensemble has its own clock: pass yours to Ensemble.start instead');

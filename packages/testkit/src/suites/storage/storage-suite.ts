@@ -31,7 +31,12 @@ export interface StorageSuiteOptions extends Omit<SuiteOptions<StorageSuiteWorld
   readonly onDisk?: StorageOnDisk;
 }
 
-/** Registers the tests that every `Storage` must pass: docs/testing/your-own-storage.md. */
+/**
+ * Registers the tests that every `Storage` must pass: docs/testing/your-own-storage.md.
+ *
+ * @example
+ * storageSuite({ describe, test, onDisk: ({ disk, clock }) => new LogStorage({ disk, clock }) });
+ */
 export function storageSuite(options: StorageSuiteOptions): void {
   const { onDisk, world = onDisk && (() => memoryWorld(onDisk)) } = options;
   if (world === undefined) throw new TypeError('the Storage suite needs "world" or "onDisk", a function that creates the store');

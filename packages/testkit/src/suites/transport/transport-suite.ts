@@ -34,7 +34,19 @@ export type TransportSuiteOptions = SuiteOptions<TransportSuiteWorld>;
 
 export type TransportClause = ContractClause<TransportSuiteWorld>;
 
-/** Registers the tests that every `Transport` must pass: docs/testing/your-own-transport.md. */
+/**
+ * Registers the tests that every `Transport` must pass: docs/testing/your-own-transport.md.
+ *
+ * @example
+ * transportSuite({
+ *   describe,
+ *   test,
+ *   world() {
+ *     const network = new MemoryNetwork({ clock: realClock });
+ *     return { transport: (sid) => network.transport(sid) };
+ *   },
+ * });
+ */
 export function transportSuite(options: TransportSuiteOptions): void {
   registerSuite('Transport', transportContract, options);
 }

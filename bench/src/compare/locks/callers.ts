@@ -26,7 +26,7 @@ export async function runCallers(open: Open): Promise<void> {
   }
 }
 
-/** Gives each client an equal share of the time, because a leader answers sooner than a follower. */
+/** Gives each client its share of the time, because a leader answers sooner than a follower. */
 async function measure(clients: readonly WithLock[], order: LockOrder): Promise<Cycles> {
   const beganAtMs = performance.now();
   let count = 0;

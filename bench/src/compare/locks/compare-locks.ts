@@ -85,7 +85,7 @@ async function printTables(
   for (const [title, results] of measured) contest.printRow(title, ' µs', results, ({ cpuUs }) => cpuUs);
 }
 
-/** Returns false if callers compete, and the entrant cannot make them wait or has only one client. */
+/** Returns false if callers compete, and the entrant cannot wait or has only one client. */
 function isAble({ library, servers }: LockEntrant, { callers, names, isSpread }: LockLoad): boolean {
   if (isSpread && servers === undefined) return false;
   return !IMPATIENT.includes(library) || callers === 1 || names === 'new';

@@ -2,7 +2,7 @@
 
 /** The first message. The process answers when it is connected. */
 export interface Opening {
-  /** The ports of the servers; none for locks among the processes of one machine. */
+  /** The ports of the servers, the leader first; none for the locks of one machine. */
   readonly ports: readonly number[];
   /** An empty folder. */
   readonly folder: string;

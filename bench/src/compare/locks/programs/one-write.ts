@@ -2,8 +2,8 @@
 import { connect } from '@quorate/node';
 import { runCallers } from '../callers.js';
 
-await runCallers(async ({ ports }, index) => {
-  const client = await connect(`127.0.0.1:${ports[index]}`);
+await runCallers(async ({ ports: [leader] }) => {
+  const client = await connect(`127.0.0.1:${leader}`);
   await client.ensurePath('/one-write');
   return (_name, task) => client.setData('/one-write', '').then(task);
 });

@@ -133,6 +133,42 @@ test.each(['one name', 'new names'])('a loop makes one write for each cycle with
   expect(await world.children('/quorate/locks')).toEqual([]);
 });
 
+test('loops of two instances take turns with two writes for each cycle, and leave nothing', async () => {
+  const world = await World.start();
+  const members = [
+    await world.join({ client: { connector: distant(world) } }),
+    await world.join({ client: { connector: distant(world) } }),
+  ];
+  const grants: { readonly member: Member; readonly token: number }[] = [];
+  const loop = async (member: Member): Promise<void> => {
+    for (let cycle = 0; cycle < 30; cycle++)
+      await member.coordinator.locks.request('x', ({ fencingToken: token }) => grants.push({ member, token }));
+  };
+  await world.settled(Promise.all(members.map(loop)));
+  const [before, steady] = [grants.slice(30, 50), grants.slice(31, 51)];
+  expect(steady.map(({ token }) => token)).toEqual(before.map(({ token }) => token + 2));
+  expect(steady.every(({ member }, index) => member !== before[index]?.member)).toBe(true);
+  await world.pass(100);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test('a loop that has competed removes the directory if it is the last to leave', async () => {
+  const world = await World.start();
+  const [a, b] = [await world.join(), await world.join()];
+  const reader = hold(b, 'x', { mode: 'shared' });
+  await world.pass(1);
+  const loop = async (): Promise<void> => {
+    for (let cycle = 0; cycle < 20; cycle++) await a.coordinator.locks.request('x', { mode: 'shared' }, () => {});
+    await a.coordinator.locks.request('x', { mode: 'shared' }, () => {
+      reader.release();
+      return world.sleep(5);
+    });
+  };
+  await world.settled(loop());
+  await world.pass(1);
+  expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
 test('a release needs no second attempt if another instance has begun to wait', async () => {
   const world = await World.start();
   const [a, b] = [await world.join({ client: { connector: distant(world) } }), await world.join()];

@@ -5,6 +5,8 @@
  * A claim creates a directory together with its first entry. If that succeeds, the entry is alone
  * in its line, so it holds the lock without a listing. A departure deletes both. If a multi fails,
  * each of its parts takes the ordinary way, which also reports any error.
+ *
+ * A loop that competes with other instances gets less: its release travels with its next entry.
  */
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { NO_ZXID, type Zxid } from '@quorate/protocol';
@@ -38,6 +40,8 @@ export class Batch {
   readonly #needsSending: () => void;
   #claims: Part[] = [];
   #departures: Departure[] = [];
+  /** The departures from lines with other instances, by their directories. */
+  readonly #contended = new Map<string, Departure>();
   #claimCount = 0;
 
   /** @param needsSending asks for a call of `send` at the end of the turn. */
@@ -64,11 +68,19 @@ export class Batch {
     });
   }
 
-  /** Deletes the last entry of this instance, and the directory if no other entry has come. */
-  depart(directory: Directory, entry: OwnEntry, inContext: InContext): void {
+  /** Deletes the last entry of this instance, and the directory if it has no other entry. */
+  depart(directory: Directory, entry: OwnEntry, inContext: InContext, isContended: boolean): void {
     directory.beginLeaving(entry);
-    this.#departures.push({ directory, entry, inContext });
+    if (isContended) this.#contended.set(directory.path, { directory, entry, inContext });
+    else this.#departures.push({ directory, entry, inContext });
     this.#needsSending();
+  }
+
+  /** Sends a contended departure now, but keeps its directory. Returns false if there is none. */
+  leaveEntry(path: string): boolean {
+    const departure = this.#contended.get(path);
+    departure?.inContext(() => departure.directory.leave(departure.entry));
+    return this.#contended.delete(path);
   }
 
   /**
@@ -78,6 +90,10 @@ export class Batch {
    * are deleted by multis of their own, which a newcomer in a directory cannot make fail.
    */
   send(client: Client, mayBlock: boolean): void {
+    for (const [path, { directory, entry }] of this.#contended) {
+      this.leaveEntry(path);
+      directory.remove(entry.client);
+    }
     const first: Part[] = [];
     const second: Part[] = [];
     for (const departure of this.#departures) {

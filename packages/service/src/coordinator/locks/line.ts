@@ -126,19 +126,24 @@ export class Line {
     if (this.waiting.size <= WAITING_ENTRIES_MAX) this.poke();
   }
 
-  /** Takes a request out, whether it waits or holds. Nobody has to wait for the servers. */
-  remove(request: Request): void {
+  /**
+   * Takes a request out, whether it waits or holds. Nobody has to wait for the servers. Returns
+   * true if its entry is left to the batch.
+   */
+  remove(request: Request): boolean {
     const holder = this.#holders.get(request);
     holder?.settling?.cancel();
-    if (!this.#holders.delete(request) && !this.waiting.delete(request)) return;
-    if (holder?.settling !== undefined && this.#isEmpty && !this.isContended) {
-      this.#owner.batch.depart(this.#directory, holder.entry, request.inContext);
-      return this.#end();
+    if (!this.#holders.delete(request) && !this.waiting.delete(request)) return false;
+    if (holder?.settling !== undefined && this.#isEmpty && (!this.isContended || this.#owner.history.isInLoop)) {
+      this.#owner.batch.depart(this.#directory, holder.entry, request.inContext, this.isContended);
+      this.#end();
+      return true;
     }
     this.#leave(request);
     this.#handOver();
     if (this.waiting.size > 0) this.poke();
     else this.#endIfEmpty();
+    return false;
   }
 
   failWaiting(error: unknown): void {
@@ -209,7 +214,8 @@ export class Line {
     const inContext = (newcomers[0] ?? front[0])?.inContext ?? ((call) => call());
     const calls: Promise<void>[] = [];
     const hasNoEntries = newcomers.length === front.length && ![...this.#holders.values()].some(({ entry }) => entry.client === client);
-    if (hasNoEntries && newcomers.length > 0) calls.push(inContext(() => this.#directory.make(client)));
+    const hasJustLeft = this.#owner.batch.leaveEntry(this.#directory.path);
+    if (hasNoEntries && !hasJustLeft && newcomers.length > 0) calls.push(inContext(() => this.#directory.make(client)));
     for (const request of newcomers) calls.push(request.inContext(() => this.#enter(client, request)));
     const listing = inContext(() => this.#directory.list(client));
     // The round lasts until each entry is known, also if another call has failed.

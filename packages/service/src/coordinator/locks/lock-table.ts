@@ -28,7 +28,7 @@ export interface Grant {
   readonly fencingToken: number;
   /**
    * Aborts the task's signal, and then gives the lock back. Returns false if the release may leave
-   * this process with the next request, because no other instance is known to wait.
+   * this process with the next request.
    */
   release(): boolean;
 }
@@ -146,8 +146,7 @@ export class LockTable {
       assert(this.#held > 0, 'a lock that is released was counted as held');
       this.#held--;
       task.end();
-      line.remove(request);
-      return line.isContended;
+      return !line.remove(request) && line.isContended;
     };
     this.#held++;
     return { task, fencingToken: this.#context.tokens.of(entry.client, entry.czxid), release };

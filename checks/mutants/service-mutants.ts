@@ -2,6 +2,7 @@
 import type { Mutant } from '../harness/mutant.ts';
 
 const RELEASED = 'Quorate 0.3.0';
+const NO_SEARCH = 'simulated clients do not look for the leader';
 
 export const SERVICE_MUTANTS: readonly Mutant[] = [
   {
@@ -219,5 +220,71 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     level: 'recipe service',
     edits: [{ file: 'packages/service/src/coordinator/locks/entries.ts', find: 'Math.max(1, exclusive)', replace: 'exclusive + 1' }],
     test: { file: 'packages/service/test/locks.test.ts', name: 'grants in the order of the requests' },
+  },
+  {
+    id: 'contended-directory-stays',
+    title: 'a loop that has competed leaves its directory behind',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [
+      {
+        file: 'packages/service/src/coordinator/locks/batch.ts',
+        find: '      directory.remove(entry.client);',
+        replace: '      void [directory, entry];',
+      },
+    ],
+    test: { file: 'packages/service/test/locks.test.ts', name: 'a loop that has competed removes the directory' },
+    survives: 'the servers sweep an empty directory away',
+  },
+  {
+    id: 'frozen-leader-kept',
+    title: 'a client waits for a frozen leader until its lease is over',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/client/src/connection/leader-seeker.ts', find: 'else this.#options.leave();', replace: '' }],
+    test: { file: 'packages/quorate/test/leader-seeker.test.ts', name: 'leaves a frozen leader within its lease' },
+    survives: NO_SEARCH,
+  },
+  {
+    id: 'frozen-leader-redialled',
+    title: 'a client that leaves a frozen leader dials it again first',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/client/src/machine/client-machine.ts', find: 'this.#rotation.postpone(server);', replace: '' }],
+    test: { file: 'packages/quorate/test/leader-seeker.test.ts', name: 'leaves a frozen leader within its lease' },
+    survives: NO_SEARCH,
+  },
+  {
+    id: 'leader-sought-again',
+    title: 'a client returns to a leader that has failed it',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/client/src/connection/leader-seeker.ts', find: '      this.#epoch = epoch;', replace: '' }],
+    test: { file: 'packages/quorate/test/leader-seeker.test.ts', name: 'moves to the leader of each epoch' },
+    survives: NO_SEARCH,
+  },
+  {
+    id: 'deposed-leader-preferred',
+    title: 'a client moves to the leader of an earlier epoch',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [{ file: 'packages/service/src/places/find-leader.ts', find: 'as Zxid) >= epoch', replace: 'as Zxid) >= Math.min(0, epoch)' }],
+    test: { file: 'packages/service/test/places/servers.test.ts', name: 'no search takes a follower' },
+    survives: NO_SEARCH,
+  },
+  {
+    id: 'moved-directory-grants',
+    title: 'a write that gets no flush does not check its directory',
+    origin: 'this code',
+    level: 'recipe service',
+    edits: [
+      {
+        file: 'packages/node/src/store/directory-guard.ts',
+        find: 'TRUST_MS ? this.checkEntries() :',
+        replace: 'TRUST_MS ? this.#tampering :',
+      },
+    ],
+    test: { file: 'packages/service/test/places/flushes.test.ts', name: 'grants no lock once its directory has moved' },
+    survives: 'simulated stores have no directory',
   },
 ];

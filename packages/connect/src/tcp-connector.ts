@@ -104,6 +104,7 @@ export async function connect(
 export async function connectBy(connector: Connector, options: Omit<ClientOptions, 'connector'> & CallOptions): Promise<Client> {
   if (!isTcpConnector(connector)) return Client.connect({ ...options, connector });
   const { signal } = options;
+  const { places, chroot, sasl, findLeader } = connector;
   if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');
   const givingUp = new AbortController();
   // `AbortSignal.any` holds its sources weakly, so Node could collect a timeout before it fires.
@@ -115,7 +116,10 @@ export async function connectBy(connector: Connector, options: Omit<ClientOption
       ...options,
       // The signal below is our own, so it must not switch off the default timeout.
       connectTimeoutMs: options.connectTimeoutMs ?? (signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
-      connector: connectorTo({ ...connector.places, chroot: connector.chroot, sasl: connector.sasl }, (error) => givingUp.abort(error)),
+      connector: Object.assign(
+        connectorTo({ ...places, chroot, sasl }, (error) => givingUp.abort(error)),
+        { findLeader },
+      ),
       signal: givingUp.signal,
     });
   } finally {

@@ -75,6 +75,11 @@ export interface Connector {
    * is called. Without this method, clients read `/zookeeper/config`.
    */
   subscribeToConfig?: ((listener: (config: EnsembleConfig) => void) => () => void) | undefined;
+  /**
+   * @internal Reports the index of a leader of this epoch or a later one, if it finds one. Clients
+   * then move there, and take their `firstServer` for the leader.
+   */
+  readonly findLeader?: ((epoch: number, done: (leader: number | undefined) => void) => void) | undefined;
   /** @internal The clock of heartbeats and leases, if the servers' time can stand still. */
   readonly heartbeatClock?: Clock | undefined;
   /** @internal Returns what this process knows of the server without a connection. */

@@ -65,7 +65,8 @@ export class ServerRotation {
   /** Replaces the servers. */
   update({ preferred, fallback, current }: ServerLists): void {
     const others = fallback.filter((server) => !preferred.includes(server));
-    this.#order = shuffled(this.#random, preferred).sort((a, b) => Number(a === current) - Number(b === current));
+    this.#order = shuffled(this.#random, preferred);
+    if (current !== undefined) this.postpone(current);
     this.#fallback = shuffled(this.#random, others);
   }
 
@@ -77,6 +78,11 @@ export class ServerRotation {
     this.#first = undefined;
     if (server === queue[0]) queue.push(queue.shift() as number);
     return server;
+  }
+
+  /** Makes a server the last of the next round. */
+  postpone(server: number): void {
+    this.#order.sort((a, b) => Number(a === server) - Number(b === server));
   }
 
   /** Notes that a server has accepted the session. The next attempt begins a round. */

@@ -44,6 +44,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
     sasl: connector.sasl,
     heartbeatClock: connector.heartbeatClock,
     outlook: connector.outlook,
+    findLeader: connector.findLeader,
     indexOfMember: connector.indexOfMember?.bind(connector),
     subscribeToConfig: connector.subscribeToConfig?.bind(connector),
     connect(index: number, handler: ConnectionHandler): Connection {

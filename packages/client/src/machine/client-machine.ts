@@ -38,6 +38,7 @@ import { callListener } from '../call-listener.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 import { EnsembleTracker } from '../connection/ensemble-tracker.js';
 import { deepestReason, expiredError, refusedError } from '../connection/failure-reasons.js';
+import { LeaderSeeker } from '../connection/leader-seeker.js';
 import { type Found, ReadWriteSearch } from '../connection/read-write-search.js';
 import { ServerMove } from '../connection/server-move.js';
 import { ServerRotation } from '../connection/server-rotation.js';
@@ -72,6 +73,8 @@ export class ClientMachine {
   readonly #search: ReadWriteSearch;
   /** Undefined unless the client follows its ensemble. */
   readonly #tracker: EnsembleTracker | undefined;
+  /** Undefined unless the client prefers the leader. */
+  readonly #seeker: LeaderSeeker | undefined;
   readonly #move: ServerMove;
   /** Undefined unless the client audits its ephemerals. */
   readonly #audit: EphemeralAudit | undefined;
@@ -154,6 +157,7 @@ export class ClientMachine {
     });
     this.#move = new ServerMove(options.connector, options.clock, () => this.#advanceMove());
     this.#tracker = this.#newTracker(options);
+    this.#seeker = this.#newSeeker(options);
     this.#audit = options.auditsEphemerals === true ? this.#newAudit() : undefined;
   }
 
@@ -176,6 +180,22 @@ export class ClientMachine {
       rotation: this.#rotation,
       send: (call) => this.#send(call),
       move: (targets) => this.#move.start(targets, this.#attemptMs),
+    });
+  }
+
+  #newSeeker({ connector: { findLeader }, clock, random, firstServer }: ClientMachineOptions): LeaderSeeker | undefined {
+    if (findLeader === undefined) return undefined;
+    return new LeaderSeeker({
+      findLeader,
+      clock,
+      random,
+      leader: firstServer,
+      isWaiting: () => this.#sent.length > 0,
+      move: (server) => {
+        this.#rotation.postpone(server);
+        this.#move.start([server], this.#attemptMs);
+      },
+      leave: () => this.#onLost(new Error('the leader has not answered for a sixth of the session timeout')),
     });
   }
 
@@ -466,6 +486,7 @@ export class ClientMachine {
     this.#readyAt = this.#clock.now();
     this.#heartbeat.start(message.timeOut);
     if (!message.readOnly) this.#lease.connected(message.timeOut, this.#handshakeAt);
+    if (!message.readOnly && this.#closeCall === undefined) this.#seeker?.onConnected(this.#server, message.timeOut);
     for (const entry of this.#auths.restart()) this.#sendAuth(entry);
     for (const request of this.#watches.rearm()) this.#connection?.send({ kind: 'request', xid: Xid.setWatches, request });
     if (!message.readOnly && this.#closeCall === undefined) this.#audit?.onConnected(created !== undefined);
@@ -580,6 +601,7 @@ export class ClientMachine {
     this.#search.stop();
     this.#move.stop();
     this.#tracker?.onDisconnected();
+    this.#seeker?.onDisconnected();
   }
 
   /**
@@ -600,6 +622,7 @@ export class ClientMachine {
     this.#xid = call.xid = nextXid(this.#xid);
     this.#sent.push(call);
     this.#watches.onSent(call);
+    this.#seeker?.onSent();
     this.#lease.sent(call.xid, this.#heartbeat.sent());
     this.#connection?.send({ kind: 'request', xid: call.xid, request: call.request });
   }
@@ -670,6 +693,7 @@ export class ClientMachine {
     this.#sent.remove(call);
     this.#lease.answered(call.xid, reply.err);
     this.#session.onSeen(reply.zxid);
+    this.#seeker?.onAnswered(this.#session.lastZxidSeen);
     this.#audit?.onReply(call.request, reply);
     this.#watches.onReply(call, reply);
     call.onReply(reply);

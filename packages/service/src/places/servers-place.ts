@@ -2,16 +2,24 @@
 import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client/internal';
 import { connectBy, tcpConnector } from '@quorate/connect/internal';
 import type { Place, SessionOptions } from '../coordinator/place.js';
+import { findLeader } from './find-leader.js';
 import type { SecuredServers } from './where.js';
 
 export class ServersPlace implements Place {
   readonly hasSeparateServers = true;
   readonly #connector: Connector;
   readonly #auth: string | undefined;
+  /** Undefined if any server will do. */
+  readonly #findLeader: ((epoch: number) => Promise<number | undefined>) | undefined;
 
   /** @throws TypeError if the connect string, or the settings of TLS or SASL, are invalid. */
-  constructor({ connect, tls, sasl, auth }: SecuredServers) {
-    this.#connector = tcpConnector(connect, { tls, sasl });
+  constructor({ connect, tls, sasl, auth, preferLeader = true }: SecuredServers) {
+    const connector = tcpConnector(connect, { tls, sasl });
+    // The count grows if a name turns out to have several addresses.
+    const { servers } = connector;
+    const find = preferLeader && servers > 1 ? (epoch: number) => findLeader(connector, servers, epoch) : undefined;
+    this.#connector = { ...connector, findLeader: find && ((epoch, done) => void find(epoch).then(done)) };
+    this.#findLeader = find;
     this.#auth = auth;
   }
 
@@ -30,7 +38,8 @@ export class ServersPlace implements Place {
   async close(): Promise<void> {}
 
   async #open(connector: Connector, options: SessionOptions, prepare: (client: Client) => Promise<void>): Promise<Client> {
-    const client = await connectBy(connector, { ...options, connectTimeoutMs: CONNECT_TIMEOUT_MS });
+    const firstServer = await this.#findLeader?.(0);
+    const client = await connectBy(connector, { ...options, firstServer, connectTimeoutMs: CONNECT_TIMEOUT_MS });
     try {
       if (this.#auth !== undefined) await client.addAuth('digest', this.#auth, { signal: options.signal });
       await prepare(client);

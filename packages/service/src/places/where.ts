@@ -2,6 +2,7 @@
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import { directoryOf, type JoinOptions } from '@quorate/node/internal';
+import { checkBoolean } from '@quorate/protocol/internal';
 
 /** Separate servers that need more than a connect string. */
 export interface SecuredServers {
@@ -13,6 +14,8 @@ export interface SecuredServers {
   readonly sasl?: SaslLogin | undefined;
   /** The `user:password` of a digest id; none by default. */
   readonly auth?: string | undefined;
+  /** False to use any server of the list. By default, sessions go to Quorate's leader. */
+  readonly preferLeader?: boolean | undefined;
 }
 
 /** A source of sessions, such as an `Ensemble`, or an `Actor` of `underFaults`. */
@@ -73,14 +76,15 @@ function parseText(text: string): ParsedWhere {
 }
 
 function checkServers(servers: SecuredServers): SecuredServers {
-  checkKeys(servers, ['connect', 'tls', 'auth', 'sasl']);
-  const { connect, auth } = servers;
+  checkKeys(servers, ['connect', 'tls', 'auth', 'sasl', 'preferLeader']);
+  const { connect, auth, preferLeader } = servers;
   if (typeof connect !== 'string') throw new TypeError("connect must be a connect string like 'zk1:2181,zk2:2181/app'");
   const hosts = connect.trim();
   const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(hosts)?.[1];
   if (scheme !== undefined && scheme !== 'dns-srv') throw wrong(`a URL that begins with ${scheme}://`);
   if (/^[^/]*@/.test(hosts)) throw new TypeError("a connect string has no user: write { connect: 'zk1:2181', auth: 'user:password' }");
   if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError("auth must be 'user:password'");
+  if (preferLeader !== undefined) checkBoolean('preferLeader', preferLeader);
   return { ...servers, connect: hosts };
 }
 

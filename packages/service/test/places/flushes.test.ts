@@ -1,4 +1,4 @@
-/** What the server of `file:` answers without a flush. `npm run check storage` cuts its power. */
+/** The flushes of the server of `file:`. `npm run check storage` cuts its power. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -39,7 +39,8 @@ test.each<[unknown, RegExp]>([
   [{ jion: {} }, /not { jion }/],
   [{ join: 'zk:2181' }, /the options of joinEnsemble/],
   [{ join: {}, secret: 'hunter2' }, /secret is not an option beside join/],
-  [{ connect: 'zk', ssl: {} }, /write { connect, tls, auth, sasl }/],
+  [{ connect: 'zk', ssl: {} }, /write { connect, tls, auth, sasl, preferLeader }/],
+  [{ connect: 'zk', preferLeader: 'no' }, /preferLeader must be/],
   [{ connect: 'zk', auth: 'hunter2' }, /'user:password'/],
   [{ connect: undefined }, /connect must be a connect string/],
 ])('%j is refused', async (where, message) => {

@@ -38,6 +38,9 @@ export interface Exported {
  *
  * @throws RangeError if the target is not empty, or the store is damaged or empty.
  * @throws DiskError LOCKED if a process is using the store.
+ *
+ * @example
+ * await exportApache({ dataDir: 'data', directory: '/var/lib/zookeeper' });
  */
 export async function exportApache({ dataDir, directory, onProgress = () => {} }: ExportOptions): Promise<Exported> {
   const folder = join(directory, 'version-2');

@@ -39,6 +39,9 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  *
  * @throws ApacheFileError if the source cannot be read, RangeError if the target is not empty, or
  * DiskError.
+ *
+ * @example
+ * await importApache({ directory: '/var/lib/zookeeper', dataDir: 'data', ensembleId: 'shop' });
  */
 export async function importApache(options: ImportOptions): Promise<Imported> {
   const { dataDir, ensembleId, onProgress = () => {} } = options;

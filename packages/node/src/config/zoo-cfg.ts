@@ -42,6 +42,9 @@ const TICKS_MAX = 10_000;
  * @param read reads `zoo.cfg` and the files that it names. Defaults to the file system.
  * @param java the path of `jaas.conf`, which is always read from the file system, and properties.
  * @throws ZooCfgError that lists every problem with its line and what to do.
+ *
+ * @example
+ * const server = await startServer(readZooCfg('/etc/quorate/zoo.cfg').config);
  */
 export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file), java: JavaSettings = {}): ZooCfg {
   const keys = new ZooCfgKeys(path, read);

@@ -123,6 +123,9 @@ export class Coordinator implements AsyncDisposable {
    * the logger.
    *
    * @throws RecipeError FULL if this coordinator has 100,000 jobs.
+   *
+   * @example
+   * coordinator.job('report', '0 3 * * *', ({ signal }) => report(signal), { attempts: 3 });
    */
   job(name: string, schedule: JobSchedule, task: (run: JobRun) => unknown, options?: JobOptions): Job;
   job(name: string, schedule: JobSchedule, options: JobOptions, task: (run: JobRun) => unknown): Job;
@@ -140,6 +143,11 @@ export class Coordinator implements AsyncDisposable {
   /**
    * Runs a task in one instance at a time. When the task ends, the next instance leads, and this
    * one stands again. Errors of the task go to the logger.
+   *
+   * @example
+   * coordinator.lead('compactor', async ({ signal }) => {
+   *   while (!signal.aborted) await compact(signal);
+   * });
    */
   lead(name: string, task: (term: Term) => unknown): Leadership {
     checkName('a leadership', name);
@@ -153,6 +161,11 @@ export class Coordinator implements AsyncDisposable {
    *
    * @param schema a Standard Schema, for example of Zod, Valibot or ArkType.
    * @throws RecipeError INVALID_DATA if the schema rejects `initial` or the stored value.
+   *
+   * @example
+   * const limit = await coordinator.value('limit', z.number(), { initial: 50 });
+   * await limit.update((old) => old * 2);
+   * console.log(limit.current); // 100
    */
   value<Input, T>(
     name: string,
@@ -210,6 +223,11 @@ export class Coordinator implements AsyncDisposable {
    * with the same definition get one replica, which has the limits of the first call.
    *
    * @throws MachineError TIMEOUT, WRONG_VERSION or FAILED.
+   *
+   * @example
+   * const replica = await coordinator.machine(counter);
+   * await replica.submit('add', 5);
+   * console.log(await replica.read((state) => state.count)); // 5
    */
   machine<State, C>(machine: Machine<State, C>, options: ReplicaOptions = {}): Promise<MachineReplica<State, C>> {
     return this.#machines.open(machine, options).catch(this.#context.sessions.explain);

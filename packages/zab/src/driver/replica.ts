@@ -41,6 +41,17 @@ const LOG_PIECE_BYTES = 64 * 1024;
 /** The number of txns delivered in a turn before the driver yields to other tasks. */
 const TURN_TXNS_MAX = RUN_TXNS_MAX;
 
+/**
+ * One server of Zab, on your own transport, storage and clock. Every server delivers the same
+ * payloads to its application, in the same order.
+ *
+ * @example
+ * const config = { version: 0, voters: [1, 2, 3] };
+ * const replica = new Replica({ sid: 1, config, clock, transport, storage, application });
+ * replica.start();
+ * // Later, at the server that leads:
+ * if (replica.isServingLeader) replica.propose(Uint8Array.of(42));
+ */
 export class Replica {
   readonly #options: ReplicaOptions;
   readonly #timing: Timing;

@@ -45,6 +45,9 @@ export interface LockManager {
    * @returns the result of the callback.
    * @throws the error of the callback.
    * @throws the signal's reason; RecipeError TIMEOUT, FULL or DISPOSED. The callback has not run.
+   *
+   * @example
+   * await coordinator.locks.request('customer/7', ({ fencingToken }) => charge(7, fencingToken));
    */
   request<T>(name: string, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;
   request<T>(name: string, options: LockRequestOptions & { ifAvailable?: false }, callback: (lock: HeldLock) => T): Promise<Awaited<T>>;

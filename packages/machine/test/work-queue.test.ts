@@ -40,6 +40,21 @@ test('a call that needs several turns waits for one slow step of the trailing co
   runUntil(() => queue.trailing.isIdle);
 });
 
+test('whoever waits for the trailing copy needs no time to pass: a live job, or the reader of a snapshot', () => {
+  const { clock, queue, work, runUntil } = setUp();
+  queue.trailing.add(work(3, 30));
+  for (let pull = 0; pull < 4; pull++) queue.work();
+  expect(queue.trailing.isIdle).toBe(true);
+
+  function* untilTrailingIsIdle(): Steps {
+    for (let steps = 0; !queue.trailing.isIdle; steps++) yield expect(steps).toBeLessThan(100);
+  }
+  queue.trailing.add(work(3, 30));
+  queue.live.add(untilTrailingIsIdle());
+  runUntil(() => queue.live.isIdle);
+  expect(clock.now()).toBe(6 * 30);
+});
+
 test.each([0.1, 3, 7, 30, 200])('the trailing copy keeps up with a live one that never rests, at %d ms a step', (stepMs) => {
   const { queue, work, runUntil } = setUp();
   const steps = { live: 0, trailing: 0 };

@@ -122,14 +122,15 @@ export class WorkQueue {
     this.#clock.defer(this.#runTurn);
   };
 
-  /** Does the work of a turn at once. */
-  work(): void {
+  /** Does the work of a turn at once. A caller that waits for the trailing copy keeps no pause. */
+  work({ keepsPause = false } = {}): void {
     try {
       const startMs = this.#clock.now();
       this.#runLane(this.live, LIVE_SLICE, startMs);
       if (this.trailing.isIdle) return;
       const nowMs = this.#clock.now();
-      if (nowMs < this.#pauseEndMs) return;
+      // A live job that goes on may be waiting for the trailing copy too.
+      if (keepsPause && this.live.isIdle && nowMs < this.#pauseEndMs) return;
       // The trailing copy gets more time than the live one, or it could never catch up.
       this.#runLane(this.trailing, TRAILING_SLICE, nowMs + (nowMs - startMs));
       if (this.pauses) this.#pauseEndMs = this.#clock.now() + Math.min(this.overrunMs, PAUSE_MS_MAX);
@@ -146,7 +147,7 @@ export class WorkQueue {
   }
 
   readonly #runTurn = (): void => {
-    this.work();
+    this.work({ keepsPause: true });
     this.#isScheduled = false;
     try {
       if (!this.#isStopped) this.#events.onTurnEnd();

@@ -1,11 +1,11 @@
 /**
  * `npm run docs` builds the guides and the API reference as one site in `docs/dist`. Exits with 1
- * on any warning.
+ * on any warning, and if a link within the site is broken.
  */
-import { cpSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Application, type Context, Converter, type DocumentReflection, type ProjectReflection } from 'typedoc';
+import { Application, type Context, Converter, type DocumentReflection, OptionDefaults, type ProjectReflection } from 'typedoc';
 import { subpaths } from './declarations.mjs';
 import { exportedNames } from './exported-names.ts';
 
@@ -22,12 +22,13 @@ const application = await Application.bootstrapWithPlugins({
   // `npm run typecheck` checks the types, with the settings of each package.
   skipErrorChecking: true,
   readme: 'README.md',
-  projectDocuments: ['docs/**/*.md', 'packages/*/README.md', 'packages/*/docs/*.md', 'examples/**/README.md', '*.md'],
+  projectDocuments: ['docs/**/*.md', 'packages/*/{README,docs/*}.md', '{checks,bench/peers,examples,examples/*}/README.md', '*.md'],
   exclude: ['**/node_modules/**', '**/dist/**', 'README.md'],
   out: SITE,
   disableSources: true,
   githubPages: false,
-  // `checks/repository/links.test.ts` checks the links, which may point to folders.
+  highlightLanguages: [...OptionDefaults.highlightLanguages, 'jsx', 'nginx'],
+  // TypeDoc refuses links to folders. `brokenLinks` checks the finished site instead.
   validation: { invalidPath: false },
 });
 
@@ -56,10 +57,24 @@ function copyFolders({ files }: ProjectReflection): void {
   }
 }
 
+/** Lists the links of the site's pages that lead to no file, or to no anchor in it. */
+function brokenLinks(): string[] {
+  const paths = readdirSync(SITE, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.html'));
+  const pages = new Map(paths.map((path) => [join(SITE, path), readFileSync(join(SITE, path), 'utf8')]));
+  return [...pages].flatMap(([page, html]) =>
+    [...html.matchAll(/<(?:a|img) [^>]*?(?:href|src)="(?!\w+:)([^"#]*)(?:#([^"]*))?"/g)].flatMap(([, path = '', anchor = '']) => {
+      const target = path === '' ? page : join(dirname(page), decodeURI(path));
+      const hasAnchor = anchor === '' || pages.get(target)?.includes(` id="${anchor}"`) !== false;
+      return existsSync(target) && hasAnchor ? [] : [`${page} has a broken link to ${path}${anchor && `#${anchor}`}`];
+    }),
+  );
+}
+
 const project = await application.convert();
 if (project !== undefined) {
   application.validate(project);
   await application.generateOutputs(project);
   copyFolders(project);
+  for (const message of brokenLinks()) application.logger.error(message);
 }
 process.exitCode = project === undefined || application.logger.hasErrors() || application.logger.hasWarnings() ? 1 : 0;

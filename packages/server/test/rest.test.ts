@@ -1,5 +1,5 @@
 /** A lone server leaves out its ticks. No session may notice that. */
-import { VirtualClock } from '@quorate/ports';
+import { type Timer, VirtualClock } from '@quorate/ports';
 import { OPEN_ACL_UNSAFE, OpCode, Xid } from '@quorate/protocol/internal';
 import type { Transport } from '@quorate/zab';
 import fc from 'fast-check';
@@ -12,14 +12,19 @@ const TIMEOUT_MS = 5_000;
 
 /** A clock whose process can stand still: time passes, and no timer fires. */
 class StallingClock extends VirtualClock {
-  #stalledMs = 0;
+  #stalledUntilMs = 0;
 
-  override now(): number {
-    return super.now() + (this.#stalledMs ?? 0);
+  override setTimer(delayMs: number, task: () => void): Timer {
+    let timer = super.setTimer(delayMs, () => {
+      if (this.now() < this.#stalledUntilMs) timer = super.setTimer(this.#stalledUntilMs - this.now(), task);
+      else task();
+    });
+    return { cancel: () => timer.cancel() };
   }
 
   stall(ms: number): void {
-    this.#stalledMs += ms;
+    this.#stalledUntilMs = this.now() + ms;
+    this.advance(ms);
   }
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { tlsFiles } from '@quorate/connect';
-import { SocketDirectory } from '@quorate/node/internal';
+import { SocketDirectory, showLifeSign } from '@quorate/node/internal';
 import { VirtualClock } from '@quorate/ports';
 import { CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -20,6 +20,7 @@ vi.mock('../../src/places/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });
+vi.mock('../../../node/src/places/life-sign.js', { spy: true });
 vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };
@@ -174,6 +175,16 @@ test('beside a host of 0.3.0, a guest keeps a thread, which can end its session 
   const directory = newDirectory();
   await reportingHost(directory, {});
   expect((await open(`file:${directory}`)).thread).toBeDefined();
+});
+
+test('a guest that cannot show its life starts a thread, which can end its session at an exit', async () => {
+  const where = `file:${newDirectory()}`;
+  await open(where);
+  const { place } = await open(where);
+  vi.mocked(showLifeSign).mockRejectedValueOnce(new Error('the disk is full'));
+  const started = once(process, 'worker');
+  await place.connect(SESSION);
+  expect(await started).toHaveLength(1);
 });
 
 test('a later guest takes over if those before it do not', async () => {

@@ -101,7 +101,7 @@ test.each<[unknown, unknown, RegExp]>([
   [{ everyMs: 9 }, {}, /everyMs must be/],
   [{ everyMs: '5000' }, {}, /everyMs must be/],
   [{ every: 5_000 }, {}, /every is not an option of an interval/],
-  ['@every 5000ms', {}, /must be a cron expression/],
+  ['@every 5000ms', {}, /must be a cron expression like .*, an interval like/],
   [{ everyMs: DAY_MS }, { timeZone: 'Europe/Berlin' }, /timeZone must be left out/],
   ['@daily', { attempts: 0 }, /attempts must be/],
   ['@daily', { backoff: 1_000 }, /backoff must be an object/],

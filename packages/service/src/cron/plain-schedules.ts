@@ -3,7 +3,8 @@ import { isDate } from 'node:util/types';
 import { checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import type { Schedule } from '../coordinator/jobs/job-plan.js';
 
-const KINDS = "a cron expression like '0 3 * * *', an interval like { everyMs: 90_000 }, or a Date";
+/** The kinds of schedule, for errors. */
+export const KINDS = "a cron expression like '0 3 * * *', an interval like { everyMs: 90_000 }, or a Date";
 
 /** The limits of an interval. The greater one is a hundred years. */
 const EVERY_MS_MIN = 10;

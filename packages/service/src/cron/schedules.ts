@@ -2,10 +2,9 @@
 import { checkOption } from '@quorate/protocol/internal';
 import type { Schedule } from '../coordinator/jobs/job-plan.js';
 import { cronOfDays, LocalTimes } from './local-times.js';
+import { KINDS } from './plain-schedules.js';
 import { TimeZone } from './time-zone.js';
 import { zonedSchedule } from './zoned-schedule.js';
-
-const EXAMPLE = "a cron expression like '0 3 * * *', or '*/10 * * * * *' with seconds";
 
 /** The numbers of things that are kept for the next job that needs them. */
 const ZONES_MAX = 1_000;
@@ -19,7 +18,7 @@ export class Schedules {
 
   /** @throws TypeError if the expression or the time zone is invalid, or if no time matches. */
   of(expression: string, timeZone: string): Schedule {
-    checkOption(typeof expression === 'string', 'the schedule of a job', EXAMPLE, expression);
+    checkOption(typeof expression === 'string', 'the schedule of a job', KINDS, expression);
     const zone = this.#zone(timeZone);
     checkOption(zone !== undefined, 'timeZone', "an IANA name like 'Europe/Berlin'", timeZone);
     const times = this.#times(expression);
@@ -40,7 +39,7 @@ export class Schedules {
       return this.#timesOf(expression.trim());
     } catch (cause) {
       const problem = `not ${JSON.stringify(expression)}: ${(cause as Error).message}`;
-      throw new TypeError(`the schedule of a job must be ${EXAMPLE}, ${problem}`, { cause });
+      throw new TypeError(`the schedule of a job must be ${KINDS}, ${problem}`, { cause });
     }
   }
 }

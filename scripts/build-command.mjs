@@ -6,10 +6,12 @@ import { sources } from './declarations.mjs';
  * Bundles the `quorate` command with the code of all packages that it uses, so that it starts
  * sooner. Parts that are loaded on demand, and third-party libraries, stay separate.
  * @param {string} outdir the output folder, relative to the repository.
+ * @param {import('esbuild').CommonOptions} [settings]
  */
-export async function buildCommand(outdir) {
+export async function buildCommand(outdir, settings) {
   const { build } = await import('esbuild');
   const { metafile } = await build({
+    ...settings,
     entryPoints: ['packages/cli/src/bin.ts'],
     outdir,
     chunkNames: 'command/[name]-[hash]',

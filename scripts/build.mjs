@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { build, transform } from 'esbuild';
 import { banner } from './banner.mjs';
 import { buildCommand } from './build-command.mjs';
-import { folders, subpaths, withImports, withInternal, writeDeclarations } from './declarations.mjs';
+import { folders, subpaths, withDisposal, withImports, withInternal, writeDeclarations } from './declarations.mjs';
 import { embedThread } from './embed-thread.mjs';
 import { writeNotices } from './notices.mjs';
 
@@ -73,8 +73,8 @@ function copyDeclarations(from, to, entries) {
       if (specifier.startsWith('.')) reached.add(join(dirname(file), specifier.replace(/\.js$/, '.d.ts')));
       return specifier;
     });
-    writeFileSync(target, esm);
+    writeFileSync(target, withDisposal(esm));
     const cjs = withImports(file, (specifier) => (specifier.startsWith('.') ? specifier.replace(/\.js$/, '.cjs') : specifier));
-    writeFileSync(target.replace(/\.ts$/, '.cts'), cjs);
+    writeFileSync(target.replace(/\.ts$/, '.cts'), withDisposal(cjs));
   }
 }

@@ -48,11 +48,11 @@ export function writeDeclarations(outDir) {
   } finally {
     rmSync(config);
   }
-  for (const file of filesIn(outDir)) {
-    const text = readFileSync(file, 'utf8');
-    // These names are not in the default library of a user's compiler.
-    if (/AsyncDisposable|asyncDispose/.test(text)) writeFileSync(file, `/// <reference lib="esnext.disposable" />\n${text}`);
-  }
+}
+
+/** Adds the names of disposal, which a user's compiler may lack. @param {string} declarations */
+export function withDisposal(declarations) {
+  return /AsyncDisposable|asyncDispose/.test(declarations) ? `/// <reference lib="esnext.disposable" />\n${declarations}` : declarations;
 }
 
 /** Lists a folder's files, without node_modules. @param {string} folder @returns {string[]} */

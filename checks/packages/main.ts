@@ -17,6 +17,7 @@ import { type Packed, packAll } from '../../scripts/pack.ts';
 import { run } from '../../scripts/run.ts';
 import { inParallel } from '../harness/parallel.ts';
 import { tryBundlers, tryEngine } from './bundlers.ts';
+import { checkDeclarations } from './declarations.ts';
 import { tryWithKoffi, tryWithoutKoffi } from './kerberos.ts';
 import { tryMachineGuide } from './machine-guide.ts';
 import { tryManagers } from './managers.ts';
@@ -39,6 +40,10 @@ process.on('exit', () => rmSync(work, { recursive: true, force: true }));
 
 /** The number of packages that `@quorate/connect` installs: itself and three dependencies. */
 const CONNECT_PACKAGES = 4;
+
+/** The limits of the installed tarball, without its dependencies (docs/installing.md). */
+const MEGABYTES_MAX = 10;
+const FILES_MAX = 900;
 
 const NODE_TEST: Runner = {
   name: 'node:test',
@@ -94,7 +99,7 @@ async function tryAllTogether(packages: Packed): Promise<void> {
 async function tryConnectAlone(packages: Packed): Promise<void> {
   const name = '@quorate/connect';
   const project = await install(join(work, 'connect'), { [name]: packages[name] as string }, packages);
-  const { packages: count, megabytes } = sizeOf(project);
+  const { packages: count, megabytes } = sizeOf(join(project.folder, 'node_modules'));
   if (count !== CONNECT_PACKAGES) throw new Error(`${name} installs ${count} packages, not ${CONNECT_PACKAGES}`);
   await run(project.folder, process.execPath, '--eval', `require('${name}').connect`);
   console.log(`${name} alone installs ${count} packages, ${megabytes} MB.`);
@@ -106,12 +111,17 @@ async function trySinglePackage(): Promise<void> {
   const { folder, seconds } = await install(join(work, 'single'), { quorate: `file:${tarball}`, ...IMPORTED, ...tools });
   checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   console.log(`The tarball has the licences of all that is built in: ${checkNotices(join(folder, 'node_modules/quorate')).join(', ')}.`);
+  const { megabytes, files } = sizeOf(join(folder, 'node_modules/quorate'));
+  if (megabytes > MEGABYTES_MAX || files > FILES_MAX)
+    throw new Error(`quorate installs ${megabytes} MB in ${files} files, and may have ${MEGABYTES_MAX} MB in ${FILES_MAX}`);
+  console.log(`It installs ${megabytes} MB in ${files} files.`);
   await tryRepositoryTypes(folder, join(root, 'node_modules/typescript'));
   await tryReadme(folder);
   console.log(`Installed from the tarball in ${seconds} s, its command runs, and the README's examples print what they say.`);
   await inParallel(2, [
     () => tryManual(folder),
     () => trySuites(folder),
+    async () => checkDeclarations(folder),
     () => tryBundlers(folder, join(work, 'bundles')),
     () => tryEngine(folder, join(work, 'bun'), 'Bun', [join(folder, 'node_modules/.bin/bun'), '--no-install']),
     () => tryServices(folder),

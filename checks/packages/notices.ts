@@ -6,10 +6,10 @@ import { filesIn } from '../../scripts/declarations.mjs';
 import { NOTICES_FILE } from '../../scripts/notices.mjs';
 
 /**
- * esbuild names each source file in a comment, also in the string of the server's thread. A page's
- * bundle is minified, and names its packages at its end.
+ * esbuild names each source file in a comment. In the server's thread it names those that are
+ * loaded on demand in a key. A page's bundle is minified, and names its packages at its end.
  */
-const BUNDLED = /\/\/ [^\s\\]*node_modules\/((?:@[\w.-]+\/)?\w[\w.-]*)\/|\/\*! @license (\S+) \d/g;
+const BUNDLED = /(?:\/\/ |\{")[^\s\\"]*node_modules\/((?:@[\w.-]+\/)?\w[\w.-]*)\/|\/\*! @license (\S+) \d/g;
 
 /** The words that every notice of the MIT, ISC, BSD and Apache licences has. */
 const LICENCE = /copyright.*(permission|redistribution|license)/is;

@@ -27,11 +27,11 @@ export function checkVersion(packageFolder: string, printed: string): void {
   assert.equal(/-quorate-(\S+),/.exec(printed)?.[1], versionOf(packageFolder), `the command and ${packageFolder} name one version`);
 }
 
-/** Returns how many packages are installed, and how large they are. */
-export function sizeOf({ folder }: Project): { packages: number; megabytes: number } {
-  const files = readdirSync(join(folder, 'node_modules'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+/** Returns how many packages and files are in a folder, and how large they are. */
+export function sizeOf(folder: string): { packages: number; files: number; megabytes: number } {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const bytes = files.reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
   // Skip a package.json under dist, which only declares the module type.
   const packages = files.filter(({ parentPath, name }) => name === 'package.json' && /node_modules\/(@[^/]+\/)?[^/]+$/.test(parentPath));
-  return { packages: packages.length, megabytes: Math.round(bytes / 1e5) / 10 };
+  return { packages: packages.length, files: files.length, megabytes: Math.round(bytes / 1e5) / 10 };
 }

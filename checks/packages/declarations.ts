@@ -1,0 +1,48 @@
+/** The tarball has only the public declarations. This checks that none of those is missing. */
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import ts from 'typescript';
+
+/** An arbitrary of the test kit must be one of the user's fast-check. */
+const WITH_FAST_CHECK = `import * as fc from 'fast-check';
+import { faultSchedules } from 'quorate/testkit/fast-check';
+export const schedules: fc.Arbitrary<unknown> = faultSchedules();
+`;
+
+/**
+ * Compiles all entry points as ES modules and as CommonJS, with their declarations.
+ *
+ * @param folder a project in which `quorate`, `fast-check` and Node's types are installed.
+ */
+export function checkDeclarations(folder: string): void {
+  const { exports } = JSON.parse(readFileSync(join(folder, 'node_modules/quorate/package.json'), 'utf8'));
+  const entries = Object.keys(exports).map((subpath) => join('quorate', subpath));
+  const files = ['mts', 'cts'].map((extension) => join(folder, `entries.${extension}`));
+  const imports = entries.map((entry, index) => `import * as entry${index} from '${entry}';\n`);
+  for (const file of files) writeFileSync(file, imports.join('') + WITH_FAST_CHECK);
+  const options = { strict: true, target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.Node16, lib: ['lib.es2022.d.ts'], types: ['node'] };
+  const program = ts.createProgram(files, { ...options, typeRoots: [join(folder, 'node_modules/@types')] });
+  const own = program.getSourceFiles().filter(({ fileName }) => files.includes(fileName) || fileName.includes('/node_modules/quorate/'));
+  const errors = own.flatMap((file) => ts.getPreEmitDiagnostics(program, file));
+  assert.deepEqual(
+    errors.map(({ file, messageText }) => `${file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, '\n')}`),
+    [],
+  );
+
+  const checker = program.getTypeChecker();
+  for (const file of files) {
+    const statements = (program.getSourceFile(file) as ts.SourceFile).statements.filter(ts.isImportDeclaration);
+    const exportOf = (entry: string, name: string): ts.Symbol => {
+      const { moduleSpecifier } = statements[entries.indexOf(entry)] as ts.ImportDeclaration;
+      const symbol = checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(moduleSpecifier) as ts.Symbol);
+      return symbol ?? assert.fail(`${name} of ${entry} has no type in ${file}`);
+    };
+    for (const entry of entries) for (const name of Object.keys(createRequire(file)(entry))) exportOf(entry, name);
+    const documented = checker.getAliasedSymbol(exportOf('quorate/service', 'openCoordinator'));
+    assert.notDeepEqual(documented.getDocumentationComment(checker), [], `the comments are lost in ${file}`);
+    assert.equal(exportOf('quorate/client', 'ClientMachine').getJsDocTags(checker)[0]?.name, 'deprecated');
+  }
+  console.log('Every export has its type, in ES modules and in CommonJS.');
+}

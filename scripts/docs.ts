@@ -2,7 +2,7 @@
  * `npm run docs` builds the guides and the API reference as one site in `docs/dist`. Exits with 1
  * on any warning, and if a link within the site is broken.
  */
-import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Application, type Context, Converter, type DocumentReflection, OptionDefaults, type ProjectReflection } from 'typedoc';
@@ -12,6 +12,9 @@ import { exportedNames } from './exported-names.ts';
 const SITE = 'docs/dist';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
+
+// The last build has copies of Markdown files, which would be read as further guides.
+rmSync(SITE, { recursive: true, force: true });
 
 const packages = readdirSync('packages').filter((name) => existsSync(`packages/${name}/src/index.ts`));
 

@@ -64,7 +64,13 @@ export class JobLife {
       { fromMs, toMs: toMs + (skewMs < 2 * DAY_MS ? Math.max(0, skewMs) : job.catchUp === 'all' ? 3 * HOUR_MS : 0) },
       ...(skewMs < 2 * DAY_MS ? [] : [{ fromMs: fromMs + skewMs - waitMs(toMs), toMs: toMs + skewMs }]),
     ]);
-    this.troubles = [...chronicle.troubles, ...ofClocks].map((trouble) => ({ ...trouble, toMs: trouble.toMs + RECOVERY_MS }));
+    // A single time takes a job no further than to itself, however far a clock is ahead.
+    const ofDates = chronicle.wrongClocks.flatMap(({ fromMs, toMs, skewMs }) =>
+      this.schedulings
+        .filter((scheduling) => skewMs > 0 && overlaps(scheduling, fromMs, toMs))
+        .map(({ timetable: { onlyMs = toMs } }): Trouble => ({ fromMs, toMs: Math.min(onlyMs, toMs + skewMs) })),
+    );
+    this.troubles = [...chronicle.troubles, ...ofClocks, ...ofDates].map((trouble) => ({ ...trouble, toMs: trouble.toMs + RECOVERY_MS }));
   }
 
   isTroubled(fromMs: number, toMs: number): boolean {

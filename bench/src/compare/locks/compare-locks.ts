@@ -2,7 +2,7 @@
 import { temporaryFolder } from '../builds.js';
 import { Child } from '../child.js';
 import { Cluster, type Launcher } from '../cluster.js';
-import { Contest, type ContestOptions, type Results } from '../contest.js';
+import { Contest, type ContestOptions } from '../contest.js';
 import { processorMs } from '../processes.js';
 import { type LockEntrant, type LockName, lockPeers, locksOf } from './entrants.js';
 import type { Cycles, LockLoad, LockOrder, Opening } from './order.js';
@@ -72,17 +72,22 @@ async function printTables(
   measure: (entrant: LockEntrant, order: LockOrder) => Promise<Figures>,
 ) {
   const { contestants, timeMs } = contest.options;
-  const measured = new Map<string, Results<Figures, LockEntrant>>();
-  contest.printHead(`lock and release ${where}`);
-  for (const [title, load] of Object.entries(LOADS)) {
-    const able = contestants.filter((entrant) => isAble(entrant, load));
-    if (able.length === 0) continue;
-    const results = await contest.rounds(able, (entrant) => measure(entrant, { ...load, timeMs: timeMs / 2 }));
-    contest.printRow(title, '/s', results, ({ perSecond }) => perSecond);
-    measured.set(title, results);
-  }
-  contest.printHead(`processor time of callers and servers per cycle ${where}`);
-  for (const [title, results] of measured) contest.printRow(title, ' µs', results, ({ cpuUs }) => cpuUs);
+  // A round has all loads. Otherwise a later row would gain from more time for the JIT compilers.
+  const results = await contest.rounds(contestants, async (entrant) => {
+    const round = new Map<LockLoad, Figures>();
+    for (const load of Object.values(LOADS))
+      if (isAble(entrant, load)) round.set(load, await measure(entrant, { ...load, timeMs: timeMs / 2 }));
+    return round;
+  });
+  const printTable = (head: string, unit: string, figure: keyof Figures): void => {
+    contest.printHead(`${head} ${where}`);
+    for (const [title, load] of Object.entries(LOADS)) {
+      const able = new Map([...results].filter(([entrant]) => isAble(entrant, load)));
+      if (able.size > 0) contest.printRow(title, unit, able, (round) => (round.get(load) as Figures)[figure]);
+    }
+  };
+  printTable('lock and release', '/s', 'perSecond');
+  printTable('processor time of callers and servers per cycle', ' µs', 'cpuUs');
 }
 
 /** Returns false if callers compete, and the entrant cannot wait or has only one client. */

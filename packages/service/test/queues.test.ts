@@ -98,6 +98,12 @@ test('a deferred task starts at its time, and one of the past at once', async ()
   expect(seen).toEqual({ past: 0, delay: 30_000, at: 60_000 });
 });
 
+test('a task that is deferred beyond all dates shows the last one', async () => {
+  const { world, queue } = await start();
+  const { id } = await world.settled(queue.add('never', { delayMs: Number.MAX_SAFE_INTEGER }));
+  expect((await world.settled(queue.find(id)))?.at.toISOString()).toBe('+275760-09-13T00:00:00.000Z');
+});
+
 describe('an id', () => {
   test('is refused while its task exists, and for idLifetimeMs after its success', async () => {
     const { world, queue } = await start({ idLifetimeMs: 100_000 });
@@ -283,6 +289,7 @@ describe('add refuses', () => {
     ['x', { delay: 5 }, 'delay is not an option of add'],
     ['x', null, 'the options of add must be an object'],
     ['x', { id: 7 }, 'id must be a string'],
+    ['x', { id: '' }, 'id must be a name, or undefined'],
     ['x', { id: 'quorate#1' }, 'does not begin with quorate#'],
     ['x', { key: 'k'.repeat(1_001) }, 'the length of key must be at most 1000'],
     ['x', { at: new Date('soon') }, 'at must be a valid Date'],
@@ -321,11 +328,11 @@ test('any text is a key, an id or data, and the largest tasks fit', async () => 
   const { world, queue } = await start();
   const texts = ['', '0', '__proto__', '\ud800', '\ufeffa', 'a/b\n', '€'.repeat(1_000)];
   const seen: unknown[] = [];
-  for (const text of texts) void queue.add(text, { id: text, key: text });
+  for (const text of texts) void queue.add(text, { id: text || 'empty', key: text });
   for (let count = 0; count < 9; count++) void queue.add('€'.repeat(128 * 1024 - 2));
   await world.pass(5_000);
   (await openQueue(world)).queue.work(({ data, id, key }) => seen.push(key === undefined ? data.length : [data, id, key]));
   await world.pass(1_000);
-  expect(seen.filter(Array.isArray)).toEqual(texts.map((text) => [text, text, text]));
+  expect(seen.filter(Array.isArray)).toEqual(texts.map((text) => [text, text || 'empty', text]));
   expect(seen).toHaveLength(texts.length + 9);
 });

@@ -1,6 +1,6 @@
 /** One run of a job's task in this instance, and the judgement of its outcome. */
 import { assert } from '@quorate/protocol/internal';
-import { dateOf } from '../../dates.js';
+import { dateOf, TIME_MS_MAX } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { Attempt, type Ending } from '../runs/attempt.js';
@@ -10,9 +10,6 @@ import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
 import { LATE_MS_MAX } from './job-plan.js';
 import type { RunRecord } from './job-record.js';
-
-/** The latest time that a `Date` can have. */
-const TIME_MS_MAX = 8.64e15;
 
 /** The argument of a job's task. */
 export interface JobRun {

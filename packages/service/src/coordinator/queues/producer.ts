@@ -88,6 +88,7 @@ export class Producer {
     checkOptions('add', options, OPTIONS);
     const { id, key, at, delayMs, priority = 0 } = options;
     checkOptionalKey('id', id);
+    checkOption(id !== '', 'id', 'a name, or undefined', id);
     checkOption(id?.startsWith(OWN_ID_PREFIX) !== true, 'id', `one that does not begin with ${OWN_ID_PREFIX}`, id);
     checkOptionalKey('key', key);
     checkWhole('priority', priority, -PRIORITY_MAX, PRIORITY_MAX);

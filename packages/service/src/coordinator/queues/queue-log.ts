@@ -49,9 +49,9 @@ export class QueueLog {
     telemetry.mishap(this.#queue, 'abandoned', failed === undefined ? runs : runs - 1);
     if (failed !== undefined) telemetry.mishap(this.#queue, 'failed');
     const fields = { queue: this.#queue, instance: { host, pid } };
-    const worker = `its instance ${quoted(`${host}:${pid}`)} has died, or has lost its session`;
+    const worker = `the instance ${quoted(`${host}:${pid}`)} has died, or has lost its session`;
     const advice = 'see whether it ends its process, or blocks it for longer than a session lasts';
-    if (failed === undefined) logger.warn({ ...fields, tasks: runs }, `${runs} tasks of ${this.#subject} run again: ${worker}`);
+    if (failed === undefined) logger.warn({ ...fields, tasks: runs }, `${worker}, so its tasks of ${this.#subject} run again`);
     else
       logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: again, ${worker}: ${advice}`);
     this.dropped(dropped);

@@ -1,7 +1,7 @@
 /** Judges a life by the promises of docs/service/jobs.md and docs/service/values.md. */
 
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../harness/cron-oracle.ts';
-import { SAFE_BLOCK_MS, Violated } from '../harness/leaping-world.ts';
+import { EXPIRY_MS, SAFE_BLOCK_MS, Violated } from '../harness/leaping-world.ts';
 import { type Chronicle, hasFailed, iso, type Line, overlaps, type Run, type Scheduling } from './chronicle.ts';
 import { type Ending, JobLife, PROMPT_MS, RECOVERY_MS } from './job-life.ts';
 import { judgeOptions } from './options-judge.ts';
@@ -148,6 +148,10 @@ class JobJudge extends JobLife {
       const near = this.schedulings.filter((other) => overlaps(other, ms - RECOVERY_MS, ms + PROMPT_MS));
       // An instance that is killed between its claim and its run takes the time with it.
       if (near.some((other) => other.toMs >= ms && other.toMs <= ms + PROMPT_MS)) return false;
+      // If it is killed just before a run, or just after one, its marker stays for its session.
+      const holds = ({ toMs: endMs }: Scheduling): boolean =>
+        this.hasLostClaim(endMs - PROMPT_MS, endMs) || this.runs.some((run) => run.toMs === endMs);
+      if (near.some((other) => other.toMs >= ms - EXPIRY_MS && other.toMs < ms && holds(other))) return false;
       return near.every((other) => other.timetable.name === timetable.name) || this.#latestAt(ms) === scheduling;
     });
   }

@@ -8,8 +8,8 @@
  * Two shortcuts save work. The first round of a lone request is a claim (batch.ts). And if a recent
  * listing shows only this instance before a request, the lock passes to it without a round.
  *
- * The recipes' locks would not do: they belong to one session, and a new name takes them several
- * round trips.
+ * The recipes' locks would not do: they end with their session, and each of them makes its own
+ * writes, while the requests of one turn share theirs here.
  */
 import { type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';

@@ -149,7 +149,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: REPLICA,
-        find: 'storage.append(effect.run, this.#onCompleted, this.#options.isVolatile?.(effect.run));',
+        find: 'storage.append(effect.run, this.#onCompleted);',
         replace: 'storage.append(effect.run, () => {});\n        this.#onCompleted();',
       },
     ],

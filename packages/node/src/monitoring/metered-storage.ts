@@ -22,7 +22,7 @@ export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { on
         done(result);
       });
     },
-    append: (run, done, isVolatile) => storage.append(run, done, isVolatile),
+    append: (...args) => storage.append(...args),
     truncate: (zxid, done) => storage.truncate(zxid, done),
     saveAcceptedEpoch: (epoch, done) => storage.saveAcceptedEpoch(epoch, done),
     saveCurrentEpoch: (epoch, done) => storage.saveCurrentEpoch(epoch, done),

@@ -486,7 +486,9 @@ export class Replica {
     switch (effect.type) {
       // The effects that every txn needs come first.
       case 'append':
-        this.#storage.append(effect.run, this.#onCompleted, this.#options.isVolatile?.(effect.run));
+        // A user's store may take its last argument for the callback.
+        if (this.#options.isVolatile?.(effect.run) === true) this.#storage.append(effect.run, this.#onCompleted, true);
+        else this.#storage.append(effect.run, this.#onCompleted);
         return;
       case 'sendToLearner':
         this.#channels.sendToLearner(effect.channel, effect.message);

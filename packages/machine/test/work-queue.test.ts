@@ -59,7 +59,7 @@ test.each([0.1, 3, 7, 30, 200])('the trailing copy keeps up with a live one that
   const { queue, work, runUntil } = setUp();
   const steps = { live: 0, trailing: 0 };
   function* counted(lane: keyof typeof steps): Steps {
-    for (const _ of work(Number.POSITIVE_INFINITY, stepMs)) yield void steps[lane]++;
+    for (; ; steps[lane]++) yield* work(1, stepMs);
   }
   queue.live.add(counted('live'));
   queue.trailing.add(counted('trailing'));

@@ -27,6 +27,8 @@ export default defineConfig({
   format: ['esm'],
   target: 'es2022',
   noExternal: [/.*/],
+  // The program of an earlier commit is one file too.
+  splitting: false,
   // CommonJS libraries call `require`, which an ES module does not have.
   banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
   esbuildPlugins: [embedThread],

@@ -82,7 +82,7 @@ function contenderOf(variant: keyof typeof VARIANTS, build: Build, commit?: stri
 async function takeTurns(groups: readonly Group[], outstanding: number, { timeMs, rounds }: MachineBenchOptions): Promise<Series[]> {
   const load = { bytes: COMMAND_BYTES, outstanding };
   // With one command outstanding, the JIT compilers need about ten thousand commands.
-  for (const group of groups) await group.measure({ ...load, timeMs: outstanding === 1 ? timeMs : timeMs / 2 });
+  for (const group of groups) await group.measure({ ...load, timeMs: outstanding === 1 ? 2 * timeMs : timeMs / 2 });
   const series = groups.map((group) => ({
     group,
     name: group.name,

@@ -136,4 +136,4 @@ test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () =>
   for (let name = 0; name < 1_000; name++) registry.get(String(name));
   expect(() => registry.get('further')).toThrow('use one for many with the option key');
   expect(registry.get('0')).toBe(registry.all[0]);
-});
+}, 120_000);

@@ -76,6 +76,28 @@ export const packages = {
 };
 
 /**
+ * The folders of each directory that has several, from the lowest to the highest. A folder imports
+ * only those before it, also by way of files that lie beside the folders.
+ * checks/repository/folders.test.ts enforces that.
+ *
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+export const folders = {
+  // zab
+  // server
+  // client
+  // recipes
+  // machine
+  // testkit
+  // connect
+  // dashboard
+  // node
+  // service
+  // coordinator
+  // cli
+};
+
+/**
  * @param {string} folder a folder of packages/
  * @returns the name under which the package is published
  */

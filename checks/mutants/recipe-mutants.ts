@@ -217,8 +217,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LATCH,
-        find: 'await aborted(term.signal, signal);',
-        replace: 'await aborted(term.signal, signal);\n      signal.throwIfAborted();',
+        find: 'await untilAborted(term.signal, signal);',
+        replace: 'await untilAborted(term.signal, signal);\n      signal.throwIfAborted();',
       },
     ],
   },

@@ -8,6 +8,8 @@
 import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
+import { clientUnlessAborted, nextClient } from './next-client.js';
+import { onAbort } from './waiting/aborts.js';
 
 /** The pause after a failed attempt to make a new client, in milliseconds. */
 const PAUSE_MS = 500;
@@ -44,12 +46,9 @@ export async function forEachSession<T>(
   let last: Client | undefined;
   for (;;) {
     signal?.throwIfAborted();
-    const client = await connectUnlessAborted(
-      last === undefined ? Promise.resolve(connect()) : connectAgain(connect, last, signal),
-      signal,
-    );
-    const abort = (): void => void client.close();
-    signal?.addEventListener('abort', abort);
+    const connecting = last === undefined ? connect() : nextClient(connect, { clock: last.clock, pauseMs: PAUSE_MS, signal });
+    const client: Client = await clientUnlessAborted(Promise.resolve(connecting), signal);
+    const ignoreSignal = onAbort(signal, () => void client.close());
     try {
       if (signal?.aborted === true) throw signal.reason;
       const result = await live(client);
@@ -58,38 +57,10 @@ export async function forEachSession<T>(
       if (signal?.aborted === true) throw signal.reason;
       if (client.state !== 'EXPIRED' || !isEndOfSession(error)) throw error;
     } finally {
-      signal?.removeEventListener('abort', abort);
+      ignoreSignal();
       await client.close();
     }
     last = client;
-  }
-}
-
-/** Waits for a client. If the signal aborts first, the client is closed when it comes. */
-function connectUnlessAborted(connecting: Promise<Client>, signal: AbortSignal | undefined): Promise<Client> {
-  return new Promise((resolve, reject) => {
-    const abort = (): void => {
-      reject(signal?.reason);
-      connecting.then((client) => client.close()).catch(() => {});
-    };
-    signal?.addEventListener('abort', abort, { once: true });
-    connecting.finally(() => signal?.removeEventListener('abort', abort)).then(resolve, reject);
-  });
-}
-
-/**
- * Makes the next client. The servers may still be away after the outage in which the session has
- * expired. So it tries again until a server can be reached.
- */
-async function connectAgain(connect: () => Promise<Client>, { clock }: Client, signal: AbortSignal | undefined): Promise<Client> {
-  for (;;) {
-    if (signal?.aborted === true) throw signal.reason;
-    try {
-      return await connect();
-    } catch (error) {
-      if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
-    }
-    await new Promise<void>((resolve) => clock.setTimer(PAUSE_MS, resolve));
   }
 }
 

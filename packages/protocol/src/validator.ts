@@ -9,16 +9,48 @@ export function checkOption(condition: boolean, name: string, rule: string, valu
 }
 
 /** Refuses anything but an object with some of the named options, or undefined. */
-export function checkOptions(what: string, options: object | undefined, names: readonly string[]): void {
-  if (options === undefined) return;
-  if (typeof options !== 'object' || options === null) refuse(`the options of ${what}`, 'an object', options);
+export function checkOptions(what: string, options: unknown, names: readonly string[]): void {
+  if (options !== undefined) checkRequiredOptions(what, options, names);
+}
+
+/**
+ * Refuses anything but an object with some of the named options, and a `signal` that is none. Other
+ * libraries take a number, a list or a signal in this place. Here they would be ignored.
+ */
+export function checkRequiredOptions(what: string, options: unknown, names: readonly string[]): void {
+  if (typeof options !== 'object' || options === null || Array.isArray(options) || 'aborted' in options)
+    refuse(`the options of ${what}`, `an object like { ${names.join(', ')} }`, options);
   checkNames(what, options, names);
+  checkSignal((options as { readonly signal?: unknown }).signal);
+}
+
+/** Checks the value of an option, which is not undefined. */
+export type OptionRule = (name: string, value: unknown) => void;
+
+/** Checks each option by its rule, and refuses one that has none. Undefined values are absent. */
+export function checkByRules(what: string, options: object, rules: Readonly<Record<string, OptionRule>>): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined) continue;
+    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    if (rule === undefined) refuseName(what, name, Object.keys(rules));
+    rule(name, value);
+  }
 }
 
 /** Refuses an option that does not exist. A misspelt one would otherwise be ignored. */
 export function checkNames(what: string, options: object, names: readonly string[]): void {
   const other = Object.keys(options).find((name) => !names.includes(name));
-  if (other !== undefined) throw new TypeError(`${other} is not an option of ${what}: these are ${names.join(', ')}`);
+  if (other !== undefined) refuseName(what, other, names);
+}
+
+function refuseName(what: string, name: string, names: readonly string[]): never {
+  throw new TypeError(`${name} is not an option of ${what}: these are ${names.join(', ')}`);
+}
+
+/** Refuses anything but an AbortSignal of any realm, or undefined. */
+export function checkSignal(signal: unknown): void {
+  if (signal === undefined || typeof (signal as { readonly addEventListener?: unknown } | null)?.addEventListener === 'function') return;
+  refuse('signal', 'an AbortSignal', signal);
 }
 
 export function checkWhole(name: string, value: unknown, min: number, max?: number): void {

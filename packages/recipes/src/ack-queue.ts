@@ -1,11 +1,10 @@
 /** A queue whose items are delivered until a consumer has acknowledged them. */
-import type { CallOptions, Client, Data, Operation } from '@quorate/client';
+import { type CallOptions, type Client, type Data, firstOf, type Operation } from '@quorate/client/internal';
 import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat, validatePath } from '@quorate/protocol/internal';
 import { Backlog, type Item, type Listing, type QueueOptions } from './parts/backlog.js';
 import { type Children, childrenOf } from './parts/children.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { Delivery } from './parts/delivery.js';
-import { firstOf } from './parts/first-of.js';
 import { untilLeaseIsGood } from './parts/hold.js';
 import { makeZnode, type ZnodeOptions } from './parts/parents.js';
 import { catchUp, persevere } from './parts/persevere.js';

@@ -17,7 +17,15 @@
  * a txn that checks this version acts in the round for which it was made. Servers that have gone
  * back use versions again, so on a later connection a round is known by its keeper too.
  */
-import { type CallOptions, type Client, MultiError, type Operation, type Watcher, type WatchOptions } from '@quorate/client';
+import {
+  type CallOptions,
+  type Client,
+  firstOf,
+  MultiError,
+  type Operation,
+  type Watcher,
+  type WatchOptions,
+} from '@quorate/client/internal';
 import { randomBelow } from '@quorate/ports';
 import {
   checkOptions,
@@ -33,7 +41,6 @@ import {
 } from '@quorate/protocol/internal';
 import { inBackground } from './parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
-import { firstOf } from './parts/first-of.js';
 import { Line, type Member, type Place } from './parts/line.js';
 import { onOneConnection } from './parts/one-connection.js';
 import type { ZnodeOptions } from './parts/parents.js';

@@ -1,3 +1,4 @@
+export { pause } from '@quorate/client/internal';
 export { AckQueue } from './ack-queue.js';
 export { Barrier } from './barrier.js';
 export { Counter } from './counter.js';
@@ -23,7 +24,7 @@ export { Hold } from './parts/hold.js';
 export { type AcquireOptions, LineLock } from './parts/line-lock.js';
 export { anyOfThem, type Balancer, byKey, type Candidate, type Choice, leastLoaded, roundRobin } from './parts/load-balancing.js';
 export type { ZnodeOptions } from './parts/parents.js';
-export { pause, persevere } from './parts/persevere.js';
+export { persevere } from './parts/persevere.js';
 export { type Holder, isRecipeError, RecipeError, type RecipeErrorCode, type TimeoutReason } from './parts/recipe-error.js';
 export type { UpgradeOptions } from './parts/rolling-upgrade.js';
 export { type Instance, type PickOptions, ServiceView, type ServiceViewOptions, type UseOptions } from './parts/service-view.js';

@@ -1,10 +1,10 @@
 /** Leader election for programs that want to know whether they lead. */
 
-import type { CallOptions, Client } from '@quorate/client';
+import { type CallOptions, type Client, untilAborted } from '@quorate/client/internal';
 import { checkOptions } from '@quorate/protocol/internal';
 import { Background } from './parts/background.js';
 import { briefly } from './parts/clean-up.js';
-import { aborted, beforeDeadline, type WaitOptions } from './parts/deadline.js';
+import { beforeDeadline, type WaitOptions } from './parts/deadline.js';
 import { type CandidateOptions, Electorate } from './parts/electorate.js';
 import type { Hold } from './parts/hold.js';
 import { Listeners } from './parts/listeners.js';
@@ -119,7 +119,7 @@ export class LeaderLatch implements AsyncDisposable {
     for (;;) {
       const term = await this.#electorate.acquire({ signal });
       this.#setTerm(term);
-      await aborted(term.signal, signal);
+      await untilAborted(term.signal, signal);
       this.#setTerm(undefined);
       await briefly(this.#client, term.release());
     }

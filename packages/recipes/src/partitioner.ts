@@ -2,12 +2,11 @@
  * Partitions that are divided among the members of a group. Each partition has one owner at a time,
  * and few partitions move when members come and go.
  */
-import { type CallOptions, type Client, EventStream } from '@quorate/client/internal';
+import { type CallOptions, type Client, EventStream, forwardAbort, untilAborted } from '@quorate/client/internal';
 import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { Lock } from './lock.js';
 import { type Joined, Membership } from './membership.js';
 import { divide } from './parts/consistent-hash.js';
-import { aborted, follow } from './parts/deadline.js';
 import { deriveSignal } from './parts/derived-signal.js';
 import type { GroupView } from './parts/group-view.js';
 import { type Hold, runHolding } from './parts/hold.js';
@@ -135,7 +134,7 @@ export class Partitioner {
 
   async #takePart(view: GroupView, joined: Joined, signal: AbortSignal | undefined): Promise<void> {
     const stop = new AbortController();
-    const unfollow = [follow(stop, signal), follow(stop, view.ended)];
+    const unfollow = [forwardAbort(stop, signal), forwardAbort(stop, view.ended)];
     const tenures = new Set<Promise<void>>();
     let failure: { readonly error: unknown } | undefined;
     const lose = (): void => stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
@@ -168,7 +167,7 @@ export class Partitioner {
     };
     unfollow.push(view.onChange(settle));
     settle();
-    await aborted(stop.signal);
+    await untilAborted(stop.signal);
     // While the work ends, the other members can already stand in line for the partitions.
     joined.release().catch(() => {});
     settle();
@@ -220,7 +219,7 @@ export class Partitioner {
     this.#changes.push({ type: 'ACQUIRED', partition, fencingToken });
     try {
       await this.#options.work(owned);
-      await aborted(signal);
+      await untilAborted(signal);
     } catch (error) {
       // After the signal has aborted, an error is a normal exit of the work.
       if (!signal.aborted) throw error;

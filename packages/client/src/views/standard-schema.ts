@@ -1,3 +1,6 @@
+/** Standard Schema, by which every package checks the values of its users. */
+import { refuse } from '@quorate/protocol/internal';
+
 /**
  * The interface of schema libraries (https://standardschema.dev, version 1), as far as this package
  * uses it.
@@ -20,7 +23,41 @@ export interface SchemaIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
-/** Returns a fault as text, such as `limits.max: expected a number`. */
+/** @throws TypeError unless the value is a Standard Schema. */
+export function checkSchema(name: string, schema: StandardSchema): void {
+  if (typeof schema?.['~standard']?.validate !== 'function') refuse(name, 'a Standard Schema, such as one of Zod', schema);
+}
+
+/**
+ * Checks a value. Returns the result at once if the schema does. Otherwise it returns a `Promise`
+ * of this realm, whatever kind the schema has made.
+ *
+ * @param subject the name of the value, for the error.
+ * @throws TypeError if the answer of the schema does not follow the standard.
+ */
+export function validate<T>(
+  subject: string,
+  schema: StandardSchema<unknown, T>,
+  value: unknown,
+): SchemaResult<T> | Promise<SchemaResult<T>> {
+  const answer = schema['~standard'].validate(value);
+  return isThenable(answer) ? Promise.resolve(answer).then((late) => resultOf(subject, late)) : resultOf(subject, answer);
+}
+
+/** Returns faults as text, such as `limits.max: expected a number; name: is required`. */
+export function describeIssues(issues: readonly SchemaIssue[]): string {
+  return issues.map(describeIssue).join('; ');
+}
+
+function isThenable<T>(answer: T | Promise<T>): answer is Promise<T> {
+  return typeof (answer as Promise<T> | undefined)?.then === 'function';
+}
+
+function resultOf<T>(subject: string, answer: SchemaResult<T>): SchemaResult<T> {
+  if (typeof answer === 'object' && answer !== null) return answer;
+  throw new TypeError(`the schema of ${subject} must answer { value } or { issues }, not ${String(answer)}`);
+}
+
 export function describeIssue({ message, path }: SchemaIssue): string {
   const at = (path ?? []).map((step) => String(typeof step === 'object' ? step.key : step)).join('.');
   return at === '' ? message : `${at}: ${message}`;

@@ -7,7 +7,7 @@
  * the znode `decision`, which wakes the clients that wait. Invariant: a tally with a decision is
  * never changed again.
  */
-import { type CallOptions, type Client, type Data, type Operation, unless, type Watcher } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, type Operation, unless, type Watcher, withSignals } from '@quorate/client/internal';
 import {
   type Acl,
   checkOneOf,
@@ -20,7 +20,6 @@ import {
   joinPath,
   validatePath,
 } from '@quorate/protocol/internal';
-import { withSignals } from './aborts.js';
 import { bytesOf, ownData } from './arguments.js';
 import { beforeDeadline } from './deadline.js';
 import { withParents, type ZnodeOptions } from './parents.js';

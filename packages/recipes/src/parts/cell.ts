@@ -1,12 +1,19 @@
 /**
  * A znode whose data several clients change. Each change is made exactly once, and none is lost.
  */
-import { type CallOptions, type Client, type Data, isTransient, type Operation } from '@quorate/client/internal';
+import {
+  backOff,
+  type CallOptions,
+  type Client,
+  type Data,
+  forwardAbort,
+  isTransient,
+  type Operation,
+  unlessAborted,
+} from '@quorate/client/internal';
 import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
-import { unlessAborted } from './aborts.js';
-import { follow } from './deadline.js';
 import type { ZnodeOptions } from './parents.js';
-import { backOffMs, catchUp, pause, persevere } from './persevere.js';
+import { catchUp, persevere } from './persevere.js';
 import { Receipt } from './receipt.js';
 import { endedError } from './watchpost.js';
 
@@ -120,7 +127,7 @@ export class Cell {
     left: AbortController,
     options: CallOptions | undefined,
   ): AsyncGenerator<T, void, undefined> {
-    const unfollow = follow(left, options?.signal);
+    const unfollow = forwardAbort(left, options?.signal);
     const bounds = { ...options, signal: left.signal };
     try {
       await this.#catchUp(bounds);
@@ -149,7 +156,7 @@ export class Cell {
       }
       if (change === undefined) return content.version;
       if (await this.#write(change, content, options)) return content.version + 1;
-      await pause(this.#client.clock, backOffMs(this.#client.random, attempt), options);
+      await backOff(this.#client, attempt, options);
       content = await this.#readFromServer(options);
     }
   }
@@ -168,7 +175,7 @@ export class Cell {
         if (isZooKeeperError(error, 'BAD_VERSION')) return false;
         if (!isTransient(error)) throw error;
       }
-      await pause(this.#client.clock, backOffMs(this.#client.random, attempt), options);
+      await backOff(this.#client, attempt, options);
       now = await this.#readFromServer(options);
     }
     return false;

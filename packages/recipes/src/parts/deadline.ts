@@ -1,7 +1,7 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
-import type { CallOptions, Client } from '@quorate/client';
-import { allowManyListeners, bindContext } from '@quorate/ports/internal';
+import { type CallOptions, type Client, withDeadline } from '@quorate/client/internal';
+import { bindContext } from '@quorate/ports/internal';
 import { checkMs, checkNames } from '@quorate/protocol/internal';
 import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
 
@@ -49,16 +49,12 @@ export async function beforeDeadline<T>(
   const { signal, timeoutMs } = options ?? {};
   signal?.throwIfAborted();
   if (timeoutMs === undefined) return task({ signal });
-  const controller = new AbortController();
-  const unfollow = follow(controller, signal);
   const inquiry = new TimeoutInquiry(client, timeoutMs, findHolders);
-  const timer = client.clock.setTimer(timeoutMs, () => controller.abort(inquiry.error(what)));
+  const deadline = { clock: client.clock, ms: timeoutMs, signal, reason: () => inquiry.error(what) };
   try {
-    return await task({ signal: controller.signal });
+    return await withDeadline(deadline, (limited) => task({ signal: limited }));
   } finally {
-    timer.cancel();
     inquiry.end();
-    unfollow();
   }
 }
 
@@ -69,29 +65,4 @@ export async function beforeDeadline<T>(
 export function boundController(): AbortController {
   const controller = new AbortController();
   return { signal: controller.signal, abort: bindContext((reason?: unknown) => controller.abort(reason)) };
-}
-
-/**
- * Makes a controller abort when a signal does, with the signal's reason. Returns the function that
- * removes the listener.
- */
-export function follow(controller: AbortController, signal: AbortSignal | undefined): () => void {
-  if (signal === undefined) return () => {};
-  const abort = (): void => controller.abort(signal.reason);
-  allowManyListeners(signal);
-  if (signal.aborted) abort();
-  else signal.addEventListener('abort', abort, { once: true });
-  return () => signal.removeEventListener('abort', abort);
-}
-
-/** Resolves as soon as one of the signals has aborted. */
-export function aborted(...signals: readonly AbortSignal[]): Promise<void> {
-  return new Promise((resolve) => {
-    const end = (): void => {
-      for (const signal of signals) signal.removeEventListener('abort', end);
-      resolve();
-    };
-    for (const signal of signals) signal.addEventListener('abort', end);
-    if (signals.some((signal) => signal.aborted)) end();
-  });
 }

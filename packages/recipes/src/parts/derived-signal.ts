@@ -1,7 +1,6 @@
 /** The signals that recipes give to the application. */
-import { checkedController } from '@quorate/client/internal';
+import { checkedController, onAbort } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { onAbort } from './aborts.js';
 
 export interface DerivedSignal extends AbortController {
   /** Makes the signal independent of its sources. */

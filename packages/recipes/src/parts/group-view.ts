@@ -1,7 +1,14 @@
 /** The members of a group, kept up to date. */
-import { type CallOptions, type Client, EventStream, isFinal, type PersistentWatch, type WatchEvent } from '@quorate/client/internal';
+import {
+  type CallOptions,
+  type Client,
+  EventStream,
+  isFinal,
+  type PersistentWatch,
+  unlessAborted,
+  type WatchEvent,
+} from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
-import { unlessAborted } from './aborts.js';
 import { childrenOf } from './children.js';
 import { quietly } from './clean-up.js';
 import { boundController } from './deadline.js';

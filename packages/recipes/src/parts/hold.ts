@@ -1,10 +1,9 @@
 /** A hold: a recipe gives it to one caller at a time, or to a limited number of callers. */
-import type { CallOptions, Client } from '@quorate/client';
+import { backOff, type CallOptions, type Client, unlessAborted } from '@quorate/client/internal';
 import { checkFunction, type Zxid } from '@quorate/protocol/internal';
-import { unlessAborted } from './aborts.js';
 import { briefly, inBackground, quietly } from './clean-up.js';
 import { type DerivedSignal, deriveSignal } from './derived-signal.js';
-import { backOffMs, pause, persevere } from './persevere.js';
+import { persevere } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
 import type { Watchpost } from './watchpost.js';
 
@@ -153,7 +152,7 @@ export async function runHolding<H extends Pick<Hold, 'signal' | 'release'>, T>(
 export async function untilLeaseIsGood(client: Client, options?: CallOptions): Promise<void> {
   for (let attempt = 0; client.leaseSignal.aborted; attempt++) {
     // The client renews the lease by a sync of its own, which may be under way.
-    if (attempt > 0) await pause(client.clock, backOffMs(client.random, attempt), options);
+    if (attempt > 0) await backOff(client, attempt, options);
     await persevere(client, () => client.sync('/', options), options);
   }
 }

@@ -5,8 +5,7 @@
  * Before the next one, the servers may have been put back to an earlier copy of their data, and may
  * have given the same version or name to something else.
  */
-import type { CallOptions, Client } from '@quorate/client';
-import { withSignals } from './aborts.js';
+import { type CallOptions, type Client, withSignals } from '@quorate/client/internal';
 import { persevere } from './persevere.js';
 
 /**

@@ -1,7 +1,6 @@
 /** Creation of znodes and of the missing znodes above them. */
-import type { CallOptions, Client } from '@quorate/client';
+import { type CallOptions, type Client, unlessAborted } from '@quorate/client/internal';
 import { type Acl, CreateMode, isZooKeeperError, parentOf } from '@quorate/protocol';
-import { unlessAborted } from './aborts.js';
 import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
 

@@ -1,17 +1,7 @@
 /** Retries with the backoff that all recipes share. */
-import { type CallOptions, type Client, isTransient } from '@quorate/client/internal';
-import { type Clock, type Random, randomBelow } from '@quorate/ports';
+import { backOff, type CallOptions, type Client, isTransient } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError } from './recipe-error.js';
-
-/**
- * The upper limit of the first pause between two attempts, in milliseconds. It doubles with each
- * further attempt.
- */
-const PAUSE_MS = 20;
-
-/** The upper limit of every pause, in milliseconds. */
-const PAUSE_MS_MAX = 2_000;
 
 /**
  * Repeats a call for as long as the connection is lost or the server is too busy. The call must be
@@ -59,7 +49,7 @@ export async function retry<T>(
     } catch (error) {
       if (!mayPass(error)) throw error;
     }
-    await pause(client.clock, backOffMs(client.random, attempt), options);
+    await backOff(client, attempt, options);
   }
 }
 
@@ -83,30 +73,4 @@ export async function readNewest<T>(client: Client, path: string, read: () => Pr
 /** Makes the server of a client learn of everything that was done before the call. */
 export function catchUp(client: Client, path: string, options?: CallOptions): Promise<void> {
   return persevere(client, () => client.sync(path, options), options);
-}
-
-/**
- * Resolves after a time, by the given clock.
- *
- * @throws the signal's reason.
- */
-export function pause(clock: Clock, ms: number, options?: CallOptions): Promise<void> {
-  const signal = options?.signal;
-  return new Promise((resolve, reject) => {
-    signal?.throwIfAborted();
-    const abort = (): void => {
-      timer.cancel();
-      reject(signal?.reason);
-    };
-    const timer = clock.setTimer(ms, () => {
-      signal?.removeEventListener('abort', abort);
-      resolve();
-    });
-    signal?.addEventListener('abort', abort, { once: true });
-  });
-}
-
-/** Returns how long to wait before another attempt, in milliseconds. */
-export function backOffMs(random: Random, attempt: number): number {
-  return randomBelow(random, 1 + Math.min(PAUSE_MS_MAX, PAUSE_MS * 2 ** Math.min(attempt, 16)));
 }

@@ -1,5 +1,13 @@
 /** Conversion between values and the JSON in their znodes, checked by a schema. */
-import { describeIssue, type StandardSchema, withUnknownFields, withUnknownInItems } from '@quorate/client/internal';
+import {
+  checkSchema,
+  describeIssues,
+  type SchemaResult,
+  type StandardSchema,
+  validate,
+  withUnknownFields,
+  withUnknownInItems,
+} from '@quorate/client/internal';
 import { decodeUtf8 } from '@quorate/protocol/internal';
 import { RecipeError } from './recipe-error.js';
 
@@ -30,18 +38,26 @@ export async function encodeInput<T>(
   value: unknown,
   schema: StandardSchema<unknown, T> | undefined,
 ): Promise<{ readonly text: string; readonly output: T }> {
-  const output = await validate(path, value, schema);
-  const text = jsonOf(path, value);
-  if (text === undefined) throw new TypeError(`the value of ${path} must have a form in JSON, and ${typeof value} has none`);
-  return { text, output };
+  const output = await checked(path, value, schema);
+  return { text: jsonOf(`the value of ${path}`, value), output };
 }
 
-function jsonOf(path: string, value: unknown): string | undefined {
+/** @throws TypeError if the input has no form in JSON. */
+export function jsonOf(subject: string, input: unknown): string {
+  let text: string | undefined;
   try {
-    return JSON.stringify(value);
+    text = JSON.stringify(input);
   } catch (cause) {
-    throw new TypeError(`the value of ${path} must have a form in JSON: ${(cause as Error).message}`, { cause });
+    throw new TypeError(`${subject} must have a form in JSON: ${(cause as Error).message}`, { cause });
   }
+  if (text === undefined) throw new TypeError(`${subject} must have a form in JSON, and ${typeof input} has none`);
+  return text;
+}
+
+/** @throws RecipeError INVALID_DATA if the schema has found issues. */
+export function outputOf<T>(subject: string, result: SchemaResult<T>): T {
+  if (!result.issues) return result.value;
+  throw new RecipeError('INVALID_DATA', `${subject} does not match its schema: ${describeIssues(result.issues)}`, { cause: result.issues });
 }
 
 /**
@@ -56,7 +72,7 @@ export async function decodeValue<T>(path: string, data: Uint8Array, schema: Sta
   } catch (error) {
     throw new RecipeError('INVALID_DATA', `${path} must have JSON as its data: ${(error as Error).message}`, { cause: error });
   }
-  return validate(path, value, schema);
+  return checked(path, value, schema);
 }
 
 /**
@@ -83,22 +99,15 @@ export async function keepUnknown(path: string, data: Uint8Array, input: unknown
 async function isOwnInput(path: string, value: unknown, schema: StandardSchema): Promise<boolean> {
   try {
     const text = JSON.stringify(value);
-    const outputs = [await validate(path, JSON.parse(text), schema), await validate(path, value, schema)];
+    const outputs = [await checked(path, JSON.parse(text), schema), await checked(path, value, schema)];
     return outputs.every((output) => JSON.stringify(output) === text);
   } catch {
     return false;
   }
 }
 
-async function validate<T>(path: string, value: unknown, schema: StandardSchema<unknown, T> | undefined): Promise<T> {
+async function checked<T>(path: string, value: unknown, schema: StandardSchema<unknown, T> | undefined): Promise<T> {
   if (schema === undefined) return value as T;
-  if (typeof schema?.['~standard']?.validate !== 'function')
-    throw new TypeError(`the schema of ${path} must be a Standard Schema, which has '~standard'.validate`);
-  const result = await schema['~standard'].validate(value);
-  if (typeof result !== 'object' || result === null)
-    throw new TypeError(`the schema of ${path} must answer { value } or { issues }, not ${String(result)}`);
-  if (!result.issues) return result.value;
-  throw new RecipeError('INVALID_DATA', `the value of ${path} does not match its schema: ${result.issues.map(describeIssue).join('; ')}`, {
-    cause: result.issues,
-  });
+  checkSchema(`the schema of ${path}`, schema);
+  return outputOf(`the value of ${path}`, await validate(path, schema, value));
 }

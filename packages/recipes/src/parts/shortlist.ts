@@ -1,7 +1,6 @@
 /** The choice of the item that a taker of a queue tries to get. */
-import type { CallOptions, Client } from '@quorate/client';
+import { type CallOptions, type Client, unlessAborted } from '@quorate/client/internal';
 import { randomBelow } from '@quorate/ports';
-import { unlessAborted } from './aborts.js';
 import type { Item } from './backlog.js';
 
 /** The number of items of one listing that are tried before the queue is listed again. */

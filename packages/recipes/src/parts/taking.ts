@@ -1,9 +1,8 @@
 /** Removal of items from a queue, such that each item goes to one taker. */
-import { type CallOptions, type Client, MultiError } from '@quorate/client';
+import { type CallOptions, type Client, firstOf, MultiError, pause } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Backlog, Item } from './backlog.js';
-import { firstOf } from './first-of.js';
-import { pause, persevere } from './persevere.js';
+import { persevere } from './persevere.js';
 import type { Receipts } from './receipts.js';
 import { Shortlist } from './shortlist.js';
 import type { Source } from './waiting-line.js';

@@ -5,10 +5,9 @@
  * A new connection counts as a change. The servers may have gone back to an earlier state before
  * it, and no watch fires for what that has undone.
  */
-import { type CallOptions, type Client, isFinal, type WatchEvent, type Watcher } from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, isFinal, pause, type WatchEvent, type Watcher } from '@quorate/client/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import { firstOf } from './first-of.js';
-import { pause, persevere } from './persevere.js';
+import { persevere } from './persevere.js';
 
 /** The outcome of a read that sets a watch: stop, wait for the watch, or wait with a timeout. */
 export type ReadOutcome = 'found' | 'wait' | { readonly waitMsMax: number };

@@ -24,7 +24,11 @@ export const JOB_OPTION_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'lives with options',
     edits: [
-      { file: `${FOLDER}/jobs/job-planner.ts`, find: 'untilMs: Math.min(move.untilMs, againMs) }', replace: 'untilMs: move.untilMs }' },
+      {
+        file: `${FOLDER}/jobs/job-planner.ts`,
+        find: 'untilMs: Math.min(decision.untilMs, againMs) }',
+        replace: 'untilMs: decision.untilMs }',
+      },
     ],
     expects: 'Retries',
   },
@@ -59,8 +63,8 @@ export const JOB_OPTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/jobs/job-planner.ts`,
-        find: "(move.type === 'claim' && this.#rules.catchUp !== 'all')",
-        replace: "(move.type === 'claim' && againMs <= nowMs)",
+        find: "(decision.type === 'claim' && this.#rules.catchUp !== 'all')",
+        replace: "(decision.type === 'claim' && againMs <= nowMs)",
       },
     ],
     expects: 'Due',
@@ -209,8 +213,8 @@ export const JOB_OPTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/jobs/job-planner.ts`,
-        find: 'this.#startFrom(moment.nowMs - LOOK_BACK_MS)',
-        replace: 'moment.nowMs - LOOK_BACK_MS',
+        find: 'this.#startFrom(time.nowMs - LOOK_BACK_MS)',
+        replace: 'time.nowMs - LOOK_BACK_MS',
       },
     ],
     test: { file: 'packages/service/test/job-intervals.test.ts', name: 'although its instance stalls at that time' },

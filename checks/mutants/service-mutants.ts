@@ -41,7 +41,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/service/src/coordinator/jobs/job-planner.ts',
-        find: '    if (isFarAhead) return this.#doubtTime(reading, moment);\n',
+        find: '    if (isFarAhead) return this.#doubtTime(observed, time);\n',
         replace: '',
       },
     ],
@@ -96,7 +96,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     level: 'lives',
     edits: [
       {
-        file: 'packages/service/src/coordinator/candidate.ts',
+        file: 'packages/service/src/coordinator/leaders/leader-candidate.ts',
         find: 'return this.#context.scopes.isWithin(this.#task) ? Promise.resolve() : stopped;',
         replace: 'return stopped;',
       },

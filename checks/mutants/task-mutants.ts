@@ -18,7 +18,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     level: 'tasks faults',
     edits: [
       {
-        file: `${FOLDER}/queues/shift.ts`,
+        file: `${FOLDER}/queues/worker-session.ts`,
         find: 'member.withLease(() => this.#returned.add(run.token))',
         replace: 'this.#succeeded.add(run.token)',
       },
@@ -40,7 +40,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     level: 'tasks faults',
     edits: [
       {
-        file: `${FOLDER}/members/group.ts`,
+        file: `${FOLDER}/members/member-group.ts`,
         find: 'untilGone(client, path, either)',
         replace: 'Promise.race([untilGone(client, path, either), pause(client.clock, 2_000)])',
       },
@@ -140,7 +140,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     level: 'tasks lives',
     edits: [
       {
-        file: `${FOLDER}/queues/shift.ts`,
+        file: `${FOLDER}/queues/worker-session.ts`,
         find: 'if (task.more?.isCancelled === true && !run.isCancelled) this.#cancel(run);',
         replace: 'if (run.isCancelled) this.#cancel(run);',
       },
@@ -156,7 +156,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
         file: `${FOLDER}/queues/machine/runs.ts`,
         find: '  for (const task of tasks.toReversed()) enqueue',
         replace:
-          '  for (const task of tasks) moreOf(task).attempt = (task.more?.attempt ?? 1) + 1;\n  for (const task of tasks.toReversed()) enqueue',
+          '  for (const task of tasks) extrasOf(task).attempt = (task.more?.attempt ?? 1) + 1;\n  for (const task of tasks.toReversed()) enqueue',
       },
     ],
   },
@@ -168,8 +168,8 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'task.number === alone && isSpent(task, worker)',
-        replace: 'task.number === alone && isSpent(task, worker) && worker.slots < 0',
+        find: 'task.number === alone && hasNoAttemptLeft(task, worker)',
+        replace: 'task.number === alone && hasNoAttemptLeft(task, worker) && worker.slots < 0',
       },
     ],
   },
@@ -181,8 +181,8 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'task.number === alone && isSpent(task, worker)',
-        replace: 'task.number !== alone || isSpent(task, worker)',
+        find: 'task.number === alone && hasNoAttemptLeft(task, worker)',
+        replace: 'task.number !== alone || hasNoAttemptLeft(task, worker)',
       },
     ],
   },

@@ -13,8 +13,8 @@ import { readTaskQueueDetail } from './coordination/summaries.js';
 import { pathsOf, type Survey, survey } from './coordination/survey.js';
 import { IDLE_MS } from './health/health-monitor.js';
 import { OwnSession, within } from './own-session.js';
-import { type Costed, Paced } from './paced.js';
 import { Reader } from './reader.js';
+import { type Costed, ThrottledCache } from './throttled-cache.js';
 import { ChildLists } from './tree/children.js';
 import { readVirtual } from './virtual-znodes.js';
 
@@ -38,9 +38,9 @@ export class Inspector {
   readonly #session: OwnSession;
   /** A session without the chroot, for the virtual znodes. */
   readonly #outer: OwnSession;
-  readonly #survey: Paced<Survey>;
-  readonly #coordination: Paced<Coordination>;
-  readonly #jobWarnings: Paced<readonly Warning[]>;
+  readonly #survey: ThrottledCache<Survey>;
+  readonly #coordination: ThrottledCache<Coordination>;
+  readonly #jobWarnings: ThrottledCache<readonly Warning[]>;
   #lastKnown: Coordination | undefined;
   #lastWarnings: readonly Warning[] = [];
   #tasks = 0;
@@ -53,12 +53,12 @@ export class Inspector {
     this.#clock = clock;
     this.#session = new OwnSession(blueprint);
     this.#outer = chroot === '/' ? this.#session : new OwnSession(blueprint, { chroot: '/' });
-    this.#survey = new Paced(clock, SURVEY_REQUESTS_PER_SECOND, () => this.#costed(survey));
-    this.#coordination = new Paced(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
+    this.#survey = new ThrottledCache(clock, SURVEY_REQUESTS_PER_SECOND, () => this.#costed(survey));
+    this.#coordination = new ThrottledCache(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
       const found = await this.#survey.get();
       return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
     });
-    this.#jobWarnings = new Paced(clock, JOB_REQUESTS_PER_SECOND, async () => {
+    this.#jobWarnings = new ThrottledCache(clock, JOB_REQUESTS_PER_SECOND, async () => {
       const roots = root === undefined ? pathsOf(await this.#survey.get(), 'coordinator') : [root];
       const read = await this.#costed((reader) => readJobWarnings(reader, roots));
       this.#lastWarnings = read.value;

@@ -1,4 +1,3 @@
-export type { Leadership, Term } from './coordinator/candidate.js';
 export type { Coordinator, Health } from './coordinator/coordinator.js';
 export type { Job } from './coordinator/jobs/job.js';
 export type { JobHandle, LastRun } from './coordinator/jobs/job-handle.js';
@@ -6,14 +5,15 @@ export type { JobOptions, JobSchedule } from './coordinator/jobs/job-options.js'
 export type { SkipReason } from './coordinator/jobs/job-record.js';
 export type { JobRun } from './coordinator/jobs/job-run.js';
 export type { PastRun, SkippedTimes } from './coordinator/jobs/past-runs.js';
+export type { Leadership, Term } from './coordinator/leaders/leader-candidate.js';
 export type { Limit } from './coordinator/limits/limit.js';
 export type { Admission, Limiter, Permit, PermitOptions } from './coordinator/limits/limiter.js';
 export type { HeldLock, LockManager, LockRequestOptions, LockSnapshot } from './coordinator/locks/lock-manager.js';
 export type { LockInfo } from './coordinator/locks/query.js';
-export type { AddedTask } from './coordinator/queues/intake.js';
 export type { TaskState } from './coordinator/queues/machine/state.js';
 export type { AddOptions } from './coordinator/queues/producer.js';
 export type { Queue, QueueOptions } from './coordinator/queues/queue.js';
+export type { AddedTask } from './coordinator/queues/task-submitter.js';
 export type { TaskCounts, TaskInfo } from './coordinator/queues/views.js';
 export type { QueueWorker, TaskRun, WorkOptions } from './coordinator/queues/worker.js';
 export { NonRetriableError, RetryAfterError, type RetryOptions } from './coordinator/runs/retries.js';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { SeededRandom, VirtualClock } from 'quorate';
 import { expect, test, vi } from 'vitest';
-import { Attempt, type Ending } from '../src/coordinator/runs/attempt.js';
+import { Attempt, type AttemptResult } from '../src/coordinator/runs/attempt.js';
 import { pauseAfter, retryRulesOf } from '../src/coordinator/runs/retries.js';
 import { Tasks } from '../src/coordinator/tasks.js';
 import { NonRetriableError, RetryAfterError, type RetryOptions } from '../src/index.js';
@@ -67,7 +67,7 @@ interface Scene {
 }
 
 /** Returns how an attempt with a time limit of a second ends, and when. */
-async function endOf(work: (scene: Scene) => unknown): Promise<Ending & { readonly atMs: number }> {
+async function endOf(work: (scene: Scene) => unknown): Promise<AttemptResult & { readonly atMs: number }> {
   const clock = new VirtualClock();
   const lease = new AbortController();
   const attempt = new Attempt({ clock, task: new Tasks().begin({ leaseSignal: lease.signal }), timeoutMs: 1_000 });
@@ -76,7 +76,7 @@ async function endOf(work: (scene: Scene) => unknown): Promise<Ending & { readon
       clock.setTimer(ms, resolve);
       signal?.addEventListener('abort', () => resolve());
     });
-  const onEnd = vi.fn((ending: Ending) => ({ ...ending, atMs: clock.now() }));
+  const onEnd = vi.fn((ending: AttemptResult) => ({ ...ending, atMs: clock.now() }));
   const ended = attempt.perform((limited) => limited(() => work({ attempt, lose: () => lease.abort('lost'), sleep }))).then(onEnd);
   for (; onEnd.mock.calls.length === 0; clock.step()) await new Promise((resolve) => setImmediate(resolve));
   return ended;
@@ -94,7 +94,7 @@ test.each<[string, (scene: Scene) => unknown, object]>([
   ['throws its own error late', ({ sleep }) => sleep(2_000).then(() => Promise.reject('mine')), { outcome: 'failed', err: 'mine' }],
   ['returns unaware of its lost lease', ({ lose }) => lose(), { outcome: 'succeeded' }],
   ['returns aware of it', ({ attempt, lose }) => [lose(), attempt.signal.aborted], { outcome: 'interrupted', reason: 'lost' }],
-  ['throws after it', ({ lose }) => Promise.reject(lose()), { outcome: 'interrupted', isEcho: false }],
+  ['throws after it', ({ lose }) => Promise.reject(lose()), { outcome: 'interrupted', repeatsReason: false }],
   ['hangs after it', ({ lose }) => new Promise(() => lose()), { outcome: 'interrupted', reason: 'lost', atMs: 6_000 }],
   ['returns when it is stopped', ({ attempt }) => [attempt.stop('bye'), attempt.stopping.aborted], { outcome: 'succeeded' }],
   [

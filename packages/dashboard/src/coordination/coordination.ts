@@ -14,16 +14,16 @@ import { BRANCHES_MAX, pathsOf, type Survey, VISITS_MAX } from './survey.js';
 import { readValue } from './values.js';
 
 /** The number of things of each kind that are read. */
-const THINGS_MAX = 200;
+const READ_MAX = 200;
 
 /** The folders of a coordinator. Each kind of thing is named after its folder. */
 const FOLDERS = ['locks', 'leaders', 'jobs', 'values', 'machines', 'queues', 'limiters'] as const;
 type Folder = (typeof FOLDERS)[number] | 'recipeQueues';
 
 /** The names of the things by their paths. */
-type Things = Record<Folder, Map<string, string>>;
+type PathsByFolder = Record<Folder, Map<string, string>>;
 
-export interface Leads {
+export interface Sources {
   readonly survey: Survey;
   /** The root of the host's coordinator. */
   readonly root: string | undefined;
@@ -31,13 +31,13 @@ export interface Leads {
   readonly listed: SessionsReport | undefined;
 }
 
-export async function readCoordination(reader: Reader, leads: Leads): Promise<Coordination> {
+export async function readCoordination(reader: Reader, sources: Sources): Promise<Coordination> {
   const gaps: Gap[] = [];
-  const things = await findThings(reader, leads, gaps);
+  const paths = await findPaths(reader, sources, gaps);
   const readAll = async <T>(folder: Folder, read: (reader: Reader, path: string, name: string) => Promise<T | undefined>): Promise<T[]> => {
-    const found = [...things[folder]];
-    if (found.length > THINGS_MAX) gaps.push({ topic: topicOf(folder), text: `Only the first ${THINGS_MAX} are read.` });
-    const results = await inBatches(found.slice(0, THINGS_MAX), ([path, name]) => read(reader, path, name), 8);
+    const found = [...paths[folder]];
+    if (found.length > READ_MAX) gaps.push({ topic: topicOf(folder), text: `Only the first ${READ_MAX} are read.` });
+    const results = await inBatches(found.slice(0, READ_MAX), ([path, name]) => read(reader, path, name), 8);
     return results.filter((result) => result !== undefined);
   };
   const lines = await readAll('locks', readNamedLine);
@@ -47,7 +47,7 @@ export async function readCoordination(reader: Reader, leads: Leads): Promise<Co
   const taskQueues = (await readAll('queues', readTaskQueue)).sort(byPath);
   const limiters = (await readAll('limiters', readLimiter)).sort(byPath);
   // The survey may have passed one of them before it had its summary.
-  for (const { path } of [...taskQueues, ...limiters]) things.machines.delete(path);
+  for (const { path } of [...taskQueues, ...limiters]) paths.machines.delete(path);
   const machines: Machine[] = await readAll('machines', readMachine);
   const found = {
     locks,
@@ -59,30 +59,30 @@ export async function readCoordination(reader: Reader, leads: Leads): Promise<Co
   };
   const queues = (await readAll('recipeQueues', readQueue)).sort(byPath);
   const values = (await readAll('values', readValue)).sort(byPath);
-  const { listed, survey } = leads;
+  const { listed, survey } = sources;
   const owners = listed === undefined ? new Map([...survey.owners, ...(await runMarkers(reader, jobs))]) : new Map();
   const sessions = sessionsOf(found, listed?.sessions ?? [], owners);
-  return { atMs: reader.client.clock.wallNow(), ...found, values, queues, sessions, gaps: [...gaps, ...gapsOf(leads, reader)] };
+  return { atMs: reader.client.clock.wallNow(), ...found, values, queues, sessions, gaps: [...gaps, ...gapsOf(sources, reader)] };
 }
 
-async function findThings(reader: Reader, { survey, root, listed }: Leads, gaps: Gap[]): Promise<Things> {
-  const things = Object.fromEntries([...FOLDERS, 'recipeQueues'].map((folder) => [folder, new Map()])) as Things;
+async function findPaths(reader: Reader, { survey, root, listed }: Sources, gaps: Gap[]): Promise<PathsByFolder> {
+  const paths = Object.fromEntries([...FOLDERS, 'recipeQueues'].map((folder) => [folder, new Map()])) as PathsByFolder;
   for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...pathsOf(survey, 'coordinator')])) {
     for (const folder of FOLDERS) {
       const path = joinPath(coordinator, folder);
       const { names = [], count = 0 } = (await reader.list(path)) ?? {};
       if (names.length === 0 && count > 0)
         gaps.push({ topic: topicOf(folder), text: `${path} has ${count} children, and this server cannot list a part of them.` });
-      for (const name of names) things[folder].set(joinPath(path, name), decodeName(name));
+      for (const name of names) paths[folder].set(joinPath(path, name), decodeName(name));
     }
   }
   // The ephemerals of the sessions lead to lines that the survey has not reached.
   const members = listed?.sessions.flatMap(({ ephemerals }) => ephemerals).filter((path) => parseMember(baseNameOf(path))) ?? [];
   for (const path of [...pathsOf(survey, 'line'), ...members.map(parentOf)])
-    if (!things.locks.has(path) && !things.leaders.has(path)) things.locks.set(path, path);
-  for (const path of pathsOf(survey, 'machine')) things.machines.set(path, path);
-  for (const path of pathsOf(survey, 'queue')) things.recipeQueues.set(path, path);
-  return things;
+    if (!paths.locks.has(path) && !paths.leaders.has(path)) paths.locks.set(path, path);
+  for (const path of pathsOf(survey, 'machine')) paths.machines.set(path, path);
+  for (const path of pathsOf(survey, 'queue')) paths.recipeQueues.set(path, path);
+  return paths;
 }
 
 /** Reads a line. If its directory is named by a hash, the data has the name. */
@@ -114,7 +114,7 @@ async function runMarkers(reader: Reader, jobs: readonly Job[]): Promise<(readon
   return markers.flat();
 }
 
-function gapsOf({ survey, listed }: Leads, reader: Reader): Gap[] {
+function gapsOf({ survey, listed }: Sources, reader: Reader): Gap[] {
   const gaps: Gap[] = [];
   if (!survey.isComplete)
     gaps.push({

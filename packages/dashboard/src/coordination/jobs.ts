@@ -24,14 +24,16 @@ const EXPLANATIONS = new Map([
 ]);
 
 /** The things that the children of a job's znode say. */
-interface Marks {
+interface JobChildren {
   readonly isRunning: boolean;
   readonly pausedAtMs: number | undefined;
 }
 
 export async function readJob(reader: Reader, path: string, name: string): Promise<Job | undefined> {
   const found = await reader.text(path);
-  return found && { name, path, ...jobOf(fieldsOf(found.text), await marksOf(reader, path, found.stat), reader.client.clock.wallNow()) };
+  return (
+    found && { name, path, ...jobOf(fieldsOf(found.text), await readChildren(reader, path, found.stat), reader.client.clock.wallNow()) }
+  );
 }
 
 /** Adds the requests for runs that wait. It costs little if there are none. */
@@ -48,13 +50,13 @@ export async function readJobDetail(reader: Reader, path: string): Promise<JobDe
   const found = await reader.text(path);
   if (found === undefined) return undefined;
   const record = fieldsOf(found.text);
-  const marks = await marksOf(reader, path, found.stat);
-  const job = { ...jobOf(record, marks, reader.client.clock.wallNow()), requestedAtMs: await requestedAtMs(reader, path) };
+  const children = await readChildren(reader, path, found.stat);
+  const job = { ...jobOf(record, children, reader.client.clock.wallNow()), requestedAtMs: await requestedAtMs(reader, path) };
   const stored = fieldsOf((await reader.text(besideJob(path, 'job-history')))?.text ?? '');
   // A job that was deleted and has begun anew may still have the history of its predecessor.
   const past = stored.czxid === found.stat.czxid ? stored : {};
   const runs = [...listIn(past.runs), Object(record.run)].flatMap((run) => {
-    const shown = runOf(run, marks.isRunning);
+    const shown = runOf(run, children.isRunning);
     return shown === undefined ? [] : { ...shown, stack: textIn(run.stack, STACK_LENGTH_MAX) };
   });
   // The history joins the ranges of a pause, so its last one may contain that of the record.
@@ -80,12 +82,12 @@ async function requestedAtMs(reader: Reader, path: string): Promise<number | und
   return (await reader.stat(besideJob(path, 'job-requests')))?.ctime;
 }
 
-async function marksOf(reader: Reader, path: string, { numChildren }: Stat): Promise<Marks> {
+async function readChildren(reader: Reader, path: string, { numChildren }: Stat): Promise<JobChildren> {
   const paused = numChildren === 0 ? undefined : await reader.stat(joinPath(path, PAUSED));
   return { isRunning: numChildren > (paused === undefined ? 0 : 1), pausedAtMs: paused?.ctime };
 }
 
-function jobOf(record: Fields, { isRunning, pausedAtMs }: Marks, nowMs: number): Omit<Job, 'name' | 'path'> {
+function jobOf(record: Fields, { isRunning, pausedAtMs }: JobChildren, nowMs: number): Omit<Job, 'name' | 'path'> {
   const nextAtMs = timeIn(record.nextMs);
   const lastRun = runOf(Object(record.run), isRunning);
   const success: Fields = Object(record.success);

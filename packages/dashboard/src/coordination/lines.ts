@@ -2,7 +2,7 @@
 import { formatSessionId, joinPath } from '@quorate/protocol';
 import type { Contender, Line } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { type Member, parseMember, textIn } from './names.js';
+import { type LineMember, parseMember, textIn } from './names.js';
 
 /** The number of holders that are described, and of waiters. */
 const CONTENDERS_MAX = 5;
@@ -13,7 +13,7 @@ export async function readLine(reader: Reader, path: string, name: string): Prom
   const members = names.flatMap((child) => parseMember(child) ?? []).sort((a, b) => a.sequence - b.sequence);
   const exclusive = members.findIndex(({ isShared }) => !isShared);
   const holderCount = exclusive === -1 ? members.length : Math.max(1, exclusive);
-  const describe = async (some: readonly Member[]): Promise<Contender[]> =>
+  const describe = async (some: readonly LineMember[]): Promise<Contender[]> =>
     (await Promise.all(some.slice(0, CONTENDERS_MAX).map((member) => readContender(reader, path, member)))).flat();
   const [holders, waiters] = await Promise.all([describe(members.slice(0, holderCount)), describe(members.slice(holderCount))]);
   const unlisted = count - names.length;
@@ -22,7 +22,7 @@ export async function readLine(reader: Reader, path: string, name: string): Prom
   return { line, isElection: members.some(({ isCandidate }) => isCandidate) };
 }
 
-async function readContender(reader: Reader, directory: string, { name, instance, isShared }: Member): Promise<Contender[]> {
+async function readContender(reader: Reader, directory: string, { name, instance, isShared }: LineMember): Promise<Contender[]> {
   const path = joinPath(directory, name);
   const found = await reader.text(path);
   if (found === undefined || found.stat.ephemeralOwner === 0n) return [];

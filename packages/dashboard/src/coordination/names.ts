@@ -4,7 +4,7 @@
  */
 
 /** A request in the directory of a lock or an election. */
-export interface Member {
+export interface LineMember {
   readonly name: string;
   readonly sequence: number;
   readonly isShared: boolean;
@@ -17,7 +17,7 @@ const COORDINATOR_ENTRY = /(exclusive|shared)@([^@]*)@(\d+)@(-?\d+)$/;
 const RECIPE_ENTRY = /(?:(__READ__|read-|__rlock__)|(latch-)|lock-|__lock__|__WRIT__|write-)(\d{10}|-\d{9,10})$/;
 const QUEUE_ITEM = /^(?:item\d*|qn\d*|queue|entry-\d+)-.*\d{10}$/;
 
-export function parseMember(name: string): Member | undefined {
+export function parseMember(name: string): LineMember | undefined {
   const [, mode, host, pid, number] = COORDINATOR_ENTRY.exec(name) ?? [];
   if (mode !== undefined)
     return { name, sequence: Number(number) >>> 0, isShared: mode === 'shared', isCandidate: false, instance: `${host}:${pid}` };
@@ -26,10 +26,10 @@ export function parseMember(name: string): Member | undefined {
   return { name, sequence: Number(digits) >>> 0, isShared: read !== undefined, isCandidate: latch !== undefined, instance: undefined };
 }
 
-export type Kind = 'coordinator' | 'machine' | 'summarized' | 'queue' | 'line';
+export type DirectoryKind = 'coordinator' | 'machine' | 'summarized' | 'queue' | 'line';
 
 /** Returns what a directory is, by the names of its children; undefined if they say nothing. */
-export function kindOf(names: readonly string[]): Kind | undefined {
+export function kindOf(names: readonly string[]): DirectoryKind | undefined {
   const has = (...all: string[]): boolean => all.every((name) => names.includes(name));
   if (has('locks', 'leaders', 'jobs', 'values')) return 'coordinator';
   if (has('head', 'log', 'snapshots', 'replicas')) return has('summary') ? 'summarized' : 'machine';

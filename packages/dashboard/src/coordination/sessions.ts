@@ -6,7 +6,7 @@ import type { Coordination, Participant, Session } from '../answers.js';
 /** The number of ephemerals that are named for a session. */
 const OWNED_MAX = 20;
 
-interface Draft {
+interface SessionDraft {
   instance?: string | undefined;
   /** The meanings of its ephemerals, by path. */
   readonly roles: Map<string, string | undefined>;
@@ -19,9 +19,9 @@ export function sessionsOf(
   owners: ReadonlyMap<string, string>,
 ): Session[] {
   const { locks, elections, jobs, machines, taskQueues, limiters } = found;
-  const drafts = new Map<string, Draft>(listed.map(({ id }) => [id, { roles: new Map() }]));
+  const drafts = new Map<string, SessionDraft>(listed.map(({ id }) => [id, { roles: new Map() }]));
   const note = (session: string, path: string, role?: string, instance?: string): void => {
-    const draft: Draft = drafts.get(session) ?? { roles: new Map() };
+    const draft: SessionDraft = drafts.get(session) ?? { roles: new Map() };
     drafts.set(session, draft);
     draft.instance ||= instance;
     if (!draft.roles.has(path)) draft.roles.set(path, role);

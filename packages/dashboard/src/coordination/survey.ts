@@ -2,14 +2,14 @@
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, formatSessionId, joinPath, parentOf } from '@quorate/protocol';
 import type { Reader } from '../reader.js';
-import { type Kind, kindOf } from './names.js';
+import { type DirectoryKind, kindOf } from './names.js';
 
 /** The number of znodes that a survey visits, and of those in one directory. */
 export const VISITS_MAX = 2_000;
 export const BRANCHES_MAX = 200;
 
 export interface Survey {
-  readonly places: ReadonlyMap<string, Kind>;
+  readonly kinds: ReadonlyMap<string, DirectoryKind>;
   /** The sessions of the ephemerals that were passed, by path. */
   readonly owners: ReadonlyMap<string, string>;
   readonly isComplete: boolean;
@@ -17,7 +17,7 @@ export interface Survey {
 }
 
 export async function survey(reader: Reader): Promise<Survey> {
-  const places = new Map<string, Kind>();
+  const kinds = new Map<string, DirectoryKind>();
   const owners = new Map<string, string>();
   let isComplete = true;
 
@@ -30,10 +30,10 @@ export async function survey(reader: Reader): Promise<Survey> {
     // The items of a queue that is empty or very long cannot be seen.
     const isHidden = names.length === 0 && stat.cversion !== 0 && baseNameOf(path) === 'items';
     // A user may give a queue or a limiter any name, even that of a recipe's znode.
-    const isFolder = ['queues', 'limiters'].includes(baseNameOf(path)) && places.get(parentOf(path)) === 'coordinator';
+    const isFolder = ['queues', 'limiters'].includes(baseNameOf(path)) && kinds.get(parentOf(path)) === 'coordinator';
     const kind = isFolder ? undefined : isHidden ? 'queue' : kindOf(names);
     // The claims of a queue are named after its items.
-    if (kind !== undefined && !(kind === 'queue' && baseNameOf(path) === 'claims')) places.set(path, kind);
+    if (kind !== undefined && !(kind === 'queue' && baseNameOf(path) === 'claims')) kinds.set(path, kind);
     const rest = names.filter((name) => !isExplained(kind, name) && joinPath(path, name) !== '/zookeeper');
     if (kind === undefined && count > Math.min(names.length, BRANCHES_MAX)) isComplete = false;
     return rest.slice(0, BRANCHES_MAX).map((name) => joinPath(path, name));
@@ -42,25 +42,25 @@ export async function survey(reader: Reader): Promise<Survey> {
   let visitsLeft = VISITS_MAX;
   for (let level = ['/']; level.length > 0; ) {
     visitsLeft -= level.length;
-    const next = fairly(await inBatches(level, visit));
+    const next = interleaved(await inBatches(level, visit));
     if (next.length > visitsLeft) isComplete = false;
     level = next.slice(0, visitsLeft);
   }
-  return { places, owners, isComplete, wasRefused: reader.wasRefused };
+  return { kinds, owners, isComplete, wasRefused: reader.wasRefused };
 }
 
-export function pathsOf({ places }: Survey, wanted: Kind): string[] {
-  return [...places].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
+export function pathsOf({ kinds }: Survey, wanted: DirectoryKind): string[] {
+  return [...kinds].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
 }
 
 /** Returns true if the reader of a kind of directory looks at this child itself. */
-function isExplained(kind: Kind | undefined, name: string): boolean {
+function isExplained(kind: DirectoryKind | undefined, name: string): boolean {
   if (kind === 'coordinator') return ['locks', 'leaders', 'jobs', 'job-history', 'job-requests', 'values', 'machines'].includes(name);
   return kind !== undefined && (kind !== 'line' || kindOf([name]) === 'line');
 }
 
 /** Takes from all lists in turn, so that a limit cuts the long ones first. */
-function fairly(lists: readonly (readonly string[])[]): string[] {
+function interleaved(lists: readonly (readonly string[])[]): string[] {
   const ranked = lists.flatMap((list) => list.map((path, rank) => ({ path, rank })));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ path }) => path);
 }

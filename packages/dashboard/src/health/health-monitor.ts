@@ -66,7 +66,7 @@ export class HealthMonitor {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    return this.#rest();
+    return this.#closeProbes();
   }
 
   /** @param ageMs the age of the last round. */
@@ -121,11 +121,11 @@ export class HealthMonitor {
     this.#timer?.cancel();
     if (this.#isClosed) return;
     if (this.#isRecording) this.#timer = this.#clock.setTimer(SAMPLE_MS / 2, () => void this.health());
-    else this.#timer = this.#clock.setTimer(IDLE_MS, () => void this.#rest());
+    else this.#timer = this.#clock.setTimer(IDLE_MS, () => void this.#closeProbes());
     this.#timer.unref?.();
   }
 
-  #rest(): Promise<void> {
+  #closeProbes(): Promise<void> {
     this.#timer?.cancel();
     this.#round = undefined;
     return this.#probes.close();

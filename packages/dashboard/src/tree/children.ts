@@ -12,7 +12,7 @@ import { statOf } from './znodes.js';
 export const PAGE_SIZE = 50;
 
 /** The time for which a long list from a server without pages is used again, for each name. */
-const REST_MS_PER_NAME = 0.1;
+const REUSE_MS_PER_NAME = 0.1;
 
 /** Either an offset into a whole list, or the czxid and the name of the previous child. */
 const CURSOR = /^(\d{1,16})(?::(.+))?$/s;
@@ -54,7 +54,7 @@ export class ChildLists {
     const nowMs = client.clock.now();
     const old = this.#long;
     const isSameDirectory = old?.path === path && old.stat.czxid === stat.czxid && old.stat.aversion === stat.aversion;
-    if (isSameDirectory && (old.stat.pzxid === stat.pzxid || nowMs - old.atMs < REST_MS_PER_NAME * stat.numChildren)) return old.names;
+    if (isSameDirectory && (old.stat.pzxid === stat.pzxid || nowMs - old.atMs < REUSE_MS_PER_NAME * stat.numChildren)) return old.names;
     const names = client.getChildren(path).then(({ children }) => children);
     this.#long = { path, stat, atMs: nowMs, names };
     names.catch(() => this.forget());

@@ -7,7 +7,7 @@ import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@
 import type { Imported } from '../answers.js';
 import { ApiError } from '../api-error.js';
 import { below } from './export-subtree.js';
-import { bytesIn, isMasked, isReserved, partly, writeData } from './znodes.js';
+import { bytesIn, isMasked, isReserved, withPartialResult, writeData } from './znodes.js';
 
 export interface ImportOptions {
   readonly znodesMax: number;
@@ -18,7 +18,7 @@ export interface ImportOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-interface Wanted {
+interface ImportedZnode {
   readonly path: string;
   readonly data: Uint8Array | null;
   /** False if the file does not tell null from empty data, so that either will do. */
@@ -63,17 +63,17 @@ export async function importSubtree(
     );
     await inBatches(changes, ({ path, data, version }) => writeData(client, path, data, { version, signal }));
   } catch (error) {
-    throw partly(error, 'A part may be imported already: remove the cause, and import again');
+    throw withPartialResult(error, 'A part may be imported already: remove the cause, and import again');
   }
   return counts;
 }
 
-function hasData({ data, isExact }: Wanted, found: Uint8Array | null): boolean {
+function hasData({ data, isExact }: ImportedZnode, found: Uint8Array | null): boolean {
   if (found !== null && data !== null) return Buffer.compare(found, data) === 0;
   return found === data || (!isExact && data?.length === 0);
 }
 
-function parseSubtree(top: string, subtree: unknown, znodesMax: number): Wanted[] {
+function parseSubtree(top: string, subtree: unknown, znodesMax: number): ImportedZnode[] {
   const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
   if (format !== 1 || !Array.isArray(znodes))
     throw new ApiError(
@@ -85,7 +85,7 @@ function parseSubtree(top: string, subtree: unknown, znodesMax: number): Wanted[
     throw new ApiError('BAD_REQUEST', '"nullData" must be a list of paths, like ["/", "/a"]');
   const nulls = new Set(nullData);
   const seen = new Set<string>();
-  return znodes.map((entry, index): Wanted => {
+  return znodes.map((entry, index): ImportedZnode => {
     const where = `znodes[${index}]`;
     const { path, acl, text, base64, ...others } = Object(entry) as Record<string, unknown>;
     const refuse = (reason: string): ApiError => new ApiError('BAD_REQUEST', `${where} ${reason}`);

@@ -32,7 +32,7 @@ export async function deleteSubtree(client: Client, path: string, znodesMax: num
   const count = await countSubtree(client, path);
   if (count > znodesMax) throw new ApiError('CONFLICT', `${path} has ${count} znodes by now, not ${znodesMax}: nothing was deleted`);
   await client.deleteSubtree(path).catch((error) => {
-    throw partly(error, 'Some znodes may be deleted already');
+    throw withPartialResult(error, 'Some znodes may be deleted already');
   });
   return { deleted: count };
 }
@@ -43,7 +43,7 @@ export function isReserved({ chroot }: Client, path: string): boolean {
 }
 
 /** Adds to the error of a request that the work before it is done. */
-export function partly(error: unknown, done: string): unknown {
+export function withPartialResult(error: unknown, done: string): unknown {
   const known = ApiError.from(error);
   return known === undefined ? error : new ApiError(known.code, `${known.message}. ${done}`);
 }

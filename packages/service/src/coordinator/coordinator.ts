@@ -5,8 +5,6 @@ import { allowManyListeners } from '@quorate/ports/internal';
 import { checkFunction, joinPath } from '@quorate/protocol/internal';
 import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
-import type { Leadership, Term } from './candidate.js';
-import { Candidates } from './candidates.js';
 import { finishOrAbort, LEAVE_MS, within } from './closing.js';
 import type { Context } from './context.js';
 import type { Job } from './jobs/job.js';
@@ -14,6 +12,8 @@ import { type JobHandle, SharedJob } from './jobs/job-handle.js';
 import { type JobOptions, type JobSchedule, jobRulesOf } from './jobs/job-options.js';
 import type { JobRun } from './jobs/job-run.js';
 import { Jobs } from './jobs/jobs.js';
+import type { Leadership, Term } from './leaders/leader-candidate.js';
+import { LeaderCandidates } from './leaders/leader-candidates.js';
 import { boundsOf, type Limit } from './limits/limit.js';
 import { type Limiter, limiterOf } from './limits/limiter.js';
 import { Permits } from './limits/permits.js';
@@ -65,7 +65,7 @@ export class Coordinator implements AsyncDisposable {
   readonly #queues: Registry<OpenQueue>;
   readonly #limiters: Registry<Permits>;
   readonly #closing = new AbortController();
-  readonly #candidates: Candidates;
+  readonly #candidates: LeaderCandidates;
   readonly #sessionLoops: SessionLoops;
   /** The open values by name and schema. */
   readonly #values = new Map<string, Map<object, { readonly value: AsyncDisposable; readonly opened: Promise<unknown> }>>();
@@ -79,7 +79,7 @@ export class Coordinator implements AsyncDisposable {
     this.#place = place;
     this.#settings = settings;
     this.#locks = locks;
-    this.#candidates = new Candidates(context, new LockTable(context, joinPath(context.root, 'leaders')));
+    this.#candidates = new LeaderCandidates(context, new LockTable(context, joinPath(context.root, 'leaders')));
     this.#machines = new Machines(context, { replace: settings.replacesByName });
     this.#jobs = new Jobs(context);
     const isolated = isolation();

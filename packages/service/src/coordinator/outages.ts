@@ -2,7 +2,7 @@
 import type { Clock, Timer } from '@quorate/ports';
 
 /** The time between two looks. A cause has lasted if two in a row have found it. */
-const LOOK_MS = 2_500;
+const CHECK_MS = 2_500;
 
 /** A time in which an instance had no connection, by its wall clock. */
 export interface Outage {
@@ -19,7 +19,7 @@ interface OutagesOptions {
   onLasting(cause: string): void;
 }
 
-interface Watch {
+interface OngoingOutage {
   readonly fromMs: number;
   seen: string;
   lasting?: string;
@@ -28,7 +28,7 @@ interface Watch {
 
 export class Outages {
   readonly #options: OutagesOptions;
-  #watch: Watch | undefined;
+  #ongoing: OngoingOutage | undefined;
   #last: Outage | undefined;
 
   constructor(options: OutagesOptions) {
@@ -41,28 +41,28 @@ export class Outages {
   }
 
   begin(): void {
-    if (this.#watch !== undefined) return;
-    this.#watch = { fromMs: this.#options.clock.wallNow(), seen: this.#options.cause() };
-    this.#lookLater(this.#watch);
+    if (this.#ongoing !== undefined) return;
+    this.#ongoing = { fromMs: this.#options.clock.wallNow(), seen: this.#options.cause() };
+    this.#checkLater(this.#ongoing);
   }
 
   end(): void {
-    if (this.#watch === undefined) return;
-    const { fromMs, seen, lasting, timer } = this.#watch;
+    if (this.#ongoing === undefined) return;
+    const { fromMs, seen, lasting, timer } = this.#ongoing;
     timer?.cancel();
-    this.#watch = undefined;
+    this.#ongoing = undefined;
     this.#last = { fromMs, toMs: this.#options.clock.wallNow(), cause: lasting ?? seen };
   }
 
-  #lookLater(watch: Watch): void {
-    watch.timer = this.#options.clock.setTimer(LOOK_MS, () => {
-      this.#lookLater(watch);
-      const [before, cause] = [watch.seen, this.#options.cause()];
-      watch.seen = cause;
-      if (cause !== before || cause === watch.lasting) return;
-      watch.lasting = cause;
+  #checkLater(outage: OngoingOutage): void {
+    outage.timer = this.#options.clock.setTimer(CHECK_MS, () => {
+      this.#checkLater(outage);
+      const [before, cause] = [outage.seen, this.#options.cause()];
+      outage.seen = cause;
+      if (cause !== before || cause === outage.lasting) return;
+      outage.lasting = cause;
       this.#options.onLasting(cause);
     });
-    watch.timer.unref?.();
+    outage.timer.unref?.();
   }
 }

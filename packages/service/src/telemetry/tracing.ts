@@ -8,7 +8,7 @@
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
 import type { Activity, ObservedTask } from '../coordinator/context.js';
-import type { AddedTask } from '../coordinator/queues/intake.js';
+import type { AddedTask } from '../coordinator/queues/task-submitter.js';
 import { fieldOf } from '../coordinator/runs/failure.js';
 
 const API = Symbol.for('opentelemetry.js.api.1');

@@ -4,7 +4,7 @@ import { ZooKeeperError } from '@quorate/protocol';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
-import { HistoryKeeper } from './history-keeper.js';
+import { HistoryStore } from './history-store.js';
 import type { Schedule } from './job-plan.js';
 import { isSameAttempt, type JobRecord } from './job-record.js';
 import { JobStore, type StoredJob } from './job-store.js';
@@ -40,7 +40,7 @@ export interface JobHandle {
 
 export class SharedJob implements JobHandle {
   protected readonly store: JobStore;
-  protected readonly keeper: HistoryKeeper;
+  protected readonly historyStore: HistoryStore;
   readonly #context: Context;
   readonly #name: string;
 
@@ -49,7 +49,7 @@ export class SharedJob implements JobHandle {
     this.#context = context;
     this.#name = name;
     this.store = new JobStore(context, name);
-    this.keeper = new HistoryKeeper(context, name, schedule);
+    this.historyStore = new HistoryStore(context, name, schedule);
   }
 
   lastRun(options?: AbortOptions): Promise<LastRun | undefined> {
@@ -62,7 +62,7 @@ export class SharedJob implements JobHandle {
   history(options?: AbortOptions): Promise<(PastRun | SkippedTimes)[]> {
     return this.#call('history', options, async (client, signal) => {
       const stored = await this.store.readNewest(client, signal);
-      return stored === undefined ? [] : entriesOf(await this.keeper.read(client, stored, signal), stored.record.run);
+      return stored === undefined ? [] : entriesOf(await this.historyStore.read(client, stored, signal), stored.record.run);
     });
   }
 

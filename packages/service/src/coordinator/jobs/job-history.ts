@@ -17,7 +17,7 @@ export const HISTORY_BYTES_MAX = 16_384;
 
 const FORMAT = 1;
 
-export interface History {
+export interface JobHistory {
   /** The txn that created the job's znode. A job that was deleted begins another history. */
   readonly czxid: number;
   /** The greatest `throughMs` and `skipped` of the merged records. */
@@ -30,12 +30,12 @@ export interface History {
 }
 
 /** The creation of a job's znode. */
-export interface Birth {
+export interface ZnodeCreation {
   readonly czxid: number;
   readonly ctime: number;
 }
 
-export function merged(earlier: History, record: JobRecord, schedule: Schedule): History {
+export function merged(earlier: JobHistory, record: JobRecord, schedule: Schedule): JobHistory {
   const history = record.spent !== undefined && earlier.throughMs > record.throughMs + FAR_MS ? upTo(earlier, record.throughMs) : earlier;
   const isPast = (success: Success | null | undefined): success is Success =>
     !!success && (record.spent === undefined || success.endedAtMs < Math.max(record.spent.fromMs, record.throughMs + FAR_MS));
@@ -52,7 +52,7 @@ export function merged(earlier: History, record: JobRecord, schedule: Schedule):
 }
 
 /** Drops what a clock that was ahead has done, which would push out the runs of the present. */
-function upTo(history: History, throughMs: number): History {
+function upTo(history: JobHistory, throughMs: number): JobHistory {
   const runs = history.runs.filter(({ scheduledAtMs }) => scheduledAtMs <= throughMs);
   return { ...history, throughMs, runs, skips: history.skips.filter(({ lastMs }) => lastMs <= throughMs) };
 }
@@ -78,7 +78,7 @@ function withSkips(skips: readonly SkipRecord[], added: readonly SkipRecord[], r
 }
 
 /** Returns the skips that a history lacks. Release 0.3.0 only counts them, so they are inferred. */
-function newSkips(history: History, { skipped, skips = [], throughMs, run }: JobRecord, schedule: Schedule): readonly SkipRecord[] {
+function newSkips(history: JobHistory, { skipped, skips = [], throughMs, run }: JobRecord, schedule: Schedule): readonly SkipRecord[] {
   if (skipped <= history.skipped) return [];
   const count = skips.reduce((rest, skip) => rest - skip.count, skipped - history.skipped);
   if (count <= 0) return skips;
@@ -88,7 +88,7 @@ function newSkips(history: History, { skipped, skips = [], throughMs, run }: Job
 }
 
 /** Returns the JSON. If that is too long, the oldest stacks go first, then the oldest entries. */
-export function encodeHistory(history: History): string {
+export function encodeHistory(history: JobHistory): string {
   const [runs, skips] = [[...history.runs], [...history.skips]];
   const stored = { ...history, runs, skips, format: FORMAT };
   while (jsonBytes(stored) > HISTORY_BYTES_MAX) {
@@ -105,11 +105,11 @@ export function encodeHistory(history: History): string {
  *
  * @throws RecipeError INVALID_DATA if a later release has written it.
  */
-export function decodeHistory(path: string, text: string, { czxid, ctime }: Birth): History {
+export function decodeHistory(path: string, text: string, { czxid, ctime }: ZnodeCreation): JobHistory {
   const found = fieldsOf(text);
   if (typeof found.format === 'number' && found.format > FORMAT)
     throw new RecipeError('INVALID_DATA', `${path} is the history of a job in format ${found.format}: upgrade Quorate`);
-  const { throughMs, skipped, runs, skips } = found as unknown as History;
+  const { throughMs, skipped, runs, skips } = found as unknown as JobHistory;
   if (found.czxid !== czxid || ![throughMs, skipped].every(Number.isSafeInteger) || ![runs, skips].every(Array.isArray))
     return { czxid, throughMs: ctime, skipped: 0, success: undefined, runs: [], skips: [] };
   return { czxid, throughMs, skipped, success: successIn(found.success), runs: runs.filter(isRun), skips: skips.filter(isSkip) };

@@ -2,7 +2,7 @@
 import type { RetryRules } from '../runs/retries.js';
 import { FAR_MS } from './clock-leaps.js';
 import type { JobRecord, RunRecord, SkipRecord } from './job-record.js';
-import { type Period, periodsOf, type Witness } from './skips.js';
+import { type Period, periodsOf, type SkipEvidence } from './skips.js';
 
 /** The delay up to which a run still begins without `catchUp`, in milliseconds. */
 export const LATE_MS_MAX = 60_000;
@@ -45,17 +45,17 @@ export function nextStep(
   { throughMs, run }: JobRecord,
   { schedule, catchUp }: Pick<JobRules, 'schedule' | 'catchUp'>,
   nowMs: number,
-  witness: Witness = { sinceMs: -Infinity },
+  evidence: SkipEvidence = { sinceMs: -Infinity },
 ): Step {
   const firstMs = schedule(throughMs) ?? Infinity;
   if (firstMs > nowMs) return { type: 'wait', untilMs: firstMs };
-  if (witness.isPaused) return stepInPause({ schedule, catchUp }, firstMs, nowMs);
+  if (evidence.isPaused) return stepInPause({ schedule, catchUp }, firstMs, nowMs);
   const dueMs = catchUp === 'all' ? firstMs : lastDue(schedule, firstMs, nowMs);
   // An end far in the future comes from a clock that has jumped, and says nothing.
   const busyUntilMs = run?.endedAtMs !== undefined && run.endedAtMs <= nowMs + LATE_MS_MAX ? run.endedAtMs : -Infinity;
-  const isLate = nowMs - (witness.queuedMs ?? 0) - dueMs > LATE_MS_MAX;
+  const isLate = nowMs - (evidence.queuedMs ?? 0) - dueMs > LATE_MS_MAX;
   const isSkipped = catchUp === false && (dueMs < busyUntilMs || isLate);
-  const skips = skipsOf(schedule, { firstMs, limitMs: isSkipped ? dueMs : dueMs - 1 }, periodsOf(run, busyUntilMs, witness));
+  const skips = skipsOf(schedule, { firstMs, limitMs: isSkipped ? dueMs : dueMs - 1 }, periodsOf(run, busyUntilMs, evidence));
   return { type: isSkipped ? 'skip' : 'run', throughMs: dueMs, skips, skipped: skips.reduce((sum, { count }) => sum + count, 0) };
 }
 

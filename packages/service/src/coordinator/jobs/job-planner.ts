@@ -34,7 +34,7 @@ export interface NamedRules extends JobRules {
 export type ScheduleOf = (expression: string, timeZone: string) => Schedule;
 
 /** A record as it was read. */
-export interface Reading {
+export interface ObservedRecord {
   readonly record: JobRecord;
   readonly isRunning: boolean;
   readonly isPaused: boolean;
@@ -49,7 +49,7 @@ export interface Reading {
   readonly connection: object;
 }
 
-export interface Moment {
+export interface PlanningTime {
   readonly nowMs: number;
   readonly monotonicMs: number;
   /** The time for which this look has waited behind those of other jobs. */
@@ -69,7 +69,7 @@ export type Notice =
 type PlannedRun = Pick<RunRecord, 'scheduledAtMs' | 'attempt' | 'excused' | 'failures' | 'isRequested'>;
 
 /** A write or a claim, which also creates the marker of a run. */
-export type Move = { readonly notice?: Notice | undefined } & (
+export type Decision = { readonly notice?: Notice | undefined } & (
   | { readonly type: 'wait'; readonly untilMs: number }
   | { readonly type: 'write'; readonly record: JobRecord }
   | { readonly type: 'claim'; readonly record: JobRecord; readonly run: PlannedRun }
@@ -111,65 +111,65 @@ export class JobPlanner {
   }
 
   /** Returns undefined while the job runs. */
-  decide(reading: Reading, moment: Moment): Move | undefined {
-    const { record } = reading;
-    const { nowMs } = moment;
+  decide(observed: ObservedRecord, time: PlanningTime): Decision | undefined {
+    const { record } = observed;
+    const { nowMs } = time;
     this.#sinceMs = Math.min(this.#sinceMs, nowMs);
     if (this.#doubtedAtMs > nowMs) this.#doubtedAtMs = -Infinity;
     const lost = this.#newest && hasGoneBack(record, this.#newest, nowMs) ? this.#newest : undefined;
     this.#newest = lost ?? record;
-    this.#isLatest = !this.#isOwn(record) && (this.#isLatest || reading.isOfFirstRelease);
-    if (reading.isRunning) return undefined;
+    this.#isLatest = !this.#isOwn(record) && (this.#isLatest || observed.isOfFirstRelease);
+    if (observed.isRunning) return undefined;
     if (lost !== undefined) return writeBack(lost);
     const { run, doubt } = record;
-    if (reading.isOrphaned) return { type: 'write', record, notice: { type: 'orphaned', run: run as RunRecord } };
+    if (observed.isOrphaned) return { type: 'write', record, notice: { type: 'orphaned', run: run as RunRecord } };
     const isFarAhead = record.throughMs > nowMs + FAR_MS;
     if (doubt === 'time' ? !isFarAhead : doubt === 'schedule' && this.#isOwn(record))
       return { type: 'write', record: { ...record, doubt: undefined } };
-    if (isFarAhead) return this.#doubtTime(reading, moment);
-    return this.#nextRun(reading, moment);
+    if (isFarAhead) return this.#doubtTime(observed, time);
+    return this.#nextRun(observed, time);
   }
 
   /** Chooses among another attempt at the last run, a scheduled time, and a request. */
-  #nextRun(reading: Reading, moment: Moment): Move {
-    const { record, isPaused, isRequested } = reading;
+  #nextRun(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record, isPaused, isRequested } = observed;
     const { run } = record;
-    const { nowMs } = moment;
+    const { nowMs } = time;
     const againMs = run && nextAttemptMs(run, this.#rules, nowMs);
-    if (run === undefined || againMs === undefined) return this.#newRun(reading, moment);
+    if (run === undefined || againMs === undefined) return this.#newRun(observed, time);
     // An operator who has mended the cause of a failure wants the time that has failed.
     if (isRequested) return repeat(record, run, true);
     if (run.outcome === 'interrupted' && !isPaused) return repeat(record, run);
-    const move = this.#bySchedule(reading, moment);
+    const decision = this.#bySchedule(observed, time);
     // The next time takes the place of a retry, unless every time matters.
-    if (isPaused || move.type === 'write' || (move.type === 'claim' && this.#rules.catchUp !== 'all')) return move;
+    if (isPaused || decision.type === 'write' || (decision.type === 'claim' && this.#rules.catchUp !== 'all')) return decision;
     if (againMs <= nowMs) return repeat(record, run);
-    return move.type === 'wait' ? { ...move, untilMs: Math.min(move.untilMs, againMs) } : { type: 'wait', untilMs: againMs };
+    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, againMs) } : { type: 'wait', untilMs: againMs };
   }
 
   /** Runs a due time before a request, which would make it overlap. A backlog takes turns. */
-  #newRun(reading: Reading, moment: Moment): Move {
-    const { record, isPaused, isRequested } = reading;
+  #newRun(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record, isPaused, isRequested } = observed;
     const { run } = record;
-    if (!isRequested) return this.#bySchedule(reading, moment);
+    if (!isRequested) return this.#bySchedule(observed, time);
     // During a pause, a short interval may have another time to skip at every look.
-    const move = isPaused ? undefined : this.#bySchedule(reading, moment);
+    const decision = isPaused ? undefined : this.#bySchedule(observed, time);
     const busyUntilMs = run?.isRequested ? -Infinity : (run?.endedAtMs ?? -Infinity) + BACKLOG_MS;
-    if (move?.type === 'write' || (move?.type === 'claim' && move.run.scheduledAtMs >= busyUntilMs)) return move;
-    const scheduledAtMs = requestedMs(record, this.#storedSchedule(record), moment.nowMs);
+    if (decision?.type === 'write' || (decision?.type === 'claim' && decision.run.scheduledAtMs >= busyUntilMs)) return decision;
+    const scheduledAtMs = requestedMs(record, this.#storedSchedule(record), time.nowMs);
     return { type: 'claim', record: { ...record, skips: [] }, run: { scheduledAtMs, attempt: 1, isRequested } };
   }
 
-  #bySchedule(reading: Reading, moment: Moment): Move {
-    const { record } = reading;
+  #bySchedule(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record } = observed;
     const { spent } = record;
-    const { nowMs } = moment;
+    const { nowMs } = time;
     if (spent !== undefined && nowMs >= spent.fromMs) return { type: 'write', record: this.#pastSpent(record, spent.throughMs) };
-    if (this.#isOwn(record)) return this.#follow(reading, this.#rules.schedule, moment);
-    return this.#isLatest ? this.#takeOver(reading, moment) : this.#doubtSchedule(reading, moment);
+    if (this.#isOwn(record)) return this.#follow(observed, this.#rules.schedule, time);
+    return this.#isLatest ? this.#takeOver(observed, time) : this.#doubtSchedule(observed, time);
   }
 
-  #follow({ record, isPaused }: Reading, schedule: Schedule, { nowMs, queuedMs, outage }: Moment): Move {
+  #follow({ record, isPaused }: ObservedRecord, schedule: Schedule, { nowMs, queuedMs, outage }: PlanningTime): Decision {
     const step = nextStep(record, { ...this.#rules, schedule }, nowMs, { sinceMs: this.#sinceMs, queuedMs, outage, isPaused });
     if (step.type === 'wait') return { ...step, notice: isPaused ? { type: 'paused' } : aheadNotice(record, nowMs) };
     const { throughMs, skips, skipped } = step;
@@ -187,11 +187,11 @@ export class JobPlanner {
   }
 
   /** Follows the stored schedule up to the start of this instance, and its own from then on. */
-  #takeOver(reading: Reading, moment: Moment): Move {
-    const { record } = reading;
+  #takeOver(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record } = observed;
     // An earlier doubter goes first, because one of its times may be due.
-    const leftMs = this.#leftOfDoubt('schedule', reading, moment) ?? 0;
-    if (leftMs > 0) return { type: 'wait', untilMs: moment.nowMs + leftMs };
+    const leftMs = this.#leftOfDoubt('schedule', observed, time) ?? 0;
+    if (leftMs > 0) return { type: 'wait', untilMs: time.nowMs + leftMs };
     if (record.schedule === undefined) return { type: 'write', record: this.#named(record) };
     const [stored, sinceMs] = [this.#storedSchedule(record), this.#startFrom(this.#sinceMs)];
     if ((stored(record.throughMs) ?? Infinity) > sinceMs) return this.#reschedule(record, sinceMs);
@@ -199,45 +199,45 @@ export class JobPlanner {
       const earlierMs = stored(afterMs) ?? Infinity;
       return earlierMs <= sinceMs ? earlierMs : this.#rules.schedule(Math.max(afterMs, sinceMs));
     };
-    return this.#follow(reading, joined, moment);
+    return this.#follow(observed, joined, time);
   }
 
-  #reschedule(record: JobRecord, fromMs: number): Move {
+  #reschedule(record: JobRecord, fromMs: number): Decision {
     const throughMs = Math.max(record.throughMs, fromMs);
     const next = this.#named(advanced(record, throughMs, this.#rules.schedule(throughMs)));
     return { type: 'write', record: next, notice: { type: 'rescheduled', other: record } };
   }
 
   /** Doubts a schedule at each of this instance's own times, or if nobody takes the next of its. */
-  #doubtSchedule(reading: Reading, moment: Moment): Move {
-    const { record } = reading;
+  #doubtSchedule(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record } = observed;
     const notice: Notice = { type: 'outranked', other: record };
-    const leftMs = this.#leftOfDoubt('schedule', reading, moment);
-    if (leftMs === 0) return this.#reschedule(record, this.#startFrom(moment.nowMs - LOOK_BACK_MS));
-    if (leftMs !== undefined) return { type: 'wait', untilMs: moment.nowMs + leftMs, notice };
+    const leftMs = this.#leftOfDoubt('schedule', observed, time);
+    if (leftMs === 0) return this.#reschedule(record, this.#startFrom(time.nowMs - LOOK_BACK_MS));
+    if (leftMs !== undefined) return { type: 'wait', untilMs: time.nowMs + leftMs, notice };
     const ownMs = this.#rules.schedule(Math.max(record.throughMs, this.#doubtedAtMs)) ?? Infinity;
     const overdueMs = (this.#storedSchedule(record)(record.throughMs) ?? Infinity) + DOUBT_MS;
-    return this.#doubtAt(Math.min(ownMs, overdueMs), { ...record, doubt: 'schedule' }, moment, notice);
+    return this.#doubtAt(Math.min(ownMs, overdueMs), { ...record, doubt: 'schedule' }, time, notice);
   }
 
   /** Doubts a time at once, and again shortly before each time that it would hold up. */
-  #doubtTime(reading: Reading, moment: Moment): Move {
-    const { record, stat } = reading;
-    const leftMs = this.#leftOfDoubt('time', reading, moment);
-    const notice = aheadNotice(record, moment.nowMs);
-    if (leftMs !== undefined && leftMs > 0) return { type: 'wait', untilMs: moment.nowMs + leftMs, notice };
+  #doubtTime(observed: ObservedRecord, time: PlanningTime): Decision {
+    const { record, stat } = observed;
+    const leftMs = this.#leftOfDoubt('time', observed, time);
+    const notice = aheadNotice(record, time.nowMs);
+    if (leftMs !== undefined && leftMs > 0) return { type: 'wait', untilMs: time.nowMs + leftMs, notice };
     // If the servers have reached that time, the clock of this instance is behind.
     if (leftMs === 0 && record.throughMs > stat.mtime + FAR_MS) {
-      const next = corrected(record, moment.nowMs - LOOK_BACK_MS);
+      const next = corrected(record, time.nowMs - LOOK_BACK_MS);
       const nextMs = this.#storedSchedule(next)(next.throughMs);
       return { type: 'write', record: { ...next, nextMs }, notice: { type: 'corrected', throughMs: record.throughMs } };
     }
     const isFirst = this.#doubtedAtMs === -Infinity;
     const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
-    return this.#doubtAt(atMs, { ...record, doubt: 'time' }, moment, notice);
+    return this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
   }
 
-  #doubtAt(atMs: number, record: JobRecord, { nowMs }: Moment, notice: Notice | undefined): Move {
+  #doubtAt(atMs: number, record: JobRecord, { nowMs }: PlanningTime, notice: Notice | undefined): Decision {
     const untilMs = Math.max(atMs, this.#doubtedAtMs + DOUBT_INTERVAL_MS);
     if (untilMs > nowMs) return { type: 'wait', untilMs, notice };
     this.#doubting = { record, atMs: nowMs };
@@ -245,7 +245,7 @@ export class JobPlanner {
   }
 
   /** Returns the time for which a doubt must still stand; undefined if the record has none. */
-  #leftOfDoubt(doubt: Doubt, { record, stat: { mzxid }, connection }: Reading, { monotonicMs }: Moment): number | undefined {
+  #leftOfDoubt(doubt: Doubt, { record, stat: { mzxid }, connection }: ObservedRecord, { monotonicMs }: PlanningTime): number | undefined {
     if (record.doubt !== doubt) return undefined;
     // While this instance had no connection, the others may have had none.
     if (this.#standing?.mzxid !== mzxid || this.#standing.connection !== connection)
@@ -288,12 +288,12 @@ export function storedScheduleOf({ schedule = '', timeZone = 'UTC' }: JobRecord,
 }
 
 /** Writes a record that the store has lost, so that no instance runs its times again. */
-function writeBack(lost: JobRecord): Move {
+function writeBack(lost: JobRecord): Decision {
   const run: RunRecord | undefined = lost.run?.outcome === 'running' ? { ...lost.run, outcome: 'interrupted' } : lost.run;
   return { type: 'write', record: { ...lost, run }, notice: { type: 'goneBack', throughMs: lost.throughMs } };
 }
 
-function repeat(record: JobRecord, last: RunRecord, isRequested?: true): Move {
+function repeat(record: JobRecord, last: RunRecord, isRequested?: true): Decision {
   const { scheduledAtMs, attempt, excused } = last;
   const run = { scheduledAtMs, attempt: attempt + 1, excused, failures: failuresOf(last) || undefined, isRequested };
   return { type: 'claim', record: { ...record, skips: [] }, run };

@@ -3,7 +3,7 @@ import { assert } from '@quorate/protocol/internal';
 import { dateOf, TIME_MS_MAX } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
-import { Attempt, type Ending } from '../runs/attempt.js';
+import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { failureOf, textOf } from '../runs/failure.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
@@ -78,28 +78,29 @@ export class Run {
     const warn = (): unknown => task.wasAborted || this.#log('warn', 'is still running, and holds up its next time');
     const overdue = nextMs === undefined ? undefined : sessions.clock.setTimer(nextMs + LATE_MS_MAX - record.startedAtMs, warn);
     overdue?.unref?.();
-    const ending = await this.#attempt.perform((limited) =>
+    const result = await this.#attempt.perform((limited) =>
       telemetry.observe('job', name, () => scopes.run(this, () => limited(() => work(this.#argument())))),
     );
     overdue?.cancel();
     // Thousands of tasks may end at one abort.
-    await inTurn(sessions.clock, () => this.#conclude(ending));
+    await inTurn(sessions.clock, () => this.#recordResult(result));
   }
 
-  #conclude(ending: Ending): void {
+  #recordResult(result: AttemptResult): void {
     const { record, task } = this.#options;
-    const { outcome } = ending;
-    const thrown = outcome === 'failed' ? ending : outcome === 'interrupted' ? ending.thrown : undefined;
+    const { outcome } = result;
+    const thrown = outcome === 'failed' ? result : outcome === 'interrupted' ? result.thrown : undefined;
     const failure = thrown && failureOf(thrown.err);
     let cause = failure?.cause;
     const endedAtMs = this.#context.sessions.clock.wallNow();
-    const retryAtMs = outcome === 'failed' ? this.#retryAtMs(ending.err, endedAtMs) : undefined;
+    const retryAtMs = outcome === 'failed' ? this.#retryAtMs(result.err, endedAtMs) : undefined;
     if (retryAtMs !== undefined) this.#log('warn', `has failed, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
-    else if (thrown !== undefined && !(outcome === 'interrupted' && ending.isEcho)) this.#log('error', 'has failed', { err: thrown.err });
+    else if (thrown !== undefined && !(outcome === 'interrupted' && result.repeatsReason))
+      this.#log('error', 'has failed', { err: thrown.err });
     if (outcome === 'interrupted') {
-      this.#log('warn', 'was interrupted', { reason: textOf(ending.reason) });
-      if (ending.wasStopped) this.excuse();
-      cause ??= failureOf(ending.reason).error;
+      this.#log('warn', 'was interrupted', { reason: textOf(result.reason) });
+      if (result.wasStopped) this.excuse();
+      cause ??= failureOf(result.reason).error;
     }
     this.#ended = { ...record, ...failure, cause, outcome, endedAtMs, retryAtMs };
     task.end();

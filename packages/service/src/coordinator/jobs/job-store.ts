@@ -18,12 +18,12 @@ import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, ty
 import { onOneConnection, RecipeError, Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { znodeName } from '../names.js';
-import type { Reading } from './job-planner.js';
+import type { ObservedRecord } from './job-planner.js';
 import { decodeRecord, encodeRecord, isSameAttempt, type JobRecord, type RunRecord } from './job-record.js';
 
 const PAUSED = 'paused';
 
-export interface StoredJob extends Omit<Reading, 'isRequested'> {
+export interface StoredJob extends Omit<ObservedRecord, 'isRequested'> {
   readonly stat: Stat;
   /** The signal of the connection on which the record was read. */
   readonly connection: AbortSignal;

@@ -9,14 +9,14 @@ import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurn } from '../turns.js';
-import type { Agenda } from './agenda.js';
 import { type JobHandle, SharedJob } from './job-handle.js';
 import { logIfGivenUp, logIfOvertaken, logNotice } from './job-log.js';
-import { JobPlanner, type Move, type NamedRules, type Notice, type Reading } from './job-planner.js';
+import { type Decision, JobPlanner, type NamedRules, type Notice, type ObservedRecord } from './job-planner.js';
 import type { JobRecord, RunRecord } from './job-record.js';
 import { type JobRun, Run } from './job-run.js';
 import type { Claim, StoredJob } from './job-store.js';
 import type { Stepper, StepQueue } from './step-queue.js';
+import type { WallTimers } from './wall-timers.js';
 
 /** The pause after a step has failed, in milliseconds. */
 const RETRY_MS = 30_000;
@@ -34,7 +34,7 @@ export interface Job extends JobHandle {
 export interface JobHost {
   readonly context: Context;
   readonly steps: StepQueue;
-  readonly agenda: Agenda<ScheduledJob>;
+  readonly timers: WallTimers<ScheduledJob>;
   /** The jobs that are in a step, or have a run here. */
   readonly active: Set<ScheduledJob>;
   /** Returns the reason why no job starts any more, if there is one. */
@@ -44,13 +44,13 @@ export interface JobHost {
 }
 
 /** A run here, from its claim until its end is recorded. */
-interface Current {
+interface ActiveRun {
   readonly run: Run;
   readonly claim: Claim;
   /** The record before the claim. */
   readonly before: StoredJob;
   /** True if the run has something to record. */
-  hasNews: boolean;
+  needsRecording: boolean;
 }
 
 export class ScheduledJob extends SharedJob implements Job, Stepper {
@@ -66,18 +66,18 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     this.#host.steps.add(this);
   };
   /** The record by which the job waits, which need not be read again until its watch fires. */
-  #waitingOn: (StoredJob & Reading) | undefined;
+  #waitingOn: (StoredJob & ObservedRecord) | undefined;
   #isUnchanged = false;
   /** A step that the history lacks. Its turn comes after the other jobs that are due. */
-  #unkept: { readonly before: StoredJob; readonly written: JobRecord } | undefined;
+  #unappended: { readonly before: StoredJob; readonly written: JobRecord } | undefined;
   /** The end of the job that this one replaces. Two of one session would share a marker's name. */
   #former: Promise<void> | undefined;
   /** Ends the waits of the look that is under way. */
-  #looking: AbortController | undefined;
-  #current: Current | undefined;
+  #deciding: AbortController | undefined;
+  #current: ActiveRun | undefined;
   #stopped: { readonly reason: unknown; readonly ended: Promise<void>; readonly end: () => void } | undefined;
   /** The notice of the last wait. */
-  #told: Notice['type'] | undefined;
+  #loggedNotice: Notice['type'] | undefined;
 
   constructor(host: JobHost, name: string, rules: NamedRules, work: (run: JobRun) => unknown, former: Promise<void> | undefined) {
     const { context } = host;
@@ -90,7 +90,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     this.step = context.telemetry.detached(() => bindContext((queuedMs: number) => this.#step(queuedMs)));
     this.#former = former?.then(() => {
       this.#former = undefined;
-      this.#settle();
+      this.#endIfStopped();
       this.#wake();
     });
     this.#wake();
@@ -101,7 +101,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   get isUrgent(): boolean {
-    return this.#current?.hasNews === true;
+    return this.#current?.needsRecording === true;
   }
 
   stop(): Promise<void> {
@@ -114,9 +114,9 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     if (this.#stopped !== undefined) return this.#stopped.ended;
     let end!: () => void;
     this.#stopped = { reason, ended: new Promise((resolve) => (end = resolve)), end };
-    this.#looking?.abort(reason);
+    this.#deciding?.abort(reason);
     this.#current?.run.stop(reason);
-    this.#settle();
+    this.#endIfStopped();
     return this.#stopped.ended;
   }
 
@@ -139,27 +139,27 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   async #step(queuedMs: number): Promise<void> {
-    const { context, active, agenda } = this.#host;
+    const { context, active, timers } = this.#host;
     const { sessions, logger } = context;
     const current = this.#current;
-    if (current === undefined ? !this.#isScheduled || this.#former !== undefined : !current.hasNews) return;
-    agenda.delete(this);
+    if (current === undefined ? !this.#isScheduled || this.#former !== undefined : !current.needsRecording) return;
+    timers.delete(this);
     active.add(this);
-    this.#looking = current === undefined ? new AbortController() : undefined;
+    this.#deciding = current === undefined ? new AbortController() : undefined;
     try {
       if (current !== undefined) await this.#record(current);
-      else await sessions.run((client, signal) => this.#look(client, queuedMs, signal), this.#looking?.signal);
+      else await sessions.run((client, signal) => this.#readAndDecide(client, queuedMs, signal), this.#deciding?.signal);
     } catch (err) {
-      const isAborted = this.#looking?.signal.aborted || sessions.ended.aborted;
+      const isAborted = this.#deciding?.signal.aborted || sessions.ended.aborted;
       if (!isAborted) logger.error({ err, job: this.#name }, `the job ${quoted(this.#name)} cannot be scheduled, and will be tried again`);
       this.#waitUntil(sessions.clock.wallNow() + RETRY_MS);
     }
-    this.#looking = undefined;
+    this.#deciding = undefined;
     if (this.#current === undefined) active.delete(this);
-    this.#settle();
+    this.#endIfStopped();
   }
 
-  async #look(client: Client, queuedMs: number, signal: AbortSignal): Promise<void> {
+  async #readAndDecide(client: Client, queuedMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = client;
     await this.#catchUpHistory();
     const stored = await this.#read(client, signal);
@@ -167,22 +167,22 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
       await this.store.create(client, this.#planner.firstRecord(clock.wallNow()), signal);
       return this.#wake();
     }
-    const record = await this.keeper.observe(client, stored, signal);
+    const record = await this.historyStore.observe(client, stored, signal);
     const outage = this.#host.context.sessions.lastOutage;
-    const move = await inTurn(clock, () =>
+    const decision = await inTurn(clock, () =>
       this.#planner.decide({ ...stored, record }, { nowMs: clock.wallNow(), monotonicMs: clock.now(), queuedMs, outage }),
     );
     signal.throwIfAborted();
-    if (move === undefined) return;
-    if (move.type === 'claim') return this.#claim(client, { ...stored, record }, move);
-    if (move.type === 'write') return this.#write(client, { ...stored, record }, move);
-    if (move.notice?.type !== this.#told) this.#tell(move.notice);
-    this.#told = move.notice?.type;
+    if (decision === undefined) return;
+    if (decision.type === 'claim') return this.#claim(client, { ...stored, record }, decision);
+    if (decision.type === 'write') return this.#write(client, { ...stored, record }, decision);
+    if (decision.notice?.type !== this.#loggedNotice) this.#log(decision.notice);
+    this.#loggedNotice = decision.notice?.type;
     this.#waitingOn = stored;
-    this.#waitUntil(move.untilMs);
+    this.#waitUntil(decision.untilMs);
   }
 
-  async #read(client: Client, signal: AbortSignal): Promise<(StoredJob & Reading) | undefined> {
+  async #read(client: Client, signal: AbortSignal): Promise<(StoredJob & ObservedRecord) | undefined> {
     const known = this.#waitingOn;
     this.#waitingOn = undefined;
     if (this.#isUnchanged && known?.connection.aborted === false) return known;
@@ -194,25 +194,25 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     return stored && { ...stored, isRequested };
   }
 
-  async #write(client: Client, before: StoredJob, { record, notice }: Extract<Move, { type: 'write' }>): Promise<void> {
+  async #write(client: Client, before: StoredJob, { record, notice }: Extract<Decision, { type: 'write' }>): Promise<void> {
     const isWritten = await this.store.write(client, record, before);
     // A write that the servers refuse must not be repeated at once.
     this.#wake();
     if (!isWritten) return;
     this.#planner.wrote(record);
-    this.#tell(notice);
-    if (notice?.type === 'skipped' || notice?.type === 'corrected') await this.#keep(before, record);
+    this.#log(notice);
+    if (notice?.type === 'skipped' || notice?.type === 'corrected') await this.#appendToHistory(before, record);
   }
 
   /** Claims a time, and starts its run, unless another instance was first. */
-  async #claim(client: Client, before: StoredJob, move: Extract<Move, { type: 'claim' }>): Promise<void> {
+  async #claim(client: Client, before: StoredJob, decision: Extract<Decision, { type: 'claim' }>): Promise<void> {
     const { context, closing } = this.#host;
     const { sessions, tokens, tasks, instance } = context;
-    const record: RunRecord = { ...move.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
-    const claim = await this.store.claim(client, { ...move.record, run: record }, before);
+    const record: RunRecord = { ...decision.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
+    const claim = await this.store.claim(client, { ...decision.record, run: record }, before);
     if (claim === undefined) return this.#wake();
     this.#planner.wrote(claim.record);
-    this.#tell(move.notice);
+    this.#log(decision.notice);
     logIfOvertaken(context, this.#name, before.record.run, record);
     if (!tokens.isCurrent) await sessions.run((newest) => tokens.catchUp(newest));
     const fencingToken = tokens.of(client, claim.zxid);
@@ -221,33 +221,33 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     const guard = (): void => this.store.guard(client, claim, task.signal, task.abort);
     const { schedule, retries } = this.#rules;
     const run = new Run(context, { name: this.#name, record, nextMs: schedule(record.startedAtMs), fencingToken, task, retries, guard });
-    const current: Current = { run, claim, before, hasNews: false };
+    const current: ActiveRun = { run, claim, before, needsRecording: false };
     assert(this.#current === undefined, 'an instance has one run of a job at a time');
     this.#current = current;
     if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
     if (closing() !== undefined) this.#excuse(current);
-    void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#announce(current));
+    void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#requestRecording(current));
   }
 
   /** Records the excuse at once, because the process may be killed before the task ends. */
-  #excuse(current: Current): void {
+  #excuse(current: ActiveRun): void {
     current.run.excuse();
-    if (this.#rules.rerun) this.#announce(current);
+    if (this.#rules.rerun) this.#requestRecording(current);
   }
 
-  #announce(current: Current): void {
-    current.hasNews = true;
+  #requestRecording(current: ActiveRun): void {
+    current.needsRecording = true;
     this.#wake();
   }
 
   /** Records the run here as it stands. If it has ended, the job is free for the next. */
-  async #record(current: Current): Promise<void> {
+  async #record(current: ActiveRun): Promise<void> {
     const { context } = this.#host;
     const { claim, before } = current;
     const { record: run } = current.run;
-    current.hasNews = false;
+    current.needsRecording = false;
     if (run.outcome === 'running') return context.sessions.run((client) => this.store.amend(client, claim, run));
-    const ended = this.keeper.withSuccess({ ...claim.record, run });
+    const ended = this.historyStore.withSuccess({ ...claim.record, run });
     this.#planner.wrote(ended);
     try {
       const isFirst = await context.sessions.run((client) => this.store.finish(client, claim, ended));
@@ -256,35 +256,37 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
       this.#current = undefined;
     }
     this.#wake();
-    await this.#keep(before, ended);
+    await this.#appendToHistory(before, ended);
   }
 
   /** Adds a step to the history, and the one before, whose writer may have died too early. */
-  async #keep(before: StoredJob, written: JobRecord): Promise<void> {
-    this.#unkept = { before, written };
+  async #appendToHistory(before: StoredJob, written: JobRecord): Promise<void> {
+    this.#unappended = { before, written };
     if (!this.#host.steps.isCrowded) await this.#catchUpHistory();
   }
 
   async #catchUpHistory(): Promise<void> {
-    if (this.#unkept === undefined) return;
-    const { before, written } = this.#unkept;
-    this.#unkept = undefined;
-    await this.#host.context.sessions.run((client, ended) => this.keeper.keep(client, before.stat, [before.record, written], ended));
+    if (this.#unappended === undefined) return;
+    const { before, written } = this.#unappended;
+    this.#unappended = undefined;
+    await this.#host.context.sessions.run((client, ended) =>
+      this.historyStore.append(client, before.stat, [before.record, written], ended),
+    );
   }
 
   #waitUntil(ms: number): void {
-    if (this.#isScheduled) this.#host.agenda.set(this, ms);
+    if (this.#isScheduled) this.#host.timers.set(this, ms);
   }
 
-  #tell(notice: Notice | undefined): void {
+  #log(notice: Notice | undefined): void {
     if (notice !== undefined) logNotice(this.#host.context, this.#name, this.#rules, notice);
   }
 
   /** Ends a stopped job once it is idle. */
-  #settle(): void {
-    const { context, active, agenda, closing, forget } = this.#host;
+  #endIfStopped(): void {
+    const { context, active, timers, closing, forget } = this.#host;
     if (this.#stopped === undefined || active.has(this) || this.#former !== undefined) return;
-    agenda.delete(this);
+    timers.delete(this);
     if (closing() === undefined) this.store.unwatch(context.sessions.client, this.#wake);
     forget(this.#name, this);
     this.#stopped.end();

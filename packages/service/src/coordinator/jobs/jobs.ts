@@ -4,11 +4,11 @@ import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurns } from '../turns.js';
-import { Agenda } from './agenda.js';
 import { type Job, type JobHost, ScheduledJob } from './job.js';
 import type { NamedRules } from './job-planner.js';
 import type { JobRun } from './job-run.js';
 import { StepQueue } from './step-queue.js';
+import { WallTimers } from './wall-timers.js';
 
 /** The number of jobs that one coordinator schedules. */
 export const JOBS_MAX = 100_000;
@@ -17,7 +17,7 @@ export class Jobs {
   readonly #host: JobHost;
   readonly #byName = new Map<string, ScheduledJob>();
   readonly #steps: StepQueue;
-  readonly #agenda: Agenda<ScheduledJob>;
+  readonly #timers: WallTimers<ScheduledJob>;
   /** The jobs that are in a step, or have a run here. */
   readonly #active = new Set<ScheduledJob>();
   #closing: RecipeError | undefined;
@@ -31,11 +31,11 @@ export class Jobs {
       if (this.#closing === undefined) steps.addAll(this.#byName.values());
     };
     this.#steps = steps;
-    this.#agenda = new Agenda({ clock, onDue: (jobs) => steps.addAll(jobs), onSetBack: lookAtAll });
+    this.#timers = new WallTimers({ clock, onDue: (jobs) => steps.addAll(jobs), onSetBack: lookAtAll });
     this.#host = {
       context,
       steps,
-      agenda: this.#agenda,
+      timers: this.#timers,
       active: this.#active,
       closing: () => this.#closing,
       forget: (name, job) => void (this.#byName.get(name) === job && this.#byName.delete(name)),
@@ -73,6 +73,6 @@ export class Jobs {
   #halt(reason: RecipeError): void {
     this.#closing ??= reason;
     this.#steps.clear();
-    this.#agenda.close();
+    this.#timers.close();
   }
 }

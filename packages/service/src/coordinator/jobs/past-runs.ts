@@ -1,7 +1,7 @@
 /** The past of a job, as the application sees it. */
 import { dateOf } from '../../dates.js';
 import type { Instance } from '../context.js';
-import type { History } from './job-history.js';
+import type { JobHistory } from './job-history.js';
 import type { JobOutcome, RunRecord, SkipReason, SkipRecord } from './job-record.js';
 
 /** A run of a job, in any instance. */
@@ -40,7 +40,7 @@ export interface SkippedTimes {
 }
 
 /** Returns the entries of a history and the run that is going on, the newest first. */
-export function entriesOf({ runs, skips }: History, last: RunRecord | undefined): (PastRun | SkippedTimes)[] {
+export function entriesOf({ runs, skips }: JobHistory, last: RunRecord | undefined): (PastRun | SkippedTimes)[] {
   const entries = [...skips.map(skippedTimesOf), ...[...runs, ...(last?.outcome === 'running' ? [last] : [])].map(pastRunOf)];
   return entries.sort((a, b) => a.scheduledAt.getTime() - b.scheduledAt.getTime()).reverse();
 }

@@ -9,7 +9,7 @@ const NOTICE_MS = 60_000;
 const CAUSE_BYTES_MAX = 500;
 
 /** The things that the instance which skips times knows about them. */
-export interface Witness {
+export interface SkipEvidence {
   /** The time since which it has scheduled the job. */
   readonly sinceMs: number;
   /** The time for which it has been busy with other jobs. That makes no time late. */
@@ -22,7 +22,7 @@ export interface Witness {
 export type Period = Pick<SkipRecord, 'reason' | 'cause'> & { readonly untilMs: number };
 
 /** @param busyUntilMs the end of the last run. */
-export function periodsOf(run: RunRecord | undefined, busyUntilMs: number, { sinceMs, outage }: Witness): Period[] {
+export function periodsOf(run: RunRecord | undefined, busyUntilMs: number, { sinceMs, outage }: SkipEvidence): Period[] {
   // The marker of an instance that has died holds up the job until its session expires.
   const otherwise: SkipReason = run !== undefined && run.endedAtMs === undefined ? 'overlap' : 'late';
   const lost: Period[] = outage

@@ -23,15 +23,15 @@ export interface Stepper {
   step(queuedMs: number): Promise<void>;
 }
 
-interface Batch {
+interface QueuedSteps {
   readonly steppers: Iterator<Stepper, undefined>;
   readonly sinceMs: number;
 }
 
 export class StepQueue {
   readonly #clock: Clock;
-  readonly #urgent = new Fifo<Batch>();
-  readonly #ordinary = new Fifo<Batch>();
+  readonly #urgent = new Fifo<QueuedSteps>();
+  readonly #ordinary = new Fifo<QueuedSteps>();
   /** The steppers that have asked for an ordinary step by themselves, and still wait. */
   readonly #asking = new Set<Stepper>();
   /** The steppers in a step, each with true if it needs another one afterwards. */
@@ -69,7 +69,7 @@ export class StepQueue {
     this.#asking.clear();
   }
 
-  #push(queue: Fifo<Batch>, steppers: Iterable<Stepper>): void {
+  #push(queue: Fifo<QueuedSteps>, steppers: Iterable<Stepper>): void {
     queue.push({ steppers: steppers[Symbol.iterator](), sinceMs: this.#clock.now() });
     this.#pump();
   }

@@ -5,8 +5,8 @@
 import { type ActingContext, defineMachine } from '@quorate/machine';
 import { assert } from '@quorate/protocol/internal';
 import type { Instance } from '../context.js';
-import { append, type Chain, known, type Link, unlink } from '../members/chain.js';
-import type { Leaving, Roll } from '../members/roll.js';
+import { append, type Chain, existing, type Link, unlink } from '../members/chain.js';
+import type { LeaveArguments, MemberTable } from '../members/member-table.js';
 import type { Bounds } from './limit.js';
 
 /** The time after which to ask again if only `atOnce` is in the way. Nobody knows the real one. */
@@ -15,21 +15,21 @@ const GUESS_MS = 100;
 /** The number of requests that one command grants, or takes from a member that has left. */
 const STEP_REQUESTS = 1_000;
 
-export interface LimiterState extends Roll<User> {
-  readonly requests: Map<number, Request>;
+export interface LimiterState extends MemberTable<LimiterUser> {
+  readonly requests: Map<number, StoredRequest>;
   /** The keys that are in use. Null stands for the requests without one. */
   readonly buckets: Map<string | null, Bucket>;
   lastNumber: number;
 }
 
-export interface User extends Instance {
+export interface LimiterUser extends Instance {
   /** The numbers of its requests, by the tickets under which it knows them. */
   readonly requests: Map<number, number>;
   /** The tickets that are granted, and whose start it has not reported. */
   readonly granted: Set<number>;
 }
 
-interface Request extends Link<number> {
+interface StoredRequest extends Link<number> {
   readonly member: string;
   readonly ticket: number;
   readonly key: string | null;
@@ -47,7 +47,7 @@ export interface Bucket extends Chain<number> {
   readonly refills: Map<number, number>;
 }
 
-export interface Asking {
+export interface AskArguments {
   readonly member: string;
   readonly ticket: number;
   readonly key: string | null;
@@ -55,12 +55,12 @@ export interface Asking {
   readonly ifAvailable: boolean;
 }
 
-interface Ticket {
+interface TicketArguments {
   readonly member: string;
   readonly ticket: number;
 }
 
-type Context = ActingContext<{ refill: { key: string | null; number: number | null }; clear: number[] }>;
+type LimiterContext = ActingContext<{ refill: { key: string | null; number: number | null }; clear: number[] }>;
 
 export const limiterMachine = defineMachine({
   name: 'limiter',
@@ -72,7 +72,7 @@ export const limiterMachine = defineMachine({
     },
 
     /** Returns the time after which to ask again, if `ifAvailable` and the request has to wait. */
-    ask(state, { member, ticket, key, bounds, ifAvailable }: Asking, context: Context): number | undefined {
+    ask(state, { member, ticket, key, bounds, ifAvailable }: AskArguments, context: LimiterContext): number | undefined {
       const user = state.members.get(member);
       if (user === undefined || user.requests.has(ticket)) return undefined;
       const bucket = state.buckets.get(key) ?? { first: null, last: null, waiting: 0, running: 0, spent: 0, refills: new Map() };
@@ -87,18 +87,18 @@ export const limiterMachine = defineMachine({
       return undefined;
     },
 
-    start(state, { member, ticket }: Ticket, context: Context) {
+    start(state, { member, ticket }: TicketArguments, context: LimiterContext) {
       const number = state.members.get(member)?.requests.get(ticket);
       if (number !== undefined) start(state, number, context);
     },
 
     /** Ends a request, whether it waits or runs. */
-    release(state, { member, ticket }: Ticket, context: Context) {
+    release(state, { member, ticket }: TicketArguments, context: LimiterContext) {
       const number = state.members.get(member)?.requests.get(ticket);
       if (number !== undefined) release(state, number, context);
     },
 
-    leave(state, { member }: Leaving, context: Context) {
+    leave(state, { member }: LeaveArguments, context: LimiterContext) {
       const numbers = [...(state.members.get(member)?.requests.values() ?? [])];
       state.members.delete(member);
       clear(state, numbers.splice(0, STEP_REQUESTS), context);
@@ -108,7 +108,7 @@ export const limiterMachine = defineMachine({
     clear,
 
     /** Lets a grant stop counting, if a number is given, and grants what has become possible. */
-    refill(state, { key, number }: { key: string | null; number: number | null }, context: Context) {
+    refill(state, { key, number }: { key: string | null; number: number | null }, context: LimiterContext) {
       const bucket = state.buckets.get(key);
       if (bucket === undefined) return;
       if (number !== null && bucket.refills.delete(number)) bucket.spent--;
@@ -124,11 +124,11 @@ function allows({ running, spent }: Bucket, { atOnce, count }: Bounds): boolean 
 }
 
 /** Grants the first requests of a key while their limits allow it. An unused key is dropped. */
-function grant(state: LimiterState, key: string | null, { after }: Context): void {
-  const bucket = known(state.buckets, key);
+function grant(state: LimiterState, key: string | null, { after }: LimiterContext): void {
+  const bucket = existing(state.buckets, key);
   for (let granted = 0; bucket.first !== null; granted++) {
     const number = bucket.first;
-    const request = known(state.requests, number);
+    const request = existing(state.requests, number);
     const user = state.members.get(request.member);
     // The request of a member that has left is about to be cleared.
     if (user === undefined || !allows(bucket, request.bounds)) return;
@@ -144,22 +144,22 @@ function grant(state: LimiterState, key: string | null, { after }: Context): voi
   if (bucket.running + bucket.spent === 0) state.buckets.delete(key);
 }
 
-function start(state: LimiterState, number: number, { now, after }: Context): void {
-  const request = known(state.requests, number);
+function start(state: LimiterState, number: number, { now, after }: LimiterContext): void {
+  const request = existing(state.requests, number);
   const { member, ticket, key, bounds } = request;
   if (request.stage !== 'granted') return;
   request.stage = 'started';
   state.members.get(member)?.granted.delete(ticket);
   if (bounds.perMs === 0) return;
-  known(state.buckets, key).refills.set(number, now + bounds.perMs);
+  existing(state.buckets, key).refills.set(number, now + bounds.perMs);
   after(bounds.perMs, 'refill', { key, number });
 }
 
-function release(state: LimiterState, number: number, context: Context): void {
+function release(state: LimiterState, number: number, context: LimiterContext): void {
   // A member that has died may have started without a word.
   start(state, number, context);
-  const { member, ticket, key, stage } = known(state.requests, number);
-  const bucket = known(state.buckets, key);
+  const { member, ticket, key, stage } = existing(state.requests, number);
+  const bucket = existing(state.buckets, key);
   if (stage === 'waiting') {
     unlink(bucket, state.requests, number);
     bucket.waiting--;
@@ -170,7 +170,7 @@ function release(state: LimiterState, number: number, context: Context): void {
 }
 
 /** Ends requests of a member that has left. */
-function clear(state: LimiterState, numbers: number[], context: Context): void {
+function clear(state: LimiterState, numbers: number[], context: LimiterContext): void {
   for (const number of numbers) if (state.requests.has(number)) release(state, number, context);
 }
 

@@ -2,20 +2,20 @@
 import { joinPath } from '@quorate/protocol';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context, WaitOutcome } from '../context.js';
-import { Group } from '../members/group.js';
 import type { Member } from '../members/member.js';
+import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
 import { quoted, znodeName } from '../names.js';
-import { summarizeLimiter } from '../summaries/limiter-summary.js';
 import type { Task } from '../tasks.js';
-import { type Asking, type LimiterCommands, type LimiterState, limiterMachine, type User } from './limiter-machine.js';
+import { type AskArguments, type LimiterCommands, type LimiterState, type LimiterUser, limiterMachine } from './limiter-machine.js';
+import { summarizeLimiter } from './limiter-summary.js';
 
 /** The number of calls of one instance that may wait or run. */
 const CALLS_MAX = 100_000;
 
 type LimiterMember = Member<LimiterState, LimiterCommands>;
 
-export interface Call extends Pick<Asking, 'key' | 'bounds' | 'ifAvailable'> {
+export interface PermitCall extends Pick<AskArguments, 'key' | 'bounds' | 'ifAvailable'> {
   readonly signal: AbortSignal | undefined;
   /** Starts the work before it returns, and calls `release` when that has ended. */
   onGranted(task: Task, release: () => void): void;
@@ -23,8 +23,8 @@ export interface Call extends Pick<Asking, 'key' | 'bounds' | 'ifAvailable'> {
   onFailure(error: unknown): void;
 }
 
-interface Waiting {
-  readonly call: Call;
+interface WaitingCall {
+  readonly call: PermitCall;
   readonly sinceMs: number;
   readonly stopListening: () => void;
   /** The member whose grant is about to be used. */
@@ -32,14 +32,14 @@ interface Waiting {
 }
 
 export class Permits implements Registered {
-  readonly group: Group<LimiterState, LimiterCommands>;
+  readonly group: MemberGroup<LimiterState, LimiterCommands>;
   readonly #context: Context;
   readonly #name: string;
   /** The calls that have not started, by their tickets and in their order. */
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, WaitingCall>();
   readonly #running = new Set<Task>();
   #lastTicket = 0;
-  #lastBounds: Call['bounds'] | undefined;
+  #lastBounds: PermitCall['bounds'] | undefined;
   #member: LimiterMember | undefined;
   #isEntering = false;
   #refusal: RecipeError | undefined;
@@ -50,14 +50,14 @@ export class Permits implements Registered {
     this.#name = name;
     context.telemetry.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
     const summarize = (state: LimiterState) => summarizeLimiter(name, this.#lastBounds, state);
-    this.group = new Group(context, { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize });
+    this.group = new MemberGroup(context, { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize });
   }
 
   /** @throws RecipeError FULL or DISPOSED. */
-  ask(call: Call): void {
+  ask(call: PermitCall): void {
     if (this.#refusal !== undefined) throw this.#refusal;
     if (this.#waiting.size + this.#running.size >= CALLS_MAX)
-      throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.site.subject} wait or run here: await some, or use a queue`);
+      throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.spec.subject} wait or run here: await some, or use a queue`);
     const ticket = ++this.#lastTicket;
     this.#lastBounds = call.bounds;
     const stopListening = onAbort(call.signal, (reason) => this.#fail(ticket, reason));
@@ -75,7 +75,7 @@ export class Permits implements Registered {
   async leave(reason: RecipeError): Promise<void> {
     const member = this.#member;
     this.refuse(reason);
-    await member?.send('leave', { member: member.seat.name, isOrderly: true });
+    await member?.send('leave', { member: member.znode.name, isOrderly: true });
     member?.end(reason);
   }
 
@@ -101,22 +101,22 @@ export class Permits implements Registered {
         resolve(reason);
       }),
     );
-    await member.send('join', { member: member.seat.name, ...this.#context.instance });
+    await member.send('join', { member: member.znode.name, ...this.#context.instance });
     if (!member.ended.aborted) {
       this.#member = member;
       for (const [ticket, { call }] of this.#waiting) this.#send(member, ticket, call);
-      member.follow((user) => this.#look(member, user));
+      member.follow((user) => this.#onStateChange(member, user));
     }
     await ended;
   }
 
-  #send(member: LimiterMember, ticket: number, { key, bounds, ifAvailable }: Call): void {
-    void member.send('ask', { member: member.seat.name, ticket, key, bounds, ifAvailable }).then((retryAfterMs) => {
+  #send(member: LimiterMember, ticket: number, { key, bounds, ifAvailable }: PermitCall): void {
+    void member.send('ask', { member: member.znode.name, ticket, key, bounds, ifAvailable }).then((retryAfterMs) => {
       if (retryAfterMs !== undefined) this.#take(ticket, 'refused')?.onRefused(retryAfterMs);
     });
   }
 
-  #look(member: LimiterMember, { granted }: User): void {
+  #onStateChange(member: LimiterMember, { granted }: LimiterUser): void {
     for (const ticket of granted) {
       const waiting = this.#waiting.get(ticket);
       if (waiting === undefined || waiting.grantee === member) continue;
@@ -128,8 +128,8 @@ export class Permits implements Registered {
   #start(member: LimiterMember, ticket: number): void {
     const call = this.#take(ticket, 'ok');
     if (call === undefined) return;
-    const task = this.#context.tasks.begin(member.seat.client);
-    const own = { member: member.seat.name, ticket };
+    const task = this.#context.tasks.begin(member.znode.client);
+    const own = { member: member.znode.name, ticket };
     this.#running.add(task);
     call.onGranted(task, () => {
       this.#running.delete(task);
@@ -139,7 +139,7 @@ export class Permits implements Registered {
     void member.send('start', own);
   }
 
-  #take(ticket: number, outcome: WaitOutcome): Call | undefined {
+  #take(ticket: number, outcome: WaitOutcome): PermitCall | undefined {
     const waiting = this.#waiting.get(ticket);
     if (waiting === undefined) return undefined;
     this.#waiting.delete(ticket);
@@ -150,7 +150,7 @@ export class Permits implements Registered {
 
   #fail(ticket: number, error: unknown): void {
     this.#take(ticket, 'error')?.onFailure(error);
-    void this.#member?.send('release', { member: this.#member.seat.name, ticket });
+    void this.#member?.send('release', { member: this.#member.znode.name, ticket });
   }
 
   #failAll(error: unknown): void {

@@ -10,7 +10,7 @@
  */
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { NO_ZXID, type Zxid } from '@quorate/protocol';
-import type { Directory, OwnEntry } from './directory.js';
+import type { LockDirectory, OwnEntry } from './directory.js';
 import type { LockMode } from './entries.js';
 
 /** The number of parts in one multi. It bounds the size, and the locks that one failure delays. */
@@ -20,7 +20,7 @@ const PARTS_MAX = 32;
 export type InContext = <T>(call: () => T) => T;
 
 /** The operations of one lock in a multi. */
-interface Part {
+interface MultiPart {
   readonly operations: readonly Operation[];
   readonly inContext: InContext;
   /** The path of the entry that a claim creates. */
@@ -30,18 +30,18 @@ interface Part {
   onFailed(error: unknown): void;
 }
 
-interface Departure {
-  readonly directory: Directory;
+interface Release {
+  readonly directory: LockDirectory;
   readonly entry: OwnEntry;
   readonly inContext: InContext;
 }
 
-export class Batch {
+export class LockBatch {
   readonly #needsSending: () => void;
-  #claims: Part[] = [];
-  #departures: Departure[] = [];
+  #claims: MultiPart[] = [];
+  #releases: Release[] = [];
   /** The departures from lines with other instances, by their directories. */
-  readonly #contended = new Map<string, Departure>();
+  readonly #contended = new Map<string, Release>();
   #claimCount = 0;
 
   /** @param needsSending asks for a call of `send` at the end of the turn. */
@@ -50,7 +50,7 @@ export class Batch {
   }
 
   /** Returns the entry that holds the lock, or undefined if the shortcut has failed. */
-  claim(client: Client, directory: Directory, mode: LockMode, inContext: InContext): Promise<OwnEntry | undefined> {
+  claim(client: Client, directory: LockDirectory, mode: LockMode, inContext: InContext): Promise<OwnEntry | undefined> {
     const { entry, operations } = directory.planClaim(client, mode, this.#claimCount++);
     this.#needsSending();
     return new Promise((resolve) => {
@@ -69,17 +69,17 @@ export class Batch {
   }
 
   /** Deletes the last entry of this instance, and the directory if it has no other entry. */
-  depart(directory: Directory, entry: OwnEntry, inContext: InContext, isContended: boolean): void {
+  release(directory: LockDirectory, entry: OwnEntry, inContext: InContext, isContended: boolean): void {
     directory.beginLeaving(entry);
     if (isContended) this.#contended.set(directory.path, { directory, entry, inContext });
-    else this.#departures.push({ directory, entry, inContext });
+    else this.#releases.push({ directory, entry, inContext });
     this.#needsSending();
   }
 
   /** Sends a contended departure now, but keeps its directory. Returns false if there is none. */
   leaveEntry(path: string): boolean {
-    const departure = this.#contended.get(path);
-    departure?.inContext(() => departure.directory.leave(departure.entry));
+    const release = this.#contended.get(path);
+    release?.inContext(() => release.directory.leave(release.entry));
     return this.#contended.delete(path);
   }
 
@@ -94,24 +94,24 @@ export class Batch {
       this.leaveEntry(path);
       directory.remove(entry.client);
     }
-    const first: Part[] = [];
-    const second: Part[] = [];
-    for (const departure of this.#departures) {
-      const [leaving, removal] = partsOf(departure);
-      if (departure.entry.client === client) {
+    const first: MultiPart[] = [];
+    const second: MultiPart[] = [];
+    for (const release of this.#releases) {
+      const [leaving, removal] = partsOf(release);
+      if (release.entry.client === client) {
         (mayBlock ? first : second).push(leaving);
         second.push(removal);
       } else for (const part of [leaving, removal]) part.onFailed(undefined);
     }
     for (const claim of this.#claims) second.push(claim);
-    this.#departures = [];
+    this.#releases = [];
     this.#claims = [];
     for (const parts of [first, second])
       for (let from = 0; from < parts.length; from += PARTS_MAX) sendMulti(client, parts.slice(from, from + PARTS_MAX));
   }
 }
 
-function partsOf({ directory, entry, inContext }: Departure): [leaving: Part, removal: Part] {
+function partsOf({ directory, entry, inContext }: Release): [leaving: MultiPart, removal: MultiPart] {
   return [
     {
       operations: [{ op: 'delete', path: entry.path }],
@@ -123,10 +123,10 @@ function partsOf({ directory, entry, inContext }: Departure): [leaving: Part, re
   ];
 }
 
-function sendMulti(client: Client, parts: readonly Part[]): void {
+function sendMulti(client: Client, parts: readonly MultiPart[]): void {
   const operations: Operation[] = [];
   for (const part of parts) operations.push(...part.operations);
-  const { claimed, inContext } = parts.at(-1) as Part;
+  const { claimed, inContext } = parts.at(-1) as MultiPart;
   // The fencing token is the zxid of the multi, and only the result of a setData shows it.
   if (claimed !== undefined) operations.push({ op: 'setData', path: claimed, data: '' });
   inContext(() => client.multi(operations)).then(

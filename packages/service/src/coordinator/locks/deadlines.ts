@@ -2,16 +2,16 @@
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { quoted } from '../names.js';
 import type { Sessions } from '../sessions.js';
-import { readHolders, type Sighting } from './query.js';
+import { type ObservedEntry, readHolders } from './query.js';
 
 /** The time before a deadline at which the servers are asked; at most half of the timeout. */
 const ANSWER_MS = 500;
 
-export class Deadlines {
+export class LockDeadlines {
   readonly #sessions: Sessions;
   readonly #parent: string;
   /** The unanswered questions by the name of the lock. Requests for one lock share them. */
-  readonly #questions = new Map<string, Promise<Sighting[] | undefined>>();
+  readonly #holderReads = new Map<string, Promise<ObservedEntry[] | undefined>>();
 
   constructor(sessions: Sessions, parent: string) {
     this.#sessions = sessions;
@@ -22,9 +22,9 @@ export class Deadlines {
   async within<T>(name: string, timeoutMs: number, signal: AbortSignal | undefined, wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { clock } = this.#sessions;
     const controller = new AbortController();
-    let holders: Sighting[] | undefined;
+    let holders: ObservedEntry[] | undefined;
     const askAtMs = timeoutMs - Math.min(ANSWER_MS, timeoutMs / 2);
-    const asking = clock.setTimer(askAtMs, () => void this.#ask(name).then((answer) => (holders = answer)));
+    const asking = clock.setTimer(askAtMs, () => void this.#readHolders(name).then((answer) => (holders = answer)));
     const ending = clock.setTimer(timeoutMs, () => controller.abort(this.#error(name, timeoutMs, holders)));
     const stopFollowing = onAbort(signal, (reason) => controller.abort(reason));
     try {
@@ -37,26 +37,26 @@ export class Deadlines {
   }
 
   /** Returns the holders, or undefined if the servers do not tell. */
-  async #ask(name: string): Promise<Sighting[] | undefined> {
+  async #readHolders(name: string): Promise<ObservedEntry[] | undefined> {
     if (!this.#sessions.isConnected) return undefined;
-    const question =
-      this.#questions.get(name) ??
+    const reading =
+      this.#holderReads.get(name) ??
       readHolders(this.#sessions.client, this.#parent, name)
         .catch(() => undefined)
-        .finally(() => this.#questions.delete(name));
-    this.#questions.set(name, question);
-    return question;
+        .finally(() => this.#holderReads.delete(name));
+    this.#holderReads.set(name, reading);
+    return reading;
   }
 
-  #error(name: string, timeoutMs: number, sightings: readonly Sighting[] | undefined): RecipeError {
+  #error(name: string, timeoutMs: number, observed: readonly ObservedEntry[] | undefined): RecipeError {
     const { isConnected, problem, client } = this.#sessions;
     const passed = `waiting for the lock ${quoted(name)}: ${timeoutMs} ms have passed`;
     if (!isConnected)
       return new RecipeError('TIMEOUT', `${passed}, and ${problem}`, { reason: 'NO_CONNECTION', cause: client.disconnectReason });
-    if (sightings === undefined)
+    if (observed === undefined)
       return new RecipeError('TIMEOUT', `${passed}, and ${problem ?? 'the ensemble has not answered'}`, { reason: 'NO_ANSWER' });
-    if (sightings.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
-    const holders = sightings.map(({ info, path, stat }) => ({
+    if (observed.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
+    const holders = observed.map(({ info, path, stat }) => ({
       path,
       data: `pid ${info.pid} on ${info.host}`,
       session: info.clientId,

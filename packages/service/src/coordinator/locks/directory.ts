@@ -4,20 +4,20 @@ import { assert, CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type
 import { persevere } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { isHash, quoted, znodeName } from '../names.js';
-import { type Entry, entryPrefix, firstEntry, type LockMode, lineOf, parseEntry } from './entries.js';
+import { entryPrefix, firstEntry, type LockEntry, type LockMode, lineOf, parseEntry } from './entries.js';
 
 /** The number of characters of a name that its directory stores, if it does not spell it out. */
 const STORED_LENGTH_MAX = 10_000;
 
 /** An entry of this instance. */
-export interface OwnEntry extends Entry {
+export interface OwnEntry extends LockEntry {
   /** The client whose session owns the znode. */
   readonly client: Client;
   readonly path: string;
   readonly czxid: Zxid;
 }
 
-export class Directory {
+export class LockDirectory {
   readonly path: string;
   readonly #context: Context;
   readonly #name: string;
@@ -85,17 +85,17 @@ export class Directory {
     const created = await unless('NO_NODE', client.create(joinPath(this.path, entryPrefix(mode, instance)), '', options));
     if (created === undefined) return undefined;
     const { path, stat } = created;
-    return { ...(parseEntry(path.slice(this.path.length + 1)) as Entry), client, path, czxid: stat.czxid };
+    return { ...(parseEntry(path.slice(this.path.length + 1)) as LockEntry), client, path, czxid: stat.czxid };
   }
 
   /** Returns the line without the entries that this instance has given up. */
-  async list(client: Client): Promise<Entry[]> {
+  async list(client: Client): Promise<LockEntry[]> {
     const listing = await unless('NO_NODE', client.getChildren(this.path, { retry: false }));
     return lineOf(listing?.children.filter((znode) => !this.#leaving.has(znode)) ?? []);
   }
 
   /** Sets the `mtime` of an entry, which tells since when it holds the lock. */
-  stamp({ client, path }: OwnEntry): void {
+  touch({ client, path }: OwnEntry): void {
     void this.#inBackground(client, () => unless('NO_NODE', client.setData(path, '')));
   }
 

@@ -8,7 +8,7 @@ import type { Instance } from '../context.js';
 /** Any number of `shared` requests hold a lock together. An `exclusive` one holds it alone. */
 export type LockMode = 'exclusive' | 'shared';
 
-export interface Entry extends Instance {
+export interface LockEntry extends Instance {
   /** The name of the znode. */
   readonly znode: string;
   readonly mode: LockMode;
@@ -34,25 +34,25 @@ export function firstEntry(id: string, mode: LockMode, instance: Instance): stri
 }
 
 /** Returns undefined for a znode that is no entry. */
-export function parseEntry(znode: string): Entry | undefined {
+export function parseEntry(znode: string): LockEntry | undefined {
   const [, mode, host = '', pid, number = ''] = ENTRY.exec(znode) ?? [];
   if (mode === undefined) return undefined;
   return { znode, mode: mode as LockMode, host, pid: Number(pid), sequence: Number(number) >>> 0 };
 }
 
 /** Returns the entries among the children of a directory, the oldest first. */
-export function lineOf(children: readonly string[]): Entry[] {
+export function lineOf(children: readonly string[]): LockEntry[] {
   return children.flatMap((child) => parseEntry(child) ?? []).sort((a, b) => a.sequence - b.sequence);
 }
 
 /** Returns how many entries at the head of a line hold the lock. */
-export function countHolders(line: readonly Entry[]): number {
+export function countHolders(line: readonly LockEntry[]): number {
   const exclusive = line.findIndex(({ mode }) => mode === 'exclusive');
   return exclusive === -1 ? line.length : Math.max(1, exclusive);
 }
 
 /** Returns the nearest entry that must go before the entry at `index` holds the lock. */
-export function obstacleOf(line: readonly Entry[], index: number): Entry | undefined {
+export function obstacleOf(line: readonly LockEntry[], index: number): LockEntry | undefined {
   const isExclusive = line[index]?.mode === 'exclusive';
   return line.findLast(({ mode }, other) => other < index && (isExclusive || mode === 'exclusive'));
 }

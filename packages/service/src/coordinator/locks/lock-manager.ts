@@ -4,7 +4,7 @@ import { unlessAborted } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';
-import { Deadlines } from './deadlines.js';
+import { LockDeadlines } from './deadlines.js';
 import type { LockMode } from './entries.js';
 import type { Grant, LockTable } from './lock-table.js';
 import { type LockInfo, readEntries } from './query.js';
@@ -60,7 +60,7 @@ type Callback = (lock: HeldLock | null) => unknown;
 
 export function lockManager(context: Context, table: LockTable): LockManager {
   const { sessions, telemetry, instance } = context;
-  const deadlines = new Deadlines(sessions, table.path);
+  const deadlines = new LockDeadlines(sessions, table.path);
 
   async function request(name: string, ...rest: [Callback] | [LockRequestOptions | undefined, Callback]): Promise<unknown> {
     const options = rest.length === 2 ? rest[0] : undefined;
@@ -101,19 +101,19 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     checkOptions('locks.query', options, ['name', 'signal']);
     const { name } = options;
     if (name !== undefined) checkName('a lock', name);
-    const { waiters, sightings } = await telemetry.observe('lock.query', name, () =>
+    const { waiters, observed } = await telemetry.observe('lock.query', name, () =>
       sessions.run(async (client, signal) => {
         const waiters = await unlessAborted(table.untilEntered(name), { signal });
-        return { waiters, sightings: await readEntries(client, table.path, name, signal) };
+        return { waiters, observed: await readEntries(client, table.path, name, signal) };
       }, options.signal),
     );
     const snapshot: LockSnapshot = { held: [], pending: [] };
-    for (const { info, isHolder } of sightings) snapshot[isHolder ? 'held' : 'pending'].push(info);
-    const seen = new Set(sightings.map(({ path }) => path));
+    for (const { info, isHolder } of observed) snapshot[isHolder ? 'held' : 'pending'].push(info);
+    const seen = new Set(observed.map(({ path }) => path));
     const clientId = formatSessionId(sessions.client.sessionId);
     // A waiter that the servers did not show was pending then, even if it holds the lock by now.
-    for (const { name: lock, line, request } of waiters)
-      if (line.has(request) && !seen.has(request.entry?.path ?? ''))
+    for (const { name: lock, queue, request } of waiters)
+      if (queue.has(request) && !seen.has(request.entry?.path ?? ''))
         snapshot.pending.push({ name: lock, mode: request.mode, clientId, ...instance, since: dateOf(request.madeAtMs) });
     return snapshot;
   }

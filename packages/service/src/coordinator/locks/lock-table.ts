@@ -5,11 +5,11 @@ import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
-import { Batch } from './batch.js';
-import { Directory, type OwnEntry } from './directory.js';
+import { LockBatch } from './batch.js';
+import { LockDirectory, type OwnEntry } from './directory.js';
 import type { LockMode } from './entries.js';
-import { History } from './history.js';
-import { Line, type Request } from './line.js';
+import { LockQueue, type QueuedRequest } from './lock-queue.js';
+import { RecentUse } from './recent-use.js';
 
 /** The number of requests that may wait in one instance. */
 const WAITING_MAX = 1_000_000;
@@ -17,7 +17,7 @@ const WAITING_MAX = 1_000_000;
 /** The number of rounds at a time. It keeps the calls of the client below its limit. */
 const ROUNDS_MAX = 256;
 
-export interface Wish {
+export interface LockRequest {
   readonly mode: LockMode;
   readonly ifAvailable: boolean;
   readonly signal: AbortSignal | undefined;
@@ -36,19 +36,19 @@ export interface Grant {
 /** A request that was waiting at some time. Its line knows whether it has ended since. */
 export interface Waiter {
   readonly name: string;
-  readonly line: Pick<Line, 'has'>;
-  readonly request: Request;
+  readonly queue: Pick<LockQueue, 'has'>;
+  readonly request: QueuedRequest;
 }
 
 export class LockTable {
   readonly path: string;
   readonly #context: Context;
-  readonly #lines = new Map<string, Line>();
+  readonly #queues = new Map<string, LockQueue>();
   /** The lines that need a round. */
-  readonly #due = new Set<Line>();
+  readonly #due = new Set<LockQueue>();
   readonly #leaving = new Set<string>();
-  readonly #batch = new Batch(() => this.#sendAtEndOfTurn());
-  readonly #history: History;
+  readonly #batch = new LockBatch(() => this.#sendAtEndOfTurn());
+  readonly #recentUse: RecentUse;
   #willSend = false;
   #rounds = 0;
   #waiting = 0;
@@ -59,9 +59,9 @@ export class LockTable {
     this.path = path;
     this.#context = context;
     const { sessions } = context;
-    this.#history = new History(sessions.clock);
+    this.#recentUse = new RecentUse(sessions.clock);
     sessions.onConnected(() => {
-      for (const line of this.#lines.values()) line.poke();
+      for (const queue of this.#queues.values()) queue.requestRound();
     });
     onAbort(sessions.ended, (reason) => {
       this.close(reason as Error);
@@ -80,9 +80,9 @@ export class LockTable {
    * @param name the only lock that matters; all locks if undefined.
    */
   async untilEntered(name: string | undefined): Promise<Waiter[]> {
-    const lines = [...this.#lines].filter(([lock]) => (name ?? lock) === lock);
-    await Promise.all(lines.map(([, line]) => line.untilEntered()));
-    return lines.flatMap(([lock, line]) => Array.from(line.waiting, (request) => ({ name: lock, line, request })));
+    const queues = [...this.#queues].filter(([lock]) => (name ?? lock) === lock);
+    await Promise.all(queues.map(([, queue]) => queue.untilEntered()));
+    return queues.flatMap(([lock, queue]) => Array.from(queue.waiting, (request) => ({ name: lock, queue, request })));
   }
 
   /**
@@ -90,31 +90,31 @@ export class LockTable {
    *
    * @throws the signal's reason; RecipeError FULL or DISPOSED; a refusal of the servers.
    */
-  async acquire(name: string, wish: Wish): Promise<Grant | undefined> {
-    wish.signal?.throwIfAborted();
+  async acquire(name: string, wanted: LockRequest): Promise<Grant | undefined> {
+    wanted.signal?.throwIfAborted();
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
-    this.#history.onRequested();
-    const line = this.#lines.get(name) ?? this.#open(name);
+    this.#recentUse.onRequested();
+    const queue = this.#queues.get(name) ?? this.#open(name);
     let stopListening = (): void => {};
     this.#waiting++;
     try {
       return await new Promise((resolve, reject) => {
-        const inContext = bindContext((call: () => unknown) => call()) as Request['inContext'];
+        const inContext = bindContext((call: () => unknown) => call()) as QueuedRequest['inContext'];
         const grant = (entry: OwnEntry): Task => {
           stopListening();
-          const granted = inContext(() => this.#grant(line, request, entry));
+          const granted = inContext(() => this.#grant(queue, request, entry));
           resolve(granted);
           return granted.task;
         };
-        const { mode, ifAvailable, signal } = wish;
+        const { mode, ifAvailable, signal } = wanted;
         const madeAtMs = this.#context.sessions.clock.wallNow();
-        const request: Request = { mode, ifAvailable, madeAtMs, inContext, grant, decline: () => resolve(undefined), fail: reject };
-        line.add(request);
+        const request: QueuedRequest = { mode, ifAvailable, madeAtMs, inContext, grant, decline: () => resolve(undefined), fail: reject };
+        queue.add(request);
         // The signal of another hold may abort by being read, so the request is in its line first.
         stopListening = onAbort(signal, (reason) => {
-          line.remove(request);
+          queue.remove(request);
           reject(reason);
         });
       });
@@ -130,45 +130,45 @@ export class LockTable {
    * about to make its next request, and one write for both costs the servers half as much.
    */
   async beforeReturn(isUrgent: boolean): Promise<void> {
-    if (isUrgent || !this.#history.isInLoop) await this.#context.untilSent();
-    this.#history.onReturned();
+    if (isUrgent || !this.#recentUse.isInLoop) await this.#context.untilSent();
+    this.#recentUse.onReturned();
   }
 
   /** Rejects the waiting requests and all later ones. Holders keep their locks. */
   close(reason: Error): void {
     this.#closedBy ??= reason;
-    for (const line of this.#lines.values()) line.failWaiting(reason);
+    for (const queue of this.#queues.values()) queue.failWaiting(reason);
   }
 
-  #grant(line: Line, request: Request, entry: OwnEntry): Grant {
+  #grant(queue: LockQueue, request: QueuedRequest, entry: OwnEntry): Grant {
     const task = this.#context.tasks.begin(entry.client);
     const release = (): boolean => {
       assert(this.#held > 0, 'a lock that is released was counted as held');
       this.#held--;
       task.end();
-      return !line.remove(request) && line.isContended;
+      return !queue.remove(request) && queue.isContended;
     };
     this.#held++;
     return { task, fencingToken: this.#context.tokens.of(entry.client, entry.czxid), release };
   }
 
-  #open(name: string): Line {
-    const line: Line = new Line(new Directory(this.#context, this.path, name, this.#leaving), {
+  #open(name: string): LockQueue {
+    const queue: LockQueue = new LockQueue(new LockDirectory(this.#context, this.path, name, this.#leaving), {
       batch: this.#batch,
-      history: this.#history,
+      recentUse: this.#recentUse,
       tokens: this.#context.tokens,
       needsRound: () => {
-        this.#due.add(line);
+        this.#due.add(queue);
         this.#sendAtEndOfTurn();
       },
       onEmpty: () => {
-        assert(this.#lines.get(name) === line, 'a lock has one line at a time');
-        this.#lines.delete(name);
-        this.#due.delete(line);
+        assert(this.#queues.get(name) === queue, 'a lock has one line at a time');
+        this.#queues.delete(name);
+        this.#due.delete(queue);
       },
     });
-    this.#lines.set(name, line);
-    return line;
+    this.#queues.set(name, queue);
+    return queue;
   }
 
   /** Lets the requests and releases of this turn gather, so that they share rounds and multis. */
@@ -181,16 +181,16 @@ export class LockTable {
   readonly #send = (): void => {
     this.#startRounds();
     this.#willSend = false;
-    this.#batch.send(this.#context.sessions.client, !this.#history.isInLoop);
+    this.#batch.send(this.#context.sessions.client, !this.#recentUse.isInLoop);
   };
 
   #startRounds(): void {
     const { sessions } = this.#context;
     while (this.#due.size > 0 && this.#rounds < ROUNDS_MAX && sessions.isConnected && !sessions.ended.aborted) {
-      const line = this.#due.values().next().value as Line;
-      this.#due.delete(line);
+      const queue = this.#due.values().next().value as LockQueue;
+      this.#due.delete(queue);
       this.#rounds++;
-      void line.round(sessions.client).then(() => {
+      void queue.round(sessions.client).then(() => {
         this.#rounds--;
         if (this.#due.size > 0) this.#sendAtEndOfTurn();
       });

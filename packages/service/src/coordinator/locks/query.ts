@@ -4,7 +4,7 @@ import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
 import { dateOf } from '../../dates.js';
 import type { Instance } from '../context.js';
 import { speltName, znodeName } from '../names.js';
-import { countHolders, type Entry, type LockMode, lineOf } from './entries.js';
+import { countHolders, type LockEntry, type LockMode, lineOf } from './entries.js';
 
 /** The number of holders that `readHolders` returns. */
 const HOLDERS_MAX = 10;
@@ -20,7 +20,7 @@ export interface LockInfo extends Instance {
 }
 
 /** An entry with the facts of its znode. */
-export interface Sighting {
+export interface ObservedEntry {
   readonly info: LockInfo;
   readonly isHolder: boolean;
   readonly path: string;
@@ -28,11 +28,11 @@ export interface Sighting {
 }
 
 /** Returns the entries of one lock, or of all, each lock's in the order of its line. */
-export async function readEntries(client: Client, parent: string, name: string | undefined, signal: AbortSignal): Promise<Sighting[]> {
+export async function readEntries(client: Client, parent: string, name: string | undefined, signal: AbortSignal): Promise<ObservedEntry[]> {
   await client.sync('/', { signal });
   if (name !== undefined) return readLine(client, joinPath(parent, znodeName(name)), name, (line) => line, signal);
   const znodes = (await unless('NO_NODE', client.getChildren(parent, { signal })))?.children.sort() ?? [];
-  const read = async (znode: string): Promise<Sighting[]> => {
+  const read = async (znode: string): Promise<ObservedEntry[]> => {
     const path = joinPath(parent, znode);
     return readLine(client, path, speltName(znode) ?? (await storedName(client, path, signal)) ?? znode, (line) => line, signal);
   };
@@ -40,8 +40,8 @@ export async function readEntries(client: Client, parent: string, name: string |
 }
 
 /** Returns the first holders of a lock. */
-export async function readHolders(client: Client, parent: string, name: string, signal?: AbortSignal): Promise<Sighting[]> {
-  const holders = (line: Entry[]): Entry[] => line.slice(0, Math.min(HOLDERS_MAX, countHolders(line)));
+export async function readHolders(client: Client, parent: string, name: string, signal?: AbortSignal): Promise<ObservedEntry[]> {
+  const holders = (line: LockEntry[]): LockEntry[] => line.slice(0, Math.min(HOLDERS_MAX, countHolders(line)));
   await client.sync('/', { signal });
   return readLine(client, joinPath(parent, znodeName(name)), name, holders, signal);
 }
@@ -50,12 +50,12 @@ async function readLine(
   client: Client,
   directory: string,
   name: string,
-  head: (line: Entry[]) => Entry[],
+  head: (line: LockEntry[]) => LockEntry[],
   signal: AbortSignal | undefined,
-): Promise<Sighting[]> {
+): Promise<ObservedEntry[]> {
   const line = lineOf((await unless('NO_NODE', client.getChildren(directory, { signal })))?.children ?? []);
   const holders = countHolders(line);
-  const read = async ({ znode, mode, host, pid }: Entry, index: number): Promise<Sighting[]> => {
+  const read = async ({ znode, mode, host, pid }: LockEntry, index: number): Promise<ObservedEntry[]> => {
     const path = joinPath(directory, znode);
     const stat = await client.exists(path, { signal });
     if (stat === undefined) return [];

@@ -3,7 +3,7 @@ import type { Client } from '@quorate/client';
 import { isZooKeeperError } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 
-export class Watches {
+export class LockWatches {
   /** The functions that end the watches, by path. */
   readonly #stops = new Map<string, () => void>();
   readonly #onChange: () => void;

@@ -27,14 +27,14 @@ export function prepend<Key>(chain: Chain<Key>, links: Links<Key>, key: Key): vo
 }
 
 export function unlink<Key>(chain: Chain<Key>, links: Links<Key>, key: Key): void {
-  const link = known(links, key);
+  const link = existing(links, key);
   assert((link.previous === null) === (chain.first === key), 'only the first link of a chain has none before it');
   connect(chain, links, link.previous, link.next);
   link.previous = link.next = null;
 }
 
 /** Returns an entry that has to exist. */
-export function known<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value {
+export function existing<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value {
   const value = map.get(key);
   assert(value !== undefined, 'the state has every entry that it refers to');
   return value;
@@ -42,7 +42,7 @@ export function known<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value
 
 function connect<Key>(chain: Chain<Key>, links: Links<Key>, before: Key | null, after: Key | null): void {
   if (before === null) chain.first = after;
-  else known(links, before).next = after;
+  else existing(links, before).next = after;
   if (after === null) chain.last = before;
-  else known(links, after).previous = before;
+  else existing(links, after).previous = before;
 }

@@ -5,12 +5,12 @@
 import { type Client, isFinal, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, ResultOf } from '@quorate/machine';
 import { onAbort, persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
-import type { Opened } from './lasting-replica.js';
-import type { Roll } from './roll.js';
+import type { OpenReplica } from '../reopening-replica.js';
+import type { MemberTable } from './member-table.js';
 
-type EntryOf<State> = State extends Roll<infer Entry> ? Entry : never;
+type EntryOf<State> = State extends MemberTable<infer Entry> ? Entry : never;
 
-export interface Seat {
+export interface MemberZnode {
   readonly name: string;
   readonly path: string;
   readonly client: Client;
@@ -18,17 +18,17 @@ export interface Seat {
   readonly fencingToken: number;
 }
 
-export class Member<State extends Roll, C> {
-  readonly seat: Seat;
-  readonly #opened: Opened<State, C>;
+export class Member<State extends MemberTable, C> {
+  readonly znode: MemberZnode;
+  readonly #opened: OpenReplica<State, C>;
   readonly #ending = new AbortController();
   readonly #stops: (() => void)[] = [];
   #untilLease: Promise<void> | undefined;
 
-  constructor(seat: Seat, opened: Opened<State, C>) {
-    this.seat = seat;
+  constructor(znode: MemberZnode, opened: OpenReplica<State, C>) {
+    this.znode = znode;
     this.#opened = opened;
-    const { client } = seat;
+    const { client } = znode;
     const look = (): void => void (isFinal(client.state) && this.end(client.leaseSignal.reason));
     this.#stops.push(client.onState(look));
     this.#stops.push(onAbort(opened.ended, (reason) => this.end(reason)));
@@ -49,9 +49,9 @@ export class Member<State extends Roll, C> {
   follow(listener: (entry: EntryOf<State>, state: State) => void): void {
     const look = (): void => {
       const { state } = this.#opened;
-      const entry = state.members.get(this.seat.name) as EntryOf<State> | undefined;
+      const entry = state.members.get(this.znode.name) as EntryOf<State> | undefined;
       if (entry !== undefined) listener(entry, state);
-      else this.end(new RecipeError('LOST', `the znode ${this.seat.path} was deleted, so others get what this instance had`));
+      else this.end(new RecipeError('LOST', `the znode ${this.znode.path} was deleted, so others get what this instance had`));
     };
     if (this.ended.aborted) return;
     this.#stops.push(this.#opened.onChange(look));
@@ -60,7 +60,7 @@ export class Member<State extends Roll, C> {
 
   /** Calls a task once the lease of the session is good, unless this member ends first. */
   withLease(task: () => void): void {
-    const { client } = this.seat;
+    const { client } = this.znode;
     if (this.ended.aborted) return;
     if (this.#untilLease === undefined && !client.leaseSignal.aborted) return task();
     this.#untilLease ??= untilLeaseIsGood(client, { signal: this.ended })
@@ -71,7 +71,7 @@ export class Member<State extends Roll, C> {
 
   /** Gives up the znode. Whoever sees that lets the member leave, unless it has left. */
   end(reason: unknown): void {
-    const { client, path } = this.seat;
+    const { client, path } = this.znode;
     if (this.ended.aborted) return;
     this.#ending.abort(reason);
     for (const stop of this.#stops.splice(0)) stop();

@@ -2,16 +2,16 @@
 import { joinPath } from '@quorate/protocol';
 import type { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
-import { Group } from '../members/group.js';
+import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
 import { quoted, znodeName } from '../names.js';
-import { obeyQueueOrder, summarizeQueue } from '../summaries/queue-summary.js';
-import { Intake } from './intake.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import type { QueueState } from './machine/state.js';
 import { QueueLog } from './queue-log.js';
+import { executeQueueOrder, summarizeQueue } from './queue-summary.js';
+import { TaskSubmitter } from './task-submitter.js';
 import { figuresOf } from './views.js';
-import { type Duty, Worker } from './worker.js';
+import { Worker, type WorkerConfig } from './worker.js';
 
 /** Runs work after all that it was given before. The queues of a coordinator share one. */
 export type Isolation = (work: () => Promise<void>) => Promise<void>;
@@ -23,10 +23,10 @@ export function isolation(): Isolation {
 
 export class OpenQueue implements Registered {
   readonly name: string;
-  readonly group: Group<QueueState, QueueCommands>;
+  readonly group: MemberGroup<QueueState, QueueCommands>;
   readonly log: QueueLog;
   readonly isolated: Isolation;
-  readonly intake: Intake;
+  readonly submitter: TaskSubmitter;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
 
@@ -36,19 +36,19 @@ export class OpenQueue implements Registered {
     this.name = name;
     this.isolated = isolated;
     this.log = new QueueLog(context, name);
-    const reporting = { summarize: (state: QueueState) => summarizeQueue(name, state), obey: obeyQueueOrder };
-    this.group = new Group(context, { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting }, (left) =>
-      this.log.death(left),
+    const reporting = { summarize: (state: QueueState) => summarizeQueue(name, state), execute: executeQueueOrder };
+    this.group = new MemberGroup(context, { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting }, (left) =>
+      this.log.workerDied(left),
     );
-    this.intake = new Intake(context, this.group);
+    this.submitter = new TaskSubmitter(context, this.group);
     const { replica } = this.group;
     context.telemetry.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
   }
 
   /** @param replace if true, the earlier workers are stopped. */
-  work(duty: Duty, { replace }: { readonly replace: boolean }): Worker {
+  work(config: WorkerConfig, { replace }: { readonly replace: boolean }): Worker {
     if (replace) for (const former of this.#workers) void former.stop();
-    const worker = new Worker(this.#context, this, duty);
+    const worker = new Worker(this.#context, this, config);
     this.#workers.add(worker);
     return worker;
   }
@@ -62,7 +62,7 @@ export class OpenQueue implements Registered {
   }
 
   async leave(reason: RecipeError): Promise<void> {
-    this.intake.flush();
+    this.submitter.flush();
     await Promise.all([...[...this.#workers].map((worker) => worker.leave(reason)), this.group.replica.flushed()]);
   }
 }

@@ -7,10 +7,10 @@ import { msOfDate } from '../../dates.js';
 import { type AbortOptions, checkOptionalKey, checkOptions } from '../arguments.js';
 import type { Context } from '../context.js';
 import { isLater, jsonOf, outputOf } from '../schemas.js';
-import type { AddedTask } from './intake.js';
 import type { Capacity, NewTask } from './machine/queue-machine.js';
 import { OWN_ID_PREFIX, sizeOf } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
+import type { AddedTask } from './task-submitter.js';
 
 /** The length of the longest JSON of a task. As UTF-8 it fits into a command. */
 const DATA_LENGTH_MAX = 128 * 1024;
@@ -56,7 +56,7 @@ export class Producer {
   /** @param trace the context of the caller's span. */
   add(input: unknown, options: AddOptions | undefined, trace: string | undefined): Promise<AddedTask> {
     return new Promise((resolve, reject) => {
-      const subject = `a task of ${this.#queue.group.site.subject}`;
+      const subject = `a task of ${this.#queue.group.spec.subject}`;
       const data = jsonOf(subject, input);
       if (data.length > DATA_LENGTH_MAX) {
         const advice = 'store the data elsewhere, and add a task that names it';
@@ -70,7 +70,7 @@ export class Producer {
       const accept = (result: SchemaResult<unknown>): void => {
         outputOf(subject, result);
         options?.signal?.throwIfAborted();
-        this.#queue.intake.add({ task, bytes, capacity: this.#settings, resolve, reject });
+        this.#queue.submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
       };
       const result = this.#settings.schema['~standard'].validate(JSON.parse(data));
       if (this.#checked === undefined && !isLater(result)) return accept(result);

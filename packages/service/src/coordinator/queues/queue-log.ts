@@ -2,13 +2,13 @@
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { textOf } from '../runs/failure.js';
-import type { Departure } from './machine/queue-machine.js';
+import type { LeftWorker } from './machine/queue-machine.js';
 import { USED_IDS_MAX } from './machine/tasks.js';
 
 /** The least time between two lines about the same lasting trouble. */
 const REPEAT_MS = 60_000;
 
-interface Logged {
+interface LoggedRun {
   readonly id: string;
   readonly attempt: number;
 }
@@ -26,25 +26,25 @@ export class QueueLog {
     this.#subject = `the queue ${quoted(queue)}`;
   }
 
-  failed(run: Logged, err: unknown, pauseMs: number | undefined): void {
+  failed(run: LoggedRun, err: unknown, pauseMs: number | undefined): void {
     this.#context.telemetry.mishap(this.#queue, pauseMs === undefined ? 'failed' : 'retried');
     if (pauseMs === undefined) this.#ofTask('error', run, `has failed in attempt ${run.attempt}, which was its last`, { err });
     else this.#ofTask('warn', run, `has failed in attempt ${run.attempt}, and is tried again in ${pauseMs} ms`, { err });
   }
 
-  rejected(run: Logged, err: unknown): void {
+  rejected(run: LoggedRun, err: unknown): void {
     this.#context.telemetry.mishap(this.#queue, 'rejected');
     this.#ofTask('error', run, 'is rejected, and kept: deploy a schema that accepts it, or remove it', { err });
   }
 
-  interrupted(run: Logged, reason: string, err: unknown): void {
+  interrupted(run: LoggedRun, reason: string, err: unknown): void {
     this.#context.telemetry.mishap(this.#queue, 'interrupted');
     this.#ofTask('warn', run, 'was interrupted, and will run again', err === undefined ? { reason } : { reason, err });
   }
 
-  death(departure: Departure | undefined): void {
-    if (departure === undefined || departure.runs === 0) return;
-    const { host, pid, runs, failed, dropped } = departure;
+  workerDied(left: LeftWorker | undefined): void {
+    if (left === undefined || left.runs === 0) return;
+    const { host, pid, runs, failed, dropped } = left;
     const { logger, telemetry } = this.#context;
     telemetry.mishap(this.#queue, 'abandoned', failed === undefined ? runs : runs - 1);
     if (failed !== undefined) telemetry.mishap(this.#queue, 'failed');
@@ -81,7 +81,7 @@ export class QueueLog {
       );
   }
 
-  #ofTask(level: 'warn' | 'error', { id, attempt }: Logged, what: string, fields: object): void {
+  #ofTask(level: 'warn' | 'error', { id, attempt }: LoggedRun, what: string, fields: object): void {
     this.#context.logger[level]({ ...fields, queue: this.#queue, task: id, attempt }, `the task ${quoted(id)} of ${this.#subject} ${what}`);
   }
 

@@ -7,13 +7,13 @@ import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';
 import { take } from '../take.js';
-import type { AddedTask } from './intake.js';
 import { type QueueState, TASK_STATES, type TaskState } from './machine/state.js';
 import { find } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
 import { type AddOptions, Producer, type ProducerSettings } from './producer.js';
+import type { AddedTask } from './task-submitter.js';
 import { countsOf, infoOf, type TaskCounts, type TaskInfo } from './views.js';
-import type { Duty, QueueWorker, TaskRun, WorkOptions } from './worker.js';
+import type { QueueWorker, TaskRun, WorkerConfig, WorkOptions } from './worker.js';
 
 const ATTEMPTS = 5;
 const CONCURRENCY_MAX = 10_000;
@@ -60,7 +60,7 @@ export interface Queue<T, Input = T> {
   list(state: TaskState, options?: AbortOptions & { readonly limit?: number | undefined }): Promise<TaskInfo[]>;
 }
 
-export type QueueSettings = ProducerSettings & Pick<Duty, 'bounds' | 'failedMax'>;
+export type QueueSettings = ProducerSettings & Pick<WorkerConfig, 'bounds' | 'failedMax'>;
 
 /** The things that a queue needs from its coordinator. */
 export interface QueueHost {
@@ -89,7 +89,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
   /** Makes a call after the tasks that were added before it. */
   const call = async <Result>(signal: AbortSignal | undefined, begin: () => Promise<Result>): Promise<Result> => {
     signal?.throwIfAborted();
-    queue.intake.flush();
+    queue.submitter.flush();
     return unlessAborted(begin(), { signal }).catch(sessions.explain);
   };
   const read = <Result>(signal: AbortSignal | undefined, query: (state: QueueState) => Result): Promise<Result> =>
@@ -113,8 +113,8 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
       checkWhole('concurrency', concurrency, 1, CONCURRENCY_MAX);
       const rules = retryRulesOf(options, { attempts: ATTEMPTS });
       host.checkOpen();
-      const duty = { ...settings, work: work as Duty['work'], concurrency, rules, closeTimeoutMs: host.closeTimeoutMs };
-      return queue.work(duty, { replace: host.replacesByName });
+      const config = { ...settings, work: work as WorkerConfig['work'], concurrency, rules, closeTimeoutMs: host.closeTimeoutMs };
+      return queue.work(config, { replace: host.replacesByName });
     },
     cancel: change('cancel'),
     retry: change('retry'),

@@ -7,7 +7,7 @@ import type { Context } from '../context.js';
 import type { Bounds } from '../limits/limit.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
 import type { OpenQueue } from './open-queue.js';
-import { Shift } from './shift.js';
+import { WorkerSession } from './worker-session.js';
 
 /** The pause after the worker could not join, in milliseconds. */
 const PAUSE_MS = 1_000;
@@ -46,7 +46,7 @@ export interface QueueWorker extends AsyncDisposable {
 }
 
 /** All that the user has chosen for a worker. */
-export interface Duty {
+export interface WorkerConfig {
   readonly schema: StandardSchema;
   readonly work: (run: TaskRun<unknown>) => unknown;
   readonly concurrency: number;
@@ -59,25 +59,25 @@ export interface Duty {
 export class Worker implements QueueWorker {
   readonly #context: Context;
   readonly #queue: OpenQueue;
-  readonly #duty: Duty;
+  readonly #config: WorkerConfig;
   readonly #retiring = new AbortController();
   /** The newest shift, and the earlier ones that still have a task running. */
-  readonly #shifts = new Set<Shift>();
+  readonly #workerSessions = new Set<WorkerSession>();
   /** Resolves once a `join` that is under way has led to a shift. */
   #joining: Promise<unknown> | undefined;
   #stopped: Promise<void> | undefined;
 
-  constructor(context: Context, queue: OpenQueue, duty: Duty) {
+  constructor(context: Context, queue: OpenQueue, config: WorkerConfig) {
     this.#context = context;
     this.#queue = queue;
-    this.#duty = duty;
+    this.#config = config;
     void context.telemetry.detached(() => this.#serve());
   }
 
   async stop(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     checkOptions('stop', options, ['timeoutMs']);
     checkOptionalMs('timeoutMs', options.timeoutMs);
-    this.#stopped ??= this.#stop(options.timeoutMs ?? this.#duty.closeTimeoutMs);
+    this.#stopped ??= this.#stop(options.timeoutMs ?? this.#config.closeTimeoutMs);
     return this.#stopped;
   }
 
@@ -88,24 +88,24 @@ export class Worker implements QueueWorker {
   /** Starts no further task. */
   retire(reason: RecipeError): void {
     this.#retiring.abort(reason);
-    for (const shift of this.#shifts) shift.retire(reason);
+    for (const session of this.#workerSessions) session.retire(reason);
   }
 
   /** Gives back what is left, and resolves when the log has that. Never rejects. */
   async leave(reason: RecipeError): Promise<void> {
     await this.#joining;
-    await Promise.all([...this.#shifts].map((shift) => shift.leave(reason)));
+    await Promise.all([...this.#workerSessions].map((session) => session.leave(reason)));
     this.#queue.forget(this);
   }
 
   async #stop(timeoutMs: number): Promise<void> {
     const { clock } = this.#context.sessions;
-    const reason = new RecipeError('DISPOSED', `the worker of ${this.#queue.group.site.subject} was stopped`);
+    const reason = new RecipeError('DISPOSED', `the worker of ${this.#queue.group.spec.subject} was stopped`);
     this.retire(reason);
-    const idle = Promise.all([...this.#shifts].map((shift) => shift.idle()));
+    const idle = Promise.all([...this.#workerSessions].map((session) => session.idle()));
     await finishOrAbort(clock, timeoutMs, idle, () => {
       this.#queue.log.overdue(timeoutMs);
-      for (const shift of this.#shifts) shift.abort(reason);
+      for (const session of this.#workerSessions) session.abort(reason);
     });
     await within(clock, Math.max(timeoutMs, LEAVE_MS), this.leave(reason));
   }
@@ -127,20 +127,20 @@ export class Worker implements QueueWorker {
   /** Joins the queue, and resolves when that member has ended. */
   async #work(): Promise<void> {
     const { signal } = this.#retiring;
-    const { concurrency: slots, rules, bounds, failedMax } = this.#duty;
+    const { concurrency: slots, rules, bounds, failedMax } = this.#config;
     const member = await this.#queue.group.enter();
     if (signal.aborted) return member.end(signal.reason);
-    const { name, fencingToken } = member.seat;
+    const { name, fencingToken } = member.znode;
     const settings = { ...this.#context.instance, slots, attempts: rules.attempts, failedMax, bounds };
     const joining = member.send('join', { member: name, fencingToken, ...settings }).then(() => {
-      const shift = new Shift(this.#context, this.#queue, this.#duty, member);
-      this.#shifts.add(shift);
-      if (signal.aborted) shift.retire(signal.reason);
-      return shift;
+      const session = new WorkerSession(this.#context, this.#queue, this.#config, member);
+      this.#workerSessions.add(session);
+      if (signal.aborted) session.retire(signal.reason);
+      return session;
     });
     this.#joining = joining;
-    const shift = await joining;
+    const session = await joining;
     await new Promise((resolve) => onAbort(member.ended, resolve));
-    void shift.idle().then(() => this.#shifts.delete(shift));
+    void session.idle().then(() => this.#workerSessions.delete(session));
   }
 }

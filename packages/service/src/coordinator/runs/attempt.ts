@@ -13,7 +13,7 @@ interface Thrown {
   readonly err: unknown;
 }
 
-export type Ending =
+export type AttemptResult =
   | { readonly outcome: 'succeeded' }
   | { readonly outcome: 'failed'; readonly err: unknown }
   | {
@@ -23,10 +23,10 @@ export type Ending =
       readonly wasStopped: boolean;
       readonly thrown: Thrown | undefined;
       /** True if what it has thrown only repeats the reason. */
-      readonly isEcho: boolean;
+      readonly repeatsReason: boolean;
     };
 
-const SUCCEEDED: Ending = { outcome: 'succeeded' };
+const SUCCEEDED: AttemptResult = { outcome: 'succeeded' };
 
 interface AttemptOptions {
   readonly clock: Clock;
@@ -85,13 +85,13 @@ export class Attempt {
    *
    * @param work gets a function that limits the time of the task. Its error is that of the attempt.
    */
-  async perform(work: (limited: (task: () => unknown) => unknown) => unknown): Promise<Ending> {
+  async perform(work: (limited: (task: () => unknown) => unknown) => unknown): Promise<AttemptResult> {
     const { timeoutMs } = this.#options;
     try {
       await work(timeoutMs === undefined ? (task) => task() : (task) => this.#within(timeoutMs, task));
-      return this.#judge(undefined);
+      return this.#resultOf(undefined);
     } catch (err) {
-      return this.#judge({ err });
+      return this.#resultOf({ err });
     }
   }
 
@@ -118,16 +118,16 @@ export class Attempt {
     }).finally(() => timer.cancel());
   }
 
-  #judge(thrown: Thrown | undefined): Ending {
+  #resultOf(thrown: Thrown | undefined): AttemptResult {
     const { task } = this.#options;
     // A task that has returned is done, unless it may have returned early because of an abort.
     if (this.#timeout === undefined && task.wasAborted && (thrown !== undefined || this.#isAware)) {
-      const isEcho = thrown !== undefined && isCausedBy(task.signal, thrown.err);
-      return { outcome: 'interrupted', reason: task.signal.reason, wasStopped: false, thrown, isEcho };
+      const repeatsReason = thrown !== undefined && isCausedBy(task.signal, thrown.err);
+      return { outcome: 'interrupted', reason: task.signal.reason, wasStopped: false, thrown, repeatsReason };
     }
     if (thrown === undefined) return SUCCEEDED;
     const stopping = this.#stopping?.signal;
     if (stopping === undefined || !isCausedBy(stopping, thrown.err)) return { outcome: 'failed', err: thrown.err };
-    return { outcome: 'interrupted', reason: stopping.reason, wasStopped: true, thrown, isEcho: true };
+    return { outcome: 'interrupted', reason: stopping.reason, wasStopped: true, thrown, repeatsReason: true };
   }
 }

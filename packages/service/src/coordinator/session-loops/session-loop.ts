@@ -58,7 +58,7 @@ export interface LoopOptions<T> {
 }
 
 /** A session, and what the task has returned for it. */
-interface Present<T> {
+interface CurrentSession<T> {
   readonly client: Client;
   readonly task: Task;
   result?: { readonly value: T };
@@ -76,7 +76,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
   readonly #options: LoopOptions<T>;
   readonly #stopping = new AbortController();
   readonly #waiters = new Set<Waiter<T>>();
-  #present: Present<T> | undefined;
+  #current: CurrentSession<T> | undefined;
   /** The reason why the last attempt to open a session has failed. */
   #refusal: string | undefined;
 
@@ -93,7 +93,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
     const callers = signalOf('current', options);
     for (const signal of [callers, this.#stopping.signal, sessions.ended]) signal?.throwIfAborted();
     // A job that finishes during `close` may still need the recipes.
-    if (this.#present?.result !== undefined && !isFinal(this.#present.client.state)) return this.#present.result.value;
+    if (this.#current?.result !== undefined && !isFinal(this.#current.client.state)) return this.#current.result.value;
     let waiter!: Waiter<T>;
     const next = new Promise<T>((resolve, reject) => this.#waiters.add((waiter = { resolve, reject })));
     return withSignals([callers, this.#stopping.signal, this.#options.closing, sessions.ended], (signal) => unlessAborted(next, { signal }))
@@ -103,7 +103,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
 
   stop(): Promise<void> {
     const ended = this.withdraw();
-    return this.#context.scopes.isWithin(this.#present?.task) ? Promise.resolve() : ended;
+    return this.#context.scopes.isWithin(this.#current?.task) ? Promise.resolve() : ended;
   }
 
   withdraw(): Promise<void> {
@@ -149,8 +149,8 @@ export class RunningLoop<T> implements SessionLoop<T> {
     const stopFollowing = onAbort(stopping, (reason) => ending.abort(reason));
     void untilFinal(client).then(() => ending.abort(client.leaseSignal.reason));
     const task = tasks.begin({ leaseSignal: ending.signal });
-    this.#present = { client, task };
-    const done = this.#perform(this.#present);
+    this.#current = { client, task };
+    const done = this.#perform(this.#current);
     await new Promise((resolve) => task.follow(resolve));
     stopFollowing();
     const wasClosed = client.state === 'CLOSED';
@@ -159,15 +159,15 @@ export class RunningLoop<T> implements SessionLoop<T> {
     // The session stays for as long as that of a coordinator that closes.
     if (this.#options.closing.aborted)
       await withSignals([this.#stopping.signal, sessions.ended], (signal) => new Promise((resolve) => onAbort(signal, resolve)));
-    this.#present = undefined;
+    this.#current = undefined;
     await closeSoon(client);
     return wasClosed;
   }
 
   /** Never rejects. */
-  async #perform(present: Present<T>): Promise<void> {
+  async #perform(current: CurrentSession<T>): Promise<void> {
     const { root, acl, scopes } = this.#context;
-    const { client, task } = present;
+    const { client, task } = current;
     const pathOf = (name: string): string => {
       checkName('a recipe', name);
       return joinPath(joinPath(root, 'recipes'), znodeName(name));
@@ -176,7 +176,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
     try {
       const value = (await scopes.run(task, () => this.#options.live({ client, signal: task.signal, pathOf, acl }))) as T;
       if (task.wasAborted || isFinal(client.state)) return;
-      present.result = { value };
+      current.result = { value };
       for (const { resolve } of this.#waiters) resolve(value);
     } catch (err) {
       const isOver = task.wasAborted || isFinal(client.state);

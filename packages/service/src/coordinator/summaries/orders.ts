@@ -6,7 +6,7 @@ import { type CallOptions, type Client, unless } from '@quorate/client/internal'
 import { isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
 import { Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import type { Opened } from '../members/lasting-replica.js';
+import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import { FORMAT, type SummaryWriter } from './summary.js';
 
@@ -14,16 +14,16 @@ import { FORMAT, type SummaryWriter } from './summary.js';
 export type Order = Readonly<Record<string, unknown>>;
 
 /** Carries out an order, and returns the number of tasks that it has changed. */
-export type Obey<State, C> = (opened: Opened<State, C>, order: Order) => Promise<number>;
+export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Order) => Promise<number>;
 
 interface Office {
   readonly client: Client;
   /** The path of the machine. */
   readonly path: string;
   /** The znode of this reporter. */
-  readonly seat: Stat;
+  readonly znode: Stat;
   readonly writer: SummaryWriter;
-  obey(order: Order): Promise<number>;
+  execute(order: Order): Promise<number>;
 }
 
 export class Orders {
@@ -63,23 +63,23 @@ export class Orders {
   }
 
   async #take(path: string, options: CallOptions): Promise<void> {
-    const { client, seat, writer } = this.#office;
+    const { client, znode, writer } = this.#office;
     const { data, stat } = await client.getData(path, options);
     // An order that has outlasted a reporter may be days old.
-    if (stat.version !== 0 || stat.czxid < seat.czxid) return;
+    if (stat.version !== 0 || stat.czxid < znode.czxid) return;
     await client.setData(path, data, { ...options, version: 0 });
-    const answer = await this.#carryOut(String(data)).catch((error) => ({ error: textOf(error) }));
+    const answer = await this.#execute(String(data)).catch((error) => ({ error: textOf(error) }));
     await writer.write(options);
     await client.setData(path, JSON.stringify({ format: FORMAT, ...answer }), options);
   }
 
-  async #carryOut(text: string): Promise<object> {
-    const { client, path, obey } = this.#office;
+  async #execute(text: string): Promise<object> {
+    const { client, path, execute } = this.#office;
     const order: Order = Object(JSON.parse(text));
     if (order.format !== FORMAT) throw new Error(`this instance takes only orders of format ${FORMAT}: upgrade its Quorate`);
     // This process may have stood still since it has taken the order.
     client.leaseSignal.throwIfAborted();
-    const changed = await obey(order);
+    const changed = await execute(order);
     this.#context.logger.info({ path, order, changed }, `the order ${order.command} of the dashboard was carried out`);
     return { changed };
   }

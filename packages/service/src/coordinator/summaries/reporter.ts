@@ -8,9 +8,9 @@ import { type CallOptions, type Client, unless } from '@quorate/client/internal'
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
 import { firstOf, pause, unlessAborted, Watchpost, withSignals } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import type { Opened, Site } from '../members/lasting-replica.js';
+import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
-import { type Obey, Orders } from './orders.js';
+import { type ExecuteOrder, Orders } from './orders.js';
 import { type Summary, SummaryWriter } from './summary.js';
 
 /** The time from a change until the summary has it. */
@@ -19,29 +19,29 @@ const REPORT_MS = 1_000;
 /** The pause after the servers have refused a request, in milliseconds. */
 const PAUSE_MS = 5_000;
 
-export interface Reported<State, C> extends Site<State, C> {
+export interface ReportedMachine<State, C> extends MachineSpec<State, C> {
   summarize(state: State): Summary;
   /** Absent if the machine takes no orders. */
-  readonly obey?: Obey<State, C>;
+  readonly execute?: ExecuteOrder<State, C>;
 }
 
 export class Reporter<State, C> {
   readonly #context: Context;
-  readonly #site: Reported<State, C>;
-  readonly #seat: string;
+  readonly #spec: ReportedMachine<State, C>;
+  readonly #znodePath: string;
   readonly #leaving = new AbortController();
   #serving: Promise<void> | undefined;
   /** The last refusal that was logged. */
   #refusal: string | undefined;
 
-  constructor(context: Context, site: Reported<State, C>) {
+  constructor(context: Context, spec: ReportedMachine<State, C>) {
     this.#context = context;
-    this.#site = site;
-    this.#seat = joinPath(site.path, 'reporter');
+    this.#spec = spec;
+    this.#znodePath = joinPath(spec.path, 'reporter');
   }
 
   /** Stands for the seat for as long as a replica runs. */
-  begin(opened: Opened<State, C>): void {
+  begin(opened: OpenReplica<State, C>): void {
     this.#serving = this.#serve(opened);
   }
 
@@ -51,12 +51,12 @@ export class Reporter<State, C> {
     if (this.#context.sessions.isConnected) await this.#serving;
   }
 
-  async #serve(opened: Opened<State, C>): Promise<void> {
+  async #serve(opened: OpenReplica<State, C>): Promise<void> {
     const { sessions } = this.#context;
     await withSignals([opened.ended, this.#leaving.signal, sessions.ended], async (signal) => {
       while (!signal.aborted) {
         await sessions
-          .run((client, either) => this.#stand(client, opened, { signal: either }), signal)
+          .run((client, either) => this.#reportOrWait(client, opened, { signal: either }), signal)
           .catch(async (error) => {
             if (!signal.aborted) this.#warn(error);
             await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
@@ -67,37 +67,37 @@ export class Reporter<State, C> {
   }
 
   /** Resolves when the seat is vacant again. Until then it reports, if the seat is its own. */
-  async #stand(client: Client, opened: Opened<State, C>, options: CallOptions): Promise<void> {
-    const { path, obey } = this.#site;
-    const seat = await this.#takeSeat(client, options);
-    if (seat === undefined) return;
-    const untilVacant = (bounds: CallOptions): Promise<unknown> =>
+  async #reportOrWait(client: Client, opened: OpenReplica<State, C>, options: CallOptions): Promise<void> {
+    const { path, execute } = this.#spec;
+    const znode = await this.#createOrRead(client, options);
+    if (znode === undefined) return;
+    const untilGone = (bounds: CallOptions): Promise<unknown> =>
       new Watchpost(client).until(
-        this.#seat,
-        (watch) => client.exists(this.#seat, { ...bounds, watch }),
-        (stat) => stat?.czxid !== seat.czxid,
+        this.#znodePath,
+        (watch) => client.exists(this.#znodePath, { ...bounds, watch }),
+        (stat) => stat?.czxid !== znode.czxid,
         bounds,
       );
-    if (seat.ephemeralOwner !== client.sessionId) return void (await untilVacant(options));
+    if (znode.ephemeralOwner !== client.sessionId) return void (await untilGone(options));
     const writer = this.#writerOf(client, opened);
-    const duties = [untilVacant, (bounds: CallOptions) => this.#report(writer, opened, bounds)];
-    if (obey !== undefined) {
-      const orders = new Orders(this.#context, { client, path, seat, writer, obey: (order) => obey(opened, order) });
+    const loops = [untilGone, (bounds: CallOptions) => this.#report(writer, opened, bounds)];
+    if (execute !== undefined) {
+      const orders = new Orders(this.#context, { client, path, znode, writer, execute: (order) => execute(opened, order) });
       await orders.open(options);
-      duties.push((bounds) => orders.serve(bounds));
+      loops.push((bounds) => orders.serve(bounds));
     }
-    await firstOf(options, duties);
+    await firstOf(options, loops);
   }
 
   /** Returns the znode of the reporter, which this session has created if there was none. */
-  async #takeSeat(client: Client, options: CallOptions): Promise<Stat | undefined> {
+  async #createOrRead(client: Client, options: CallOptions): Promise<Stat | undefined> {
     const { instance, acl } = this.#context;
-    await unless('NODE_EXISTS', client.create(this.#seat, JSON.stringify(instance), { ...options, mode: CreateMode.EPHEMERAL, acl }));
-    return client.exists(this.#seat, options);
+    await unless('NODE_EXISTS', client.create(this.#znodePath, JSON.stringify(instance), { ...options, mode: CreateMode.EPHEMERAL, acl }));
+    return client.exists(this.#znodePath, options);
   }
 
   /** Listens only for the first change after each summary, so a busy machine pays for no other. */
-  async #report(writer: SummaryWriter, opened: Opened<State, C>, options: CallOptions): Promise<never> {
+  async #report(writer: SummaryWriter, opened: OpenReplica<State, C>, options: CallOptions): Promise<never> {
     for (;;) {
       let stopListening!: () => void;
       const changed = new Promise<void>((resolve) => (stopListening = opened.onChange(resolve)));
@@ -113,21 +113,21 @@ export class Reporter<State, C> {
   }
 
   /** Gives the seat up. A process that only adds a task and closes has not reported that yet. */
-  async #resign(client: Client, opened: Opened<State, C>, options: CallOptions): Promise<void> {
-    const seat = await (opened.ended.aborted ? client.exists(this.#seat, options) : this.#takeSeat(client, options));
-    if (seat?.ephemeralOwner !== client.sessionId) return;
+  async #resign(client: Client, opened: OpenReplica<State, C>, options: CallOptions): Promise<void> {
+    const znode = await (opened.ended.aborted ? client.exists(this.#znodePath, options) : this.#createOrRead(client, options));
+    if (znode?.ephemeralOwner !== client.sessionId) return;
     if (!opened.ended.aborted) await this.#writerOf(client, opened).write(options);
-    await client.delete(this.#seat, options);
+    await client.delete(this.#znodePath, options);
   }
 
-  #writerOf(client: Client, opened: Opened<State, C>): SummaryWriter {
-    const { path, summarize } = this.#site;
+  #writerOf(client: Client, opened: OpenReplica<State, C>): SummaryWriter {
+    const { path, summarize } = this.#spec;
     return new SummaryWriter(client, { path, acl: this.#context.acl }, () => summarize(opened.state));
   }
 
   #warn(err: unknown): void {
     const { sessions, logger } = this.#context;
-    const { path, subject } = this.#site;
+    const { path, subject } = this.#spec;
     // If the machine was deleted, its replica says so.
     if (sessions.ended.aborted || isZooKeeperError(err, 'NO_NODE') || textOf(err) === this.#refusal) return;
     this.#refusal = textOf(err);

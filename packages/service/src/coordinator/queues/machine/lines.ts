@@ -3,8 +3,8 @@
  * priority. A line whose first task may start waits for its turn, at the priority of that task.
  */
 import { assert } from '@quorate/protocol/internal';
-import { append, known, prepend, unlink } from '../../members/chain.js';
-import type { Line, LineName, QueueState, StoredTask } from './state.js';
+import { append, existing, prepend, unlink } from '../../members/chain.js';
+import type { LineName, QueueState, StoredTask, TaskLine } from './state.js';
 
 /**
  * Lets a task wait. One that has its key goes first, and gives the key up.
@@ -28,10 +28,10 @@ export function enqueue(state: QueueState, task: StoredTask, now: number, isFirs
 
 /** Takes the task whose turn it is. It has its key until `enqueue` or `freeKey`. */
 export function takeNext(state: QueueState): StoredTask {
-  const name = known(state.turns, state.priorities.at(-1) as number).first as LineName;
-  const line = known(state.lines, name);
+  const name = existing(state.turns, state.priorities.at(-1) as number).first as LineName;
+  const line = existing(state.lines, name);
   assert(line.holder === null && line.first !== null, 'a line gets a turn only if its first task may start');
-  const task = known(state.waiting, line.first);
+  const task = existing(state.waiting, line.first);
   leaveTurns(state, name, line);
   if (typeof name === 'string') line.holder = task.number;
   dequeue(state, task);
@@ -41,7 +41,7 @@ export function takeNext(state: QueueState): StoredTask {
 /** Takes a waiting task out of its line. */
 export function dequeue(state: QueueState, task: StoredTask): void {
   const name = lineNameOf(task);
-  const line = known(state.lines, name);
+  const line = existing(state.lines, name);
   unlink(line, state.waiting, task.number);
   state.waiting.delete(task.number);
   arrange(state, name, line);
@@ -60,8 +60,8 @@ function lineNameOf({ more }: StoredTask): LineName {
 }
 
 /** Puts a line where it belongs after a change. It keeps its turn if its priority has stayed. */
-function arrange(state: QueueState, name: LineName, line: Line): void {
-  const priority = line.first === null || line.holder !== null ? null : (known(state.waiting, line.first).more?.priority ?? 0);
+function arrange(state: QueueState, name: LineName, line: TaskLine): void {
+  const priority = line.first === null || line.holder !== null ? null : (existing(state.waiting, line.first).more?.priority ?? 0);
   if (priority !== line.priority) {
     leaveTurns(state, name, line);
     if (priority !== null) joinTurns(state, name, line, priority);
@@ -69,7 +69,7 @@ function arrange(state: QueueState, name: LineName, line: Line): void {
   if (line.first === null && line.holder === null) state.lines.delete(name);
 }
 
-function joinTurns({ lines, turns, priorities }: QueueState, name: LineName, line: Line, priority: number): void {
+function joinTurns({ lines, turns, priorities }: QueueState, name: LineName, line: TaskLine, priority: number): void {
   let chain = turns.get(priority);
   if (chain === undefined) {
     chain = { first: null, last: null };
@@ -80,10 +80,10 @@ function joinTurns({ lines, turns, priorities }: QueueState, name: LineName, lin
   line.priority = priority;
 }
 
-function leaveTurns({ lines, turns, priorities }: QueueState, name: LineName, line: Line): void {
+function leaveTurns({ lines, turns, priorities }: QueueState, name: LineName, line: TaskLine): void {
   const { priority } = line;
   if (priority === null) return;
-  const chain = known(turns, priority);
+  const chain = existing(turns, priority);
   unlink(chain, lines, name);
   line.priority = null;
   if (chain.first !== null) return;

@@ -3,12 +3,20 @@
  * by itself, so a task starts with the entry that adds it, or with the one that frees a slot.
  */
 import { defineMachine } from '@quorate/machine';
-import type { Leaving } from '../../members/roll.js';
+import type { LeaveArguments } from '../../members/member-table.js';
 import type { Failure } from '../../runs/failure.js';
 import { take } from '../../take.js';
 import { dequeue, enqueue, freeKey } from './lines.js';
-import { assign, bury, endRuns, giveBack, noteStarts, onWorkersChanged } from './runs.js';
-import { type Due, emptyQueue, moreOf, type QueueContext, type QueueState, type TaskOptions, type WorkerSettings } from './state.js';
+import { assign, endRuns, giveBack, noteStarts, onWorkersChanged, recordDeath } from './runs.js';
+import {
+  type DueArguments,
+  emptyQueue,
+  extrasOf,
+  type QueueContext,
+  type QueueState,
+  type TaskOptions,
+  type WorkerSettings,
+} from './state.js';
 import { countOf, defer, drop, find, forgetIds, idOf, isIdTaken, keepFailed, keepId, STEP_ENTRIES, sizeOf } from './tasks.js';
 
 /**
@@ -23,9 +31,9 @@ export interface Capacity {
 }
 
 /** The number of a new task, or the reason why there is none. */
-export type Verdict = number | 'KNOWN' | keyof Capacity;
+export type AddResult = number | 'KNOWN' | keyof Capacity;
 
-export interface Departure {
+export interface LeftWorker {
   readonly host: string;
   readonly pid: number;
   /** The number of runs that the worker had. */
@@ -36,12 +44,12 @@ export interface Departure {
   readonly dropped: number;
 }
 
-interface Runs {
+interface RunsArguments {
   readonly member: string;
   readonly tokens: readonly number[];
 }
 
-interface Failing extends Runs {
+interface FailArguments extends RunsArguments {
   readonly failure: Failure;
   /** The pause before the next attempt; undefined if there is none. */
   readonly pauseMs?: number | undefined;
@@ -51,10 +59,10 @@ export const queueMachine = defineMachine({
   name: 'queue',
   initial: emptyQueue,
   commands: {
-    add(state, { tasks, ...capacity }: Capacity & { tasks: readonly NewTask[] }, context: QueueContext): Verdict[] {
-      const verdicts = tasks.map((task) => admit(state, task, capacity, context));
+    add(state, { tasks, ...capacity }: Capacity & { tasks: readonly NewTask[] }, context: QueueContext): AddResult[] {
+      const results = tasks.map((task) => admit(state, task, capacity, context));
       assign(state, context.now);
-      return verdicts;
+      return results;
     },
 
     /** A task that runs keeps its key until its worker has ended the run. */
@@ -62,7 +70,7 @@ export const queueMachine = defineMachine({
       const found = find(state, id);
       if (found === undefined || found.at === 'failed' || found.at === 'rejected' || found.task.more?.isCancelled === true) return false;
       const { task, at } = found;
-      if (at === 'running') moreOf(task).isCancelled = true;
+      if (at === 'running') extrasOf(task).isCancelled = true;
       else {
         if (at === 'waiting') dequeue(state, task);
         else if (state.deferred.delete(task.number)) context.cancel(task.number);
@@ -76,7 +84,7 @@ export const queueMachine = defineMachine({
       const found = find(state, id);
       if (found === undefined || (found.at !== 'failed' && found.at !== 'rejected')) return false;
       state[found.at].delete(found.task.number);
-      Object.assign(moreOf(found.task), { attempt: 1, deaths: 0 });
+      Object.assign(extrasOf(found.task), { attempt: 1, deaths: 0 });
       enqueue(state, found.task, now);
       assign(state, now);
       return true;
@@ -110,20 +118,20 @@ export const queueMachine = defineMachine({
       if (worker !== undefined) worker.slots = 0;
     },
 
-    leave(state, { member, isOrderly }: Leaving, context: QueueContext): Departure | undefined {
+    leave(state, { member, isOrderly }: LeaveArguments, context: QueueContext): LeftWorker | undefined {
       const worker = state.members.get(member);
       if (worker === undefined) return undefined;
       const { host, pid, runs } = worker;
       const { size } = runs;
       state.members.delete(member);
       if (isOrderly) giveBack(state, endRuns(state, worker, [...runs.keys()], context), context.now);
-      const { failed, dropped } = bury(state, worker, context);
+      const { failed, dropped } = recordDeath(state, worker, context);
       onWorkersChanged(state, context);
       return { host, pid, runs: size, failed: failed && idOf(failed), dropped };
     },
 
     /** Reports that runs which count for the rate have started. */
-    start(state, { member, tokens }: Runs, context: QueueContext) {
+    start(state, { member, tokens }: RunsArguments, context: QueueContext) {
       const runs = state.members.get(member)?.runs;
       noteStarts(
         tokens.map((token) => runs?.get(token)),
@@ -138,7 +146,7 @@ export const queueMachine = defineMachine({
     },
 
     /** Returns true if ids were forgotten before their time. */
-    succeed(state, { member, tokens }: Runs, context: QueueContext): boolean {
+    succeed(state, { member, tokens }: RunsArguments, context: QueueContext): boolean {
       let hasForgotten = false;
       for (const task of endRuns(state, state.members.get(member), tokens, context)) {
         drop(state, task);
@@ -149,11 +157,11 @@ export const queueMachine = defineMachine({
     },
 
     /** Returns the number of failed tasks that were dropped. */
-    fail(state, { member, tokens, failure, pauseMs }: Failing, context: QueueContext): number {
+    fail(state, { member, tokens, failure, pauseMs }: FailArguments, context: QueueContext): number {
       const worker = state.members.get(member);
       let dropped = 0;
       for (const task of endRuns(state, worker, tokens, context)) {
-        const more = Object.assign(moreOf(task), { failure: { ...failure }, deaths: 0 });
+        const more = Object.assign(extrasOf(task), { failure: { ...failure }, deaths: 0 });
         if (pauseMs === undefined) dropped += keepFailed(state, task, worker?.failedMax as number, context.now);
         else {
           more.attempt = (more.attempt ?? 1) + 1;
@@ -165,10 +173,10 @@ export const queueMachine = defineMachine({
     },
 
     /** Sets tasks aside whose data the schema of a worker does not accept. */
-    reject(state, { member, tokens, failure }: Omit<Failing, 'pauseMs'>, context: QueueContext) {
+    reject(state, { member, tokens, failure }: Omit<FailArguments, 'pauseMs'>, context: QueueContext) {
       for (const task of endRuns(state, state.members.get(member), tokens, context)) {
         freeKey(state, task);
-        moreOf(task).failure = { ...failure };
+        extrasOf(task).failure = { ...failure };
         task.atMs = context.now;
         state.rejected.set(task.number, task);
       }
@@ -176,12 +184,12 @@ export const queueMachine = defineMachine({
     },
 
     /** Ends runs that were interrupted, or have not started. They use up no attempt. */
-    giveBack(state, { member, tokens }: Runs, context: QueueContext) {
+    giveBack(state, { member, tokens }: RunsArguments, context: QueueContext) {
       giveBack(state, endRuns(state, state.members.get(member), tokens, context), context.now);
       assign(state, context.now);
     },
 
-    due(state, { number, atMs }: Due, context: QueueContext) {
+    due(state, { number, atMs }: DueArguments, context: QueueContext) {
       const { now } = context;
       const task = state.deferred.get(number);
       if (task === undefined) return;
@@ -215,7 +223,7 @@ export const queueMachine = defineMachine({
 
 export type QueueCommands = typeof queueMachine.commands;
 
-function admit(state: QueueState, given: NewTask, { tasksMax, bytesMax }: Capacity, context: QueueContext): Verdict {
+function admit(state: QueueState, given: NewTask, { tasksMax, bytesMax }: Capacity, context: QueueContext): AddResult {
   const { now } = context;
   const { data, atMs, delayMs = 0, ...options }: Exclude<NewTask, string> = typeof given === 'string' ? { data: given } : given;
   const more = Object.keys(options).length > 0 ? options : null;

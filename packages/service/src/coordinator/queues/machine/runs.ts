@@ -1,9 +1,9 @@
 /** The runs of a queue: which worker gets a task, and what becomes of it if that worker dies. */
 import { assert } from '@quorate/protocol/internal';
 import { stricterOf, UNBOUNDED } from '../../limits/limit.js';
-import { known } from '../../members/chain.js';
+import { existing } from '../../members/chain.js';
 import { enqueue, takeNext } from './lines.js';
-import { moreOf, type QueueContext, type QueueState, type StoredRun, type StoredTask, type WorkerEntry } from './state.js';
+import { extrasOf, type QueueContext, type QueueState, type StoredRun, type StoredTask, type WorkerEntry } from './state.js';
 import { drop, keepFailed } from './tasks.js';
 
 /** The number of deaths that a task may share with others. After them it runs alone. */
@@ -55,7 +55,7 @@ export function endRuns(
   for (const token of tokens) {
     const run = worker.runs.get(token);
     if (run === undefined) continue;
-    const task = known(state.running, run.number);
+    const task = existing(state.running, run.number);
     worker.runs.delete(token);
     state.running.delete(run.number);
     if (run.isolation !== 'none') worker.isReserved = false;
@@ -71,12 +71,12 @@ export function giveBack(state: QueueState, tasks: readonly StoredTask[], now: n
 }
 
 /** Counts a death against the tasks of a worker. Returns the task that has failed by it, if any. */
-export function bury(state: QueueState, worker: WorkerEntry, context: QueueContext): { failed?: StoredTask; dropped: number } {
+export function recordDeath(state: QueueState, worker: WorkerEntry, context: QueueContext): { failed?: StoredTask; dropped: number } {
   const alone = [...worker.runs.values()].find(({ isolation }) => isolation === 'begun')?.number;
   const tasks = endRuns(state, worker, [...worker.runs.keys()], context);
-  const failed = tasks.find((task) => task.number === alone && isSpent(task, worker));
+  const failed = tasks.find((task) => task.number === alone && hasNoAttemptLeft(task, worker));
   for (const task of tasks) {
-    const more = moreOf(task);
+    const more = extrasOf(task);
     const { deaths = 0, attempt = 1 } = more;
     if (deaths < SHARED_DEATHS || task.number === alone) more.deaths = deaths + 1;
     if (task.number !== alone) continue;
@@ -100,7 +100,7 @@ export function onWorkersChanged(state: QueueState, { now, after }: QueueContext
   assign(state, now);
 }
 
-function isSpent({ more }: StoredTask, { attempts }: WorkerEntry): boolean {
+function hasNoAttemptLeft({ more }: StoredTask, { attempts }: WorkerEntry): boolean {
   return (more?.deaths ?? 0) + 1 >= DEATHS_MAX || (more?.attempt ?? 1) >= attempts;
 }
 

@@ -6,7 +6,7 @@ import type { ActingContext } from '@quorate/machine';
 import type { Instance } from '../../context.js';
 import { type Bounds, UNBOUNDED } from '../../limits/limit.js';
 import type { Chain, Link } from '../../members/chain.js';
-import type { Roll } from '../../members/roll.js';
+import type { MemberTable } from '../../members/member-table.js';
 import type { Failure } from '../../runs/failure.js';
 
 export const TASK_STATES = ['waiting', 'deferred', 'running', 'failed', 'rejected'] as const;
@@ -20,9 +20,9 @@ export type TaskState = (typeof TASK_STATES)[number];
 /** The tasks in each state by their numbers, in the order in which they have entered it. */
 type TasksByState = Readonly<Record<TaskState, Map<number, StoredTask>>>;
 
-export interface QueueState extends Roll<WorkerEntry>, TasksByState {
+export interface QueueState extends MemberTable<WorkerEntry>, TasksByState {
   /** The lines that have a waiting task, or whose key is taken. */
-  readonly lines: Map<LineName, Line>;
+  readonly lines: Map<LineName, TaskLine>;
   /** For each priority, the lines whose first task has it and may start, in the order of turns. */
   readonly turns: Map<number, Chain<LineName>>;
   /** The keys of `turns`, ascending. */
@@ -46,7 +46,7 @@ export interface QueueState extends Roll<WorkerEntry>, TasksByState {
 export type LineName = string | number;
 
 /** A chain of waiting tasks, and a link in a chain of turns. */
-export interface Line extends Chain<number>, Link<LineName> {
+export interface TaskLine extends Chain<number>, Link<LineName> {
   /** The task that has the key, because it runs or pauses between attempts. */
   holder: number | null;
   /** The priority at which it waits for its turn; null if it does not. */
@@ -61,10 +61,10 @@ export interface StoredTask extends Link<number> {
   /** The time since which it is in its state. For a deferred task, the time at which it is due. */
   atMs: number;
   /** The things that many tasks lack, so that they take no room. */
-  more: More | null;
+  more: TaskExtras | null;
 }
 
-export interface More extends TaskOptions {
+export interface TaskExtras extends TaskOptions {
   /** The number of its present or next attempt, if that is above 1. */
   attempt?: number;
   /** The number of workers that have died with it, since it has last ended by itself. */
@@ -108,12 +108,12 @@ export interface StoredRun {
 }
 
 /** A time for which a deferred task waits. `atMs` is set if its user has named that time. */
-export interface Due {
+export interface DueArguments {
   readonly number: number;
   readonly atMs?: number;
 }
 
-export type QueueContext = ActingContext<{ due: Due; refill: number; reoffer: number; forget: undefined }>;
+export type QueueContext = ActingContext<{ due: DueArguments; refill: number; reoffer: number; forget: undefined }>;
 
 export function emptyQueue(): QueueState {
   return {
@@ -124,7 +124,7 @@ export function emptyQueue(): QueueState {
   };
 }
 
-export function moreOf(task: StoredTask): More {
+export function extrasOf(task: StoredTask): TaskExtras {
   task.more ??= {};
   return task.more;
 }

@@ -1,18 +1,19 @@
 /** The leaderships for which one instance stands. */
-import { Candidate, type Leadership, type Term } from './candidate.js';
-import type { Context } from './context.js';
-import type { LockTable } from './locks/lock-table.js';
-import { quoted } from './names.js';
+
+import type { Context } from '../context.js';
+import type { LockTable } from '../locks/lock-table.js';
+import { quoted } from '../names.js';
+import { LeaderCandidate, type Leadership, type Term } from './leader-candidate.js';
 
 /** The time after which a replaced task that still runs is logged, in milliseconds. */
-const PATIENCE_MS = 5_000;
+const WARN_AFTER_MS = 5_000;
 
-export class Candidates {
+export class LeaderCandidates {
   readonly #context: Context;
   readonly #table: LockTable;
-  readonly #all = new Set<Candidate>();
+  readonly #all = new Set<LeaderCandidate>();
   /** The last candidate of each name, until it has withdrawn. */
-  readonly #newest = new Map<string, Candidate>();
+  readonly #newest = new Map<string, LeaderCandidate>();
 
   constructor(context: Context, table: LockTable) {
     this.#context = context;
@@ -25,7 +26,7 @@ export class Candidates {
    */
   add(name: string, task: (term: Term) => unknown, { replace = false } = {}): Leadership {
     const former = this.#newest.get(name);
-    const candidate = new Candidate(this.#context, this.#table, name, task);
+    const candidate = new LeaderCandidate(this.#context, this.#table, name, task);
     this.#all.add(candidate);
     this.#newest.set(name, candidate);
     void candidate.stopped.then(() => {
@@ -41,10 +42,10 @@ export class Candidates {
     await Promise.all([...this.#all].map((each) => each.withdraw()));
   }
 
-  #retire(former: Candidate, name: string): void {
+  #retire(former: LeaderCandidate, name: string): void {
     const { sessions, logger } = this.#context;
     const fact = `the replaced task of the leader ${quoted(name)} still runs, and the new one waits for it`;
-    const timer = sessions.clock.setTimer(PATIENCE_MS, () =>
+    const timer = sessions.clock.setTimer(WARN_AFTER_MS, () =>
       logger.warn({ leadership: name }, `${fact}: let the task end when its signal aborts, and restart the process`),
     );
     timer.unref?.();

@@ -2,25 +2,25 @@
 import { inRootContext } from '@quorate/ports/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { known } from '../members/chain.js';
+import { existing } from '../members/chain.js';
 import type { Member } from '../members/member.js';
 import { quoted } from '../names.js';
-import { Attempt, type Ending } from '../runs/attempt.js';
+import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { failureOf, textOf } from '../runs/failure.js';
 import { pauseAfter } from '../runs/retries.js';
 import { isLater, outputOf } from '../schemas.js';
 import type { Task } from '../tasks.js';
-import { Batch } from './batch.js';
 import type { QueueCommands } from './machine/queue-machine.js';
 import type { QueueState, StoredRun, StoredTask, WorkerEntry } from './machine/state.js';
 import { idOf } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
-import type { Duty, TaskRun } from './worker.js';
+import { TurnBatch } from './turn-batch.js';
+import type { TaskRun, WorkerConfig } from './worker.js';
 
 export type QueueMember = Member<QueueState, QueueCommands>;
 
 /** A run, from its assignment until the state has its end. */
-interface Run {
+interface AssignedRun {
   readonly token: number;
   readonly id: string;
   readonly data: string;
@@ -35,42 +35,42 @@ interface Run {
   onEnd?(): void;
 }
 
-export class Shift {
+export class WorkerSession {
   readonly #context: Context;
   readonly #queue: OpenQueue;
-  readonly #duty: Duty;
+  readonly #config: WorkerConfig;
   readonly #member: QueueMember;
-  readonly #runs = new Map<number, Run>();
-  readonly #started: Batch<number>;
-  readonly #succeeded: Batch<number>;
-  readonly #returned: Batch<number>;
+  readonly #runs = new Map<number, AssignedRun>();
+  readonly #started: TurnBatch<number>;
+  readonly #succeeded: TurnBatch<number>;
+  readonly #returned: TurnBatch<number>;
   /** The tasks that run now, and those that wait until there is none. */
   #running = 0;
   readonly #idleListeners: (() => void)[] = [];
   #stopped: RecipeError | undefined;
 
   /** @param member one that has joined. */
-  constructor(context: Context, queue: OpenQueue, duty: Duty, member: QueueMember) {
+  constructor(context: Context, queue: OpenQueue, config: WorkerConfig, member: QueueMember) {
     this.#context = context;
     this.#queue = queue;
-    this.#duty = duty;
+    this.#config = config;
     this.#member = member;
-    const { name } = member.seat;
+    const { name } = member.znode;
     const { atEndOfTurn } = context;
-    this.#started = new Batch(atEndOfTurn, (tokens) => void member.send('start', { member: name, tokens }));
-    this.#returned = new Batch(atEndOfTurn, (tokens) => void member.send('giveBack', { member: name, tokens }));
-    this.#succeeded = new Batch(atEndOfTurn, (tokens) => {
+    this.#started = new TurnBatch(atEndOfTurn, (tokens) => void member.send('start', { member: name, tokens }));
+    this.#returned = new TurnBatch(atEndOfTurn, (tokens) => void member.send('giveBack', { member: name, tokens }));
+    this.#succeeded = new TurnBatch(atEndOfTurn, (tokens) => {
       void member.send('succeed', { member: name, tokens }).then((hasForgotten) => hasForgotten === true && queue.log.idsForgotten());
     });
     onAbort(member.ended, (reason) => this.abort(reason));
-    member.follow((entry, state) => this.#look(entry, state));
+    member.follow((entry, state) => this.#onStateChange(entry, state));
   }
 
   /** Starts no further task, and tells those that run. */
   retire(reason: RecipeError): void {
     if (this.#stopped !== undefined) return;
     this.#stopped = reason;
-    void this.#member.send('retire', this.#member.seat.name);
+    void this.#member.send('retire', this.#member.znode.name);
     for (const run of this.#runs.values()) {
       if (run.stage === 'assigned') this.#giveBack(run);
       else run.live?.attempt.stop(reason);
@@ -94,41 +94,51 @@ export class Shift {
     const member = this.#member;
     this.abort(reason);
     this.#succeeded.flush();
-    if (!member.ended.aborted) await member.send('leave', { member: member.seat.name, isOrderly: true });
+    if (!member.ended.aborted) await member.send('leave', { member: member.znode.name, isOrderly: true });
     member.end(reason);
   }
 
-  #look({ runs }: WorkerEntry, { running }: QueueState): void {
+  #onStateChange({ runs }: WorkerEntry, { running }: QueueState): void {
     for (const token of this.#runs.keys()) if (!runs.has(token)) this.#runs.delete(token);
     for (const [token, stored] of runs) {
-      const task = known(running, stored.number);
+      const task = existing(running, stored.number);
       const run = this.#runs.get(token) ?? this.#receive(token, stored, task);
       if (task.more?.isCancelled === true && !run.isCancelled) this.#cancel(run);
     }
   }
 
-  #receive(token: number, { perMs, isolation }: StoredRun, task: StoredTask): Run {
+  #receive(token: number, { perMs, isolation }: StoredRun, task: StoredTask): AssignedRun {
     const { key, trace, attempt = 1 } = task.more ?? {};
     const { data } = task;
-    const run: Run = { token, id: idOf(task), data, key, trace, attempt, countsForRate: perMs > 0, stage: 'assigned', isCancelled: false };
+    const run: AssignedRun = {
+      token,
+      id: idOf(task),
+      data,
+      key,
+      trace,
+      attempt,
+      countsForRate: perMs > 0,
+      stage: 'assigned',
+      isCancelled: false,
+    };
     this.#runs.set(token, run);
     if (this.#stopped !== undefined) this.#giveBack(run);
     else this.#context.sessions.clock.defer(() => (isolation === 'none' ? this.#startSoon(run) : void this.#startAlone(run)));
     return run;
   }
 
-  #cancel(run: Run): void {
+  #cancel(run: AssignedRun): void {
     run.isCancelled = true;
     if (run.stage === 'assigned') this.#giveBack(run);
     else run.live?.task.abort(new RecipeError('DISPOSED', `the task ${quoted(run.id)} was cancelled`));
   }
 
-  #startSoon(run: Run): void {
+  #startSoon(run: AssignedRun): void {
     this.#member.withLease(() => inRootContext(() => void this.#perform(run)));
   }
 
   /** Runs a task that may kill the process: after this worker's others, and beside no such task. */
-  async #startAlone(run: Run): Promise<void> {
+  async #startAlone(run: AssignedRun): Promise<void> {
     const member = this.#member;
     if (run.stage !== 'assigned') return;
     const ended = new Promise<void>((resolve) => (run.onEnd = resolve));
@@ -137,17 +147,17 @@ export class Shift {
     await this.idle();
     await this.#queue.isolated(async () => {
       if (run.stage !== 'assigned') return;
-      await member.send('isolate', { member: member.seat.name, token: run.token });
+      await member.send('isolate', { member: member.znode.name, token: run.token });
       this.#startSoon(run);
       await ended;
     });
   }
 
-  async #perform(run: Run): Promise<void> {
+  async #perform(run: AssignedRun): Promise<void> {
     if (run.stage !== 'assigned') return;
     const { sessions, tasks, telemetry } = this.#context;
-    const { schema, work, rules } = this.#duty;
-    const task = tasks.begin(this.#member.seat.client);
+    const { schema, work, rules } = this.#config;
+    const task = tasks.begin(this.#member.znode.client);
     const attempt = new Attempt({ clock: sessions.clock, task, timeoutMs: rules.timeoutMs });
     let isAccepted = false;
     const call = (data: unknown): unknown => {
@@ -163,46 +173,46 @@ export class Shift {
     run.stage = 'running';
     run.live = { task, attempt };
     this.#running++;
-    const ending = await attempt.perform((limited) => telemetry.observe('task', this.#queue.name, async () => limited(checkAndCall), run));
+    const result = await attempt.perform((limited) => telemetry.observe('task', this.#queue.name, async () => limited(checkAndCall), run));
     task.end();
     this.#close(run);
-    this.#report(run, ending, isAccepted);
+    this.#report(run, result, isAccepted);
     if (--this.#running === 0) for (const listener of this.#idleListeners.splice(0)) listener();
   }
 
-  #report(run: Run, ending: Ending, isAccepted: boolean): void {
+  #report(run: AssignedRun, result: AttemptResult, isAccepted: boolean): void {
     const member = this.#member;
     const { log } = this.#queue;
-    if (ending.outcome === 'succeeded') return this.#succeeded.add(run.token);
-    if (ending.outcome === 'interrupted') {
-      if (!run.isCancelled) log.interrupted(run, textOf(ending.reason), ending.isEcho ? undefined : ending.thrown?.err);
+    if (result.outcome === 'succeeded') return this.#succeeded.add(run.token);
+    if (result.outcome === 'interrupted') {
+      if (!run.isCancelled) log.interrupted(run, textOf(result.reason), result.repeatsReason ? undefined : result.thrown?.err);
       // If the session has ended, this is a death: the task may have blocked the process.
       return member.withLease(() => this.#returned.add(run.token));
     }
-    const { err } = ending;
-    const report = { member: member.seat.name, tokens: [run.token], failure: failureOf(err) };
+    const { err } = result;
+    const report = { member: member.znode.name, tokens: [run.token], failure: failureOf(err) };
     if (!isAccepted) {
       log.rejected(run, err);
       return void member.send('reject', report);
     }
-    const pauseMs = pauseAfter(this.#duty.rules, { attempt: run.attempt, err }, member.seat.client.random);
+    const pauseMs = pauseAfter(this.#config.rules, { attempt: run.attempt, err }, member.znode.client.random);
     log.failed(run, err, pauseMs);
     void member.send('fail', { ...report, pauseMs }).then((dropped) => log.dropped(dropped ?? 0));
   }
 
-  #giveBack(run: Run): void {
+  #giveBack(run: AssignedRun): void {
     this.#close(run);
     this.#returned.add(run.token);
   }
 
-  #close(run: Run): void {
+  #close(run: AssignedRun): void {
     run.stage = 'ended';
     run.live = undefined;
     run.onEnd?.();
   }
 }
 
-function argumentOf({ id, key, attempt, token }: Run, data: unknown, signals: Attempt): TaskRun<unknown> {
+function argumentOf({ id, key, attempt, token }: AssignedRun, data: unknown, signals: Attempt): TaskRun<unknown> {
   return {
     data,
     id,

@@ -1,5 +1,5 @@
 /** Gathers the items of one turn, so that they share a command. */
-export class Batch<Item> {
+export class TurnBatch<Item> {
   readonly #atEndOfTurn: (task: () => void) => void;
   readonly #send: (items: Item[]) => void;
   #items: Item[] = [];

@@ -12,8 +12,8 @@ import {
 } from '@quorate/machine/internal';
 import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
 import { pause, RecipeError } from '@quorate/recipes/internal';
-import type { Context } from '../context.js';
-import { textOf } from '../runs/failure.js';
+import type { Context } from './context.js';
+import { textOf } from './runs/failure.js';
 
 /** The pause before a replica is opened again. It doubles with each failure. */
 const PAUSE_MS = 250;
@@ -29,47 +29,47 @@ const OPTIONS: MachineOptions = {
 };
 
 /** A replica that has caught up. */
-export interface Opened<State, C> extends Observation<State> {
+export interface OpenReplica<State, C> extends Observation<State> {
   readonly replica: MachineReplica<State, C>;
   /** A signal that aborts when the replica has stopped. */
   readonly ended: AbortSignal;
 }
 
-export interface Site<State, C> {
+export interface MachineSpec<State, C> {
   readonly machine: Machine<State, C>;
   readonly path: string;
   /** The words for the machine in a message, such as `the queue "mails"`. */
   readonly subject: string;
 }
 
-export class LastingReplica<State, C> {
+export class ReopeningReplica<State, C> {
   readonly #context: Context;
-  readonly #site: Site<State, C>;
-  readonly #onOpened: (opened: Opened<State, C>) => void;
+  readonly #spec: MachineSpec<State, C>;
+  readonly #onOpened: (opened: OpenReplica<State, C>) => void;
   readonly #closing = new AbortController();
-  #opening: Promise<Opened<State, C>>;
+  #opening: Promise<OpenReplica<State, C>>;
   /** The outcome of the newest command. Those before it have theirs by then. */
   #newest: Promise<unknown> = Promise.resolve();
   /** Undefined while a replica is being opened. */
-  current: Opened<State, C> | undefined;
+  current: OpenReplica<State, C> | undefined;
   /** The reason why the last replica has failed, until another has caught up. */
   problem: string | undefined;
 
-  constructor(context: Context, site: Site<State, C>, onOpened: (opened: Opened<State, C>) => void) {
+  constructor(context: Context, spec: MachineSpec<State, C>, onOpened: (opened: OpenReplica<State, C>) => void) {
     this.#context = context;
-    this.#site = site;
+    this.#spec = spec;
     this.#onOpened = onOpened;
     this.#opening = this.#open(0);
   }
 
   /** @throws the reason why the next attempt to open a replica has failed. */
-  opened(): Promise<Opened<State, C>> {
+  opened(): Promise<OpenReplica<State, C>> {
     return this.#opening;
   }
 
   /** @throws RecipeError LOST or DISPOSED if the outcome is unknown, or as `opened`. */
   submit<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]>> {
-    const send = ({ replica }: Opened<State, C>) => replica.submit(name, ...([args] as never)).catch(this.#explain);
+    const send = ({ replica }: OpenReplica<State, C>) => replica.submit(name, ...([args] as never)).catch(this.#explain);
     const outcome = this.current === undefined ? this.#opening.then(send) : send(this.current);
     this.#newest = outcome;
     return outcome;
@@ -93,29 +93,31 @@ export class LastingReplica<State, C> {
     await this.#opening.then(({ replica }) => replica.close()).catch(() => {});
   }
 
-  #open(pauseMs: number): Promise<Opened<State, C>> {
+  #open(pauseMs: number): Promise<OpenReplica<State, C>> {
     const { sessions, acl, instance, logger, telemetry } = this.#context;
-    const { machine, path } = this.#site;
+    const { machine, path } = this.#spec;
     const { signal } = this.#closing;
     const options = { ...OPTIONS, acl, label: `${instance.host}:${instance.pid}`, logger, registry: telemetry.registry(), signal };
-    const open = async (): Promise<Opened<State, C>> => {
+    const open = async (): Promise<OpenReplica<State, C>> => {
       if (pauseMs > 0) await pause(sessions.clock, pauseMs, { signal });
       return this.#adopt(await openMachine(sessions.current, path, machine, options));
     };
-    const opening = new Promise<Opened<State, C>>((resolve) => inRootContext(() => resolve(telemetry.detached(open).catch(this.#explain))));
+    const opening = new Promise<OpenReplica<State, C>>((resolve) =>
+      inRootContext(() => resolve(telemetry.detached(open).catch(this.#explain))),
+    );
     // If the first one fails, its callers hear of that, and the owner closes this object.
     opening.catch((error) => pauseMs > 0 && this.#replace(error, Math.min(2 * pauseMs, PAUSE_MS_MAX)));
     return opening;
   }
 
-  #adopt(replica: MachineReplica<State, C>): Opened<State, C> {
+  #adopt(replica: MachineReplica<State, C>): OpenReplica<State, C> {
     const ending = new AbortController();
     allowManyListeners(ending.signal);
     const opened = Object.assign(observe(replica), { replica, ended: ending.signal });
     void replica.ended.then((failure) => {
       this.current = undefined;
       if (failure !== undefined) this.#replace(failure, PAUSE_MS);
-      ending.abort(new RecipeError('LOST', `this instance has lost its copy of ${this.#site.subject}`, { cause: failure }));
+      ending.abort(new RecipeError('LOST', `this instance has lost its copy of ${this.#spec.subject}`, { cause: failure }));
     });
     this.current = opened;
     this.problem = undefined;
@@ -126,14 +128,14 @@ export class LastingReplica<State, C> {
   #replace(err: unknown, pauseMs: number): void {
     const { sessions, logger } = this.#context;
     if (this.#closing.signal.aborted || sessions.ended.aborted) return;
-    const problem = `${this.#site.subject} has failed, and is opened again: ${textOf(err)}`;
-    if (problem !== this.problem) logger.warn({ path: this.#site.path }, problem);
+    const problem = `${this.#spec.subject} has failed, and is opened again: ${textOf(err)}`;
+    if (problem !== this.problem) logger.warn({ path: this.#spec.path }, problem);
     this.problem = problem;
     this.#opening = this.#open(pauseMs);
   }
 
   readonly #explain = (cause: unknown): never => {
-    const { subject } = this.#site;
+    const { subject } = this.#spec;
     const closing = [this.#closing.signal, this.#context.sessions.ended].find(({ aborted }) => aborted);
     const isInDoubt = isMachineError(cause) && cause.mayHaveBeenApplied;
     const doubt = `${subject} may or may not have been changed`;

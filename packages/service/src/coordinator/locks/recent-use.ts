@@ -10,7 +10,7 @@ const LOOP_LENGTH_MIN = 8;
 /** The longest time from the end of a request to the next one of a loop, in milliseconds. */
 const LOOP_GAP_MS_MAX = 1;
 
-export class History {
+export class RecentUse {
   readonly #clock: Clock;
   /** The directories whose last listing showed another instance, the oldest first. */
   readonly #contended = new Set<string>();

@@ -6,36 +6,36 @@ import { type Client, unless } from '@quorate/client/internal';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
 import { isRecipeError, pause, Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { type Reported, Reporter } from '../summaries/reporter.js';
-import { LastingReplica, type Opened, type Site } from './lasting-replica.js';
-import { Member, type Seat } from './member.js';
-import type { Leaving, Roll } from './roll.js';
+import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
+import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
+import { Member, type MemberZnode } from './member.js';
+import type { LeaveArguments, MemberTable } from './member-table.js';
 
 /** The pause after the servers have refused to show a member, in milliseconds. */
 const PAUSE_MS = 5_000;
 
 interface Commands<Left> {
-  readonly leave: (state: never, args: Leaving, context: never) => Left;
+  readonly leave: (state: never, args: LeaveArguments, context: never) => Left;
 }
 
 type LeftOf<C> = C extends Commands<infer Left> ? Left : never;
 
-export class Group<State extends Roll, C extends Commands<unknown>> {
-  readonly replica: LastingReplica<State, C>;
-  readonly site: Site<State, C>;
+export class MemberGroup<State extends MemberTable, C extends Commands<unknown>> {
+  readonly replica: ReopeningReplica<State, C>;
+  readonly spec: MachineSpec<State, C>;
   readonly reporter: Reporter<State, C>;
   readonly #context: Context;
   readonly #members: string;
   readonly #onDeath: (left: LeftOf<C>) => void;
 
   /** @param onDeath receives the result of each `leave` that this instance submits for another. */
-  constructor(context: Context, site: Reported<State, C>, onDeath: (left: LeftOf<C>) => void = () => {}) {
+  constructor(context: Context, spec: ReportedMachine<State, C>, onDeath: (left: LeftOf<C>) => void = () => {}) {
     this.#context = context;
-    this.site = site;
-    this.#members = joinPath(site.path, 'members');
+    this.spec = spec;
+    this.#members = joinPath(spec.path, 'members');
     this.#onDeath = onDeath;
-    this.reporter = new Reporter(context, site);
-    this.replica = new LastingReplica(context, site, (opened) => {
+    this.reporter = new Reporter(context, spec);
+    this.replica = new ReopeningReplica(context, spec, (opened) => {
       this.#watchAll(opened);
       this.reporter.begin(opened);
     });
@@ -50,10 +50,10 @@ export class Group<State extends Roll, C extends Commands<unknown>> {
     const { sessions } = this.#context;
     const opened = await this.replica.opened();
     const suffix = sessions.client.random.uint32().toString(36);
-    return new Member(await sessions.run((client, signal) => this.#seat(client, suffix, signal), opened.ended), opened);
+    return new Member(await sessions.run((client, signal) => this.#createZnode(client, suffix, signal), opened.ended), opened);
   }
 
-  async #seat(client: Client, suffix: string, signal: AbortSignal): Promise<Seat> {
+  async #createZnode(client: Client, suffix: string, signal: AbortSignal): Promise<MemberZnode> {
     const { acl, tokens } = this.#context;
     const name = `${formatSessionId(client.sessionId)}-${suffix}`;
     const path = joinPath(this.#members, name);
@@ -67,7 +67,7 @@ export class Group<State extends Roll, C extends Commands<unknown>> {
     return { name, path, client, fencingToken: tokens.of(client, stat.czxid) };
   }
 
-  #watchAll(opened: Opened<State, C>): void {
+  #watchAll(opened: OpenReplica<State, C>): void {
     const watched = new Set<string>();
     let joins = -1;
     const look = (): void => {
@@ -85,7 +85,7 @@ export class Group<State extends Roll, C extends Commands<unknown>> {
   }
 
   /** Lets a member leave once its znode has gone. Never rejects. */
-  async #watch(opened: Opened<State, C>, member: string): Promise<void> {
+  async #watch(opened: OpenReplica<State, C>, member: string): Promise<void> {
     const { sessions, logger } = this.#context;
     const path = joinPath(this.#members, member);
     const signal = opened.ended;
@@ -96,7 +96,7 @@ export class Group<State extends Roll, C extends Commands<unknown>> {
           this.#onDeath((await this.replica.submit('leave', { member, isOrderly: false } as never)) as never);
       } catch (err) {
         if (isRecipeError(err, 'DISPOSED') || signal.aborted) return;
-        logger.error({ err, path }, `this instance cannot tell whether a member of ${this.site.subject} is alive, and will try again`);
+        logger.error({ err, path }, `this instance cannot tell whether a member of ${this.spec.subject} is alive, and will try again`);
         await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
       }
     }

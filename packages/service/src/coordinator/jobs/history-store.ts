@@ -10,7 +10,7 @@ import { isZooKeeperError, joinPath } from '@quorate/protocol';
 import { isRecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { quoted, znodeName } from '../names.js';
-import { type Birth, decodeHistory, encodeHistory, type History, merged } from './job-history.js';
+import { decodeHistory, encodeHistory, type JobHistory, merged, type ZnodeCreation } from './job-history.js';
 import type { Schedule } from './job-plan.js';
 import { storedScheduleOf } from './job-planner.js';
 import { type JobRecord, type Success, successOf } from './job-record.js';
@@ -19,13 +19,13 @@ import type { StoredJob } from './job-store.js';
 /** The number of times that a write is tried while other instances are faster. */
 const WRITES_MAX = 10;
 
-export class HistoryKeeper {
+export class HistoryStore {
   readonly #context: Context;
   readonly #name: string;
   readonly #schedule: Schedule | undefined;
   #success: Success | undefined;
   /** The state of the record for which this instance has last stepped in. */
-  #adopted: string | undefined;
+  #repairedState: string | undefined;
   #hasWarned = false;
 
   constructor(context: Context, name: string, schedule: Schedule | undefined) {
@@ -39,10 +39,10 @@ export class HistoryKeeper {
     const { run, success } = record;
     const isOrphan = success === undefined || (run?.outcome === 'interrupted' && run.endedAtMs === undefined);
     const state = `${stat.mzxid} ${isRunning}`;
-    if (isOrphan && state !== this.#adopted) {
-      const history = await this.keep(client, stat, [record], signal);
+    if (isOrphan && state !== this.#repairedState) {
+      const history = await this.append(client, stat, [record], signal);
       this.#success = history?.success ?? this.#success;
-      this.#adopted = state;
+      this.#repairedState = state;
     }
     return this.withSuccess(record);
   }
@@ -55,16 +55,21 @@ export class HistoryKeeper {
   }
 
   /** Returns the history, with the latest step of a record. */
-  async read(client: Client, { record, stat }: StoredJob, signal: AbortSignal): Promise<History> {
+  async read(client: Client, { record, stat }: StoredJob, signal: AbortSignal): Promise<JobHistory> {
     const found = await unless('NO_NODE', client.getData(this.#path, { signal }));
     return this.#merged(decodeHistory(this.#path, String(found?.data ?? ''), stat), record);
   }
 
   /** Adds records to the history. If the servers refuse that, the job goes on without. */
-  async keep(client: Client, birth: Birth, records: readonly JobRecord[], signal: AbortSignal): Promise<History | undefined> {
+  async append(
+    client: Client,
+    creation: ZnodeCreation,
+    records: readonly JobRecord[],
+    signal: AbortSignal,
+  ): Promise<JobHistory | undefined> {
     try {
       for (let attempt = 1; ; attempt++) {
-        const history = await this.#tryToKeep(client, birth, records, signal);
+        const history = await this.#tryToAppend(client, creation, records, signal);
         if (history !== undefined || attempt === WRITES_MAX) return history;
       }
     } catch (err) {
@@ -77,7 +82,7 @@ export class HistoryKeeper {
     }
   }
 
-  #merged(history: History, record: JobRecord): History {
+  #merged(history: JobHistory, record: JobRecord): JobHistory {
     return merged(history, record, this.#schedule ?? storedScheduleOf(record, this.#context.scheduleOf));
   }
 
@@ -86,11 +91,16 @@ export class HistoryKeeper {
   }
 
   /** Returns undefined if another instance was faster. */
-  async #tryToKeep(client: Client, birth: Birth, records: readonly JobRecord[], signal: AbortSignal): Promise<History | undefined> {
+  async #tryToAppend(
+    client: Client,
+    creation: ZnodeCreation,
+    records: readonly JobRecord[],
+    signal: AbortSignal,
+  ): Promise<JobHistory | undefined> {
     const path = this.#path;
     const found = await unless('NO_NODE', client.getData(path, { signal }));
     const before = String(found?.data ?? '');
-    const history = records.reduce((sum, record) => this.#merged(sum, record), decodeHistory(path, before, birth));
+    const history = records.reduce((sum, record) => this.#merged(sum, record), decodeHistory(path, before, creation));
     const text = encodeHistory(history);
     if (text === before || history.runs.length + history.skips.length === 0) return history;
     const written =

@@ -7,13 +7,13 @@ export interface Costed<T> {
 }
 
 /** The least time for which a result is used again. */
-const REST_MS_MIN = 500;
+const REUSE_MS_MIN = 500;
 
 /**
  * A result that all callers share. The more it has cost, the longer it is used again, so the load
  * on the servers depends on neither the size of the tree nor the number of open pages.
  */
-export class Paced<T> {
+export class ThrottledCache<T> {
   readonly #clock: Clock;
   readonly #requestsPerSecond: number;
   readonly #read: () => Promise<Costed<T>>;
@@ -28,16 +28,16 @@ export class Paced<T> {
 
   get(): Promise<T> {
     if (this.#result !== undefined && this.#clock.now() < this.#dueAtMs) return this.#result;
-    const rest = (requests: number): void => {
-      if (this.#result === result) this.#dueAtMs = this.#clock.now() + Math.max(REST_MS_MIN, (1_000 * requests) / this.#requestsPerSecond);
+    const keepFor = (requests: number): void => {
+      if (this.#result === result) this.#dueAtMs = this.#clock.now() + Math.max(REUSE_MS_MIN, (1_000 * requests) / this.#requestsPerSecond);
     };
     const result: Promise<T> = this.#read().then(
       ({ value, requests }) => {
-        rest(requests);
+        keepFor(requests);
         return value;
       },
       (error) => {
-        rest(0);
+        keepFor(0);
         throw error;
       },
     );

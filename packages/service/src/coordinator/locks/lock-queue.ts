@@ -17,11 +17,11 @@ import { assert, joinPath } from '@quorate/protocol';
 import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { FencingTokens } from '../fencing-tokens.js';
 import type { Task } from '../tasks.js';
-import type { Batch, InContext } from './batch.js';
-import type { Directory, OwnEntry } from './directory.js';
-import { countHolders, type Entry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
-import type { History } from './history.js';
-import { Watches } from './watches.js';
+import type { InContext, LockBatch } from './batch.js';
+import type { LockDirectory, OwnEntry } from './directory.js';
+import { countHolders, type LockEntry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
+import type { RecentUse } from './recent-use.js';
+import { LockWatches } from './watches.js';
 
 /** The number of waiting requests that have an entry. Later ones wait in this process. */
 const WAITING_ENTRIES_MAX = 100;
@@ -33,12 +33,12 @@ const ENTRIES_MAX = 1_000;
  * The time for which a listing is trusted to show that an entry exists, in milliseconds. After it a
  * holder watches its own entry. Short holds save that.
  */
-const SETTLE_MS = 50;
+const LISTING_TRUST_MS = 50;
 
 /** The rounds that an entry may take: one that is under way, a claim, and two ordinary ones. */
 const ENTER_ROUNDS_MAX = 4;
 
-export interface Request {
+export interface QueuedRequest {
   readonly mode: LockMode;
   readonly ifAvailable: boolean;
   /** The wall time of the request. */
@@ -52,19 +52,19 @@ export interface Request {
   entry?: OwnEntry | undefined;
   hasWaited?: boolean;
   /** Its entry, if the last listing showed no other instance before that. */
-  clearEntry?: OwnEntry | undefined;
+  handOverEntry?: OwnEntry | undefined;
 }
 
 interface Holder {
   readonly entry: OwnEntry;
   readonly task: Task;
-  /** The timer of `SETTLE_MS`; undefined when it has fired. */
-  settling: Timer | undefined;
+  /** The timer of `LISTING_TRUST_MS`; undefined when it has fired. */
+  watchTimer: Timer | undefined;
 }
 
-export interface LineOwner {
-  readonly batch: Batch;
-  readonly history: History;
+export interface LockQueueOwner {
+  readonly batch: LockBatch;
+  readonly recentUse: RecentUse;
   readonly tokens: FencingTokens;
   /** Asks for a call of `round`. */
   needsRound(): void;
@@ -72,45 +72,45 @@ export interface LineOwner {
   onEmpty(): void;
 }
 
-export class Line {
+export class LockQueue {
   /** The waiting requests, the oldest first. Their entries have the same order. */
-  readonly waiting = new Set<Request>();
-  readonly #holders = new Map<Request, Holder>();
-  readonly #directory: Directory;
-  readonly #owner: LineOwner;
+  readonly waiting = new Set<QueuedRequest>();
+  readonly #holders = new Map<QueuedRequest, Holder>();
+  readonly #directory: LockDirectory;
+  readonly #owner: LockQueueOwner;
   /** Undefined until something is watched, which most lines never need. */
-  #watches: Watches | undefined;
+  #watches: LockWatches | undefined;
   /** The client of the last round. */
   #client: Client | undefined;
   /** The time at which the round of the last listing began. */
   #listedAtMs = -Infinity;
   #isInRound = false;
   /** The number of rounds in a row that have ended with a pause. */
-  #setbacks = 0;
+  #retries = 0;
   #needsRound = false;
   #hasEnded = false;
   /** The callers of `untilEntered`, who wait for the end of a round or of the line. */
   #onRoundEnd: (() => void)[] | undefined;
 
-  constructor(directory: Directory, owner: LineOwner) {
+  constructor(directory: LockDirectory, owner: LockQueueOwner) {
     this.#directory = directory;
     this.#owner = owner;
   }
 
   /** True if the last listing showed an entry of another instance. */
   get isContended(): boolean {
-    return this.#owner.history.isContended(this.#directory.path);
+    return this.#owner.recentUse.isContended(this.#directory.path);
   }
 
   /** Returns true if a request waits or holds. */
-  has(request: Request): boolean {
+  has(request: QueuedRequest): boolean {
     return this.waiting.has(request) || this.#holders.has(request);
   }
 
   /** Waits until the servers know each request that waits now, unless a limit keeps it out. */
   async untilEntered(): Promise<void> {
     const earlier = new Set(this.#front());
-    const isOutside = (request: Request): boolean => earlier.has(request) && request.entry === undefined;
+    const isOutside = (request: QueuedRequest): boolean => earlier.has(request) && request.entry === undefined;
     const isEntering = (): boolean => (this.#isInRound || this.#needsRound) && this.#front().some(isOutside);
     for (let rounds = 0; rounds < ENTER_ROUNDS_MAX && isEntering(); rounds++)
       await new Promise<void>((resolve) => {
@@ -119,29 +119,29 @@ export class Line {
       });
   }
 
-  add(request: Request): void {
+  add(request: QueuedRequest): void {
     assert(!this.#hasEnded, 'a line that has ended gets no request');
     if (request.ifAvailable && this.#isTakenHere(request.mode)) return request.decline();
     this.waiting.add(request);
-    if (this.waiting.size <= WAITING_ENTRIES_MAX) this.poke();
+    if (this.waiting.size <= WAITING_ENTRIES_MAX) this.requestRound();
   }
 
   /**
    * Takes a request out, whether it waits or holds. Nobody has to wait for the servers. Returns
    * true if its entry is left to the batch.
    */
-  remove(request: Request): boolean {
+  remove(request: QueuedRequest): boolean {
     const holder = this.#holders.get(request);
-    holder?.settling?.cancel();
+    holder?.watchTimer?.cancel();
     if (!this.#holders.delete(request) && !this.waiting.delete(request)) return false;
-    if (holder?.settling !== undefined && this.#isEmpty && (!this.isContended || this.#owner.history.isInLoop)) {
-      this.#owner.batch.depart(this.#directory, holder.entry, request.inContext, this.isContended);
+    if (holder?.watchTimer !== undefined && this.#isEmpty && (!this.isContended || this.#owner.recentUse.isInLoop)) {
+      this.#owner.batch.release(this.#directory, holder.entry, request.inContext, this.isContended);
       this.#end();
       return true;
     }
     this.#leave(request);
     this.#handOver();
-    if (this.waiting.size > 0) this.poke();
+    if (this.waiting.size > 0) this.requestRound();
     else this.#endIfEmpty();
     return false;
   }
@@ -157,7 +157,7 @@ export class Line {
   }
 
   /** Asks for another round. */
-  poke(): void {
+  requestRound(): void {
     this.#needsRound = true;
     if (!this.#isInRound) this.#owner.needsRound();
   }
@@ -174,18 +174,18 @@ export class Line {
     try {
       const line = await (mayClaim ? this.#claim(client) : this.#enterAndList(client));
       if (!this.#owner.tokens.isCurrent) await this.#owner.tokens.catchUp(client);
-      if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.poke());
+      if (client.leaseSignal.aborted) await untilLeaseIsGood(client).then(() => this.requestRound());
       else if (mayClaim) this.#grantClaimed();
       else this.#advance(client, line, beganAtMs);
       if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
         this.#directory.remove(client);
-        await pause(client.clock, backOffMs(client.random, ++this.#setbacks));
-      } else this.#setbacks = 0;
+        await pause(client.clock, backOffMs(client.random, ++this.#retries));
+      } else this.#retries = 0;
     } catch (error) {
-      const mayPass = isTransient(error, 'SESSION_EXPIRED');
-      if (!mayPass) this.failWaiting(error);
-      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client.random, ++this.#setbacks));
-      this.#needsRound = mayPass;
+      const isRetried = isTransient(error, 'SESSION_EXPIRED');
+      if (!isRetried) this.failWaiting(error);
+      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client.random, ++this.#retries));
+      this.#needsRound = isRetried;
     }
     this.#isInRound = false;
     this.#announceRoundEnd();
@@ -193,8 +193,8 @@ export class Line {
   }
 
   /** Returns the line if the claim succeeds. Otherwise the request still lacks an entry. */
-  async #claim(client: Client): Promise<Entry[]> {
-    const request = this.waiting.values().next().value as Request;
+  async #claim(client: Client): Promise<LockEntry[]> {
+    const request = this.waiting.values().next().value as QueuedRequest;
     request.entry = await this.#owner.batch.claim(client, this.#directory, request.mode, request.inContext);
     if (!this.waiting.has(request)) this.#leave(request);
     return request.entry === undefined ? [] : [request.entry];
@@ -203,11 +203,11 @@ export class Line {
   /** Grants the request of a claim. Later requests have asked for a round of their own. */
   #grantClaimed(): void {
     const [request] = this.waiting;
-    if (request?.entry === undefined) this.poke();
+    if (request?.entry === undefined) this.requestRound();
     else this.#grant(request);
   }
 
-  async #enterAndList(client: Client): Promise<Entry[]> {
+  async #enterAndList(client: Client): Promise<LockEntry[]> {
     const front = this.#front();
     for (const request of front) if (request.entry?.client !== client) request.entry = undefined;
     const newcomers = front.filter(({ entry }) => entry === undefined);
@@ -223,29 +223,29 @@ export class Line {
     return listing;
   }
 
-  async #enter(client: Client, request: Request): Promise<void> {
+  async #enter(client: Client, request: QueuedRequest): Promise<void> {
     request.entry = await this.#directory.enter(client, request.mode);
-    if (request.entry === undefined) this.poke();
+    if (request.entry === undefined) this.requestRound();
     if (!this.waiting.has(request)) this.#leave(request);
   }
 
   /** Acts on a listing: aborts holders that it lacks, grants, and watches what is in the way. */
-  #advance(client: Client, line: readonly Entry[], listedAtMs: number): void {
+  #advance(client: Client, line: readonly LockEntry[], listedAtMs: number): void {
     const indexes = new Map(line.map(({ znode }, index) => [znode, index]));
     const watched = new Set<string>();
-    for (const [request, { entry, task, settling }] of this.#holders) {
+    for (const [request, { entry, task, watchTimer }] of this.#holders) {
       if (!indexes.has(entry.znode)) {
         this.#holders.delete(request);
-        settling?.cancel();
+        watchTimer?.cancel();
         task.abort(new RecipeError('LOST', `${entry.path} was removed by somebody else`));
-      } else if (settling === undefined && entry.client === client) watched.add(entry.path);
+      } else if (watchTimer === undefined && entry.client === client) watched.add(entry.path);
     }
     const holders = countHolders(line);
     const ordered = this.#inOrder(indexes);
-    const stranger = this.#firstStranger(line);
-    this.#owner.history.onListed(this.#directory.path, stranger !== -1);
+    const foreign = this.#firstForeign(line);
+    this.#owner.recentUse.onListed(this.#directory.path, foreign !== -1);
     this.#listedAtMs = listedAtMs;
-    let obstacle: Entry | undefined;
+    let obstacle: LockEntry | undefined;
     for (const [request, index] of ordered) {
       if (index < holders) this.#grant(request);
       else if (request.ifAvailable) {
@@ -253,21 +253,21 @@ export class Line {
         request.decline();
       } else {
         request.hasWaited = true;
-        request.clearEntry = stranger === -1 || index < stranger ? request.entry : undefined;
+        request.handOverEntry = foreign === -1 || index < foreign ? request.entry : undefined;
         obstacle ??= obstacleOf(line, index);
       }
     }
     if (obstacle !== undefined && !this.#isHeldHere(obstacle)) watched.add(joinPath(this.#directory.path, obstacle.znode));
     this.#openWatches().keep(client, watched);
-    if (this.#front().some(({ entry }) => entry === undefined)) this.poke();
+    if (this.#front().some(({ entry }) => entry === undefined)) this.requestRound();
   }
 
   /**
    * Returns the waiting requests with their indexes in the line, as long as their order there is
    * that of the calls. A lost connection can mix it up. The remaining requests enter again.
    */
-  #inOrder(indexes: ReadonlyMap<string, number>): [Request, number][] {
-    const ordered: [Request, number][] = [];
+  #inOrder(indexes: ReadonlyMap<string, number>): [QueuedRequest, number][] {
+    const ordered: [QueuedRequest, number][] = [];
     let last = -1;
     for (const request of this.#front()) {
       const { entry } = request;
@@ -281,7 +281,7 @@ export class Line {
   }
 
   /** Returns the index of the first entry that belongs to no request of this line, or -1. */
-  #firstStranger(line: readonly Entry[]): number {
+  #firstForeign(line: readonly LockEntry[]): number {
     const own = new Set([...this.#holders.keys(), ...this.#front()].map(({ entry }) => entry?.znode));
     return line.findIndex(({ znode }) => !own.has(znode));
   }
@@ -289,31 +289,31 @@ export class Line {
   /** Grants the requests that have waited only for entries which this instance has given up. */
   #handOver(): void {
     for (const request of this.waiting) {
-      if (request.entry === undefined || request.entry !== request.clearEntry) return;
+      if (request.entry === undefined || request.entry !== request.handOverEntry) return;
       const { client } = request.entry;
-      if (client.clock.now() - this.#listedAtMs >= SETTLE_MS || client.leaseSignal.aborted) return;
+      if (client.clock.now() - this.#listedAtMs >= LISTING_TRUST_MS || client.leaseSignal.aborted) return;
       const [holder] = this.#holders.keys();
       if (holder !== undefined && (holder.mode === 'exclusive' || request.mode === 'exclusive')) return;
       this.#grant(request);
     }
   }
 
-  #grant(request: Request): void {
+  #grant(request: QueuedRequest): void {
     const { entry } = request;
     const [other] = this.#holders.keys();
     assert(entry !== undefined && this.waiting.has(request), 'a request is granted once, and only with an entry');
     assert(other === undefined || (other.mode === 'shared' && request.mode === 'shared'), 'only shared requests hold a lock together');
-    const settle = (): void => {
-      holder.settling = undefined;
-      if (request.hasWaited === true) this.#directory.stamp(entry);
+    const beginWatching = (): void => {
+      holder.watchTimer = undefined;
+      if (request.hasWaited === true) this.#directory.touch(entry);
       this.#openWatches().add(entry.client, entry.path);
     };
     this.waiting.delete(request);
-    const holder: Holder = { entry, task: request.grant(entry), settling: entry.client.clock.setTimer(SETTLE_MS, settle) };
+    const holder: Holder = { entry, task: request.grant(entry), watchTimer: entry.client.clock.setTimer(LISTING_TRUST_MS, beginWatching) };
     this.#holders.set(request, holder);
   }
 
-  #leave(request: Request): void {
+  #leave(request: QueuedRequest): void {
     const { entry } = request;
     if (entry === undefined) return;
     request.entry = undefined;
@@ -321,18 +321,18 @@ export class Line {
     this.#watches?.delete(entry.path);
   }
 
-  #openWatches(): Watches {
-    this.#watches ??= new Watches(
-      () => this.poke(),
+  #openWatches(): LockWatches {
+    this.#watches ??= new LockWatches(
+      () => this.requestRound(),
       (error) => this.failWaiting(error),
     );
     return this.#watches;
   }
 
   /** Returns the waiting requests that have an entry, or should have one. */
-  #front(): Request[] {
+  #front(): QueuedRequest[] {
     const size = Math.min(WAITING_ENTRIES_MAX, ENTRIES_MAX - this.#holders.size);
-    const front: Request[] = [];
+    const front: QueuedRequest[] = [];
     for (const request of this.waiting) {
       if (front.length >= size) break;
       front.push(request);
@@ -347,7 +347,7 @@ export class Line {
     return [...safeHolders, ...this.waiting].some((other) => mode === 'exclusive' || other.mode === 'exclusive');
   }
 
-  #isHeldHere({ znode }: Entry): boolean {
+  #isHeldHere({ znode }: LockEntry): boolean {
     return [...this.#holders.values()].some(({ entry }) => entry.znode === znode && entry.client === this.#client);
   }
 

@@ -1,13 +1,13 @@
 /** The summary of a queue for the dashboard, and the orders that a queue takes. */
 import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';
-import { known } from '../members/chain.js';
-import type { QueueCommands } from '../queues/machine/queue-machine.js';
-import type { QueueState, StoredTask } from '../queues/machine/state.js';
-import { idOf } from '../queues/machine/tasks.js';
-import { countsOf, oldestAtMs } from '../queues/views.js';
+import { existing } from '../members/chain.js';
+import type { ExecuteOrder } from '../summaries/orders.js';
+import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
 import { take } from '../take.js';
-import type { Obey } from './orders.js';
-import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from './summary.js';
+import type { QueueCommands } from './machine/queue-machine.js';
+import type { QueueState, StoredTask } from './machine/state.js';
+import { idOf } from './machine/tasks.js';
+import { countsOf, oldestAtMs } from './views.js';
 
 /** The number of characters of a task's JSON that a summary has. */
 const DATA_LENGTH_MAX = 300;
@@ -44,7 +44,7 @@ export function summarizeQueue(name: string, state: QueueState): Summary {
 }
 
 /** @throws TypeError if the order is invalid. */
-export const obeyQueueOrder: Obey<QueueState, QueueCommands> = async (opened, { command, id, state, count }) => {
+export const executeQueueOrder: ExecuteOrder<QueueState, QueueCommands> = async (opened, { command, id, state, count }) => {
   const { replica } = opened;
   checkOneOf('the command', command as string, ['pause', 'resume', 'retry', 'remove']);
   if (command === 'pause' || command === 'resume') return replica.submit('pause', command === 'pause', SUBMIT_OPTIONS).then(() => 0);
@@ -63,7 +63,7 @@ export const obeyQueueOrder: Obey<QueueState, QueueCommands> = async (opened, { 
 function longestRuns({ members, running }: QueueState): { task: StoredTask; host: string; pid: number }[] {
   return [...members.values()]
     .flatMap(({ runs, host, pid }) =>
-      take(runs, LIST_MAX).map(([token, { number }]) => ({ token, task: known(running, number), host, pid })),
+      take(runs, LIST_MAX).map(([token, { number }]) => ({ token, task: existing(running, number), host, pid })),
     )
     .sort((a, b) => a.token - b.token);
 }

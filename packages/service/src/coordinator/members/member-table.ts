@@ -1,7 +1,7 @@
 /** The part of its state that every machine with members has. */
 import type { Instance } from '../context.js';
 
-export interface Roll<Entry extends Instance = Instance> {
+export interface MemberTable<Entry extends Instance = Instance> {
   /** The members, by the names of their znodes. */
   readonly members: Map<string, Entry>;
   /** The number of members that have ever joined. */
@@ -9,7 +9,7 @@ export interface Roll<Entry extends Instance = Instance> {
 }
 
 /** The argument of the command `leave`, which any instance may submit, and more than once. */
-export interface Leaving {
+export interface LeaveArguments {
   readonly member: string;
   /** False if the znode of the member has gone without its word. */
   readonly isOrderly: boolean;

@@ -1,8 +1,9 @@
 /** The summary of a limiter for the dashboard. */
-import type { Bounds } from '../limits/limit.js';
-import type { LimiterState } from '../limits/limiter-machine.js';
+
+import { listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
 import { take } from '../take.js';
-import { listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from './summary.js';
+import type { Bounds } from './limit.js';
+import type { LimiterState } from './limiter-machine.js';
 
 /** @param limit that of this instance's last call. The state has none. */
 export function summarizeLimiter(name: string, limit: Bounds | undefined, { buckets, members, lastNumber }: LimiterState): Summary {

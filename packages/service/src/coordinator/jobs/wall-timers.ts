@@ -7,7 +7,7 @@ const SLEEP_MS_MAX = 30_000;
 /** The least jump of the wall clock that is reported, in milliseconds. */
 const SET_BACK_MS_MIN = 5_000;
 
-interface AgendaOptions<T> {
+interface WallTimersOptions<T> {
   readonly clock: Clock;
   /** Receives the entries of one time. An entry that is set or deleted later leaves this set. */
   onDue(entries: ReadonlySet<T>): void;
@@ -15,31 +15,31 @@ interface AgendaOptions<T> {
   onSetBack(): void;
 }
 
-export class Agenda<T> {
-  readonly #options: AgendaOptions<T>;
+export class WallTimers<T> {
+  readonly #options: WallTimersOptions<T>;
   readonly #groups = new Map<number, Set<T>>();
   /** The keys of `#groups`, the latest first. */
   readonly #times: number[] = [];
-  readonly #places = new Map<T, { readonly atMs: number; readonly group: Set<T> }>();
+  readonly #timeOf = new Map<T, { readonly atMs: number; readonly group: Set<T> }>();
   #timer: Timer | undefined;
   /** The wall clock less the monotonic clock, at the last look. */
   #offsetMs = -Infinity;
 
-  constructor(options: AgendaOptions<T>) {
+  constructor(options: WallTimersOptions<T>) {
     this.#options = options;
   }
 
   set(entry: T, atMs: number): void {
     this.delete(entry);
     const group = this.#groups.get(atMs) ?? this.#addGroup(atMs);
-    this.#places.set(entry, { atMs, group: group.add(entry) });
+    this.#timeOf.set(entry, { atMs, group: group.add(entry) });
     // The time may come from a clock that is wrong only between two rings.
     this.#watchClock();
   }
 
   delete(entry: T): void {
-    const { atMs = 0, group } = this.#places.get(entry) ?? {};
-    this.#places.delete(entry);
+    const { atMs = 0, group } = this.#timeOf.get(entry) ?? {};
+    this.#timeOf.delete(entry);
     if (!group?.delete(entry) || group.size > 0 || this.#groups.get(atMs) !== group) return;
     this.#groups.delete(atMs);
     this.#times.splice(this.#indexOf(atMs), 1);
@@ -74,7 +74,7 @@ export class Agenda<T> {
     const firstMs = this.#times.at(-1);
     this.#timer?.cancel();
     if (firstMs === undefined) return;
-    this.#timer = clock.setTimer(Math.max(0, Math.min(firstMs - clock.wallNow(), SLEEP_MS_MAX)), () => this.#ring());
+    this.#timer = clock.setTimer(Math.max(0, Math.min(firstMs - clock.wallNow(), SLEEP_MS_MAX)), () => this.#onTimer());
   }
 
   #watchClock(): void {
@@ -85,7 +85,7 @@ export class Agenda<T> {
   }
 
   /** Releases one time. After a stall, many may be due. */
-  #ring(): void {
+  #onTimer(): void {
     const { clock, onDue } = this.#options;
     this.#watchClock();
     const firstMs = this.#times.at(-1) ?? Infinity;
@@ -95,7 +95,7 @@ export class Agenda<T> {
       this.#groups.delete(firstMs);
       onDue(group);
     }
-    if ((this.#times.at(-1) ?? Infinity) <= clock.wallNow()) this.#timer = deferred(clock, () => this.#ring());
+    if ((this.#times.at(-1) ?? Infinity) <= clock.wallNow()) this.#timer = deferred(clock, () => this.#onTimer());
     else this.#arm();
   }
 }

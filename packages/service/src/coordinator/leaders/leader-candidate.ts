@@ -1,11 +1,11 @@
 /** A candidate for a leadership, which is an exclusive lock that is requested again and again. */
 import { onAbort, pause, RecipeError } from '@quorate/recipes/internal';
-import { type AbortOptions, signalOf } from './arguments.js';
-import type { Context, Instance } from './context.js';
-import type { Grant, LockTable } from './locks/lock-table.js';
-import { readHolders } from './locks/query.js';
-import { quoted } from './names.js';
-import { isCausedBy, type Task } from './tasks.js';
+import { type AbortOptions, signalOf } from '../arguments.js';
+import type { Context, Instance } from '../context.js';
+import type { Grant, LockTable } from '../locks/lock-table.js';
+import { readHolders } from '../locks/query.js';
+import { quoted } from '../names.js';
+import { isCausedBy, type Task } from '../tasks.js';
 
 /** The least time between the beginnings of two terms of one instance, in milliseconds. */
 const TERM_INTERVAL_MS = 1_000;
@@ -30,7 +30,7 @@ export interface Leadership {
   stop(): Promise<void>;
 }
 
-export class Candidate implements Leadership {
+export class LeaderCandidate implements Leadership {
   /** Resolves when the candidate has withdrawn. */
   readonly stopped: Promise<void>;
   readonly #context: Context;
@@ -43,7 +43,7 @@ export class Candidate implements Leadership {
     this.#context = context;
     this.#table = table;
     this.#name = name;
-    this.stopped = context.telemetry.detached(() => this.#stand(lead));
+    this.stopped = context.telemetry.detached(() => this.#campaign(lead));
   }
 
   get isLeader(): boolean {
@@ -70,7 +70,7 @@ export class Candidate implements Leadership {
     return this.stopped;
   }
 
-  async #stand(lead: (term: Term) => unknown): Promise<void> {
+  async #campaign(lead: (term: Term) => unknown): Promise<void> {
     const { sessions, logger, telemetry } = this.#context;
     const { signal } = this.#stopping;
     telemetry.leading(this.#name, 0);
@@ -79,7 +79,7 @@ export class Candidate implements Leadership {
       try {
         const grant = (await this.#table.acquire(this.#name, { mode: 'exclusive', ifAvailable: false, signal })) as Grant;
         beganAtMs = sessions.clock.now();
-        await this.#serve(grant, lead);
+        await this.#runTerm(grant, lead);
       } catch (err) {
         if (signal.aborted || sessions.ended.aborted) return;
         logger.error({ err, leadership: this.#name }, `this instance cannot stand for ${quoted(this.#name)}, and will try again`);
@@ -88,7 +88,7 @@ export class Candidate implements Leadership {
     }
   }
 
-  async #serve({ task, fencingToken, release }: Grant, lead: (term: Term) => unknown): Promise<void> {
+  async #runTerm({ task, fencingToken, release }: Grant, lead: (term: Term) => unknown): Promise<void> {
     const { logger, telemetry } = this.#context;
     const name = this.#name;
     const term: Term = {

@@ -1,11 +1,11 @@
 /** Sends the new tasks of a queue to its machine: those of one turn together, and in order. */
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
-import type { Group } from '../members/group.js';
-import { Batch } from './batch.js';
-import type { Capacity, NewTask, QueueCommands, Verdict } from './machine/queue-machine.js';
+import type { MemberGroup } from '../members/member-group.js';
+import type { AddResult, Capacity, NewTask, QueueCommands } from './machine/queue-machine.js';
 import type { QueueState } from './machine/state.js';
 import { OWN_ID_PREFIX } from './machine/tasks.js';
+import { TurnBatch } from './turn-batch.js';
 
 /** The size of the tasks that share a command. */
 const BATCH_BYTES = 32 * 1024;
@@ -17,7 +17,7 @@ export interface AddedTask {
   readonly isNew: boolean;
 }
 
-export interface Addition {
+export interface PendingAdd {
   readonly task: NewTask;
   readonly bytes: number;
   /** The limits of its producer. Tasks share a command only if this is the same object. */
@@ -26,28 +26,28 @@ export interface Addition {
   reject(error: unknown): void;
 }
 
-export class Intake {
-  readonly #group: Group<QueueState, QueueCommands>;
+export class TaskSubmitter {
+  readonly #group: MemberGroup<QueueState, QueueCommands>;
   readonly #inNextTurn: Context['inNextTurn'];
-  readonly #batch: Batch<Addition>;
+  readonly #batch: TurnBatch<PendingAdd>;
   /** The size of the tasks whose `add` has no outcome yet. */
   #unsettledBytes = 0;
 
-  constructor({ atEndOfTurn, inNextTurn }: Context, group: Group<QueueState, QueueCommands>) {
+  constructor({ atEndOfTurn, inNextTurn }: Context, group: MemberGroup<QueueState, QueueCommands>) {
     this.#group = group;
     this.#inNextTurn = inNextTurn;
-    this.#batch = new Batch(atEndOfTurn, (all) => this.#sendAll(all));
+    this.#batch = new TurnBatch(atEndOfTurn, (all) => this.#sendAll(all));
   }
 
   /** @throws RecipeError FULL */
-  add(addition: Addition): void {
-    const { bytesMax } = addition.capacity;
-    if (this.#unsettledBytes + addition.bytes > bytesMax) {
-      const fact = `tasks of ${this.#unsettledBytes} bytes are on their way to ${this.#group.site.subject}, and bytesMax is ${bytesMax}`;
+  add(pending: PendingAdd): void {
+    const { bytesMax } = pending.capacity;
+    if (this.#unsettledBytes + pending.bytes > bytesMax) {
+      const fact = `tasks of ${this.#unsettledBytes} bytes are on their way to ${this.#group.spec.subject}, and bytesMax is ${bytesMax}`;
       throw new RecipeError('FULL', `${fact}: await some before the next`);
     }
-    this.#unsettledBytes += addition.bytes;
-    this.#batch.add(addition);
+    this.#unsettledBytes += pending.bytes;
+    this.#batch.add(pending);
   }
 
   /** Sends the tasks so far, so that a later command comes after them. */
@@ -55,7 +55,7 @@ export class Intake {
     this.#batch.flush();
   }
 
-  #sendAll(all: readonly Addition[]): void {
+  #sendAll(all: readonly PendingAdd[]): void {
     let [from, bytes] = [0, 0];
     for (const [at, { capacity, bytes: own }] of all.entries()) {
       bytes += own;
@@ -66,12 +66,12 @@ export class Intake {
     }
   }
 
-  async #send(batch: readonly Addition[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
+  async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
     try {
-      const verdicts = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), tasksMax, bytesMax });
+      const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), tasksMax, bytesMax });
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);
-      for (const [at, addition] of batch.entries()) this.#settle(addition, verdicts[at] as Verdict);
+      for (const [at, pending] of batch.entries()) this.#settle(pending, results[at] as AddResult);
     } catch (error) {
       for (const { reject } of batch) reject(error);
     } finally {
@@ -79,11 +79,10 @@ export class Intake {
     }
   }
 
-  #settle({ task, capacity, resolve, reject }: Addition, verdict: Verdict): void {
+  #settle({ task, capacity, resolve, reject }: PendingAdd, result: AddResult): void {
     const id = typeof task === 'string' ? undefined : task.id;
-    if (typeof verdict === 'number' || verdict === 'KNOWN')
-      return resolve({ id: id ?? OWN_ID_PREFIX + verdict, isNew: verdict !== 'KNOWN' });
-    const fact = `${this.#group.site.subject} has reached its ${verdict} of ${capacity[verdict]}`;
+    if (typeof result === 'number' || result === 'KNOWN') return resolve({ id: id ?? OWN_ID_PREFIX + result, isNew: result !== 'KNOWN' });
+    const fact = `${this.#group.spec.subject} has reached its ${result} of ${capacity[result]}`;
     reject(new RecipeError('FULL', `${fact}: add workers, remove failed and rejected tasks, or raise that option`));
   }
 }

@@ -83,11 +83,12 @@ export const packages = {
  * @type {Readonly<Record<string, readonly string[]>>}
  */
 export const folders = {
-  // zab
-  // server
+  'zab/src': ['membership', 'founding', 'mending', 'election', 'leader', 'learner', 'driver', 'wire'],
+  'server/src': ['messages', 'access', 'monitoring', 'state', 'fencing', 'requests', 'leader', 'connections', 'options', 'apache'],
   // client
   // recipes
-  // machine
+  'machine/src': ['core', 'operating', 'zab', 'znodes'],
+  'machine/src/core': ['values', 'state', 'replica'],
   // testkit
   // connect
   // dashboard

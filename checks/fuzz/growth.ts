@@ -22,7 +22,7 @@ import { decodeManifest, EMPTY_MANIFEST, encodeManifest } from '../../packages/l
 import { apacheSnapshot } from '../../packages/node/src/apache/snapshot-writer.ts';
 import { parseProperties } from '../../packages/node/src/config/java-properties.ts';
 import { readBackup, writeBackup } from '../../packages/node/src/store/backup-file.ts';
-import { decodeSessionMessage, decodeTouches } from '../../packages/server/src/session-messages.ts';
+import { decodeSessionMessage, decodeTouches } from '../../packages/server/src/messages/session-messages.ts';
 import { Database } from '../../packages/server/src/state/database.ts';
 import { decodeMessage, encodeMessage } from '../../packages/zab/src/wire/message-codec.ts';
 import { logOf, readSnapshot, readTxns } from './apache-files.ts';

@@ -21,14 +21,14 @@ import {
 } from '@quorate/protocol';
 import fc from 'fast-check';
 import * as client from '../../packages/protocol/test/arbitraries.ts';
-import { decodeForwardedRequest, encodeForwardedRequest, isWrite } from '../../packages/server/src/requests/forwarded-request.ts';
+import { decodeForwardedRequest, encodeForwardedRequest, isWrite } from '../../packages/server/src/messages/forwarded-request.ts';
 import {
   decodeSessionMessage,
   decodeTouches,
   encodeSessionMessage,
   encodeTouches,
   type SessionMessage,
-} from '../../packages/server/src/session-messages.ts';
+} from '../../packages/server/src/messages/session-messages.ts';
 import { Database } from '../../packages/server/src/state/database.ts';
 import { FrameReader, FrameWriter } from '../../packages/zab/src/wire/frame.ts';
 import { decodeHello, encodeHello } from '../../packages/zab/src/wire/hello.ts';

@@ -7,7 +7,7 @@ import type { Mutant } from '../harness/mutant.ts';
 const ANSWERING = 'packages/zab/src/mending/answering.ts';
 const LOOKING = 'packages/zab/src/election/looking.ts';
 const MENDING = 'packages/zab/src/mending/mending.ts';
-const MENDING_STATE = 'packages/zab/src/mending/mending-state.ts';
+const MENDING_STATE = 'packages/zab/src/mending/gaps.ts';
 const PEER = 'packages/zab/src/peer.ts';
 
 export const MENDING_MUTANTS: readonly Mutant[] = [

@@ -7,7 +7,7 @@ const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
 const LEADERSHIP = 'packages/server/src/leader/leadership.ts';
 const PREPARE = 'packages/server/src/leader/prepare.ts';
 const QUOTA = 'packages/server/src/leader/quota.ts';
-const READ_ONLY_MODE = 'packages/server/src/read-only-mode.ts';
+const READ_ONLY_MODE = 'packages/server/src/connections/read-only-mode.ts';
 
 export const MODE_MUTANTS: readonly Mutant[] = [
   // Local sessions

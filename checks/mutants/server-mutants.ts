@@ -1,7 +1,7 @@
 /** Sections C and D: sessions, the tree, snapshots, watches and the semantics of requests. */
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
-const CLIENT_FRONT = 'packages/server/src/requests/client-front.ts';
+const CLIENT_FRONT = 'packages/server/src/connections/client-front.ts';
 const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
 const CLIENTS = 'packages/server/src/connections/clients.ts';
 const DATABASE = 'packages/server/src/state/database.ts';

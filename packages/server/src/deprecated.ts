@@ -6,12 +6,12 @@ export { /** @deprecated */ checkConfig, /** @deprecated */ hasSameQuorums } fro
 export { /** @deprecated */ maskDigests } from './access/acl.js';
 export { /** @deprecated */ zookeeperPayloads } from './apache/apache-payloads.js';
 export { /** @deprecated */ apacheState } from './apache/apache-state.js';
-export { /** @deprecated */ serverMessageBytes } from './connections/message-bytes.js';
+export { /** @deprecated */ type ClientWrite, /** @deprecated */ isWrite } from './messages/forwarded-request.js';
+export { /** @deprecated */ serverMessageBytes } from './messages/message-bytes.js';
 export { /** @deprecated */ quantileMs } from './monitoring/latency-counts.js';
 export {
   /** @deprecated */ checkChosenOption,
   /** @deprecated */ checkWholeOption,
   /** @deprecated */ chosenOptions,
 } from './options/option-rules.js';
-export { /** @deprecated */ type ClientWrite, /** @deprecated */ isWrite } from './requests/forwarded-request.js';
 export { /** @deprecated */ configReader } from './state/config-reader.js';

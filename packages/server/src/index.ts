@@ -19,6 +19,7 @@ export {
   VotersAbandonedError,
 } from '@quorate/zab';
 export type { AuthFailure } from './access/admission.js';
+export type { AuthScheme, SaslServerOptions } from './access/sasl-options.js';
 export type { ClientPort } from './connections/client-port.js';
 export type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 export type { RequestThrottle } from './connections/load.js';
@@ -30,7 +31,6 @@ export type { LatencyReading } from './monitoring/latency-counts.js';
 export type { FiredWatches, ServerCounts } from './monitoring/server-counts.js';
 export type { ConnectionInfo, LastAnswer, TrafficCounts } from './monitoring/traffic.js';
 export type { ChosenOptions } from './options/chosen-options.js';
-export type { AuthScheme, SaslServerOptions } from './options/sasl-options.js';
 export { Server, type ServerOptions } from './server.js';
 export { Database } from './state/database.js';
 export type { WatchEntry, WatchSummary } from './state/watch-events.js';

@@ -4,20 +4,24 @@ export { type MachineTime, type ProbeEnd, RollCall, type SilenceRecord, sessionP
 export { checkConfig, hasSameQuorums } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';
-export { withoutAliases } from './access/auth-ids.js';
 export { parseAuthToLocal } from './access/auth-to-local.js';
 export { authenticate } from './access/authentication.js';
+export { AUTH_SCHEMES } from './access/sasl-options.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
-export { serverMessageBytes } from './connections/message-bytes.js';
 export { epochAfterLoss } from './fencing/first-epoch.js';
 export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
+export { Fifo } from './fifo.js';
 export * from './index.js';
 export { CONTAINER_CHECK_INTERVAL_MS } from './leader/container-sweep.js';
+export { withoutAliases } from './messages/auth-ids.js';
+export { type ClientWrite, isWrite } from './messages/forwarded-request.js';
+export { serverMessageBytes } from './messages/message-bytes.js';
 export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';
 export { quantileMs } from './monitoring/latency-counts.js';
-export type { Outlook } from './monitoring/outlook.js';
+export { checkChosenOption, chosenOptions } from './options/option-rules.js';
+export type { Outlook } from './outlook.js';
 export {
   type DiskSpace,
   type Presence,
@@ -25,11 +29,7 @@ export {
   type ServerReport,
   type SessionsReport,
   type Surroundings,
-} from './monitoring/reporter.js';
-export { checkChosenOption, chosenOptions } from './options/option-rules.js';
-export { AUTH_SCHEMES } from './options/sasl-options.js';
+} from './reporter.js';
 export { BACKUP_PATH, BACKUP_SILENCE_MS_MAX, BACKUPS_MAX } from './requests/backup-reads.js';
-export { Fifo } from './requests/fifo.js';
-export { type ClientWrite, isWrite } from './requests/forwarded-request.js';
 export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';

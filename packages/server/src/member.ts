@@ -22,20 +22,20 @@ import {
 import { DataTree, type DataTreeOptions } from '@quorate/tree/internal';
 import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quorate/zab';
 import type { Broadcast } from './broadcast.js';
+import { ClientFront, type ClientFrontOptions } from './connections/client-front.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ClientLink } from './connections/port-host.js';
 import type { TokenKeeper } from './fencing/token-keeper.js';
+import { LeaderLink } from './leader/leader-link.js';
 import { Leadership, NO_CXID } from './leader/leadership.js';
 import type { QuotaPolicy } from './leader/quota.js';
 import type { ReconfigPolicy } from './leader/reconfig.js';
+import { decodeForwardedRequest } from './messages/forwarded-request.js';
+import { readPayload } from './messages/payload.js';
+import { decodeSessionMessage, decodeTouches, encodeTouches } from './messages/session-messages.js';
 import type { SessionEnd } from './monitoring/audit.js';
 import { ServerCounts } from './monitoring/server-counts.js';
-import { readPayload } from './payload.js';
-import { ClientFront, type ClientFrontOptions } from './requests/client-front.js';
-import { decodeForwardedRequest } from './requests/forwarded-request.js';
-import { LeaderLink } from './requests/leader-link.js';
 import { Syncs } from './requests/syncs.js';
-import { decodeSessionMessage, decodeTouches, encodeTouches } from './session-messages.js';
 import { Database } from './state/database.js';
 import { WatchEvents } from './state/watch-events.js';
 

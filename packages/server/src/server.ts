@@ -29,10 +29,10 @@ import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
-import { Reporter, withoutSessionIds } from './monitoring/reporter.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
 import type { ChosenOptions } from './options/chosen-options.js';
+import { Reporter, withoutSessionIds } from './reporter.js';
 import { configReader } from './state/config-reader.js';
 import type { WatchEntry, WatchSummary } from './state/watch-events.js';
 import { Ticker } from './ticker.js';
@@ -222,16 +222,16 @@ export class Server {
       afterEpoch: epochOf(Math.max(minFencingToken, tokens?.beginsAtClock === true ? clockToken(clock.wallNow()) : 0) as Zxid),
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
-      ...(initLimit !== undefined && { initLimit }),
-      ...(syncLimit !== undefined && { syncLimit }),
-      ...(snapshotEvery !== undefined && { snapshotEvery }),
-      ...(founding !== undefined && { founding }),
-      ...(limits !== undefined && { limits }),
+      initLimit,
+      syncLimit,
+      snapshotEvery,
+      founding,
+      limits,
       onInput: (input) => {
         if (input.type === 'notification' && !this.status.serving) this.#heard.add(input.from);
         onInput?.(input);
       },
-      ...(onEffect !== undefined && { onEffect }),
+      onEffect,
       onRejection: options.onRejection,
       onFailure,
     });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { Leadership } from '../src/leader/leadership.ts';
-import type { TreeWrite } from '../src/leader/prepare.ts';
+import type { TreeWrite } from '../src/messages/forwarded-request.ts';
 import { ServerCounts } from '../src/monitoring/server-counts.ts';
 import { Database } from '../src/state/database.ts';
 import { TestEnsemble, TICK_MS } from './support/test-ensemble.ts';

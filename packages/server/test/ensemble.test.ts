@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ErrorCode, EventType, OpCode } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { LEADER_WAIT_MS_MIN } from '../src/requests/leader-wait.ts';
+import { LEADER_WAIT_MS_MIN } from '../src/connections/leader-wait.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { renewal, slowToElect, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';
 

@@ -5,9 +5,18 @@ import { describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { clockToken, epochAfterLoss, RESTORE_EPOCHS_MIN, TOKEN_FLOOR_MAX } from '../src/fencing/first-epoch.ts';
 import { lastTokenIn } from '../src/fencing/token-keeper.ts';
-import { decodeSpans, encodeSpans, NO_SPANS, offsetOf, SPANS_MAX, TOKENS_PATH, tokenOf, withSpan } from '../src/fencing/token-spans.ts';
+import {
+  decodeSpans,
+  encodeSpans,
+  NO_SPANS,
+  offsetOf,
+  SPANS_MAX,
+  TOKENS_PATH,
+  tokenOf,
+  VOLATILE_TXNS_MAX,
+  withSpan,
+} from '../src/fencing/token-spans.ts';
 import type { Server, ServerOptions } from '../src/index.ts';
-import { VOLATILE_TXNS_MAX } from '../src/leader/volatile-txns.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 const NOW_MS = Date.UTC(2027, 0, 1);

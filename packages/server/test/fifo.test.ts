@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import { Fifo } from '../src/requests/fifo.js';
+import { Fifo } from '../src/fifo.js';
 
 test('a queue behaves like an array through bursts, draining and clearing', () => {
   const step = fc.oneof(

@@ -1,8 +1,8 @@
 import { makeZxid, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { EXPIRY_BATCH_MAX, Leadership } from '../src/leader/leadership.ts';
+import type { SessionMessage } from '../src/messages/session-messages.ts';
 import { ServerCounts } from '../src/monitoring/server-counts.ts';
-import type { SessionMessage } from '../src/session-messages.ts';
 import { Database } from '../src/state/database.ts';
 
 const TICK_MS = 100;

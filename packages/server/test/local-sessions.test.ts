@@ -1,7 +1,7 @@
 import { CreateMode, counterOf, EventType, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
 import { describe, expect, it } from 'vitest';
-import { encodeSessionMessage } from '../src/session-messages.ts';
+import { encodeSessionMessage } from '../src/messages/session-messages.ts';
 import { followerOf } from './support/follower.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { renewal, TestEnsemble, TICK_MS } from './support/test-ensemble.ts';

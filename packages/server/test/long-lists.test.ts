@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { Outbox, WAITING_BYTES_MAX } from '../src/connections/outbox.ts';
+import { REPLY_BYTES_MAX } from '../src/messages/sizes.ts';
 import { type LongList, LongLists, NAMES_PER_STEP, SHORT_LIST_MAX } from '../src/requests/long-lists.ts';
 import type { LocalAnswer } from '../src/requests/reads.ts';
-import { REPLY_BYTES_MAX } from '../src/requests/sizes.ts';
 import type { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 

@@ -1,8 +1,14 @@
 import { isProtocolError, makeZxid, NO_ZXID, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeForwardedRequest, encodeForwardedRequest, type ForwardedRequest } from '../src/requests/forwarded-request.ts';
-import { decodeSessionMessage, decodeTouches, encodeSessionMessage, encodeTouches, type SessionMessage } from '../src/session-messages.ts';
+import { decodeForwardedRequest, encodeForwardedRequest, type ForwardedRequest } from '../src/messages/forwarded-request.ts';
+import {
+  decodeSessionMessage,
+  decodeTouches,
+  encodeSessionMessage,
+  encodeTouches,
+  type SessionMessage,
+} from '../src/messages/session-messages.ts';
 import { Database } from '../src/state/database.ts';
 import { joined } from '../src/state/pieces.ts';
 

@@ -2,7 +2,8 @@ import { type Acl, CONTAINER_OWNER, ErrorCode, type Id, makeZxid, OPEN_ACL_UNSAF
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import { prepareDeleteContainer, sequenceSuffix, type TreeWrite } from '../src/leader/prepare.ts';
+import { prepareDeleteContainer, sequenceSuffix } from '../src/leader/prepare.ts';
+import type { TreeWrite } from '../src/messages/forwarded-request.ts';
 import { DumbModel } from './support/dumb-model.ts';
 import { Pipeline } from './support/pipeline.ts';
 

@@ -3,7 +3,7 @@ import type { DataTree } from '@quorate/tree';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
-import type { TreeWrite } from '../src/leader/prepare.ts';
+import type { TreeWrite } from '../src/messages/forwarded-request.ts';
 import { Pipeline } from './support/pipeline.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

@@ -1,7 +1,7 @@
 import { type Acl, ErrorCode, EventType, OPEN_ACL_UNSAFE, OpCode, type Request, WatcherType } from '@quorate/protocol';
 import type { NodeHandle } from '@quorate/tree';
 import { expect, test } from 'vitest';
-import { canBeForwarded, REPLY_BYTES_MAX, REQUEST_BYTES_MAX, TXN_BYTES_MAX } from '../src/requests/sizes.ts';
+import { canBeForwarded, REPLY_BYTES_MAX, REQUEST_BYTES_MAX, TXN_BYTES_MAX } from '../src/messages/sizes.ts';
 import { WATCHED_PATHS_LENGTH_MAX } from '../src/state/watch-events.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 

@@ -9,14 +9,19 @@
  * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
  *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
  */
-import type { FollowingState } from './learner/following-state.js';
 import { hasQuorum, type Sid } from './membership/config.js';
 import type { Notification, Vote } from './messages.js';
-import type { Peer } from './peer.js';
 import type { PeerState } from './peer-state.js';
+import type { RoleHost } from './role.js';
 
 /** The number of resends, a little over a tick in all, before a server offers its history. */
 const RESENDS_BEFORE_OFFER = 3;
+
+/** The part of a learner's state that depends on the kind of its leader. */
+interface LeaderKind {
+  leaderIsApache: boolean;
+  readonly joinedAsObserver: boolean;
+}
 
 export function noteSender({ apaches }: PeerState, from: Sid, { isApache }: Notification): void {
   if (isApache === true) apaches.add(from);
@@ -24,7 +29,7 @@ export function noteSender({ apaches }: PeerState, from: Sid, { isApache }: Noti
 }
 
 /** Returns true if Apache servers do not keep `candidate` from being elected. */
-export function allowsCandidate({ config, sid, state }: Peer, candidate: Sid): boolean {
+export function allowsCandidate({ config, sid, state }: RoleHost, candidate: Sid): boolean {
   const { apaches, offersHistory } = state;
   // Trust other Quorate servers: each votes for itself only if it is a candidate.
   if (apaches.size === 0 || apaches.has(candidate) || candidate !== sid) return true;
@@ -32,7 +37,7 @@ export function allowsCandidate({ config, sid, state }: Peer, candidate: Sid): b
 }
 
 /** Returns false for an Apache voter if this server would need it as a follower. */
-export function countsVote({ sid, state }: Peer, voter: Sid, leader: Sid): boolean {
+export function countsVote({ sid, state }: RoleHost, voter: Sid, leader: Sid): boolean {
   return state.apaches.has(leader) || leader !== sid || state.offersHistory || !state.apaches.has(voter);
 }
 
@@ -40,7 +45,7 @@ export function countsVote({ sid, state }: Peer, voter: Sid, leader: Sid): boole
  * Returns true if the vote is for an Apache server whose history is behind this server's. If
  * elected, that server would stall for its whole initLimit.
  */
-export function isStaleCandidate({ membership, sid, state, votes }: Peer, vote: Vote): boolean {
+export function isStaleCandidate({ membership, sid, state, votes }: RoleHost, vote: Vote): boolean {
   if (!votes || !membership.mayLead(sid) || !state.apaches.has(vote.leader)) return false;
   const { currentEpoch, log } = state;
   return currentEpoch > vote.peerEpoch || (currentEpoch === vote.peerEpoch && log.lastZxid > vote.zxid);
@@ -56,17 +61,17 @@ export function isNamedSuccessor(from: Sid, { isApache, state, vote }: Notificat
 }
 
 /** Returns true if this server may refuse the best vote, which Apache servers never do. */
-export function mayRefuseBestVote({ state }: Peer): boolean {
+export function mayRefuseBestVote({ state }: RoleHost): boolean {
   return state.apaches.size === 0;
 }
 
 /** Returns true for an Apache leader, which waits its whole initLimit before it votes again. */
-export function isSupportedInAnyRound({ state }: Peer, leader: Sid): boolean {
+export function isSupportedInAnyRound({ state }: RoleHost, leader: Sid): boolean {
   return state.apaches.has(leader);
 }
 
 /** Returns true once a better candidate than this server has had time to appear. */
-export function shouldOfferHistory({ sid, state }: Peer, vote: Vote, resends: number): boolean {
+export function shouldOfferHistory({ sid, state }: RoleHost, vote: Vote, resends: number): boolean {
   const hasLeader = vote.peerEpoch >= 0 && vote.leader !== sid;
   return state.apaches.size > 0 && !state.offersHistory && !hasLeader && resends >= RESENDS_BEFORE_OFFER;
 }
@@ -75,35 +80,35 @@ export function shouldOfferHistory({ sid, state }: Peer, vote: Vote, resends: nu
  * Returns true if a removed Apache leader may have named this server as its successor. If this
  * server cannot lead, the followers that connect to it would wait for initLimit.
  */
-export function mayBeNamed({ state }: Peer): boolean {
+export function mayBeNamed({ state }: RoleHost): boolean {
   return state.apaches.size > 0;
 }
 
 /** Returns false for an Apache learner. It takes the history, but answers no heartbeat. */
-export function canServeAsLearner({ state }: Peer, learner: Sid): boolean {
+export function canServeAsLearner({ state }: RoleHost, learner: Sid): boolean {
   return !state.apaches.has(learner);
 }
 
-export function noteLeader(following: FollowingState, { isApache }: { readonly isApache?: true }): void {
+export function noteLeader(following: LeaderKind, { isApache }: { readonly isApache?: true }): void {
   following.leaderIsApache = isApache === true;
 }
 
 /** Returns true under an Apache leader, which never starts a new epoch to restore a vote. */
-export function marksAtOnce({ founding }: Peer, { leaderIsApache }: FollowingState): boolean {
+export function marksAtOnce({ founding }: RoleHost, { leaderIsApache }: LeaderKind): boolean {
   return leaderIsApache && founding !== undefined;
 }
 
 /** Returns true if an Apache leader counts this server only after it reconnects with its mark. */
-export function mustRejoinToVote(peer: Peer, { leaderIsApache, joinedAsObserver }: FollowingState): boolean {
+export function mustRejoinToVote(peer: RoleHost, { leaderIsApache, joinedAsObserver }: LeaderKind): boolean {
   return leaderIsApache && joinedAsObserver && peer.participates;
 }
 
 /** Returns false for an Apache leader. It leaves proposals uncommitted, and may name any server. */
-export function trustsHandOver({ leaderIsApache }: FollowingState): boolean {
+export function trustsHandOver({ leaderIsApache }: LeaderKind): boolean {
   return !leaderIsApache;
 }
 
 /** Returns false under an Apache leader, whose followers wait the whole syncLimit. */
-export function mayDoubtLeader({ leaderIsApache }: FollowingState): boolean {
+export function mayDoubtLeader({ leaderIsApache }: LeaderKind): boolean {
   return !leaderIsApache;
 }

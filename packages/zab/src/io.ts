@@ -6,11 +6,11 @@
  * Each comment below begins with the source of the input or the target of the effect.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { Status } from './driver/application.js';
-import type { Mark, Snapshot } from './driver/storage.js';
+import type { Status } from './application.js';
 import type { Run } from './log.js';
 import type { Config, Sid } from './membership/config.js';
 import type { Message, Notification } from './messages.js';
+import type { Mark, Snapshot } from './storage.js';
 
 /** The timers of the core. At most one timer of each name is pending. */
 export type TimerName = 'election' | 'finalize' | 'init' | 'mend' | 'tick';

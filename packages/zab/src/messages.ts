@@ -3,8 +3,7 @@
  * `FastLeaderElection.Notification`). Messages are immutable, so receivers may share them.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { ServerState } from './driver/application.js';
-import type { FounderStanding } from './founding/founding-plan.js';
+import type { ServerState } from './application.js';
 import type { Run } from './log.js';
 import type { Sid } from './membership/config.js';
 
@@ -33,6 +32,16 @@ export interface ConfigNews {
   readonly committed: string;
   /** A later configuration: the one that the candidate needs, or that in the sender's log. */
   readonly pending: string;
+}
+
+/** A server's description of its store, sent to a server that wants to found an ensemble. */
+export interface FounderStanding {
+  /** True if the server can be a founder: its store is new, and it has no leader. */
+  readonly isNew: boolean;
+  readonly ensembleId: string;
+  /** With `lastZxid`, the end of the history that the server contributes. */
+  readonly currentEpoch: number;
+  readonly lastZxid: Zxid;
 }
 
 export type Message =

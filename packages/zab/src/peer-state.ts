@@ -9,15 +9,13 @@
  * it ranks below every server of the later epoch.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
-import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
-import { beginFounding, type FoundingState } from './founding/founding.js';
-import { grantsVote } from './founding/founding-plan.js';
+import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
 import type { Sid } from './membership/config.js';
 import type { ConfigHistory } from './membership/config-history.js';
 import type { MembershipState } from './membership/membership.js';
-import { beginMending, type MendingState, type Question } from './mending/mending-state.js';
+import type { Mark, Salvage, Snapshot, StoredImage } from './storage.js';
 
 export interface PeerState {
   /** The highest epoch that this server has promised. Invariant: currentEpoch <= acceptedEpoch. */
@@ -74,6 +72,31 @@ export interface PeerState {
   failedTries: number;
   /** The number of channels that this server has opened, which is also the id of the latest. */
   channelsOpened: number;
+}
+
+/** A request for the txns above `after` and below `before`. */
+export interface Question {
+  readonly after: Zxid;
+  readonly before: Zxid;
+}
+
+export interface MendingState {
+  readonly salvage: Salvage;
+  /** For each gap: the txns that others have sent. */
+  readonly found: Map<Zxid, Uint8Array>[];
+  /** For each gap: true once all of its txns have arrived and are verified. */
+  readonly closed: boolean[];
+  /** The last zxid of each other server that has reported one. */
+  readonly ends: Map<Sid, Zxid>;
+  /** The number of servers asked so far. They are asked round-robin. */
+  asked: number;
+  /** The channel to the server being asked, if any. */
+  channel: ChannelId | undefined;
+  /** The index of the gap whose txns above `after` are being requested. */
+  gap: number;
+  after: Zxid;
+  /** True once all txns have been found and are being written. */
+  ordered: boolean;
 }
 
 /** A pending write on the log lane, with the state that it makes durable. */
@@ -133,5 +156,19 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     renewsIn: 0,
     failedTries: 0,
     channelsOpened: 0,
+  };
+}
+
+function beginMending(salvage: Salvage): MendingState {
+  return {
+    salvage,
+    found: salvage.gaps.map(() => new Map()),
+    closed: salvage.gaps.map(() => false),
+    ends: new Map(),
+    asked: 0,
+    channel: undefined,
+    gap: 0,
+    after: 0 as Zxid,
+    ordered: false,
   };
 }

@@ -9,17 +9,15 @@
 
 import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from './apache-policy.js';
-import type { Status } from './driver/application.js';
-import { empty } from './driver/empty.js';
-import type { Mark, Snapshot, StoredImage } from './driver/storage.js';
+import type { Status } from './application.js';
 import type { NoLeaderReasons } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
+import { empty } from './empty.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
-import { type FounderStanding, type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
+import { type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leader/leading.js';
-import type { EarlyLearner } from './leader/learners.js';
 import { Following } from './learner/following.js';
 import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
@@ -27,11 +25,12 @@ import { type Config, checkConfig, type Sid } from './membership/config.js';
 import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './membership/config-history.js';
 import { Membership } from './membership/membership.js';
 import { Answering } from './mending/answering.js';
-import { endOf } from './mending/mending-state.js';
-import type { Notification, Vote } from './messages.js';
+import { endOf } from './mending/gaps.js';
+import type { FounderStanding, Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
-import type { Role } from './role.js';
+import type { EarlyLearner, Role, RoleHost } from './role.js';
+import type { Mark, Snapshot, StoredImage } from './storage.js';
 import { suspicionLength, type Timing } from './timing.js';
 
 export interface PeerOptions {
@@ -52,7 +51,7 @@ export interface PeerOptions {
   readonly afterEpoch?: number | undefined;
 }
 
-export class Peer {
+export class Peer implements RoleHost {
   readonly sid: Sid;
   readonly membership: Membership;
   readonly configReader: ConfigReader | undefined;

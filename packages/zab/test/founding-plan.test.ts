@@ -4,9 +4,10 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
-import type { Mark, StoredImage } from '../src/driver/storage.js';
 import { isForeign } from '../src/founding/ensemble-id.js';
-import { type FounderStanding, markAtStart, unanimity, VotersAbandonedError } from '../src/founding/founding-plan.js';
+import { markAtStart, unanimity, VotersAbandonedError } from '../src/founding/founding-plan.js';
+import type { FounderStanding } from '../src/messages.js';
+import type { Mark, StoredImage } from '../src/storage.js';
 
 const ID = '0123456789ab';
 const zxid = (counter: number): Zxid => (2 ** 32 + counter) as Zxid;

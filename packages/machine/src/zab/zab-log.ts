@@ -93,7 +93,7 @@ export class ZabLog implements ClosableLog {
     this.zab = new Replica({
       ...this.#options.zab,
       ...{ sid, transport, tickTimeMs, initLimit, syncLimit, clock: this.clock, config: this.#initial, copyBytes: false },
-      ...(snapshotEvery !== undefined && { snapshotEvery }),
+      snapshotEvery,
       storage: this.#storage,
       founding: { id: foundingIdOf(random), fromNothing: autocreate },
       application: this.#application(),

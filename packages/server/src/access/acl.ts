@@ -7,8 +7,8 @@
  * `sasl:super` matches every `sasl` id.
  */
 import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
-import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../requests/sizes.js';
-import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from './auth-ids.js';
+import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from '../messages/auth-ids.js';
+import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../messages/sizes.js';
 import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
 import { parsePrincipal } from './principal.js';

@@ -1,8 +1,8 @@
 /** Decides who is an administrator. Every port asks here, and so does the leader. */
 import { Permission } from '@quorate/protocol';
 import type { DataTree, NodeHandle } from '@quorate/tree';
+import { type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 import { permits } from './acl.js';
-import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
 import { withSuperX509 } from './authentication.js';
 
 /**

@@ -1,11 +1,11 @@
 /** Decides which ids a connection has, and whether it is served (`AuthenticationHelper`). */
+
 import type { Clock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
-import type { ClientLink } from '../connections/port-host.js';
-import type { ChosenOptions } from '../options/chosen-options.js';
-import type { AuthIds } from './auth-ids.js';
+import type { AuthIds } from '../messages/auth-ids.js';
 import { authenticate, withSuperX509 } from './authentication.js';
 import { SaslLogins } from './sasl-logins.js';
+import type { AuthScheme, SaslServerOptions } from './sasl-options.js';
 
 /** A client has failed to log in, or was turned away because it has not logged in. */
 export interface AuthFailure {
@@ -16,7 +16,14 @@ export interface AuthFailure {
   readonly reason: string;
 }
 
-export type AdmissionOptions = Pick<ChosenOptions, 'superDigest' | 'superX509' | 'sasl' | 'enforceAuth' | 'onAuthFailure'>;
+/** The options of a server that concern logins. `ChosenOptions` describes them. */
+export interface AdmissionOptions {
+  readonly superDigest?: string | undefined;
+  readonly superX509?: string | undefined;
+  readonly sasl?: SaslServerOptions | undefined;
+  readonly enforceAuth?: readonly AuthScheme[] | undefined;
+  readonly onAuthFailure?: ((failure: AuthFailure) => void) | undefined;
+}
 
 /** The length at which a reason is cut, because a client chooses parts of it. */
 const REASON_LENGTH_MAX = 500;
@@ -48,7 +55,7 @@ export class Admission {
   }
 
   /** Returns the ids that a connection has before its first message. */
-  idsOf({ address, ids = [] }: ClientLink): AuthIds {
+  idsOf({ address, ids = [] }: { readonly address?: string; readonly ids?: AuthIds }): AuthIds {
     const proved = withSuperX509(ids, this.#options.superX509);
     return address === undefined ? proved : [{ scheme: 'ip', id: address }, ...proved];
   }

@@ -1,6 +1,6 @@
-import { readPayload } from '../payload.js';
-import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../requests/sizes.js';
-import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
+import { readPayload } from '../messages/payload.js';
+import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../messages/sizes.js';
 import { addDigestAuth } from './digest-auth.js';
 
 /**

@@ -7,7 +7,7 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { Id } from '@quorate/protocol';
 import { decodeUtf8 } from '@quorate/protocol/internal';
-import { type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 
 const COLON = 0x3a;
 

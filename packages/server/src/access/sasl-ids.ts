@@ -1,9 +1,9 @@
 /** Turns an authenticated name into ids (`SaslServerCallbackHandler`, `processSasl`). */
 import type { Id } from '@quorate/protocol';
-import type { SaslServerOptions } from '../options/sasl-options.js';
-import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME } from './auth-ids.js';
+import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 import { type AuthToLocal, parseAuthToLocal, shortName } from './auth-to-local.js';
 import { parsePrincipal } from './principal.js';
+import type { SaslServerOptions } from './sasl-options.js';
 
 export class SaslIds {
   readonly #options: SaslServerOptions;

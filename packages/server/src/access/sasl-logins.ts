@@ -6,10 +6,10 @@
  * connection that has closed. A token after the attempt fails, and takes no id away.
  */
 import type { Clock, SaslExchange, SaslStep } from '@quorate/ports';
-import type { SaslServerOptions } from '../options/sasl-options.js';
-import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../requests/sizes.js';
-import type { AuthIds } from './auth-ids.js';
+import type { AuthIds } from '../messages/auth-ids.js';
+import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../messages/sizes.js';
 import { SaslIds } from './sasl-ids.js';
+import type { SaslServerOptions } from './sasl-options.js';
 
 /** The largest token. Active Directory's tickets, which list the user's groups, stay below it. */
 export const TOKEN_BYTES_MAX = 64 * 1024;

@@ -17,8 +17,8 @@ import {
   ProtocolError,
 } from '@quorate/protocol/internal';
 import type { ZookeeperPayloads } from '@quorate/zab';
-import { splitForwardedRequest } from '../requests/forwarded-request.js';
-import { decodeSessionMessage, encodeSessionMessage } from '../session-messages.js';
+import { splitForwardedRequest } from '../messages/forwarded-request.js';
+import { decodeSessionMessage, encodeSessionMessage } from '../messages/session-messages.js';
 import { configOfTxn, Database } from '../state/database.js';
 import { joined } from '../state/pieces.js';
 import { apacheState } from './apache-state.js';

@@ -30,18 +30,18 @@ import {
   type Zxid,
 } from '@quorate/protocol';
 import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
-import type { AuthIds } from '../access/auth-ids.js';
 import type { LoginOutcome } from '../access/sasl-logins.js';
+import { Fifo } from '../fifo.js';
+import type { AuthIds } from '../messages/auth-ids.js';
+import { isWrite } from '../messages/forwarded-request.js';
+import { MESSAGE_BYTES_MIN, requestBytes } from '../messages/message-bytes.js';
+import type { Connection, PendingRequest } from '../messages/pending-request.js';
+import { canBeForwarded } from '../messages/sizes.js';
 import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
-import { Fifo } from '../requests/fifo.js';
-import { isWrite } from '../requests/forwarded-request.js';
 import type { LongList } from '../requests/long-lists.js';
-import type { Connection, PendingRequest } from '../requests/pending-request.js';
 import type { LocalAnswer } from '../requests/reads.js';
-import { canBeForwarded } from '../requests/sizes.js';
 import type { ConnectedSession } from './connected-session.js';
 import { HeldMessages } from './held-messages.js';
-import { MESSAGE_BYTES_MIN, requestBytes } from './message-bytes.js';
 import { Outbox } from './outbox.js';
 import type { ClientLink, PortHost } from './port-host.js';
 

@@ -1,6 +1,6 @@
-import { Fifo } from '../requests/fifo.js';
-import type { Connection, PendingRequest } from '../requests/pending-request.js';
-import type { OwnerStamp } from '../session-messages.js';
+import { Fifo } from '../fifo.js';
+import type { Connection, PendingRequest } from '../messages/pending-request.js';
+import type { OwnerStamp } from '../messages/session-messages.js';
 
 /**
  * The scope of a session.

@@ -16,7 +16,7 @@
 import type { Clock } from '@quorate/ports';
 import { type ConnectRequest, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { passwordMatches, type SessionIds } from '@quorate/session/internal';
-import type { OwnerStamp, SessionMessage } from '../session-messages.js';
+import type { OwnerStamp, SessionMessage } from '../messages/session-messages.js';
 import type { Database } from '../state/database.js';
 import type { ClientPort } from './client-port.js';
 import type { LocalSessions } from './local-sessions.js';

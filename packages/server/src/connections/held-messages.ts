@@ -1,7 +1,7 @@
 /** The messages of one connection that have arrived but cannot be processed yet. */
 import type { ClientMessage } from '@quorate/protocol';
-import { Fifo } from '../requests/fifo.js';
-import { clientMessageBytes } from './message-bytes.js';
+import { Fifo } from '../fifo.js';
+import { clientMessageBytes } from '../messages/message-bytes.js';
 import type { PortHost } from './port-host.js';
 
 /** The buffer size at which a port pauses its link. On a full server, any message pauses it. */

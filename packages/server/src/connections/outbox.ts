@@ -3,11 +3,11 @@
  * place, so the client sees what it would see over a slow network.
  */
 import type { ReplyMessage, ServerMessage } from '@quorate/protocol';
-import { Fifo } from '../requests/fifo.js';
+import { Fifo } from '../fifo.js';
+import { serverMessageBytes } from '../messages/message-bytes.js';
+import { LENGTH_BYTES } from '../messages/sizes.js';
 import type { LongList } from '../requests/long-lists.js';
 import type { LocalAnswer } from '../requests/reads.js';
-import { LENGTH_BYTES } from '../requests/sizes.js';
-import { serverMessageBytes } from './message-bytes.js';
 
 /** The size above which a port closes, as a link does if its client does not read. */
 export const WAITING_BYTES_MAX = 64 * 1024 * 1024;

@@ -1,10 +1,10 @@
 /** The two sides of a `ClientPort`: the link to its client, and its server. */
 import type { ConnectRequest, Id, Request, ServerMessage, Zxid } from '@quorate/protocol';
 import type { Admission } from '../access/admission.js';
+import type { PendingRequest } from '../messages/pending-request.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import type { Traffic } from '../monitoring/traffic.js';
 import type { LongLists } from '../requests/long-lists.js';
-import type { PendingRequest } from '../requests/pending-request.js';
 import type { LocalAnswer } from '../requests/reads.js';
 import type { ClientPort } from './client-port.js';
 import type { ConnectedSession } from './connected-session.js';

@@ -1,7 +1,7 @@
 /** The leader's part in fencing tokens: it says which txns record their spans. */
 import { OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol/internal';
 import type { DataTree } from '@quorate/tree';
-import type { TreeWrite } from '../leader/prepare.js';
+import type { TreeWrite } from '../messages/forwarded-request.js';
 import {
   decodeSpans,
   type EpochStart,

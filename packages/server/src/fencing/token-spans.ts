@@ -10,7 +10,6 @@
  * takes the zxid itself is ordered after all tokens before it.
  */
 import { assert, decodeUtf8, encodeUtf8, epochOf, type Zxid } from '@quorate/protocol/internal';
-import { VOLATILE_TXNS_MAX } from '../leader/volatile-txns.js';
 import { clockToken, RESTORE_EPOCHS_MIN } from './first-epoch.js';
 
 export const TOKENS_PATH = '/zookeeper/fencing';
@@ -19,6 +18,9 @@ const FORMAT = 1;
 
 /** The number of spans that are kept. A request that has waited through more must enter again. */
 export const SPANS_MAX = 256;
+
+/** A bound on the volatile txns in a row, and so on the zxids that a power loss takes. */
+export const VOLATILE_TXNS_MAX = 256;
 
 /** The zxids from `from` until the next span or the end of their epoch, less `offset`. */
 type Span = readonly [from: Zxid, offset: number];

@@ -29,26 +29,18 @@ import {
 } from '@quorate/protocol/internal';
 import { SessionTracker } from '@quorate/session';
 import type { Config, Sid } from '@quorate/zab';
-import { SUPER_SCHEME } from '../access/auth-ids.js';
 import type { Broadcast } from '../broadcast.js';
 import type { TokenKeeper } from '../fencing/token-keeper.js';
+import { Fifo } from '../fifo.js';
+import { SUPER_SCHEME } from '../messages/auth-ids.js';
+import type { ForwardedRequest, LocalOrigin, TreeWrite } from '../messages/forwarded-request.js';
+import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../messages/session-messages.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
-import { Fifo } from '../requests/fifo.js';
-import type { ForwardedRequest, LocalOrigin } from '../requests/forwarded-request.js';
 import { isHandOver, LEADER_PATH, mayHandOver } from '../requests/virtual-znodes.js';
-import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../session-messages.js';
 import type { Database } from '../state/database.js';
 import { ContainerSweep, isOver } from './container-sweep.js';
 import { PendingChanges } from './pending-changes.js';
-import {
-  errorTxn,
-  mayReconfigure,
-  prepare,
-  prepareCloseSession,
-  prepareConfig,
-  prepareDeleteContainer,
-  type TreeWrite,
-} from './prepare.js';
+import { errorTxn, mayReconfigure, prepare, prepareCloseSession, prepareConfig, prepareDeleteContainer } from './prepare.js';
 import type { QuotaPolicy } from './quota.js';
 import { addsForeignSid, checkReconfig, type ReconfigPolicy } from './reconfig.js';
 import { isVolatile } from './volatile-txns.js';

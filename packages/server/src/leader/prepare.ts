@@ -5,6 +5,7 @@
  * (`PendingChanges`), so applying the txn cannot fail. The checks follow ZooKeeper's order, which
  * decides the error that a client sees if two things are wrong at once.
  */
+
 import {
   type Acl,
   assert,
@@ -30,7 +31,6 @@ import {
   OpCode,
   Permission,
   pathFault,
-  type ReconfigRequest,
   type Request,
   type SetAclRequest,
   type SetDataRequest,
@@ -41,14 +41,12 @@ import {
 } from '@quorate/protocol/internal';
 import { freed, type Usage, usageOf } from '@quorate/tree/internal';
 import { permits, resolveAcl } from '../access/acl.js';
-import type { AuthIds } from '../access/auth-ids.js';
-import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from '../requests/sizes.js';
+import type { AuthIds } from '../messages/auth-ids.js';
+import type { TreeWrite } from '../messages/forwarded-request.js';
+import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from '../messages/sizes.js';
 import { isContainerOrTtl } from './container-sweep.js';
 import type { ChangeRecord, PendingChanges } from './pending-changes.js';
 import { isRefused, type QuotaPolicy, recordStatsOfNew, recordUsage } from './quota.js';
-
-/** The requests that become a txn in the tree. */
-export type TreeWrite = CreateRequest | CreateTtlRequest | DeleteRequest | SetDataRequest | SetAclRequest | MultiRequest | ReconfigRequest;
 
 /** The sender of a request, and the zxid and time of its txn. */
 export interface PrepareContext {

@@ -5,12 +5,11 @@
  * A power loss ends all clients of that server. A txn is *volatile* if it changes only what the end
  * of their sessions removes anyway, and hands out no number but its zxid.
  */
-import { CONTAINER_OWNER, CreateMode, counterOf, type MultiOp, OpCode, type Zxid } from '@quorate/protocol/internal';
-import type { ChangeRecord, PendingChanges } from './pending-changes.js';
-import type { TreeWrite } from './prepare.js';
 
-/** A bound on the volatile txns in a row, and so on the zxids that a power loss takes. */
-export const VOLATILE_TXNS_MAX = 256;
+import { CONTAINER_OWNER, CreateMode, counterOf, type MultiOp, OpCode, type Zxid } from '@quorate/protocol/internal';
+import { VOLATILE_TXNS_MAX } from '../fencing/token-spans.js';
+import type { TreeWrite } from '../messages/forwarded-request.js';
+import type { ChangeRecord, PendingChanges } from './pending-changes.js';
 
 /**
  * Returns true if a request makes a volatile txn. Call it before the request is prepared.

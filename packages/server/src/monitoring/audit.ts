@@ -1,6 +1,6 @@
 /** The events of an audit log (`AuditHelper`, `ZKAuditProvider`). */
 import { ErrorCode, OpCode, type Request, type Response, type Zxid } from '@quorate/protocol';
-import type { AuthIds } from '../access/auth-ids.js';
+import type { AuthIds } from '../messages/auth-ids.js';
 
 /** The outcome of a write, reported by the server that the client is connected to. */
 export interface WriteOutcome {

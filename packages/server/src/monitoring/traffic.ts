@@ -4,7 +4,7 @@
  * The counts do not affect behaviour. A request that is answered at once has zero latency.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { PendingRequest } from '../requests/pending-request.js';
+import type { PendingRequest } from '../messages/pending-request.js';
 
 /** The counts since the start or the last reset. */
 export interface TrafficCounts {

@@ -1,8 +1,8 @@
 import type { AuthFailure } from '../access/admission.js';
+import type { AuthScheme, SaslServerOptions } from '../access/sasl-options.js';
 import type { ConnectionThrottle } from '../connections/connection-throttle.js';
 import type { RequestThrottle } from '../connections/load.js';
 import type { QuotaExcess } from '../leader/quota.js';
-import type { AuthScheme, SaslServerOptions } from './sasl-options.js';
 
 /** The options that a user can set, however the server is started. */
 export interface ChosenOptions {

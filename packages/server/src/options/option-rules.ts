@@ -2,10 +2,10 @@
 
 import type { Random } from '@quorate/ports';
 import { checkBoolean, checkFunction, checkOption, checkString, checkWhole } from '@quorate/protocol/internal';
+import { checkSaslOptions, checkSchemes } from '../access/sasl-options.js';
 import { TOKEN_FLOOR_MAX } from '../fencing/first-epoch.js';
 import type { ServerOptions } from '../server.js';
 import type { ChosenOptions } from './chosen-options.js';
-import { checkSaslOptions, checkSchemes } from './sasl-options.js';
 
 /** A check that throws a TypeError if an option has an invalid value. */
 type Rule = (name: string, value: unknown) => void;

@@ -17,8 +17,8 @@ import {
   unreachable,
 } from '@quorate/protocol/internal';
 import type { TxnResult } from '@quorate/tree';
-import { isWrite } from './forwarded-request.js';
-import type { PendingRequest } from './pending-request.js';
+import { isWrite } from '../messages/forwarded-request.js';
+import type { PendingRequest } from '../messages/pending-request.js';
 
 /** Returns true if the leader could have made this txn from this request. */
 export function isAnswerTo({ xid, request }: PendingRequest, { cxid }: TxnHeader, txn: Txn): boolean {

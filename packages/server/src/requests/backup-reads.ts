@@ -10,9 +10,9 @@ import { type Acl, ErrorCode, encodeUtf8, NO_ZXID, OpCode, Permission, type Requ
 import { SessionTable } from '@quorate/session';
 import type { NodeHandle } from '@quorate/tree';
 import { permits } from '../access/acl.js';
-import type { AuthIds } from '../access/auth-ids.js';
+import type { AuthIds } from '../messages/auth-ids.js';
+import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import type { Database } from '../state/database.js';
-import type { Connection, PendingRequest } from './pending-request.js';
 import type { LocalAnswer } from './reads.js';
 
 /** The znode that begins a backup, and has its zxid. Its children 0, 1, … are the pieces. */

@@ -5,9 +5,9 @@
  */
 import type { Clock } from '@quorate/ports';
 import { ErrorCode, type Response } from '@quorate/protocol';
-import { Fifo } from './fifo.js';
+import { Fifo } from '../fifo.js';
+import { listEntryBytes, REPLY_BYTES_MAX } from '../messages/sizes.js';
 import type { LocalAnswer } from './reads.js';
-import { listEntryBytes, REPLY_BYTES_MAX } from './sizes.js';
 
 /** The most children that are listed at once. The tree caches lists of up to this length. */
 export const SHORT_LIST_MAX = 64 * 1024;

@@ -27,13 +27,13 @@ import {
 import type { WatchKind } from '@quorate/session';
 import type { DataTree } from '@quorate/tree';
 import { maskDigests, permits } from '../access/acl.js';
-import { responseBytes } from '../connections/message-bytes.js';
+import { isWrite } from '../messages/forwarded-request.js';
+import { responseBytes } from '../messages/message-bytes.js';
+import type { PendingRequest } from '../messages/pending-request.js';
+import { fitsReply, REPLY_BYTES_MAX } from '../messages/sizes.js';
 import type { WatchEvents } from '../state/watch-events.js';
-import { isWrite } from './forwarded-request.js';
 import { type LongList, SHORT_LIST_MAX } from './long-lists.js';
-import type { PendingRequest } from './pending-request.js';
 import { ephemeralsWith, whoAmI } from './self-reads.js';
-import { fitsReply, REPLY_BYTES_MAX } from './sizes.js';
 
 /** The answer to a request that does not become a txn. */
 export interface LocalAnswer {

@@ -1,8 +1,8 @@
 /** whoAmI and getEphemerals, which need no ACL check (`FinalRequestProcessor`). */
 import { type GetEphemeralsResponse, type Id, OpCode, type Response } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
-import { type AuthIds, withoutAliases } from '../access/auth-ids.js';
 import { userOf } from '../access/digest-auth.js';
+import { type AuthIds, withoutAliases } from '../messages/auth-ids.js';
 
 /** Returns a connection's ids without their secrets (`AuthUtil.getClientInfos`). */
 export function whoAmI(ids: AuthIds): Response {

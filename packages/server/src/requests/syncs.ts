@@ -7,7 +7,7 @@
  */
 import type { Clock } from '@quorate/ports';
 import type { Broadcast } from '../broadcast.js';
-import type { PendingRequest } from './pending-request.js';
+import type { PendingRequest } from '../messages/pending-request.js';
 
 /** A client's request, or the function that continues a handshake. */
 export type SyncWaiter = PendingRequest | (() => void);

@@ -6,8 +6,8 @@ import { ErrorCode, encodeUtf8, type Id, NO_ZXID, OpCode, Permission, type Reque
 import type { DataTree } from '@quorate/tree';
 import { permits } from '../access/acl.js';
 import { type AdminPolicy, adminRank } from '../access/admin-rank.js';
-import type { AuthIds } from '../access/auth-ids.js';
-import type { PendingRequest } from './pending-request.js';
+import type { AuthIds } from '../messages/auth-ids.js';
+import type { PendingRequest } from '../messages/pending-request.js';
 import type { LocalAnswer } from './reads.js';
 
 export const STATUS_PATH = '/zookeeper/quorate/status';

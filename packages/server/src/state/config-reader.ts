@@ -1,7 +1,7 @@
 /** Finds the configurations in a server's txns and snapshots, for Zab. */
 import { decodeTxn, isReconfigTxn } from '@quorate/protocol/internal';
 import type { ConfigReader } from '@quorate/zab';
-import { readPayload } from '../payload.js';
+import { readPayload } from '../messages/payload.js';
 import { configOfTxn, Database } from './database.js';
 
 /**

@@ -28,7 +28,7 @@ import {
   type TxnResult,
 } from '@quorate/tree/internal';
 import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';
-import { readPayload } from '../payload.js';
+import { readPayload } from '../messages/payload.js';
 import { headOf, joined, piecesOf } from './pieces.js';
 
 const FORMAT_VERSION = 2;

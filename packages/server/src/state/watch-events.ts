@@ -23,8 +23,8 @@ import {
 import { type WatchKind, WatchTable } from '@quorate/session';
 import type { ChangeListener, DataTree } from '@quorate/tree';
 import { permits } from '../access/acl.js';
+import type { Connection } from '../messages/pending-request.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
-import type { Connection } from '../requests/pending-request.js';
 
 /**
  * The limit on the total length of a connection's watched paths, in UTF-16 units. It allows about a

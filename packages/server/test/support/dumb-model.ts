@@ -16,7 +16,7 @@ import {
   type Stat,
   type Zxid,
 } from '@quorate/protocol';
-import type { TreeWrite } from '../../src/leader/prepare.ts';
+import type { TreeWrite } from '../../src/messages/forwarded-request.ts';
 import { beginStats, countInQuota, isOverQuota } from './dumb-quotas.ts';
 
 interface ModelNode {

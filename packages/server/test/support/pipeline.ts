@@ -5,8 +5,9 @@ import { decodeTxn, encodeTxn, type Id, makeZxid, OpCode, parentOf, type Txn, ty
 import { DataTree, type TxnResult } from '@quorate/tree';
 import { expect } from 'vitest';
 import { type ChangeRecord, PendingChanges } from '../../src/leader/pending-changes.ts';
-import { prepare, prepareCloseSession, prepareDeleteContainer, type TreeWrite } from '../../src/leader/prepare.ts';
+import { prepare, prepareCloseSession, prepareDeleteContainer } from '../../src/leader/prepare.ts';
 import type { QuotaExcess } from '../../src/leader/quota.ts';
+import type { TreeWrite } from '../../src/messages/forwarded-request.ts';
 
 export class Pipeline {
   readonly tree: DataTree;

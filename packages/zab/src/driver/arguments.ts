@@ -3,7 +3,7 @@
  * would fail inside the driver, and stop the server.
  */
 import type { Timing } from '../timing.js';
-import type { Transport } from './transport.js';
+import type { Transport } from '../transport.js';
 
 /** @throws TypeError if the payload is not bytes, or RangeError if it is too large. */
 export function checkPayload(payload: Uint8Array, { payloadBytesMax }: Transport): void {

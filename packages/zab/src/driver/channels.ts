@@ -3,8 +3,8 @@
 import type { ChannelId, Input } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
+import type { Channel, ChannelHandler, Transport } from '../transport.js';
 import type { SnapshotReader } from './snapshot-reader.js';
-import type { Channel, ChannelHandler, Transport } from './transport.js';
 
 /** The report that a server has rejected a peer's message. */
 export interface Rejection {

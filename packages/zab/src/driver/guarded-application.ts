@@ -3,8 +3,8 @@
  * bytes that cross them must not be shared: a store or a channel holds bytes for a long time.
  */
 import type { Zxid } from '@quorate/protocol';
+import type { Application } from '../application.js';
 import type { Run } from '../log.js';
-import type { Application } from './application.js';
 import { checkBytes, typeName } from './arguments.js';
 
 export class GuardedApplication {

@@ -1,8 +1,8 @@
 /** Queues the inputs of a core: first external events, then batched completions and proposals. */
 
+import { empty } from '../empty.js';
 import type { Input } from '../io.js';
 import { RUN_TXNS_MAX } from '../log.js';
-import { empty } from './empty.js';
 
 /**
  * The size at which a run takes no further proposal. A run must be stored whole before any of it

@@ -1,8 +1,8 @@
 import type { Clock } from '@quorate/ports';
+import { empty } from '../empty.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Notification } from '../messages.js';
-import { empty } from './empty.js';
-import type { Channel, ChannelHandler, Transport, TransportHandler } from './transport.js';
+import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 
 /**
  * A network inside one process. It delivers messages by reference and in order, one turn after they

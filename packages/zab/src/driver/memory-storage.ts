@@ -1,8 +1,8 @@
 import type { Clock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
+import { empty } from '../empty.js';
 import { Log, type Run } from '../log.js';
-import { empty } from './empty.js';
-import type { Completion, Mark, Snapshot, Storage, StoredImage } from './storage.js';
+import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
 
 /** The number of snapshot pieces read per turn. A server's pieces have 64 KiB each. */
 const PIECES_PER_TURN = 4;

@@ -1,14 +1,14 @@
 /** The options of a `Replica`. */
 import type { Clock } from '@quorate/ports';
+import type { Application, QuickRestart, Reconfiguration } from '../application.js';
 import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input } from '../io.js';
 import type { Limits } from '../limits.js';
 import type { Run } from '../log.js';
 import type { Config, Sid } from '../membership/config.js';
-import type { Application, QuickRestart, Reconfiguration } from './application.js';
+import type { Storage } from '../storage.js';
+import type { Transport } from '../transport.js';
 import type { Rejection } from './channels.js';
-import type { Storage } from './storage.js';
-import type { Transport } from './transport.js';
 
 export interface ReplicaOptions {
   readonly sid: Sid;
@@ -23,20 +23,20 @@ export interface ReplicaOptions {
   readonly clock: Clock;
   readonly application: Application;
   /** The base unit of all timeouts, in milliseconds. Default: 2,000. */
-  readonly tickTimeMs?: number;
+  readonly tickTimeMs?: number | undefined;
   /** Ticks that discovery and synchronization may go without progress. Default: 10. */
-  readonly initLimit?: number;
+  readonly initLimit?: number | undefined;
   /** Ticks of silence after which a peer counts as gone. Default: 5. */
-  readonly syncLimit?: number;
+  readonly syncLimit?: number | undefined;
   /**
    * The number of delivered txns between snapshots. Default: 100,000, or more for a state of over
    * 100 MB. Large txns, or a store that wants to free its log, trigger a snapshot sooner.
    */
-  readonly snapshotEvery?: number;
+  readonly snapshotEvery?: number | undefined;
   /** Options for founding an ensemble from new stores. Without them, stores must be formatted. */
   readonly founding?: FoundingOptions | undefined;
   /** @internal An epoch that every epoch of this server as the leader exceeds. Default: 0. */
-  readonly afterEpoch?: number;
+  readonly afterEpoch?: number | undefined;
   /** @internal Returns true if a power loss may take a run. It is only for a lone server. */
   readonly isVolatile?: ((run: Run) => boolean) | undefined;
   /**
@@ -45,11 +45,11 @@ export interface ReplicaOptions {
    */
   readonly copyBytes?: boolean;
   /** Overrides of the default limits, for tests. */
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<Limits> | undefined;
   /** Called before the core handles each input. For checkers and traces. */
-  readonly onInput?: (input: Input) => void;
+  readonly onInput?: ((input: Input) => void) | undefined;
   /** Called before each effect is performed. For checkers and traces. */
-  readonly onEffect?: (effect: Effect) => void;
+  readonly onEffect?: ((effect: Effect) => void) | undefined;
   /** Called when this server rejects a peer's message. For logs; it must not throw. */
   readonly onRejection?: ((rejection: Rejection) => void) | undefined;
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */

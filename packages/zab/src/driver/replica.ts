@@ -10,7 +10,9 @@
 
 import type { Clock } from '@quorate/ports';
 import { unreachable, type Zxid } from '@quorate/protocol/internal';
+import type { Application, Status } from '../application.js';
 import type { NoLeaderReasons } from '../election/attendance.js';
+import { empty } from '../empty.js';
 import type { Effect, Input } from '../io.js';
 import { Leading } from '../leader/leading.js';
 import { Following } from '../learner/following.js';
@@ -18,11 +20,10 @@ import { DEFAULT_LIMITS } from '../limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
 import { type Config, checkConfig, hasQuorum, type Sid } from '../membership/config.js';
 import { Peer } from '../peer.js';
+import type { Snapshot, Storage, StoredImage } from '../storage.js';
 import type { Timing } from '../timing.js';
-import type { Application, Status } from './application.js';
 import { checkPayload, checkTag, checkTiming } from './arguments.js';
 import { Channels } from './channels.js';
-import { empty } from './empty.js';
 import { GuardedApplication } from './guarded-application.js';
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
@@ -30,7 +31,6 @@ import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { Snapshotter } from './snapshotter.js';
 import { startTransport } from './start-transport.js';
-import type { Snapshot, Storage, StoredImage } from './storage.js';
 import { Timers } from './timers.js';
 
 const NOTHING = new Uint8Array(0);

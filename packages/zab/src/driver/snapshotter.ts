@@ -2,10 +2,10 @@
 import type { Timer } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Run } from '../log.js';
+import type { Snapshot } from '../storage.js';
 import type { GuardedApplication } from './guarded-application.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotSchedule, STOP_WAIT_MS } from './snapshot-schedule.js';
-import type { Snapshot } from './storage.js';
 
 const RESTORE_STEPS_PER_TURN = 16;
 

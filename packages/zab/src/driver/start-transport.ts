@@ -1,4 +1,4 @@
-import type { Transport, TransportHandler } from './transport.js';
+import type { Transport, TransportHandler } from '../transport.js';
 
 const METHODS = ['start', 'notify', 'open', 'stop'] as const;
 

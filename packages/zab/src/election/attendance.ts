@@ -1,9 +1,8 @@
 /** Tracks which voters a LOOKING server hears from, to explain why it finds no leader. */
 
 import { isForeign } from '../founding/ensemble-id.js';
-import type { FounderStanding } from '../founding/founding-plan.js';
 import { type Config, mayLead, type Sid } from '../membership/config.js';
-import type { Notification } from '../messages.js';
+import type { FounderStanding, Notification } from '../messages.js';
 
 /** The reasons why a server finds no leader. Each voter appears in at most one list. */
 export interface NoLeaderReasons {

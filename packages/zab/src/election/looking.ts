@@ -9,15 +9,14 @@
 import { assert } from '@quorate/protocol';
 import * as apache from '../apache-policy.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
-import { Founding, isBelowFounders } from '../founding/founding.js';
+import { Founding } from '../founding/founding.js';
+import { isBelowFounders } from '../founding/founding-plan.js';
 import type { ChannelId, TimerName } from '../io.js';
-import type { EarlyLearner } from '../leader/learners.js';
 import type { Sid } from '../membership/config.js';
 import { Mending } from '../mending/mending.js';
 import type { Message, Notification, Vote } from '../messages.js';
-import type { Peer } from '../peer.js';
 import { clonePlain } from '../plain.js';
-import type { Role } from '../role.js';
+import type { EarlyLearner, Role, RoleHost } from '../role.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import { type AttendanceState, beginAttendance, type NoLeaderReasons, noLeaderReasonsOf, noteHeard } from './attendance.js';
 import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote } from './candidates.js';
@@ -47,19 +46,19 @@ interface LookingState {
 
 export class Looking implements Role {
   readonly name = 'LOOKING';
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
   readonly #mending: Mending;
   readonly #founding: Founding;
   readonly state: LookingState;
 
-  private constructor(peer: Peer, state: LookingState) {
+  private constructor(peer: RoleHost, state: LookingState) {
     this.#peer = peer;
     this.#mending = new Mending(peer);
     this.#founding = new Founding(peer);
     this.state = state;
   }
 
-  static begin(peer: Peer, lostLeader: Sid | undefined): Looking {
+  static begin(peer: RoleHost, lostLeader: Sid | undefined): Looking {
     peer.state.offersHistory = false;
     return new Looking(peer, {
       vote: ownVote(peer),
@@ -74,7 +73,7 @@ export class Looking implements Role {
     });
   }
 
-  clone(peer: Peer): Looking {
+  clone(peer: RoleHost): Looking {
     return new Looking(peer, clonePlain(this.state));
   }
 

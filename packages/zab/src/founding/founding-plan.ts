@@ -6,9 +6,12 @@
  * the replacement of a lost one, so it does not give its server a vote. The server votes only after
  * it has reached all voters and found all of their stores new.
  */
+
 import type { Zxid } from '@quorate/protocol';
-import type { Mark, StoredImage } from '../driver/storage.js';
+import type { ChannelId } from '../io.js';
 import type { Config, Sid } from '../membership/config.js';
+import type { FounderStanding } from '../messages.js';
+import type { Mark, StoredImage } from '../storage.js';
 import { foundedName, isForeign, nameOf } from './ensemble-id.js';
 
 /** Options for founding an ensemble together with the other voters. */
@@ -24,14 +27,21 @@ export interface FoundingOptions {
   readonly abandonsVoters?: boolean;
 }
 
-/** A server's description of its store, sent to a server that wants to found an ensemble. */
-export interface FounderStanding {
-  /** True if the server can be a founder: its store is new, and it has no leader. */
-  readonly isNew: boolean;
-  readonly ensembleId: string;
-  /** With `lastZxid`, the end of the history that the server contributes. */
-  readonly currentEpoch: number;
-  readonly lastZxid: Zxid;
+export interface FoundingState {
+  /** The answers in this round. Unreachable voters have no entry. */
+  readonly standings: Map<Sid, FounderStanding>;
+  /** The number of failed rounds. It sets the back-off before the next round. */
+  rounds: number;
+  /** The index, among the other voters, of the server being asked. */
+  asked: number;
+  /** The channel to the server being asked, if any. */
+  channel: ChannelId | undefined;
+  /** The newest history among the founders, once all agree. The first leader must have it. */
+  greatest: FounderStanding | undefined;
+}
+
+export function beginFounding(): FoundingState {
+  return { standings: new Map(), rounds: 0, asked: 0, channel: undefined, greatest: undefined };
 }
 
 /** Thrown if the config drops voters that may have committed txns which this store lacks. */
@@ -146,4 +156,10 @@ type History = Pick<FounderStanding, 'currentEpoch' | 'lastZxid'>;
 /** Compares histories in the order of votes. The result is negative if `a` is older. */
 export function compareHistories(a: History, b: History): number {
   return a.currentEpoch - b.currentEpoch || a.lastZxid - b.lastZxid;
+}
+
+/** Returns true if a history is behind a founder's, so its server cannot be the first leader. */
+export function isBelowFounders(state: FoundingState | undefined, history: Pick<FounderStanding, 'currentEpoch' | 'lastZxid'>): boolean {
+  const greatest = state?.greatest;
+  return greatest !== undefined && greatest.lastZxid > 0 && compareHistories(history, greatest) < 0;
 }

@@ -6,36 +6,21 @@
  * The answers arrive on channels that this server opened after it started. So if it has lost an
  * earlier store, no answer can predate that loss.
  */
+
 import type { Zxid } from '@quorate/protocol';
-import type { Mark } from '../driver/storage.js';
 import type { ChannelId, TimerName } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
-import type { Peer } from '../peer.js';
+import type { RoleHost } from '../role.js';
+import type { Mark } from '../storage.js';
 import { backOffMs } from '../timing.js';
-import { compareHistories, type FounderStanding, markOfAgreement, unanimity } from './founding-plan.js';
-
-export interface FoundingState {
-  /** The answers in this round. Unreachable voters have no entry. */
-  readonly standings: Map<Sid, FounderStanding>;
-  /** The number of failed rounds. It sets the back-off before the next round. */
-  rounds: number;
-  /** The index, among the other voters, of the server being asked. */
-  asked: number;
-  /** The channel to the server being asked, if any. */
-  channel: ChannelId | undefined;
-  /** The newest history among the founders, once all agree. The first leader must have it. */
-  greatest: FounderStanding | undefined;
-}
-
-export function beginFounding(): FoundingState {
-  return { standings: new Map(), rounds: 0, asked: 0, channel: undefined, greatest: undefined };
-}
+import type { FoundingState } from './founding-plan.js';
+import { markOfAgreement, unanimity } from './founding-plan.js';
 
 export class Founding {
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
 
-  constructor(peer: Peer) {
+  constructor(peer: RoleHost) {
     this.#peer = peer;
   }
 
@@ -138,10 +123,4 @@ export class Founding {
     this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
     state.channel = undefined;
   }
-}
-
-/** Returns true if a history is behind a founder's, so its server cannot be the first leader. */
-export function isBelowFounders(state: FoundingState | undefined, history: Pick<FounderStanding, 'currentEpoch' | 'lastZxid'>): boolean {
-  const greatest = state?.greatest;
-  return greatest !== undefined && greatest.lastZxid > 0 && compareHistories(history, greatest) < 0;
 }

@@ -8,8 +8,9 @@
 
 import { EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
+import type { LearnerInfo } from '../role.js';
 import type { HistorySender } from './history-sender.js';
-import { isSynchronized, type Learner, type LearnerInfo } from './learners.js';
+import { isSynchronized, type Learner } from './learners.js';
 import type { Term } from './term.js';
 
 export class Establishment {

@@ -9,7 +9,7 @@ import type { Zxid } from '@quorate/protocol';
 import type { Input } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
-import type { Peer } from '../peer.js';
+import type { RoleHost } from '../role.js';
 import type { Learner } from './learners.js';
 import { planSync } from './sync-plan.js';
 import type { Term } from './term.js';
@@ -19,7 +19,7 @@ const PIECE_BYTES_MAX = 64 * 1024;
 
 export class HistorySender {
   readonly #term: Term;
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
 
   constructor(term: Term) {
     this.#term = term;

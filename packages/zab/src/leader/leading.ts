@@ -18,14 +18,13 @@ import type { ChannelId, Input, TimerName } from '../io.js';
 import type { Run } from '../log.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
-import type { Peer } from '../peer.js';
 import { clonePlain } from '../plain.js';
-import type { Role } from '../role.js';
+import type { EarlyLearner, Role, RoleHost } from '../role.js';
 import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';
 import { HistorySender } from './history-sender.js';
-import { type EarlyLearner, isForwarded, isJoining, isSynchronized, type Learner, type LearnerProgress, mayPromise } from './learners.js';
+import { isForwarded, isJoining, isSynchronized, type Learner, type LearnerProgress, mayPromise } from './learners.js';
 import { ReadBarrier } from './read-barrier.js';
 import { Succession } from './succession.js';
 import { type LeaderStage, newTermState, Term, type TermState } from './term.js';
@@ -33,7 +32,7 @@ import { type LeaderStage, newTermState, Term, type TermState } from './term.js'
 export class Leading implements Role {
   readonly name = 'LEADING';
   readonly state: TermState;
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
   readonly #term: Term;
   readonly #history: HistorySender;
   readonly #establishment: Establishment;
@@ -41,7 +40,7 @@ export class Leading implements Role {
   readonly #barrier: ReadBarrier;
   readonly #succession: Succession;
 
-  private constructor(peer: Peer, state: TermState) {
+  private constructor(peer: RoleHost, state: TermState) {
     this.state = state;
     this.#peer = peer;
     this.#term = new Term(peer, state);
@@ -52,7 +51,7 @@ export class Leading implements Role {
     this.#succession = new Succession(this.#term, this.#establishment);
   }
 
-  static begin(peer: Peer, elected: Vote, early: ReadonlyMap<ChannelId, EarlyLearner>): Leading {
+  static begin(peer: RoleHost, elected: Vote, early: ReadonlyMap<ChannelId, EarlyLearner>): Leading {
     const role = new Leading(peer, newTermState(elected));
     for (const [channel, { from, info }] of early) {
       const learner = role.#term.learners.add(from, channel);
@@ -61,7 +60,7 @@ export class Leading implements Role {
     return role;
   }
 
-  clone(peer: Peer): Leading {
+  clone(peer: RoleHost): Leading {
     return new Leading(peer, clonePlain(this.state));
   }
 

@@ -3,17 +3,6 @@ import type { Zxid } from '@quorate/protocol';
 import type { ChannelId } from '../io.js';
 import { type Config, hasQuorum, quorumValue, type Sid } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
-import type { Message } from '../messages.js';
-
-/** A learner that connected before this server learned that it was elected. */
-export interface EarlyLearner {
-  readonly from: Sid;
-  /** Its first message, once that has arrived. */
-  info: LearnerInfo | undefined;
-}
-
-/** The message with which a learner introduces itself. */
-export type LearnerInfo = Message & { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' };
 
 /**
  * A learner's progress in the current epoch, as the leader sees it.

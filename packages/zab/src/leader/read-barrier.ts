@@ -10,7 +10,7 @@
 import { hasSameItems, type Zxid } from '@quorate/protocol/internal';
 import type { ChannelId } from '../io.js';
 import type { Message } from '../messages.js';
-import type { Peer } from '../peer.js';
+import type { RoleHost } from '../role.js';
 import { isForwarded, isJoining, type Learner, type Learners } from './learners.js';
 import type { Term } from './term.js';
 
@@ -36,7 +36,7 @@ export interface ReadBarrierState {
 const NOTHING = new Uint8Array();
 
 export class ReadBarrier {
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
   readonly #learners: Learners;
   readonly #state: ReadBarrierState;
 

@@ -3,7 +3,7 @@
 import type { ChannelId } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Vote } from '../messages.js';
-import type { Peer } from '../peer.js';
+import type { RoleHost } from '../role.js';
 import { type Learner, Learners } from './learners.js';
 import type { ReadBarrierState } from './read-barrier.js';
 
@@ -68,11 +68,11 @@ export function newTermState(elected: Vote): TermState {
 }
 
 export class Term {
-  readonly peer: Peer;
+  readonly peer: RoleHost;
   readonly state: TermState;
   readonly learners: Learners;
 
-  constructor(peer: Peer, state: TermState) {
+  constructor(peer: RoleHost, state: TermState) {
     this.peer = peer;
     this.state = state;
     this.learners = new Learners(peer.sid, peer.membership, state.learners);

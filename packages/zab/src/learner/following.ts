@@ -25,28 +25,27 @@ import type { ChannelId, TimerName } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
-import type { Peer } from '../peer.js';
 import { clonePlain } from '../plain.js';
-import type { Role } from '../role.js';
+import type { Role, RoleHost } from '../role.js';
 import { doubtHalfTicks, leaderWaitMs } from '../timing.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
 import { beginReplacement } from './replacement.js';
 
 export class Following implements Role {
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
   readonly state: FollowingState;
 
-  private constructor(peer: Peer, state: FollowingState) {
+  private constructor(peer: RoleHost, state: FollowingState) {
     this.#peer = peer;
     this.state = state;
   }
 
-  static begin(peer: Peer, elected: Vote): Following {
+  static begin(peer: RoleHost, elected: Vote): Following {
     peer.state.channelsOpened++;
     return new Following(peer, beginFollowing(elected, peer.state.channelsOpened, !peer.participates));
   }
 
-  clone(peer: Peer): Following {
+  clone(peer: RoleHost): Following {
     return new Following(peer, clonePlain(this.state));
   }
 

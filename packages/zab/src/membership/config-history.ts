@@ -3,8 +3,8 @@
  * its snapshot and its log, so the store keeps nothing else about them.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
-import type { Snapshot } from '../driver/storage.js';
 import type { Run } from '../log.js';
+import type { Snapshot } from '../storage.js';
 import type { Config } from './config.js';
 
 /** Pure functions that find configurations in an application's payloads and snapshots. */

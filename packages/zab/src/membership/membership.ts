@@ -9,7 +9,6 @@
 import { formatConfig } from '@quorate/protocol/internal';
 import type { Effect } from '../io.js';
 import type { ConfigNews, Vote } from '../messages.js';
-import type { PeerState } from '../peer-state.js';
 import { type Config, mayLead, readConfig, type Sid } from './config.js';
 import { afterCommit, type ConfigHistory } from './config-history.js';
 
@@ -25,10 +24,10 @@ export class Membership {
   /** The configuration that counts until the history records one. */
   readonly initial: Config;
   readonly #state: MembershipState;
-  readonly #peerState: PeerState;
+  readonly #peerState: { readonly ensembleId: string };
   readonly #effects: Effect[];
 
-  constructor(initial: Config, state: PeerState, effects: Effect[]) {
+  constructor(initial: Config, state: { readonly membership: MembershipState; readonly ensembleId: string }, effects: Effect[]) {
     this.initial = initial;
     this.#state = state.membership;
     this.#peerState = state;

@@ -10,16 +10,17 @@ import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
-import type { Peer } from '../peer.js';
-import { endOf, type Question } from './mending-state.js';
+import type { Question } from '../peer-state.js';
+import type { RoleHost } from '../role.js';
+import { endOf } from './gaps.js';
 
 /** The maximum payload size of an answer. A single larger txn is still sent. */
 const ANSWER_BYTES_MAX = 64 * 1024;
 
 export class Answering {
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
 
-  constructor(peer: Peer) {
+  constructor(peer: RoleHost) {
     this.#peer = peer;
   }
 

@@ -13,14 +13,15 @@ import type { Run } from '../log.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
 import { afterAppend } from '../membership/config-history.js';
 import type { Message } from '../messages.js';
-import type { Peer } from '../peer.js';
+import type { MendingState } from '../peer-state.js';
+import type { RoleHost } from '../role.js';
 import { backOffMs } from '../timing.js';
-import { endOf, isProven, type MendingState, mended } from './mending-state.js';
+import { endOf, isProven, mended } from './gaps.js';
 
 export class Mending {
-  readonly #peer: Peer;
+  readonly #peer: RoleHost;
 
-  constructor(peer: Peer) {
+  constructor(peer: RoleHost) {
     this.#peer = peer;
   }
 

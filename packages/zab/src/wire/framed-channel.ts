@@ -1,7 +1,7 @@
 /** A learner channel over a framed link. It encodes and decodes the messages. */
 import { isProtocolError } from '@quorate/protocol';
-import type { Channel, ChannelHandler } from '../driver/transport.js';
 import type { Message } from '../messages.js';
+import type { Channel, ChannelHandler } from '../transport.js';
 import type { FramedLink, LinkHandler } from './framed-link.js';
 import { decodeMessage } from './message-codec.js';
 import type { MessageEncoder } from './message-encoder.js';

@@ -1,16 +1,16 @@
 import type { Clock, Random } from '@quorate/ports';
 import { isProtocolError, JuteWriter } from '@quorate/protocol';
-import type { Channel, ChannelHandler, Transport, TransportHandler } from '../driver/transport.js';
 import type { Config, Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
+import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 import type { ByteTransport } from './byte-transport.js';
+import { ElectionSender } from './election-sender.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
 import { FramedChannel } from './framed-channel.js';
 import { FramedLink, type LinkContext } from './framed-link.js';
 import { checkEnsembleId, decodeNotification } from './message-codec.js';
 import { MessageEncoder } from './message-encoder.js';
 import type { WireViolation } from './violation.js';
-import { ElectionSender } from './zookeeper/election-sender.js';
 
 export interface FramedOptions {
   /** This server's sid. */

@@ -20,11 +20,10 @@ import {
   unreachable,
   type Zxid,
 } from '@quorate/protocol/internal';
-import type { ServerState } from '../driver/application.js';
-import type { FounderStanding } from '../founding/founding-plan.js';
+import type { ServerState } from '../application.js';
 import type { Run } from '../log.js';
 import type { Sid } from '../membership/config.js';
-import type { ConfigNews, Message, Notification, Vote } from '../messages.js';
+import type { ConfigNews, FounderStanding, Message, Notification, Vote } from '../messages.js';
 
 /** The longest name of an ensemble, in bytes of UTF-8. */
 export const ENSEMBLE_ID_BYTES_MAX = 1024;

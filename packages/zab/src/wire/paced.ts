@@ -11,8 +11,8 @@
  * Nothing is dropped or reordered, so to Zab this is a network that is at most `HOLD_MS` slower.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import type { Channel, ChannelHandler, Transport } from '../driver/transport.js';
 import type { Message } from '../messages.js';
+import type { Channel, ChannelHandler, Transport } from '../transport.js';
 
 /** The longest time that a message waits. */
 export const HOLD_MS = 4;

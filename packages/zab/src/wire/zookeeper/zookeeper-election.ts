@@ -12,7 +12,7 @@ import {
   SID_MAX,
   type Zxid,
 } from '@quorate/protocol/internal';
-import type { ServerState } from '../../driver/application.js';
+import type { ServerState } from '../../application.js';
 import { readConfig, type Sid } from '../../membership/config.js';
 import type { Notification, Vote } from '../../messages.js';
 import type { ByteQueue } from '../byte-queue.js';

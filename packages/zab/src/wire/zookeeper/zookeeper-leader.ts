@@ -3,8 +3,8 @@
  * receives the leader's history; it never takes part in broadcast.
  */
 import { assert } from '@quorate/protocol';
-import type { Channel, ChannelHandler } from '../../driver/transport.js';
 import type { Message } from '../../messages.js';
+import type { Channel, ChannelHandler } from '../../transport.js';
 import type { WireFault } from '../violation.js';
 import { ApacheLearner } from './apache-learner.js';
 import { messageOf, type PacketHandler, PacketLink } from './packet-link.js';

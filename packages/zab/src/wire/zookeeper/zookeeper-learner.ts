@@ -3,8 +3,8 @@
  * messages with a Quorate leader. For an Apache leader, `apache-leader.ts` translates them.
  */
 import { assert } from '@quorate/protocol';
-import type { Channel, ChannelHandler } from '../../driver/transport.js';
 import type { Message } from '../../messages.js';
+import type { Channel, ChannelHandler } from '../../transport.js';
 import type { ByteQueue } from '../byte-queue.js';
 import { ApacheLeader } from './apache-leader.js';
 import { messageOf, type PacketHandler, PacketLink } from './packet-link.js';

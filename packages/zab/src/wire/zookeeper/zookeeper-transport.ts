@@ -1,8 +1,8 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
 import { encodeUtf8, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
-import type { Channel, ChannelHandler, Transport, TransportHandler } from '../../driver/transport.js';
 import type { Config, Sid } from '../../membership/config.js';
 import type { Notification } from '../../messages.js';
+import type { Channel, ChannelHandler, Transport, TransportHandler } from '../../transport.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannelHandler } from '../byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from '../frame.js';

@@ -10,9 +10,9 @@
  */
 import type { Clock, Timer } from '@quorate/ports';
 import type { JuteWriter } from '@quorate/protocol';
-import type { Notification } from '../../messages.js';
-import type { FramedLink, LinkHandler } from '../framed-link.js';
-import { encodeNotification } from '../message-codec.js';
+import type { Notification } from '../messages.js';
+import type { FramedLink, LinkHandler } from './framed-link.js';
+import { encodeNotification } from './message-codec.js';
 
 export interface ElectionSenderOptions {
   readonly clock: Clock;

@@ -8,18 +8,27 @@
  */
 import {
   type CloseSessionRequest,
+  type CreateRequest,
+  type CreateTtlRequest,
+  type DeleteRequest,
   decodeRequestBody,
   idCodec,
   JuteReader,
   JuteWriter,
+  type MultiRequest,
   OpCode,
   ProtocolError,
+  type ReconfigRequest,
   type Request,
+  type SetAclRequest,
+  type SetDataRequest,
   unreachable,
   writeRequest,
 } from '@quorate/protocol/internal';
-import type { AuthIds } from '../access/auth-ids.js';
-import type { TreeWrite } from '../leader/prepare.js';
+import type { AuthIds } from './auth-ids.js';
+
+/** The requests that become a txn in the tree. */
+export type TreeWrite = CreateRequest | CreateTtlRequest | DeleteRequest | SetDataRequest | SetAclRequest | MultiRequest | ReconfigRequest;
 
 /** A request for a new session. Servers create it, never clients. */
 export interface CreateSessionRequest {

@@ -1,5 +1,5 @@
 import type { Zxid } from '@quorate/protocol';
-import type { Run } from '../log.js';
+import type { Run } from './log.js';
 
 /**
  * A server's durable state. Implement this interface to keep that state in your own store.

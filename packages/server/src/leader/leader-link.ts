@@ -5,9 +5,9 @@
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import type { Broadcast } from '../broadcast.js';
-import type { Leadership } from '../leader/leadership.js';
-import { encodeSessionMessage, type HeldSession, type SessionMessage } from '../session-messages.js';
-import { encodeForwardedRequest, type ForwardedRequest } from './forwarded-request.js';
+import { encodeForwardedRequest, type ForwardedRequest } from '../messages/forwarded-request.js';
+import { encodeSessionMessage, type HeldSession, type SessionMessage } from '../messages/session-messages.js';
+import type { Leadership } from './leadership.js';
 
 export interface LeaderLinkOptions {
   readonly sid: Sid;

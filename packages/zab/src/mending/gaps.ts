@@ -1,49 +1,10 @@
-/** The state of a store being mended, and the functions that verify the txns sent by peers. */
+/** Verifies the txns that peers have sent for the gaps of a damaged store. */
+
 import type { Zxid } from '@quorate/protocol';
-import type { Gap, Salvage } from '../driver/storage.js';
-import type { ChannelId } from '../io.js';
 import { follows, type Run } from '../log.js';
-import type { Sid } from '../membership/config.js';
+import type { MendingState } from '../peer-state.js';
+import type { Gap, Salvage } from '../storage.js';
 import { extendChain } from './content-chain.js';
-
-/** A request for the txns above `after` and below `before`. */
-export interface Question {
-  readonly after: Zxid;
-  readonly before: Zxid;
-}
-
-export interface MendingState {
-  readonly salvage: Salvage;
-  /** For each gap: the txns that others have sent. */
-  readonly found: Map<Zxid, Uint8Array>[];
-  /** For each gap: true once all of its txns have arrived and are verified. */
-  readonly closed: boolean[];
-  /** The last zxid of each other server that has reported one. */
-  readonly ends: Map<Sid, Zxid>;
-  /** The number of servers asked so far. They are asked round-robin. */
-  asked: number;
-  /** The channel to the server being asked, if any. */
-  channel: ChannelId | undefined;
-  /** The index of the gap whose txns above `after` are being requested. */
-  gap: number;
-  after: Zxid;
-  /** True once all txns have been found and are being written. */
-  ordered: boolean;
-}
-
-export function beginMending(salvage: Salvage): MendingState {
-  return {
-    salvage,
-    found: salvage.gaps.map(() => new Map()),
-    closed: salvage.gaps.map(() => false),
-    ends: new Map(),
-    asked: 0,
-    channel: undefined,
-    gap: 0,
-    after: 0 as Zxid,
-    ordered: false,
-  };
-}
 
 /** Returns the last txn that the store has had, readable or not. */
 export function endOf({ gaps, runs }: Salvage, below: Zxid): Zxid {

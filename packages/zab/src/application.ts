@@ -1,7 +1,7 @@
 import type { Zxid } from '@quorate/protocol';
-import type { Run } from '../log.js';
-import type { Sid } from '../membership/config.js';
-import type { ConfigReader } from '../membership/config-history.js';
+import type { Run } from './log.js';
+import type { Sid } from './membership/config.js';
+import type { ConfigReader } from './membership/config-history.js';
 
 /** Any result but a promise. A method that is declared `void` would accept an async function. */
 type NoPromise = ReturnType<() => void> | null | boolean | number | bigint | string | symbol | (object & { readonly then?: never });

@@ -18,8 +18,8 @@ import {
   UTF8_BYTES_PER_UNIT_MAX,
 } from '@quorate/protocol/internal';
 import { FRAME_BODY_BYTES_MAX } from '@quorate/zab/internal';
-import type { AuthIds } from '../access/auth-ids.js';
-import { requestBytes } from '../connections/message-bytes.js';
+import type { AuthIds } from './auth-ids.js';
+import { requestBytes } from './message-bytes.js';
 
 /** The space reserved in a message for everything except its txn or request. */
 const ENVELOPE_BYTES_MAX = 1024;

@@ -1,5 +1,5 @@
-import type { Config, Sid } from '../membership/config.js';
-import type { Message, Notification } from '../messages.js';
+import type { Config, Sid } from './membership/config.js';
+import type { Message, Notification } from './messages.js';
 
 /**
  * A server's connection to its peers. Implement this interface to run an ensemble over your own

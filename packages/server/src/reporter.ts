@@ -3,11 +3,11 @@ import type { Clock } from '@quorate/ports';
 import { type EnsembleConfig, formatSessionId, Permission, parentOf, type Zxid } from '@quorate/protocol/internal';
 import type { NodeHandle } from '@quorate/tree';
 import type { Replica, Sid } from '@quorate/zab';
-import { permits } from '../access/acl.js';
-import type { AuthIds } from '../access/auth-ids.js';
-import type { Member } from '../member.js';
-import { Journal, type JournalEvent, type Observation, type Sample, txnsBetween } from './journal.js';
-import { type LatencyReading, quantileMs } from './latency-counts.js';
+import { permits } from './access/acl.js';
+import type { Member } from './member.js';
+import type { AuthIds } from './messages/auth-ids.js';
+import { Journal, type JournalEvent, type Observation, type Sample, txnsBetween } from './monitoring/journal.js';
+import { type LatencyReading, quantileMs } from './monitoring/latency-counts.js';
 
 /** The size of a file system and its free part, in bytes. */
 export interface DiskSpace {

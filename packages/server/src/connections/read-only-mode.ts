@@ -14,9 +14,9 @@ import type { Clock, Timer } from '@quorate/ports';
 import type { ConnectRequest } from '@quorate/protocol';
 import { passwordMatches } from '@quorate/session/internal';
 import type { ServerState } from '@quorate/zab';
-import type { ClientPort } from './connections/client-port.js';
-import { LocalSessions } from './connections/local-sessions.js';
-import type { Database } from './state/database.js';
+import type { Database } from '../state/database.js';
+import type { ClientPort } from './client-port.js';
+import { LocalSessions } from './local-sessions.js';
 
 /** ZooKeeper's shortest wait for a leader before read-only mode begins (`QuorumPeer.run`). */
 const GRACE_MS = 2_000;

@@ -1,5 +1,5 @@
 import type { EventMessage, Request, Response, Zxid } from '@quorate/protocol';
-import type { AuthIds } from '../access/auth-ids.js';
+import type { AuthIds } from './auth-ids.js';
 
 /** A client connection, as seen by the code that answers requests and fires watches. */
 export interface Connection {

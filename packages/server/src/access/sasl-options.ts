@@ -1,7 +1,7 @@
 /** The options for logins at the client port, and their validation. */
 import type { SaslMechanism } from '@quorate/ports';
 import { checkBoolean, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
-import { parseAuthToLocal } from '../access/auth-to-local.js';
+import { parseAuthToLocal } from './auth-to-local.js';
 
 /** How clients log in by SASL, and which ids they get. All servers need the same settings. */
 export interface SaslServerOptions {
